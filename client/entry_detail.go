@@ -42,6 +42,7 @@ const (
 	EntryDisappearingSet   // Detail: DisappearAfter
 	EntryScheduleFailed    // Detail: Scheduled, without its message
 	EntryScheduleChanged   // user log: Conversation; Detail: Failed
+	EntryInvitationChanged // user log: Conversation, to which Actor has invited them until Until; zero: the invitation has ended
 )
 
 // Detail is what only some kinds of entry have.
@@ -119,6 +120,8 @@ func (e *Entry) ofPerson(p *pb.LogEntry) {
 		request(EntryJoinRequested, what.JoinRequested)
 	case *pb.LogEntry_JoinDecided:
 		request(EntryJoinDecided, what.JoinDecided)
+	case *pb.LogEntry_InvitationChanged:
+		e.Kind, e.Conversation, e.Until = EntryInvitationChanged, wire.ConversationID(what.InvitationChanged.GetConversation()), timeOf(what.InvitationChanged.GetExpiresMillis())
 	case *pb.LogEntry_ContactChanged:
 		e.Kind, e.Users, e.Detail = EntryContactChanged, []wire.UserID{wire.UserID(what.ContactChanged.GetUser())}, &Detail{Contact: contactOf(what.ContactChanged)}
 	case *pb.LogEntry_ProfileChanged:

@@ -82,6 +82,7 @@ type Policy struct {
 	Features          map[Feature]bool
 	MemberLimit       int
 	HideMemberChanges *bool                   // entries about joins, removals and bans reach only the users involved
+	Listed            *bool                   // it is in the directory, see [Search.Directory]
 	Recall            *time.Duration          // how long senders can recall; 0: always
 	Retention         *time.Duration          // how long messages are kept; 0: for ever; only the app changes it
 	Roles             map[string][]Permission // what members with that title may beside their rank; none: the role is removed
@@ -99,7 +100,7 @@ func (p *Policy) encode() *pb.Policy {
 	if p == nil {
 		return nil
 	}
-	out := &pb.Policy{Join: pb.Join(p.Join), HideMemberChanges: p.HideMemberChanges, Roles: map[string]*pb.Permissions{}}
+	out := &pb.Policy{Join: pb.Join(p.Join), HideMemberChanges: p.HideMemberChanges, Listed: p.Listed, Roles: map[string]*pb.Permissions{}}
 	who, has := places(out)
 	for i := range who {
 		*who[i] = pb.Who(p.Who[Permission(i+1)])
@@ -154,7 +155,7 @@ func policyOf(p *pb.Policy) *Policy {
 		return nil
 	}
 	out := &Policy{
-		Preset: Preset(p.GetPreset()), Join: Join(p.GetJoin()), MemberLimit: int(p.GetMemberLimit()), HideMemberChanges: p.HideMemberChanges,
+		Preset: Preset(p.GetPreset()), Join: Join(p.GetJoin()), MemberLimit: int(p.GetMemberLimit()), HideMemberChanges: p.HideMemberChanges, Listed: p.Listed,
 		Recall: new(time.Duration(p.GetRecallSeconds()) * time.Second), Retention: new(time.Duration(p.GetRetentionSeconds()) * time.Second),
 		Who: map[Permission]Who{}, Features: map[Feature]bool{}, Roles: map[string][]Permission{},
 	}

@@ -115,6 +115,20 @@ func (s Search) Groups(ctx context.Context, q NameSearch) (Listed[*Info], error)
 	return listed(resp.GetFoundGroups().GetConversations(), resp.GetFoundGroups().GetNext(), infoOf), err
 }
 
+// DirectorySearch says which listed groups to find. Its zero value finds all, by name.
+type DirectorySearch struct {
+	Query        string            // words that must all occur in the name
+	Properties   map[string][]byte // JSON values that it must have, or that an array of it must contain
+	LargestFirst bool
+	Paging
+}
+
+// Directory finds the app's groups that are [Policy.Listed], as non-members see them.
+func (s Search) Directory(ctx context.Context, q DirectorySearch) (Listed[*Info], error) {
+	resp, err := read(ctx, s.link, &pb.SearchDirectory{Query: q.Query, Properties: q.Properties, LargestFirst: q.LargestFirst, After: q.After, Limit: limitOf(q.Limit)})
+	return listed(resp.GetFoundGroups().GetConversations(), resp.GetFoundGroups().GetNext(), infoOf), err
+}
+
 // FoundMember is a member of a conversation, with their profile.
 type FoundMember struct {
 	Conversation wire.ConversationID

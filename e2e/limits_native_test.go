@@ -30,7 +30,7 @@ func escapedText(n int) string { return strings.Repeat("\x01", n) }
 func (l *limitsRun) nativeCases() []limitCase {
 	group := sync.OnceValue(func() nativeBody { return l.newOfPreset("PRESET_PUBLIC", 199) })
 	return slices.Concat(l.streamCases(group), l.pollCases(group), l.scheduleCases(group), l.forwardCases(group),
-		l.threadCases(group), l.topicCases(), l.callCases(), l.roomCases(), l.reportCases(group))
+		l.threadCases(group), l.topicCases(), l.callCases(), l.roomCases(), l.reportCases(group), l.inviteCases())
 }
 
 // nativeCase is a request of the owner that succeeds, with a given text in its answer.
@@ -67,6 +67,37 @@ func (l *limitsRun) streamCases(group func() nativeBody) []limitCase {
 		l.nativeCase("append_message", "65536", func() nativeBody { return empty().with("text", text).with("end", true) }),
 		l.nativeCase("get_stream", "65536", full),
 		l.nativeCase("stop_message", "", full),
+	}
+}
+
+// inviteCases have a group for each try, because they fill it or use it up.
+func (l *limitsRun) inviteCases() []limitCase {
+	group := func() nativeBody { return l.newOfPreset("PRESET_PUBLIC", 0) }
+	invitation := func() nativeBody {
+		return group().with("users", longIDs("i", 200)).with("text", strings.Repeat("t", 1024))
+	}
+	invited := func() nativeBody {
+		body := invitation()
+		l.asOwner("invite_users", body)
+		return nativeBody{"conversation": body["conversation"]}
+	}
+	linked := func() nativeBody {
+		body := group()
+		return body.with("code", l.asOwner("create_invite_link", body)["code"])
+	}
+	guest := func(operation string, body func() nativeBody) limitCase {
+		return limitCase{"POST /v1/" + operation, "with fixture", "200 ", l.builds(func() call { return native(operation, longIDs("i", 1)[0], body()) })}
+	}
+	code := func() nativeBody { return nativeBody{"code": linked()["code"]} }
+	return []limitCase{
+		l.nativeCase("invite_users", "", invitation),
+		l.nativeCase("list_invitations", "next", func() nativeBody { return invited().with("limit", 100) }),
+		l.nativeCase("revoke_invitations", "", func() nativeBody { return invited().with("users", longIDs("i", 200)) }),
+		l.nativeCase("list_invite_links", "code", func() nativeBody { return nativeBody{"conversation": linked()["conversation"]} }),
+		l.nativeCase("revoke_invite_link", "", linked),
+		guest("answer_invitation", func() nativeBody { return invited().with("accept", true) }),
+		guest("preview_invite_link", code),
+		guest("join_by_link", code),
 	}
 }
 

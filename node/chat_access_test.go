@@ -56,6 +56,17 @@ var accessRows = [][2]string{
 	{"set_member", `{"conversation":"G","user":"ann","nickname":"x"}`},
 	{"set_member", `{"conversation":"G","user":"ann","title":""}`},
 	{"get_members", `{"conversation":"G","users":["ann"]}`},
+	{"search_directory", `{"query":"none"}`},
+	{"set_policy", `{"conversation":"G","policy":{"listed":true}}`},
+	{"create_invite_link", `{"conversation":"G"}`},
+	{"list_invite_links", `{"conversation":"G"}`},
+	{"revoke_invite_link", `{"conversation":"G","code":"LINK"}`},
+	{"preview_invite_link", `{"code":"LINK"}`},
+	{"join_by_link", `{"code":"LINK"}`},
+	{"invite_users", `{"conversation":"G","users":["joe"]}`},
+	{"list_invitations", `{"conversation":"G"}`},
+	{"answer_invitation", `{"conversation":"G","accept":true}`},
+	{"revoke_invitations", `{"conversation":"G","users":["guest"]}`},
 	{"get_messages", `{"conversation":"G","ids":["M"]}`},
 	{"react", `{"conversation":"G","id":"M","emoji":"x"}`},
 	{"list_reactors", `{"conversation":"G","id":"M","emoji":"x"}`},
@@ -139,7 +150,7 @@ var accessRows = [][2]string{
 //
 // G is a group with the preset "public", and M is a message of its member ann. "stranger" and "blocked"
 // are not members, and ann has blocked the latter. "other app" has the owner's id in another app.
-// "reads" is a success whose response has ann's message, receipts or status. Watches and set_status have
+// "reads" is a success whose response has ann's message, receipts, status, link or invitation. Watches and set_status have
 // no row: they concern only the caller, and a watch shows what list_chats and get_people show.
 func TestChatAccess(t *testing.T) {
 	testsize.Large(t)
@@ -179,6 +190,13 @@ func TestChatAccess(t *testing.T) {
 					ann.send(id, draftOf(client.Element{File: &client.Media{FileID: file}}))
 					request = strings.ReplaceAll(request, "F", file)
 				}
+				var code string
+				if strings.Contains(row[0], "invit") || row[0] == "join_by_link" { // by ann, who is a manager for these
+					s.ok(owner.Conversation(id).SetRole(s.ctx, "ann", client.RoleManager))
+					s.all(ann.Conversation(id).Group().Invite(s.ctx, 0, "SECRET", "guest"))
+					code = s.inviteLink("ann", string(id))
+					request = strings.ReplaceAll(request, "LINK", code)
+				}
 				if strings.Contains(request, "STREAM") {
 					request = strings.ReplaceAll(request, "STREAM", s.openStream("ann", string(id), "SECRET"))
 				}
@@ -187,7 +205,7 @@ func TestChatAccess(t *testing.T) {
 					app, who = other, "owner"
 				}
 				outcome, answer := s.call(app, who, row[0], strings.NewReplacer(`"G"`, fmt.Sprintf("%q", id), `"M"`, fmt.Sprintf("%q", sent.ID)).Replace(request))
-				if strings.Contains(answer, "SECRET") || strings.Contains(answer, `"audience"`) {
+				if strings.Contains(answer, "SECRET") || strings.Contains(answer, `"audience"`) || code != "" && strings.Contains(answer, code) {
 					outcome = "reads"
 				}
 				fmt.Fprintf(&out, " %s |", outcome)

@@ -21,7 +21,7 @@ import (
 
 // referenceFields name something that exists, so a marker in them would be refused or ignored.
 var referenceFields = []string{
-	"call_id", "thread", "topics",
+	"call_id", "code", "thread", "topics",
 	"conversation", "conversations", "ids", "user", "users", "members", "managers", "owner", "mentions", "targets", "reply_to", "add", "remove", "file_id",
 }
 
@@ -58,6 +58,7 @@ var markerRequests = map[string]string{
 	"remove_members.":       `{"conversation":"C","users":["guest"]}`,
 	"ban.":                  `{"conversation":"C","users":["joe"]}`,
 	"add_friend.":           `{"user":"stranger"}`,
+	"invite_users.":         `{"conversation":"C","users":["stranger"]}`,
 	"change_label.rename":   `{"shelf":"SHELF_FOLDERS","name":"label"}`,
 }
 
@@ -132,6 +133,9 @@ func (r *markerRun) newGroup(id string) *markedGroup {
 	g.names = map[string]string{"C": id, "cal": r.user, "ann": g.ann, "joe": "joe-" + id, "closed": "closed-" + id}
 	r.must(r.user, "create_conversation", `{"id":%q,"preset":"PRESET_PUBLIC","managers":[%q],"policy":{"past":true,"owner_leaves":true,"invite":"WHO_MANAGER"}}`, id, g.ann)
 	r.must(g.ann, "create_conversation", `{"id":%q,"preset":"PRESET_PUBLIC"}`, g.names["closed"])
+	r.must(g.ann, "invite_users", `{"conversation":%q,"users":[%q]}`, g.names["closed"], r.user)
+	r.must(r.user, "invite_users", `{"conversation":%q,"users":["invitee"]}`, id)
+	r.must(r.user, "create_invite_link", `{"conversation":%q}`, id)
 	pair := r.must(g.ann, "open_pair", `{"user":%q}`, r.user)
 	r.must(g.ann, "add_friend", `{"user":%q}`, r.user)
 	r.must(r.user, "decide_friend", `{"user":%q,"accept":true}`, g.ann)

@@ -27,7 +27,9 @@ var viewWeights = map[string]int{
 	"configure_room": 0, "set_attributes": 0, "change_counters": 0, "mark_viewers": 0, // these views show none of it
 	"vote":         8,
 	"begin_upload": 0, "finish_upload": 0, "prepare_forward": 0, // no view shows an upload
-	"report": 0, // only moderators see it
+	"report":       0,                          // only moderators see it
+	"join_by_link": 0, "revoke_invite_link": 0, // they need a code; answer_invitation joins in the same way
+	"revoke_invitations": 0, // no view shows it
 }
 
 // viewEvents are the steps that are not requests of the server API.

@@ -120,6 +120,9 @@ func notifyKinds() []notifyKind {
 			{"", "change_counters", `"conversation":"$chat","add":{"k":1}`},
 		}},
 		{name: "change of members", group: true, first: steps{
+			{"", "create_invite_link", `"conversation":"$chat"`},
+			{"", "invite_users", `"conversation":"$chat","users":["$dan"]`},
+			{"", "revoke_invitations", `"conversation":"$chat","users":["$dan"]`},
 			{"", "add_members", `"conversation":"$chat","users":["$dan"]`},
 			{"", "set_role", `"conversation":"$chat","user":"$dan","role":"ROLE_MANAGER"`},
 			{"", "set_member", `"conversation":"$chat","user":"$dan","nickname":"Dan"`},
@@ -230,6 +233,11 @@ func notifyStates() []notifyState {
 		{name: "then marks chats read", meanwhile: steps{{"bob", "mark_all_read", ""}}},
 		{name: "then marks threads read", meanwhile: steps{{"bob", "mark_all_read", `"threads":true`}}},
 		{name: "then joins", outside: true, meanwhile: join, only: joinable},
+		{
+			name: "then accepts an invitation", outside: true, only: joinable,
+			early:     steps{{"", "invite_users", `"conversation":"$chat","users":["$bob"]`}},
+			meanwhile: steps{{"bob", "answer_invitation", `"conversation":"$chat","accept":true`}},
+		},
 		{name: "then clears", meanwhile: clearAll},
 		{name: "then mutes", meanwhile: steps{{"bob", "set_quiet", `"quiet":true`}}},
 		{name: "then ignores", meanwhile: ignore},
@@ -263,7 +271,8 @@ var notifyExcuses = map[string][]string{
 	"Requests to join have a list of their own. An accepted one adds a member, as add_members does.": {
 		"Request.request_join", "Request.decide_join", "LogEntry.join_requested", "LogEntry.join_decided",
 	},
-	"It moves only the delivery cursor, which TestDeliveryReceipts covers.": {"Request.mark_delivered"},
+	"It moves only the delivery cursor, which TestDeliveryReceipts covers.":        {"Request.mark_delivered"},
+	"It needs a code. Joining by a link adds a member, as answer_invitation does.": {"Request.join_by_link", "Request.revoke_invite_link"},
 	"Only moderators get it.":  {"Request.report"},
 	"Only the sender gets it.": {"LogEntry.schedule_failed"},
 	"The log ends with it. The cases destroy groups and topics, but cannot read their logs afterwards.": {"LogEntry.destroyed"},

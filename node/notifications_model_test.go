@@ -137,6 +137,8 @@ func (m *notifyModel) apply(who string, req *pb.Request) {
 		m.stopRinging(true, "bob", "cat")
 	case *pb.Request_AddMembers:
 		m.member = m.member || slices.Contains(op.AddMembers.GetUsers(), "bob")
+	case *pb.Request_AnswerInvitation:
+		m.member = m.member || who == "bob" && op.AnswerInvitation.GetAccept()
 	case *pb.Request_RemoveMembers:
 		m.member = m.member && !slices.Contains(op.RemoveMembers.GetUsers(), "bob")
 	case *pb.Request_Ban:

@@ -127,6 +127,17 @@ var sampleRequests = map[string]string{
 	"remove_device":        `{"id":"phone"}`,
 	"close_session":        `{}`,
 
+	"search_directory":    `{}`,
+	"create_invite_link":  `{"conversation":"C"}`,
+	"list_invite_links":   `{"conversation":"C"}`,
+	"revoke_invite_link":  `{"conversation":"C","code":"LINK"}`,
+	"preview_invite_link": `{"code":"LINK"}`,
+	"join_by_link":        `{"code":"LINK"}`,
+	"invite_users":        `{"conversation":"C","users":["joe"]}`,
+	"list_invitations":    `{"conversation":"C"}`,
+	"answer_invitation":   `{"conversation":"C","accept":true}`,
+	"revoke_invitations":  `{"conversation":"C","users":["applicant"]}`,
+
 	"list_threads":          `{"conversation":"C"}`,
 	"follow_thread":         `{"conversation":"C","thread":"M"}`,
 	"mark_thread_read":      `{"conversation":"C","thread":"M"}`,

@@ -29,6 +29,7 @@ var ruleSetups = map[string][]ruleStep{
 		{"", "create_conversation", `{"id":"C","preset":"PRESET_PUBLIC","members":["ann"],"managers":["cal"],"owner":"olga",
 			"policy":{"past":true,"invite":"WHO_MANAGER","destroy":"WHO_MANAGER","configure":"WHO_MANAGER","appoint":"WHO_MANAGER"}}`},
 		{"applicant", "request_join", `{"conversation":"C"}`},
+		{"", "invite_users", `{"conversation":"C","users":["applicant"]}`},
 	},
 	"live room":  {{"", "create_conversation", `{"id":"C","preset":"PRESET_LIVE","policy":{"change":"WHO_MEMBER","pin":"WHO_MEMBER","appoint":"WHO_MEMBER"}}`}},
 	"plain room": {{"", "create_conversation", `{"id":"C","kind":"KIND_ROOM"}`}},
@@ -144,6 +145,7 @@ func (all *ruleScenes) scene(c *callerState) *ruleScene {
 			s.names["C"] = pair.ID
 		}
 	}
+	s.names["LINK"] = s.inviteLink("", s.names["C"])
 	s.names["STREAM"] = s.openStream(s.names["cal"], s.names["C"], "")
 	if outcome, answer := s.try(ruleStep{"cal", "send_message", `{"conversation":"C","body":"aGk=","extensible":true,"ask_receipts":true}`}); outcome == "ok" {
 		s.noteMessage(answer)

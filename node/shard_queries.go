@@ -49,6 +49,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(operations.ViewersQuery, clients, n.answerViewers),
 		query.Handle(people.CountQuery, clients, fromMemory(loginAttempts.Count)),
 		query.Handle(search.ShardQuery, searches, search.Handler(func(r *replicas.Replica) (*state.State, *search.Index) { return r.State, r.Search })),
+		query.Handle(search.DirectoryQuery, searches, answerDirectory),
 		query.Handle(auditQuery, operators, fromState(answerAudit)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),
@@ -82,6 +83,10 @@ func fromMemory[Request, Response any](answer func(Request) (Response, error)) f
 
 func answerAsk(ctx context.Context, r *replicas.Replica, h query.Header, request ask.Request) (shardclient.AskResponse, error) {
 	return shardclient.AnswerAsk(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Hooks}, h, &request)
+}
+
+func answerDirectory(ctx context.Context, r *replicas.Replica, h query.Header, request *pb.SearchDirectory) (*pb.FoundGroups, error) {
+	return operations.AnswerDirectory(ctx, r.State, h, request)
 }
 
 func answerAudit(st *state.State, _ query.Header, q audit.Query) (state.AuditPage, error) {

@@ -42,6 +42,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, attachments.FilesQuery),
 		goldenQuery(t, people.CountQuery),
 		goldenQuery(t, search.ShardQuery),
+		goldenQueryOf(t, search.DirectoryQuery, &pb.SearchDirectory{Query: "tea"}, &pb.FoundGroups{Next: "n"}),
 		goldenQuery(t, auditQuery),
 		goldenQuery(t, chat.GeneralQuery),
 		goldenQuery(t, chat.ListQuery),

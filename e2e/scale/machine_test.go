@@ -123,7 +123,7 @@ func (m *machine) env(p *process) node.Env {
 	network, logger := m.world.network, m.world.logger
 	fs := syncCountingFS{m.fs, m.meter}
 	diskOp := func() { time.Sleep(syncTime / 2) } // called before and after each sync
-	return node.Env{
+	env := node.Env{
 		Wall: clock.System, FS: fs, DiskOp: diskOp, Logger: logger,
 		Disk:    func(string) (free, total uint64, err error) { return 1 << 40, 1 << 40, nil },
 		Fatal:   func(err error) { panic(fmt.Sprintf("%s: %v", m.id, err)) },
@@ -154,6 +154,8 @@ func (m *machine) env(p *process) node.Env {
 			return cluster.Stores{Log: group, Stable: group, Snapshots: raft.NewInmemSnapshotStore()}, stores, err
 		},
 	}
+	env.Push = m.world.options.push
+	return env
 }
 
 type clientListener struct {

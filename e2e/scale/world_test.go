@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/exectest"
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
@@ -60,6 +61,7 @@ type options struct {
 	zones  int // the nodes are dealt to them in turn; 0: there are none
 	shards int // 0: one for each node
 	edges  int
+	push   *push.Options
 }
 
 // world is a cluster with its network. Only the test's goroutine may change it.

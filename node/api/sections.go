@@ -46,6 +46,18 @@ var sections = []section{
 		{"decide_join", "Decide a request to join", "conversation user"},
 		{"mark_requests_read", "Mark requests as read", ""},
 	}},
+	{"Directory and invites", "How users find a group and get in: the directory, invite links and invitations.", []entry{
+		{"search_directory", "Search the directory of groups", ""},
+		{"create_invite_link", "Create an invite link", "conversation"},
+		{"preview_invite_link", "Preview an invite link", "code"},
+		{"join_by_link", "Join by an invite link", "code"},
+		{"list_invite_links", "List invite links", "conversation"},
+		{"revoke_invite_link", "Revoke an invite link", "conversation code"},
+		{"invite_users", "Invite users", "conversation users"},
+		{"list_invitations", "List invitations", ""},
+		{"answer_invitation", "Accept or decline an invitation", "conversation"},
+		{"revoke_invitations", "Revoke invitations", "conversation users"},
+	}},
 	{"Messages", "Sending, reading, changing and forwarding messages.", []entry{
 		{"send_message", "Send a message", "conversation"},
 		{"history", "Read the history", "conversation"},

@@ -211,7 +211,7 @@ func similar(name string, known map[string]setting) string {
 
 // all lists the settings, sorted by name, each with its place in s.
 func (s *Settings) all() []setting {
-	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
+	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
 	slices.SortFunc(list, func(a, b setting) int { return strings.Compare(a.Name, b.Name) })
 	return list
 }

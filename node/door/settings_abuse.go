@@ -13,6 +13,7 @@ type AbuseSettings struct {
 	Sessions int64                    // of the app's users; 0: no limit
 
 	AppChoosesIDs     bool // clients can only propose generated ids for new conversations
+	AppListsGroups    bool // clients cannot put a conversation into the directory
 	AppWritesProfiles bool // clients cannot change their user's name, avatar and properties
 	AppCreatesClasses bool // clients can create objects only in classes that exist
 }
@@ -25,6 +26,7 @@ const (
 
 const (
 	settingIDs      = "conversation.ids"
+	settingListers  = "conversation.listers"
 	settingProfiles = "profile.writers"
 	settingClasses  = "class.creators"
 	onlyApp         = "app"
@@ -72,6 +74,8 @@ func (s *AbuseSettings) all() []setting {
 		count(SettingSessionQuota, &s.Sessions, "Quota: sessions of the app's users in the whole cluster. Further sign-ins have to wait. 0: no limit."),
 		numbered(settingIDs, func(i int) { s.AppChoosesIDs = i == 1 },
 			"Who can choose the id of a new conversation. With app, users get only the random ids that the clients generate.", "anyone", onlyApp),
+		numbered(settingListers, func(i int) { s.AppListsGroups = i == 1 },
+			"Who can put a group into the directory: whoever may change its policy, or only the app's back end.", "owners", onlyApp),
 		numbered(settingProfiles, func(i int) { s.AppWritesProfiles = i == 1 },
 			"Who can change the name, avatar and properties in a user's profile: that user too, or only the app's back end.", "user", onlyApp),
 		numbered(settingClasses, func(i int) { s.AppCreatesClasses = i == 1 },

@@ -30,7 +30,8 @@ type batch struct {
 	record []byte // scratch
 	cached []byte // scratch
 
-	rangeDeletions int // since the last flush that they caused
+	reads, writes  uint64 // of rows, since the last commit
+	rangeDeletions int    // since the last flush that they caused
 }
 
 // begin starts the hash chain of an entry. The chain's link is
@@ -57,6 +58,7 @@ func (b *batch) link(kind byte, key, value []byte) {
 	if !b.Owns(KeySlot(key)) {
 		b.Fail(fmt.Errorf("bug: a write to slot %d, which is outside of %s", KeySlot(key), b.rng))
 	}
+	b.writes++
 	var head [9]byte
 	head[0] = kind
 	binary.BigEndian.PutUint32(head[1:], uint32(len(key)))
@@ -99,6 +101,7 @@ func (b *batch) Failed() error { return b.err }
 
 // Get implements [Reader].
 func (b *batch) Get(key []byte) []byte {
+	b.reads++
 	if r := b.own.find(key); r != nil {
 		return r.value
 	}
@@ -273,6 +276,7 @@ func (b *batch) iterator(lo, hi []byte) iterator {
 }
 
 func (b *batch) value(it iterator) []byte {
+	b.reads++
 	v, err := it.ValueAndErr()
 	if err != nil {
 		b.Fail(fmt.Errorf("read a row: %w", err))

@@ -13,7 +13,7 @@ import (
 // subjects', and on disk: add at the end, never renumber.
 type OutboxKind uint8
 
-const outboxKindEnd OutboxKind = 16 // is above all kinds
+const outboxKindEnd OutboxKind = 17 // is above all kinds
 
 // toUser tells whether rows of the kind go from the conversation to the user that
 // they name, or the other way round.

@@ -75,6 +75,9 @@ func (t *Txn) Now() int64 { return t.Stamp }
 
 // commit writes the record and ends the batch. The txn is empty after it.
 func (t *Txn) commit(r Record) error {
+	t.core.rowsRead.Add(t.reads)
+	t.core.rowsWritten.Add(t.writes)
+	t.reads, t.writes = 0, 0
 	if err := t.batch.commit(t.core.recordKey, r); err != nil {
 		return err
 	}

@@ -43,6 +43,8 @@ type Source struct {
 	recordKey  []byte
 	settle     func() (applied uint64, err error) // hands the store what was applied
 	shared     atomic.Pointer[rowMemory]          // of the last commit; nil: the shard is not open
+
+	rowsRead, rowsWritten atomic.Uint64
 }
 
 func newSource(db *pebble.DB, slots wire.SlotRange) *Source {
@@ -58,6 +60,10 @@ func ViewOf(db *pebble.DB, slots wire.SlotRange) (*View, error) {
 // Slots returns the shard's slots.
 func (s *Source) Slots() wire.SlotRange { return s.slots }
 
+// RowCounts returns how many rows apply and queries have read, and apply has written or deleted. A row
+// that is looked up in the store counts twice, and one that a cache of decoded rows has does not count.
+func (s *Source) RowCounts() (read, written uint64) { return s.rowsRead.Load(), s.rowsWritten.Load() }
+
 // End returns the first key after the shard's.
 func (s *Source) End() []byte { return s.end }
 
@@ -71,7 +77,8 @@ type View struct {
 	lo, hi []byte     // the iterator's bounds: the shard
 	memory *rowMemory // nil: there is none for this record
 	record Record
-	scans  int // under way: they narrow the bounds, so a point read may miss its row
+	scans  int    // under way: they narrow the bounds, so a point read may miss its row
+	reads  uint64 // of rows
 	pace   func() error
 	err    error
 }
@@ -169,6 +176,7 @@ func (s *Source) storedRecord() (r Record, _ error) {
 
 // Close returns the first error of all that was read.
 func (v *View) Close() error {
+	v.source.rowsRead.Add(v.reads)
 	if err := v.it.Close(); err != nil {
 		v.Fail(fmt.Errorf("close an iterator of the state: %w", err))
 	}
@@ -205,6 +213,7 @@ func (v *View) mayRead(key []byte) bool {
 
 // Get implements [Reader].
 func (v *View) Get(key []byte) []byte {
+	v.reads++
 	if !v.mayRead(key) {
 		return nil
 	}
@@ -295,6 +304,7 @@ func (v *View) endScan() {
 }
 
 func (v *View) value() []byte {
+	v.reads++
 	b, err := v.it.ValueAndErr()
 	if err != nil {
 		v.Fail(fmt.Errorf("read a row: %w", err))

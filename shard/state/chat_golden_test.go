@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -66,6 +66,8 @@ func chatCommands() []kernel.Command {
 		full(&CreateConversation{}), send, edit, full(&BlockMembers{}),
 		full(&StartCall{}), full(&AnswerCall{}),
 		full(&ConfigureRoom{}), full(&SetAttributes{}), full(&ChangeCounters{}),
+		full(&CreateInviteLink{}), full(&RevokeInviteLink{}), full(&JoinByLink{}), full(&InviteUsers{}), full(&AnswerInvitation{}), full(&RevokeInvitations{}),
+		&CreateConversation{ID: "tea", More: &Founding{Defaults: &PolicyChange{On: FeatureListed, SlowMillis: new(int64(7))}}},
 		full(&BeginCopy{}), full(&AddMerged{}), full(&RemoveMembers{}),
 		full(&HoldFiles{}), &AddMerged{FileRef: FileRef{"tea", "m1"}, Messages: []MergedMessage{{Position: 1}, {Position: 2, Editor: "eve", Forwarded: true}}},
 		full(&BeginUpload{}), full(&AddFilePart{}), full(&FinishUpload{}), full(&DropFile{}), full(&SendMessage{}), full(&EditMessage{}),
@@ -89,6 +91,7 @@ func chatRows() []formed {
 		full(&Charter{}), full(&MemberMore{}), full(&MessageMore{}), full(&Application{}), full(&Reaction{}), full(&extensionList{}), full(&seqList{}),
 		full(&Call{}), full(&userCalls{}), &MessageMore{Carried: Carried{Traits: TraitCall}, Call: full(&Call{})},
 		full(&roomSettings{}), full(&countersRow{}),
+		full(&Invite{}),
 		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
 		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),
 		full(&replyRow{}), full(&threadRow{}), full(&ThreadCursor{}), &topicRow{Marked: 7}, full(&TopicEvent{}), full(&topicSettings{}), full(&joinMark{}),

@@ -91,6 +91,14 @@ const (
 	kindMovePresence kernel.Kind = 96
 	kindSetFriend    kernel.Kind = 97
 
+	// Of invite links and invitations.
+	kindCreateInviteLink  kernel.Kind = 200
+	kindRevokeInviteLink  kernel.Kind = 201
+	kindJoinByLink        kernel.Kind = 202
+	kindInviteUsers       kernel.Kind = 203
+	kindAnswerInvitation  kernel.Kind = 204
+	kindRevokeInvitations kernel.Kind = 205
+
 	// Of calls.
 	kindStartCall  kernel.Kind = 120
 	kindAnswerCall kernel.Kind = 121
@@ -233,6 +241,14 @@ var commandTable = [...]commandSpec{
 	kindSetStatus:    {"SetStatus", 8, byClients, empty[SetStatus]},
 	kindMovePresence: {"MovePresence", 8, byClients, empty[MovePresence]},
 	kindSetFriend:    {"SetFriend", 8, byClients, empty[SetFriend]},
+
+	// Invite links and invitations.
+	kindCreateInviteLink:  {"CreateInviteLink", 22, byClients, empty[CreateInviteLink]},
+	kindRevokeInviteLink:  {"RevokeInviteLink", 22, byClients | onFullDisk, empty[RevokeInviteLink]},
+	kindJoinByLink:        {"JoinByLink", 22, byClients, empty[JoinByLink]},
+	kindInviteUsers:       {"InviteUsers", 22, byClients, empty[InviteUsers]},
+	kindAnswerInvitation:  {"AnswerInvitation", 22, byClients, empty[AnswerInvitation]},
+	kindRevokeInvitations: {"RevokeInvitations", 22, byClients | onFullDisk, empty[RevokeInvitations]},
 
 	// Calls.
 	kindStartCall:  {"StartCall", 13, byClients, empty[StartCall]},

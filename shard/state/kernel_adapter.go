@@ -154,6 +154,8 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 		return sweepTopics(t, w.Row)
 	case timerStream:
 		sweepStream(t, w.Row)
+	case timerInvite:
+		sweepInvite(t, w.Row)
 	case timerBanned:
 		sweepBanned(t, w.Row)
 	case timerQuiet:
@@ -191,6 +193,8 @@ func (s *subjects) Take(o *kernel.OutboxRow) bool {
 		return takeCallStop(t, o)
 	case OutboxDecision:
 		return takeDecision(t, o)
+	case outboxInvitation:
+		return takeInvitation(t, o)
 	case OutboxBond:
 		return takeBond(t, o)
 	case document.OutboxFreed:

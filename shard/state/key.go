@@ -56,6 +56,12 @@ const (
 	tableTopicSettings byte = 0x3b // | user |                 what a member has chosen in this topic
 	tableJoinMark      byte = 0x3c // | offset in the community, 8 |  where this topic stood when users joined
 
+	// The directory, invite links and invitations; root is the conversation, or in the last the user.
+	tableDirectory      byte = 0x55 // -                 the conversation is listed: directory.go
+	tableInviteLink     byte = 0x56 // | secret |        invite.go
+	tableInvitation     byte = 0x57 // | user |
+	tableUserInvitation byte = 0x58 // | conversation |  the user has an invitation there
+
 	// Attributes, counters and the settings of rooms. The keys begin like those above.
 	tableRoomSettings byte = 0x5b // -  message budget and writers
 	tableAttribute    byte = 0x5c // | key |

@@ -63,6 +63,7 @@ const (
 	EntryLetIn           EntryKind = 74 // user log: and does not any more
 	EntryApplied         EntryKind = 75 // user log: requests to join Conversation are others; Actor has asked, with Reason, at Until
 	EntryDecided         EntryKind = 76 // user log: their request to join Conversation was accepted or, with Expired, refused, with Reason, at Until
+	EntryInvitation      EntryKind = 96 // user log: Actor has invited them to Conversation, until Until; 0: their invitation has ended
 	EntryContact         EntryKind = 77 // user log: Users[0] has the [Relation] Login to the user now, or the user keeps something else about them
 	EntryProfile         EntryKind = 78 // user log: the profile is another
 	EntryPulse           EntryKind = 79 // of a [ChangeFeed]

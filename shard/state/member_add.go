@@ -44,23 +44,28 @@ func (c *AddMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := mayAdd(t, conv, joins); r.Refusal != kernel.None {
 		return r
 	}
+	return roster{conv, t}.admit(users)
+}
+
+// admit adds those of some users who can be added, for an actor who is allowed to.
+func (c roster) admit(users []wire.UserID) kernel.Result {
+	t, conv := c.t, c.conversation
 	if outboxFull(t, conv, users) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the members")
 	}
-	members := roster{conv, t}
-	added, skipped := members.addable(users)
+	added, skipped := c.addable(users)
 	switch whole := conv.info.Policy.creatorOwns(); {
 	case len(users) == 1 && len(skipped) == 1 && skipped[0].Refusal != kernel.Exists:
 		return kernel.Refuse(skipped[0].Refusal, "")
 	case whole && slices.ContainsFunc(skipped, func(u kernel.UserResult) bool { return u.Refusal == kernel.Limit }):
 		return kernel.Refuse(kernel.Limit, "there is no room for all of them")
 	}
-	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.info.Updated, Users: skipped}
+	result := kernel.Result{Conversation: c.id(), Timestamp: conv.info.Updated, Users: skipped}
 	if len(added) > 0 {
 		result.Timestamp = conv.update(t)
-		result.Offset = members.add(added, func(u wire.UserID) Role {
+		result.Offset = c.add(added, func(u wire.UserID) Role {
 			if conv.info.Policy.creatorOwns() {
-				return members.roleOnReturn(u)
+				return c.roleOnReturn(u)
 			}
 			return RoleMember
 		})
@@ -142,6 +147,7 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 			c.enrol(m)
 		}
 		applicants(c).decide(u, true, "")
+		c.endInvitation(u)
 		outboxMembership(c.t, c.conversation, membershipChange{user: u, member: true, offset: offset, stamp: c.info.Updated, by: c.t.Header.Actor})
 	}
 	c.indexIfGrown(len(users))

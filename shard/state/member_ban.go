@@ -148,6 +148,7 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 		c.t.SetTimer(row.Until, timerBanned, key)
 	}
 	applicants(c).decide(user, false, terms.Reason)
+	c.endInvitation(user)
 	return kernel.None
 }
 

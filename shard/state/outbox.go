@@ -16,6 +16,7 @@ const (
 	OutboxChat       kernel.OutboxKind = 7  // conversation to user: it is warm, or how it stands for them
 	OutboxApplicants kernel.OutboxKind = 8  // conversation to user: whether requests to join wait for their decision
 	OutboxDecision   kernel.OutboxKind = 9  // conversation to user: what was decided on their request
+	outboxInvitation kernel.OutboxKind = 16 // conversation to user: they are invited, or no longer
 	OutboxBond       kernel.OutboxKind = 10 // pair to user: how they stand with the other
 	OutboxCalls      kernel.OutboxKind = 13 // conversation to user: which of their calls have changed, and whether one rings
 	OutboxCallStop   kernel.OutboxKind = 14 // user to conversation: a block or ban stops calls that ring there

@@ -230,6 +230,7 @@ func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Resu
 		conv.info.Grace = conv.graceFor(policy.RetentionMillis, c.GraceMillis, t.Stamp)
 	}
 	conv.info.Policy = policy
+	conv.updateDirectory(t, old.Has(FeatureListed))
 	if old.Charter == nil {
 		roster{conv, t}.findOfficers()
 	}
@@ -261,7 +262,7 @@ func (c *SetPolicy) allowed(t *txn, conv *conversation) kernel.Result {
 		return refuseTopic(conv)
 	case isReserved(conv.id()) && !IsPair(conv.id()) && !conv.isTopic():
 		return kernel.Refuse(kernel.Invalid, "this conversation has no policy to change")
-	case (conv.info.Unique || IsPair(conv.id())) && c.Change.Join != 0:
+	case (conv.info.Unique || IsPair(conv.id())) && (c.Change.Join != 0 || c.Change.On&FeatureListed != 0):
 		return kernel.Refuse(kernel.Invalid, "who is in this conversation is what it is: nobody joins")
 	default:
 		return kernel.Result{}

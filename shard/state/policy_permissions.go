@@ -45,6 +45,7 @@ const (
 	FeatureManagers
 	FeatureOwnerLeaves
 	FeatureHideMemberChanges // turns [Policy.Notices] off; format level 13
+	FeatureListed            // it is in the directory, and so findable; format level 22
 	featureEnd
 )
 

@@ -25,7 +25,7 @@ import (
 //
 // Other data is treated by what its time means:
 //
-//   - Durations start again: mutes, bans, ringing calls, streams and a room's grace period. A mute's
+//   - Durations start again: mutes, bans, invites, ringing calls, streams and a room's grace period. A mute's
 //     start is read from the log's changes. If those have future times, a mute that began after a
 //     rewind can be shortened, by at most the length of the jump.
 //   - The times in chat lists, drafts, memberships and read marks of requests move to the present.

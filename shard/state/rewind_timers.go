@@ -22,6 +22,8 @@ func (s *subjects) RepairTimer(w kernel.Timer) int64 {
 		}
 	case timerStream:
 		return repairStream(t, w)
+	case timerInvite:
+		return repairInvite(t, w)
 	case timerCall:
 		return repairCall(t, w)
 	case timerRoom:

@@ -155,6 +155,14 @@ func (s *rowScenario) writeGroups() {
 		s.done("", &HoldFiles{Conversation: "club", Report: "r1", IDs: []string{"f2"}})
 	}
 
+	if s.level >= 22 {
+		s.done(forgotten, &SetPolicy{Conversation: "club", Change: PolicyChange{On: FeatureListed}})
+		s.done(forgotten, &CreateInviteLink{Conversation: "club", Secret: "secret", Millis: dayMillis})
+		s.done(forgotten, &InviteUsers{Conversation: "club", Users: []wire.UserID{"guest"}, Text: string(forgotten), Millis: dayMillis})
+		s.done("ann", &CreateConversation{ID: "party", Preset: PresetBasic})
+		s.done("ann", &InviteUsers{Conversation: "party", Users: []wire.UserID{forgotten}, Millis: dayMillis})
+	}
+
 	s.done("ann", &CreateConversation{ID: "hall", Preset: PresetRoom})
 	if s.level >= 13 {
 		s.done("ann", &ConfigureRoom{Conversation: "hall", Budget: new(int64(40)), SetWriters: true, Writers: WhoMember})

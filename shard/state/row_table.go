@@ -199,6 +199,24 @@ var rowTable = [256]rowKind{
 		retention:    kept("it is about a user, not about a message"),
 		scrub:        (*scrubber).decisionReason,
 	},
+	tableDirectory: {
+		name: "Directory", owner: ownerConversation, restore: restoreFirst,
+		user:         namesNoUser("it is a marker"),
+		conversation: rule{action: deleteIfPresent},
+		retention:    kept("it is about the conversation, not about a message"),
+	},
+	tableInviteLink: {
+		name: "InviteLink", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{owns: inviteIsUsers},
+		conversation: rule{action: deleteIfPresent},
+		retention:    rule{expireByTimer, "a timer deletes a link that has an end"},
+	},
+	tableInvitation: {
+		name: "Invitation", owner: ownerConversation, restore: restoreFirst,
+		user:         userRule{owns: inviteIsUsers},
+		conversation: rule{action: deleteIfPresent},
+		retention:    rule{expireByTimer, "a timer deletes it when it expires, also if it was declined"},
+	},
 	tableOfficer: {
 		name: "Officer", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser},
@@ -327,6 +345,12 @@ var rowTable = [256]rowKind{
 		user:         userRule{owns: rootIsUser, names: usersInMembership},
 		conversation: kept("it becomes a tombstone, so that a late outbox row changes nothing"),
 		retention:    kept("it is not about a message"),
+	},
+	tableUserInvitation: {
+		name: "UserInvitation", owner: ownerUser, restore: restoreFirst,
+		user:         userRule{owns: rootIsUser},
+		conversation: kept("it holds only the id, lists leave it out, and it expires"),
+		retention:    rule{expireByTimer, "a timer deletes it when the invitation expires"},
 	},
 	tableUserBlock: {
 		name: "UserBlock", owner: ownerUser, restore: restoreFirst,

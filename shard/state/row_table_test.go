@@ -183,6 +183,12 @@ func TestRetentionDoesWhatRowKindsSay(t *testing.T) {
 func TestRestoreOfEveryTableByte(t *testing.T) {
 	for table := byte(1); table < 0x70; table++ {
 		o, ok := OwnerOf(kernel.ScopeOf("app", "root").Key(nil, table))
+		if tableDirectory <= table && table <= tableUserInvitation { // no backup has these before level 22
+			if !ok || o.Pass() != 1 || (o.User != "") != (table == tableUserInvitation) {
+				t.Errorf("table %#x: owner %+v, %v, in pass %d; want pass 1", table, o, ok, o.Pass())
+			}
+			continue
+		}
 		if table == tableMerged || table == tableHold || table == tableUnreadThread || table >= tableRoomSettings && table <= tableCounters { // no backup has these before level 13
 			if !ok || o.Pass() != 1 || o.Conversation == "" {
 				t.Errorf("table %#x: owner %+v, %v, in pass %d; want a conversation's, in pass 1", table, o, ok, o.Pass())

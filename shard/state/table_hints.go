@@ -25,6 +25,8 @@ func tableHints() *kernel.TableHints {
 		tableBanned:     filtered,
 		tableMuted:      filtered,
 		tableApplicant:  {Filter: kernel.FilterSubject},
+		tableInvitation: {Filter: kernel.FilterSubject},
+		tableDirectory:  listed,
 		tableOfficer:    {Filter: kernel.FilterSubject},
 		tableNotes:      cached,
 		tableDirty:      {Cached: true, Filter: kernel.FilterKey, Listed: true},

@@ -242,14 +242,14 @@ func (c *conversation) destroyTopics(t *txn) {
 func (p *Policy) ofTopic() Policy {
 	topic, charter := *p, p.Chartered()
 	topic.Join, topic.Invite, topic.Receipts, topic.Charter = WhoApp, WhoApp, 0, &charter
-	charter.Features &^= FeatureFindable | FeatureApproval
+	charter.Features &^= FeatureFindable | FeatureListed | FeatureApproval
 	*charter.who(MayDestroy) = WhoManager
 	return topic
 }
 
 // concernsMembership reports whether a change sets something that a topic leaves to its community.
 func (c *PolicyChange) concernsMembership() bool {
-	return c.Join != 0 || c.MemberLimit != 0 || len(c.Roles) > 0 || (c.On|c.Off)&(FeatureFindable|FeatureManagers|FeatureOwnerLeaves|FeatureHideMemberChanges) != 0 ||
+	return c.Join != 0 || c.MemberLimit != 0 || len(c.Roles) > 0 || (c.On|c.Off)&(FeatureFindable|FeatureListed|FeatureManagers|FeatureOwnerLeaves|FeatureHideMemberChanges) != 0 ||
 		slices.ContainsFunc(c.Rights, func(r Right) bool {
 			return slices.Contains([]Permission{MayInvite, MayRemove, MayBan, MayApprove, MayDestroy, MayAppoint}, r.May)
 		})

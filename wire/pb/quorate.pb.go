@@ -2247,6 +2247,16 @@ type Request struct {
 	//	*Request_ListBans
 	//	*Request_SetMember
 	//	*Request_GetMembers
+	//	*Request_SearchDirectory
+	//	*Request_CreateInviteLink
+	//	*Request_ListInviteLinks
+	//	*Request_RevokeInviteLink
+	//	*Request_PreviewInviteLink
+	//	*Request_JoinByLink
+	//	*Request_InviteUsers
+	//	*Request_ListInvitations
+	//	*Request_AnswerInvitation
+	//	*Request_RevokeInvitations
 	//	*Request_GetMessages
 	//	*Request_React
 	//	*Request_ListReactors
@@ -2718,6 +2728,96 @@ func (x *Request) GetGetMembers() *GetMembers {
 	if x != nil {
 		if x, ok := x.Op.(*Request_GetMembers); ok {
 			return x.GetMembers
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetSearchDirectory() *SearchDirectory {
+	if x != nil {
+		if x, ok := x.Op.(*Request_SearchDirectory); ok {
+			return x.SearchDirectory
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetCreateInviteLink() *CreateInviteLink {
+	if x != nil {
+		if x, ok := x.Op.(*Request_CreateInviteLink); ok {
+			return x.CreateInviteLink
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListInviteLinks() *ListInviteLinks {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListInviteLinks); ok {
+			return x.ListInviteLinks
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetRevokeInviteLink() *RevokeInviteLink {
+	if x != nil {
+		if x, ok := x.Op.(*Request_RevokeInviteLink); ok {
+			return x.RevokeInviteLink
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetPreviewInviteLink() *PreviewInviteLink {
+	if x != nil {
+		if x, ok := x.Op.(*Request_PreviewInviteLink); ok {
+			return x.PreviewInviteLink
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetJoinByLink() *JoinByLink {
+	if x != nil {
+		if x, ok := x.Op.(*Request_JoinByLink); ok {
+			return x.JoinByLink
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetInviteUsers() *InviteUsers {
+	if x != nil {
+		if x, ok := x.Op.(*Request_InviteUsers); ok {
+			return x.InviteUsers
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetListInvitations() *ListInvitations {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ListInvitations); ok {
+			return x.ListInvitations
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetAnswerInvitation() *AnswerInvitation {
+	if x != nil {
+		if x, ok := x.Op.(*Request_AnswerInvitation); ok {
+			return x.AnswerInvitation
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetRevokeInvitations() *RevokeInvitations {
+	if x != nil {
+		if x, ok := x.Op.(*Request_RevokeInvitations); ok {
+			return x.RevokeInvitations
 		}
 	}
 	return nil
@@ -3596,6 +3696,47 @@ type Request_GetMembers struct {
 	GetMembers *GetMembers `protobuf:"bytes,46,opt,name=get_members,json=getMembers,proto3,oneof"`
 }
 
+type Request_SearchDirectory struct {
+	// The directory, invite links and invitations.
+	SearchDirectory *SearchDirectory `protobuf:"bytes,195,opt,name=search_directory,json=searchDirectory,proto3,oneof"`
+}
+
+type Request_CreateInviteLink struct {
+	CreateInviteLink *CreateInviteLink `protobuf:"bytes,196,opt,name=create_invite_link,json=createInviteLink,proto3,oneof"`
+}
+
+type Request_ListInviteLinks struct {
+	ListInviteLinks *ListInviteLinks `protobuf:"bytes,197,opt,name=list_invite_links,json=listInviteLinks,proto3,oneof"`
+}
+
+type Request_RevokeInviteLink struct {
+	RevokeInviteLink *RevokeInviteLink `protobuf:"bytes,198,opt,name=revoke_invite_link,json=revokeInviteLink,proto3,oneof"`
+}
+
+type Request_PreviewInviteLink struct {
+	PreviewInviteLink *PreviewInviteLink `protobuf:"bytes,199,opt,name=preview_invite_link,json=previewInviteLink,proto3,oneof"`
+}
+
+type Request_JoinByLink struct {
+	JoinByLink *JoinByLink `protobuf:"bytes,200,opt,name=join_by_link,json=joinByLink,proto3,oneof"`
+}
+
+type Request_InviteUsers struct {
+	InviteUsers *InviteUsers `protobuf:"bytes,201,opt,name=invite_users,json=inviteUsers,proto3,oneof"`
+}
+
+type Request_ListInvitations struct {
+	ListInvitations *ListInvitations `protobuf:"bytes,202,opt,name=list_invitations,json=listInvitations,proto3,oneof"`
+}
+
+type Request_AnswerInvitation struct {
+	AnswerInvitation *AnswerInvitation `protobuf:"bytes,203,opt,name=answer_invitation,json=answerInvitation,proto3,oneof"`
+}
+
+type Request_RevokeInvitations struct {
+	RevokeInvitations *RevokeInvitations `protobuf:"bytes,204,opt,name=revoke_invitations,json=revokeInvitations,proto3,oneof"`
+}
+
 type Request_GetMessages struct {
 	// What messages carry.
 	GetMessages *GetMessages `protobuf:"bytes,47,opt,name=get_messages,json=getMessages,proto3,oneof"`
@@ -4002,6 +4143,26 @@ func (*Request_SetMember) isRequest_Op() {}
 
 func (*Request_GetMembers) isRequest_Op() {}
 
+func (*Request_SearchDirectory) isRequest_Op() {}
+
+func (*Request_CreateInviteLink) isRequest_Op() {}
+
+func (*Request_ListInviteLinks) isRequest_Op() {}
+
+func (*Request_RevokeInviteLink) isRequest_Op() {}
+
+func (*Request_PreviewInviteLink) isRequest_Op() {}
+
+func (*Request_JoinByLink) isRequest_Op() {}
+
+func (*Request_InviteUsers) isRequest_Op() {}
+
+func (*Request_ListInvitations) isRequest_Op() {}
+
+func (*Request_AnswerInvitation) isRequest_Op() {}
+
+func (*Request_RevokeInvitations) isRequest_Op() {}
+
 func (*Request_GetMessages) isRequest_Op() {}
 
 func (*Request_React) isRequest_Op() {}
@@ -4184,6 +4345,10 @@ type Response struct {
 	//	*Response_ConversationList
 	//	*Response_Asked
 	//	*Response_JoinRequests
+	//	*Response_InviteLink
+	//	*Response_InviteLinks
+	//	*Response_JoinedByLink
+	//	*Response_Invitations
 	//	*Response_Bans
 	//	*Response_Users
 	//	*Response_Extensions
@@ -4400,6 +4565,42 @@ func (x *Response) GetJoinRequests() *JoinRequestPage {
 	if x != nil {
 		if x, ok := x.Result.(*Response_JoinRequests); ok {
 			return x.JoinRequests
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetInviteLink() *InviteLink {
+	if x != nil {
+		if x, ok := x.Result.(*Response_InviteLink); ok {
+			return x.InviteLink
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetInviteLinks() *InviteLinkPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_InviteLinks); ok {
+			return x.InviteLinks
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetJoinedByLink() *JoinedByLink {
+	if x != nil {
+		if x, ok := x.Result.(*Response_JoinedByLink); ok {
+			return x.JoinedByLink
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetInvitations() *InvitationPage {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Invitations); ok {
+			return x.Invitations
 		}
 	}
 	return nil
@@ -4725,6 +4926,22 @@ type Response_JoinRequests struct {
 	JoinRequests *JoinRequestPage `protobuf:"bytes,22,opt,name=join_requests,json=joinRequests,proto3,oneof"`
 }
 
+type Response_InviteLink struct {
+	InviteLink *InviteLink `protobuf:"bytes,88,opt,name=invite_link,json=inviteLink,proto3,oneof"`
+}
+
+type Response_InviteLinks struct {
+	InviteLinks *InviteLinkPage `protobuf:"bytes,89,opt,name=invite_links,json=inviteLinks,proto3,oneof"`
+}
+
+type Response_JoinedByLink struct {
+	JoinedByLink *JoinedByLink `protobuf:"bytes,90,opt,name=joined_by_link,json=joinedByLink,proto3,oneof"`
+}
+
+type Response_Invitations struct {
+	Invitations *InvitationPage `protobuf:"bytes,91,opt,name=invitations,proto3,oneof"`
+}
+
 type Response_Bans struct {
 	Bans *BanPage `protobuf:"bytes,23,opt,name=bans,proto3,oneof"`
 }
@@ -4868,6 +5085,14 @@ func (*Response_ConversationList) isResponse_Result() {}
 func (*Response_Asked) isResponse_Result() {}
 
 func (*Response_JoinRequests) isResponse_Result() {}
+
+func (*Response_InviteLink) isResponse_Result() {}
+
+func (*Response_InviteLinks) isResponse_Result() {}
+
+func (*Response_JoinedByLink) isResponse_Result() {}
+
+func (*Response_Invitations) isResponse_Result() {}
 
 func (*Response_Bans) isResponse_Result() {}
 
@@ -5048,7 +5273,7 @@ type CreateConversation struct {
 	Properties    map[string][]byte `protobuf:"bytes,6,rep,name=properties,proto3" json:"properties,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // your own data: up to 100 JSON values, 16 KiB together
 	TtlSeconds    uint32            `protobuf:"varint,7,opt,name=ttl_seconds,json=ttlSeconds,proto3" json:"ttl_seconds,omitempty"`                                                        // the lifetime of a temporary conversation, at most 30 days; 0: 1 day
 	Join          Join              `protobuf:"varint,8,opt,name=join,proto3,enum=quorate.v1.Join" json:"join,omitempty"`                                                                 // JOIN_ANYONE or JOIN_INVITED. Chat rooms are always open; unique and temporary conversations never are
-	Preset        Preset            `protobuf:"varint,9,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                                                           // the initial policy, instead of a kind
+	Preset        Preset            `protobuf:"varint,9,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"`                                                           // the initial policy, instead of a kind. The app settings "conversation.defaults.*" change it
 	Policy        *Policy           `protobuf:"bytes,10,opt,name=policy,proto3" json:"policy,omitempty"`                                                                                  // overrides parts of the kind's or the preset's policy
 	Managers      []string          `protobuf:"bytes,11,rep,name=managers,proto3" json:"managers,omitempty"`                                                                              // members who are managers from the start
 	Owner         string            `protobuf:"bytes,12,opt,name=owner,proto3" json:"owner,omitempty"`                                                                                    // the member who owns it, when the app creates it
@@ -7864,6 +8089,7 @@ type LogEntry struct {
 	//	*LogEntry_Blocked
 	//	*LogEntry_JoinRequested
 	//	*LogEntry_JoinDecided
+	//	*LogEntry_InvitationChanged
 	//	*LogEntry_ContactChanged
 	//	*LogEntry_ProfileChanged
 	//	*LogEntry_CallChanged
@@ -8283,6 +8509,15 @@ func (x *LogEntry) GetJoinDecided() *JoinRequest {
 	return nil
 }
 
+func (x *LogEntry) GetInvitationChanged() *InvitationChanged {
+	if x != nil {
+		if x, ok := x.What.(*LogEntry_InvitationChanged); ok {
+			return x.InvitationChanged
+		}
+	}
+	return nil
+}
+
 func (x *LogEntry) GetContactChanged() *Contact {
 	if x != nil {
 		if x, ok := x.What.(*LogEntry_ContactChanged); ok {
@@ -8490,6 +8725,10 @@ type LogEntry_JoinDecided struct {
 	JoinDecided *JoinRequest `protobuf:"bytes,36,opt,name=join_decided,json=joinDecided,proto3,oneof"` // in a user's log: their request to join was decided
 }
 
+type LogEntry_InvitationChanged struct {
+	InvitationChanged *InvitationChanged `protobuf:"bytes,195,opt,name=invitation_changed,json=invitationChanged,proto3,oneof"` // in a user's log: they were invited, or their invitation has ended
+}
+
 type LogEntry_ContactChanged struct {
 	ContactChanged *Contact `protobuf:"bytes,37,opt,name=contact_changed,json=contactChanged,proto3,oneof"` // in a user's log: a friendship, request or block has changed. Read the details with get_people
 }
@@ -8587,6 +8826,8 @@ func (*LogEntry_Blocked) isLogEntry_What() {}
 func (*LogEntry_JoinRequested) isLogEntry_What() {}
 
 func (*LogEntry_JoinDecided) isLogEntry_What() {}
+
+func (*LogEntry_InvitationChanged) isLogEntry_What() {}
 
 func (*LogEntry_ContactChanged) isLogEntry_What() {}
 
@@ -11119,10 +11360,13 @@ type Policy struct {
 	OwnerLeaves *bool                  `protobuf:"varint,24,opt,name=owner_leaves,json=ownerLeaves,proto3,oneof" json:"owner_leaves,omitempty"`            // the owner may leave
 	// Entries about joins, removals and bans reach only the users involved. The app sees them too. The member list stays
 	// readable, and turning this off reveals earlier entries.
-	HideMemberChanges *bool   `protobuf:"varint,96,opt,name=hide_member_changes,json=hideMemberChanges,proto3,oneof" json:"hide_member_changes,omitempty"`
-	MemberLimit       *uint32 `protobuf:"varint,25,opt,name=member_limit,json=memberLimit,proto3,oneof" json:"member_limit,omitempty"`                // the maximum number of members
-	RecallSeconds     *uint32 `protobuf:"varint,26,opt,name=recall_seconds,json=recallSeconds,proto3,oneof" json:"recall_seconds,omitempty"`          // how long senders can recall; 0: always
-	RetentionSeconds  *uint32 `protobuf:"varint,27,opt,name=retention_seconds,json=retentionSeconds,proto3,oneof" json:"retention_seconds,omitempty"` // how long messages are kept; 0: for ever; only the app changes it
+	HideMemberChanges *bool `protobuf:"varint,96,opt,name=hide_member_changes,json=hideMemberChanges,proto3,oneof" json:"hide_member_changes,omitempty"`
+	// It is in the app's directory, see SearchDirectory, and findable whatever "findable" says. Direct chats, topics and
+	// unique conversations cannot be listed. The app setting "conversation.listers" can reserve listing for the app.
+	Listed           *bool   `protobuf:"varint,195,opt,name=listed,proto3,oneof" json:"listed,omitempty"`
+	MemberLimit      *uint32 `protobuf:"varint,25,opt,name=member_limit,json=memberLimit,proto3,oneof" json:"member_limit,omitempty"`                // the maximum number of members
+	RecallSeconds    *uint32 `protobuf:"varint,26,opt,name=recall_seconds,json=recallSeconds,proto3,oneof" json:"recall_seconds,omitempty"`          // how long senders can recall; 0: always
+	RetentionSeconds *uint32 `protobuf:"varint,27,opt,name=retention_seconds,json=retentionSeconds,proto3,oneof" json:"retention_seconds,omitempty"` // how long messages are kept; 0: for ever; only the app changes it
 	// Named sets of additional permissions, assigned with the "title" of SetMember. In a change, a role without
 	// permissions is removed.
 	Roles         map[string]*Permissions `protobuf:"bytes,28,rep,name=roles,proto3" json:"roles,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -11332,6 +11576,13 @@ func (x *Policy) GetOwnerLeaves() bool {
 func (x *Policy) GetHideMemberChanges() bool {
 	if x != nil && x.HideMemberChanges != nil {
 		return *x.HideMemberChanges
+	}
+	return false
+}
+
+func (x *Policy) GetListed() bool {
+	if x != nil && x.Listed != nil {
+		return *x.Listed
 	}
 	return false
 }
@@ -12442,6 +12693,1043 @@ func (x *GetMembers) GetUsers() []string {
 	return nil
 }
 
+// SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them. It leaves out those
+// that have banned the caller. Each page reads all listed conversations, and fails with "limit" if one shard has more
+// than 50,000 of the app's. One that is renamed or changes its size between two pages may be missed or repeated.
+type SearchDirectory struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Query string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"` // up to 10 words or "quoted phrases" that must all occur in the name, in at most 256 bytes; empty: any name
+	// Properties that it must have, with JSON values. A property that is an array also matches each of its elements.
+	Properties    map[string][]byte `protobuf:"bytes,2,rep,name=properties,proto3" json:"properties,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	LargestFirst  bool              `protobuf:"varint,3,opt,name=largest_first,json=largestFirst,proto3" json:"largest_first,omitempty"` // order by the number of members; otherwise by name, ignoring case and accents
+	After         string            `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`                                    // the "next" of the previous page; empty: the first page
+	Limit         uint32            `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`                                   // the page size, at most 100; 0: 20
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SearchDirectory) Reset() {
+	*x = SearchDirectory{}
+	mi := &file_wire_quorate_proto_msgTypes[106]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SearchDirectory) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SearchDirectory) ProtoMessage() {}
+
+func (x *SearchDirectory) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[106]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SearchDirectory.ProtoReflect.Descriptor instead.
+func (*SearchDirectory) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
+}
+
+func (x *SearchDirectory) GetQuery() string {
+	if x != nil {
+		return x.Query
+	}
+	return ""
+}
+
+func (x *SearchDirectory) GetProperties() map[string][]byte {
+	if x != nil {
+		return x.Properties
+	}
+	return nil
+}
+
+func (x *SearchDirectory) GetLargestFirst() bool {
+	if x != nil {
+		return x.LargestFirst
+	}
+	return false
+}
+
+func (x *SearchDirectory) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *SearchDirectory) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// CreateInviteLink makes a code with which any user can join, without approval. The caller needs the permission
+// "invite" or, where users can join or ask to, "approve". A conversation has up to 1,000 links.
+//
+// The code has 128 random bits and the conversation's id. So revoking it keeps nobody out of an open conversation.
+type CreateInviteLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                // the conversation's id
+	TtlSeconds    uint32                 `protobuf:"varint,2,opt,name=ttl_seconds,json=ttlSeconds,proto3" json:"ttl_seconds,omitempty"` // how long it lasts, at most 366 days; 0: until it is revoked
+	MaxUses       uint32                 `protobuf:"varint,3,opt,name=max_uses,json=maxUses,proto3" json:"max_uses,omitempty"`          // how many users can join by it; 0: no limit
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CreateInviteLink) Reset() {
+	*x = CreateInviteLink{}
+	mi := &file_wire_quorate_proto_msgTypes[107]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CreateInviteLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CreateInviteLink) ProtoMessage() {}
+
+func (x *CreateInviteLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[107]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CreateInviteLink.ProtoReflect.Descriptor instead.
+func (*CreateInviteLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
+}
+
+func (x *CreateInviteLink) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *CreateInviteLink) GetTtlSeconds() uint32 {
+	if x != nil {
+		return x.TtlSeconds
+	}
+	return 0
+}
+
+func (x *CreateInviteLink) GetMaxUses() uint32 {
+	if x != nil {
+		return x.MaxUses
+	}
+	return 0
+}
+
+// InviteLink lets those who know its code join a conversation. It is deleted when it expires or is used up, and when
+// its creator is erased.
+type InviteLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`                                         // the secret, at most 112 characters that are safe in a URL
+	Conversation  string                 `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"`                         // the conversation's id
+	By            string                 `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`                                             // who created it; empty: the app. Not in the response to a creation
+	CreatedMillis int64                  `protobuf:"varint,4,opt,name=created_millis,json=createdMillis,proto3" json:"created_millis,omitempty"` // when it was created
+	ExpiresMillis int64                  `protobuf:"varint,5,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"` // when it expires; 0: never
+	MaxUses       uint32                 `protobuf:"varint,6,opt,name=max_uses,json=maxUses,proto3" json:"max_uses,omitempty"`                   // how many users can join by it; 0: no limit
+	Uses          uint32                 `protobuf:"varint,7,opt,name=uses,proto3" json:"uses,omitempty"`                                        // how many have
+	Suspended     bool                   `protobuf:"varint,8,opt,name=suspended,proto3" json:"suspended,omitempty"`                              // it does not work, because its creator has left or may no longer invite
+	Group         *Conversation          `protobuf:"bytes,9,opt,name=group,proto3" json:"group,omitempty"`                                       // in a preview: the conversation, without its members and activity
+	Member        bool                   `protobuf:"varint,10,opt,name=member,proto3" json:"member,omitempty"`                                   // in a preview: the caller is a member already
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InviteLink) Reset() {
+	*x = InviteLink{}
+	mi := &file_wire_quorate_proto_msgTypes[108]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InviteLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InviteLink) ProtoMessage() {}
+
+func (x *InviteLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[108]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InviteLink.ProtoReflect.Descriptor instead.
+func (*InviteLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
+}
+
+func (x *InviteLink) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+func (x *InviteLink) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *InviteLink) GetBy() string {
+	if x != nil {
+		return x.By
+	}
+	return ""
+}
+
+func (x *InviteLink) GetCreatedMillis() int64 {
+	if x != nil {
+		return x.CreatedMillis
+	}
+	return 0
+}
+
+func (x *InviteLink) GetExpiresMillis() int64 {
+	if x != nil {
+		return x.ExpiresMillis
+	}
+	return 0
+}
+
+func (x *InviteLink) GetMaxUses() uint32 {
+	if x != nil {
+		return x.MaxUses
+	}
+	return 0
+}
+
+func (x *InviteLink) GetUses() uint32 {
+	if x != nil {
+		return x.Uses
+	}
+	return 0
+}
+
+func (x *InviteLink) GetSuspended() bool {
+	if x != nil {
+		return x.Suspended
+	}
+	return false
+}
+
+func (x *InviteLink) GetGroup() *Conversation {
+	if x != nil {
+		return x.Group
+	}
+	return nil
+}
+
+func (x *InviteLink) GetMember() bool {
+	if x != nil {
+		return x.Member
+	}
+	return false
+}
+
+// ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with "approve" get all of
+// them, and other members their own.
+type ListInviteLinks struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	After         string                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`               // the "next" of the previous page; empty: the first page
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`              // the page size, at most 200; 0: 100
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListInviteLinks) Reset() {
+	*x = ListInviteLinks{}
+	mi := &file_wire_quorate_proto_msgTypes[109]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListInviteLinks) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListInviteLinks) ProtoMessage() {}
+
+func (x *ListInviteLinks) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[109]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListInviteLinks.ProtoReflect.Descriptor instead.
+func (*ListInviteLinks) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
+}
+
+func (x *ListInviteLinks) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ListInviteLinks) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListInviteLinks) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// InviteLinkPage is a page of a conversation's invite links.
+type InviteLinkPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Links         []*InviteLink          `protobuf:"bytes,1,rep,name=links,proto3" json:"links,omitempty"` // the links
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`   // pass it as "after" for the next page; empty: this is the last
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InviteLinkPage) Reset() {
+	*x = InviteLinkPage{}
+	mi := &file_wire_quorate_proto_msgTypes[110]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InviteLinkPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InviteLinkPage) ProtoMessage() {}
+
+func (x *InviteLinkPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[110]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InviteLinkPage.ProtoReflect.Descriptor instead.
+func (*InviteLinkPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
+}
+
+func (x *InviteLinkPage) GetLinks() []*InviteLink {
+	if x != nil {
+		return x.Links
+	}
+	return nil
+}
+
+func (x *InviteLinkPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// RevokeInviteLink deletes a link that the caller can list. Those who have joined by it stay.
+type RevokeInviteLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	Code          string                 `protobuf:"bytes,2,opt,name=code,proto3" json:"code,omitempty"`                 // the link's code
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RevokeInviteLink) Reset() {
+	*x = RevokeInviteLink{}
+	mi := &file_wire_quorate_proto_msgTypes[111]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RevokeInviteLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RevokeInviteLink) ProtoMessage() {}
+
+func (x *RevokeInviteLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[111]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RevokeInviteLink.ProtoReflect.Descriptor instead.
+func (*RevokeInviteLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
+}
+
+func (x *RevokeInviteLink) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *RevokeInviteLink) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+// PreviewInviteLink shows where a link leads, without joining. It fails with "not_found" if the link is unknown,
+// expired, revoked, used up or suspended, or its creator has blocked the caller, and with "forbidden" for a banned user.
+type PreviewInviteLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"` // the link's code
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PreviewInviteLink) Reset() {
+	*x = PreviewInviteLink{}
+	mi := &file_wire_quorate_proto_msgTypes[112]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PreviewInviteLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PreviewInviteLink) ProtoMessage() {}
+
+func (x *PreviewInviteLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[112]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PreviewInviteLink.ProtoReflect.Descriptor instead.
+func (*PreviewInviteLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
+}
+
+func (x *PreviewInviteLink) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+// JoinByLink joins the conversation of a link. It fails as PreviewInviteLink does, and with "limit" if the conversation
+// is full. A user who was removed can return by a link: use Ban to keep them out.
+type JoinByLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"` // the link's code
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *JoinByLink) Reset() {
+	*x = JoinByLink{}
+	mi := &file_wire_quorate_proto_msgTypes[113]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *JoinByLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*JoinByLink) ProtoMessage() {}
+
+func (x *JoinByLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[113]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use JoinByLink.ProtoReflect.Descriptor instead.
+func (*JoinByLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
+}
+
+func (x *JoinByLink) GetCode() string {
+	if x != nil {
+		return x.Code
+	}
+	return ""
+}
+
+// JoinedByLink is the result of joining by a link.
+type JoinedByLink struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	Existed       bool                   `protobuf:"varint,2,opt,name=existed,proto3" json:"existed,omitempty"`          // the user was a member already, and has not used the link up
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *JoinedByLink) Reset() {
+	*x = JoinedByLink{}
+	mi := &file_wire_quorate_proto_msgTypes[114]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *JoinedByLink) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*JoinedByLink) ProtoMessage() {}
+
+func (x *JoinedByLink) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[114]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use JoinedByLink.ProtoReflect.Descriptor instead.
+func (*JoinedByLink) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
+}
+
+func (x *JoinedByLink) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *JoinedByLink) GetExisted() bool {
+	if x != nil {
+		return x.Existed
+	}
+	return false
+}
+
+// InviteUsers asks users to join. It needs the same permission as CreateInviteLink. Members, banned users and those who
+// have blocked the conversation are listed in "skipped". A user who has blocked the caller appears to be invited, but
+// does not see the invitation.
+//
+// A user has one invitation to a conversation. A new one replaces a declined one or another member's, and the caller's
+// own pending one stays as it is. A conversation has up to 1,000, including declined ones that have not expired.
+type InviteUsers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                // the conversation's id
+	Users         []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`                              // the ids of up to 500 users
+	Text          string                 `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`                                // a note for them, at most 1 KiB
+	TtlSeconds    uint32                 `protobuf:"varint,4,opt,name=ttl_seconds,json=ttlSeconds,proto3" json:"ttl_seconds,omitempty"` // how long they can answer, at most 90 days; 0: 7 days
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InviteUsers) Reset() {
+	*x = InviteUsers{}
+	mi := &file_wire_quorate_proto_msgTypes[115]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InviteUsers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InviteUsers) ProtoMessage() {}
+
+func (x *InviteUsers) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[115]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InviteUsers.ProtoReflect.Descriptor instead.
+func (*InviteUsers) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
+}
+
+func (x *InviteUsers) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *InviteUsers) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *InviteUsers) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *InviteUsers) GetTtlSeconds() uint32 {
+	if x != nil {
+		return x.TtlSeconds
+	}
+	return 0
+}
+
+// Invitation asks one user to join a conversation. It is deleted when it expires, when they join in any way or are
+// banned, and when either user is erased.
+type Invitation struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                         // the conversation's id
+	User          string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"`                                         // who is invited
+	By            string                 `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`                                             // who has invited them; empty: the app
+	Text          string                 `protobuf:"bytes,4,opt,name=text,proto3" json:"text,omitempty"`                                         // the inviter's note
+	CreatedMillis int64                  `protobuf:"varint,5,opt,name=created_millis,json=createdMillis,proto3" json:"created_millis,omitempty"` // when they were invited
+	ExpiresMillis int64                  `protobuf:"varint,6,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"` // when it expires
+	Declined      bool                   `protobuf:"varint,7,opt,name=declined,proto3" json:"declined,omitempty"`                                // they have declined it
+	Suspended     bool                   `protobuf:"varint,8,opt,name=suspended,proto3" json:"suspended,omitempty"`                              // it cannot be accepted, because the inviter has left or may no longer invite
+	Group         *Conversation          `protobuf:"bytes,9,opt,name=group,proto3" json:"group,omitempty"`                                       // for the invitee: the conversation, without its members and activity
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Invitation) Reset() {
+	*x = Invitation{}
+	mi := &file_wire_quorate_proto_msgTypes[116]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Invitation) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Invitation) ProtoMessage() {}
+
+func (x *Invitation) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[116]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Invitation.ProtoReflect.Descriptor instead.
+func (*Invitation) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
+}
+
+func (x *Invitation) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *Invitation) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *Invitation) GetBy() string {
+	if x != nil {
+		return x.By
+	}
+	return ""
+}
+
+func (x *Invitation) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *Invitation) GetCreatedMillis() int64 {
+	if x != nil {
+		return x.CreatedMillis
+	}
+	return 0
+}
+
+func (x *Invitation) GetExpiresMillis() int64 {
+	if x != nil {
+		return x.ExpiresMillis
+	}
+	return 0
+}
+
+func (x *Invitation) GetDeclined() bool {
+	if x != nil {
+		return x.Declined
+	}
+	return false
+}
+
+func (x *Invitation) GetSuspended() bool {
+	if x != nil {
+		return x.Suspended
+	}
+	return false
+}
+
+func (x *Invitation) GetGroup() *Conversation {
+	if x != nil {
+		return x.Group
+	}
+	return nil
+}
+
+// ListInvitations pages through the invitations that the caller can accept, in the order of the conversations' ids. A
+// page may be short or empty and still have a "next".
+//
+// With a conversation, members get the invitations to it, by the rule of ListInviteLinks, and an invitee gets their own.
+type ListInvitations struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id; empty: all that have invited the caller
+	After         string                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"`               // the "next" of the previous page; empty: the first page
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`              // the page size, at most 100; 0: 20
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListInvitations) Reset() {
+	*x = ListInvitations{}
+	mi := &file_wire_quorate_proto_msgTypes[117]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListInvitations) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListInvitations) ProtoMessage() {}
+
+func (x *ListInvitations) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[117]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListInvitations.ProtoReflect.Descriptor instead.
+func (*ListInvitations) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
+}
+
+func (x *ListInvitations) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *ListInvitations) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *ListInvitations) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+// InvitationPage is a page of invitations.
+type InvitationPage struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Invitations   []*Invitation          `protobuf:"bytes,1,rep,name=invitations,proto3" json:"invitations,omitempty"` // the invitations
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`               // pass it as "after" for the next page; empty: this is the last
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InvitationPage) Reset() {
+	*x = InvitationPage{}
+	mi := &file_wire_quorate_proto_msgTypes[118]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InvitationPage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InvitationPage) ProtoMessage() {}
+
+func (x *InvitationPage) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[118]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InvitationPage.ProtoReflect.Descriptor instead.
+func (*InvitationPage) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
+}
+
+func (x *InvitationPage) GetInvitations() []*Invitation {
+	if x != nil {
+		return x.Invitations
+	}
+	return nil
+}
+
+func (x *InvitationPage) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+// AnswerInvitation accepts or declines the caller's invitation. Accepting needs no approval. If the conversation is
+// full it fails with "limit", and the invitation stays.
+type AnswerInvitation struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	Accept        bool                   `protobuf:"varint,2,opt,name=accept,proto3" json:"accept,omitempty"`            // true joins, and false declines
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AnswerInvitation) Reset() {
+	*x = AnswerInvitation{}
+	mi := &file_wire_quorate_proto_msgTypes[119]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AnswerInvitation) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AnswerInvitation) ProtoMessage() {}
+
+func (x *AnswerInvitation) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[119]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AnswerInvitation.ProtoReflect.Descriptor instead.
+func (*AnswerInvitation) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
+}
+
+func (x *AnswerInvitation) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *AnswerInvitation) GetAccept() bool {
+	if x != nil {
+		return x.Accept
+	}
+	return false
+}
+
+// RevokeInvitations deletes invitations that the caller can list. Users who have none are listed in "skipped".
+type RevokeInvitations struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
+	Users         []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`               // the ids of up to 500 invitees
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RevokeInvitations) Reset() {
+	*x = RevokeInvitations{}
+	mi := &file_wire_quorate_proto_msgTypes[120]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RevokeInvitations) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RevokeInvitations) ProtoMessage() {}
+
+func (x *RevokeInvitations) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[120]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RevokeInvitations.ProtoReflect.Descriptor instead.
+func (*RevokeInvitations) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
+}
+
+func (x *RevokeInvitations) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *RevokeInvitations) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+// InvitationChanged says that the user was invited by the entry's actor: read the invitation with ListInvitations. No
+// entry reports that one has expired or is suspended, or that its conversation is gone.
+type InvitationChanged struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`                         // the conversation's id
+	ExpiresMillis int64                  `protobuf:"varint,2,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"` // when it expires; 0: it has ended, because they have joined or declined, or it was revoked
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *InvitationChanged) Reset() {
+	*x = InvitationChanged{}
+	mi := &file_wire_quorate_proto_msgTypes[121]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *InvitationChanged) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*InvitationChanged) ProtoMessage() {}
+
+func (x *InvitationChanged) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[121]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use InvitationChanged.ProtoReflect.Descriptor instead.
+func (*InvitationChanged) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
+}
+
+func (x *InvitationChanged) GetConversation() string {
+	if x != nil {
+		return x.Conversation
+	}
+	return ""
+}
+
+func (x *InvitationChanged) GetExpiresMillis() int64 {
+	if x != nil {
+		return x.ExpiresMillis
+	}
+	return 0
+}
+
 // Element is one part of a message. With several texts, elements keep their order. Otherwise they are read in this
 // order: the first image, audio, video, file or location, the text, the others. SDKs of LeanMessage get that attachment
 // and all texts. Hooks and search see several texts as the lines of one.
@@ -12464,7 +13752,7 @@ type Element struct {
 
 func (x *Element) Reset() {
 	*x = Element{}
-	mi := &file_wire_quorate_proto_msgTypes[106]
+	mi := &file_wire_quorate_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12476,7 +13764,7 @@ func (x *Element) String() string {
 func (*Element) ProtoMessage() {}
 
 func (x *Element) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[106]
+	mi := &file_wire_quorate_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12489,7 +13777,7 @@ func (x *Element) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Element.ProtoReflect.Descriptor instead.
 func (*Element) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{106}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *Element) GetWhat() isElement_What {
@@ -12643,7 +13931,7 @@ type Media struct {
 
 func (x *Media) Reset() {
 	*x = Media{}
-	mi := &file_wire_quorate_proto_msgTypes[107]
+	mi := &file_wire_quorate_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12655,7 +13943,7 @@ func (x *Media) String() string {
 func (*Media) ProtoMessage() {}
 
 func (x *Media) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[107]
+	mi := &file_wire_quorate_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12668,7 +13956,7 @@ func (x *Media) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Media.ProtoReflect.Descriptor instead.
 func (*Media) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{107}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *Media) GetUrl() string {
@@ -12743,7 +14031,7 @@ type BeginUpload struct {
 
 func (x *BeginUpload) Reset() {
 	*x = BeginUpload{}
-	mi := &file_wire_quorate_proto_msgTypes[108]
+	mi := &file_wire_quorate_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12755,7 +14043,7 @@ func (x *BeginUpload) String() string {
 func (*BeginUpload) ProtoMessage() {}
 
 func (x *BeginUpload) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[108]
+	mi := &file_wire_quorate_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12768,7 +14056,7 @@ func (x *BeginUpload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginUpload.ProtoReflect.Descriptor instead.
 func (*BeginUpload) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *BeginUpload) GetConversation() string {
@@ -12820,7 +14108,7 @@ type Upload struct {
 
 func (x *Upload) Reset() {
 	*x = Upload{}
-	mi := &file_wire_quorate_proto_msgTypes[109]
+	mi := &file_wire_quorate_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12832,7 +14120,7 @@ func (x *Upload) String() string {
 func (*Upload) ProtoMessage() {}
 
 func (x *Upload) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[109]
+	mi := &file_wire_quorate_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12845,7 +14133,7 @@ func (x *Upload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Upload.ProtoReflect.Descriptor instead.
 func (*Upload) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{109}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *Upload) GetFileId() string {
@@ -12898,7 +14186,7 @@ type FinishUpload struct {
 
 func (x *FinishUpload) Reset() {
 	*x = FinishUpload{}
-	mi := &file_wire_quorate_proto_msgTypes[110]
+	mi := &file_wire_quorate_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12910,7 +14198,7 @@ func (x *FinishUpload) String() string {
 func (*FinishUpload) ProtoMessage() {}
 
 func (x *FinishUpload) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[110]
+	mi := &file_wire_quorate_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12923,7 +14211,7 @@ func (x *FinishUpload) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinishUpload.ProtoReflect.Descriptor instead.
 func (*FinishUpload) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{110}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *FinishUpload) GetConversation() string {
@@ -12951,7 +14239,7 @@ type GetFileLinks struct {
 
 func (x *GetFileLinks) Reset() {
 	*x = GetFileLinks{}
-	mi := &file_wire_quorate_proto_msgTypes[111]
+	mi := &file_wire_quorate_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12963,7 +14251,7 @@ func (x *GetFileLinks) String() string {
 func (*GetFileLinks) ProtoMessage() {}
 
 func (x *GetFileLinks) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[111]
+	mi := &file_wire_quorate_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12976,7 +14264,7 @@ func (x *GetFileLinks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetFileLinks.ProtoReflect.Descriptor instead.
 func (*GetFileLinks) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{111}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *GetFileLinks) GetConversation() string {
@@ -13004,7 +14292,7 @@ type FileLinks struct {
 
 func (x *FileLinks) Reset() {
 	*x = FileLinks{}
-	mi := &file_wire_quorate_proto_msgTypes[112]
+	mi := &file_wire_quorate_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13016,7 +14304,7 @@ func (x *FileLinks) String() string {
 func (*FileLinks) ProtoMessage() {}
 
 func (x *FileLinks) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[112]
+	mi := &file_wire_quorate_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13029,7 +14317,7 @@ func (x *FileLinks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileLinks.ProtoReflect.Descriptor instead.
 func (*FileLinks) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *FileLinks) GetLinks() []*FileLink {
@@ -13063,7 +14351,7 @@ type FileLink struct {
 
 func (x *FileLink) Reset() {
 	*x = FileLink{}
-	mi := &file_wire_quorate_proto_msgTypes[113]
+	mi := &file_wire_quorate_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13075,7 +14363,7 @@ func (x *FileLink) String() string {
 func (*FileLink) ProtoMessage() {}
 
 func (x *FileLink) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[113]
+	mi := &file_wire_quorate_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13088,7 +14376,7 @@ func (x *FileLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileLink.ProtoReflect.Descriptor instead.
 func (*FileLink) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *FileLink) GetFileId() string {
@@ -13153,7 +14441,7 @@ type FileVariant struct {
 
 func (x *FileVariant) Reset() {
 	*x = FileVariant{}
-	mi := &file_wire_quorate_proto_msgTypes[114]
+	mi := &file_wire_quorate_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13165,7 +14453,7 @@ func (x *FileVariant) String() string {
 func (*FileVariant) ProtoMessage() {}
 
 func (x *FileVariant) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[114]
+	mi := &file_wire_quorate_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13178,7 +14466,7 @@ func (x *FileVariant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FileVariant.ProtoReflect.Descriptor instead.
 func (*FileVariant) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{114}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *FileVariant) GetUrl() string {
@@ -13227,7 +14515,7 @@ type Merged struct {
 
 func (x *Merged) Reset() {
 	*x = Merged{}
-	mi := &file_wire_quorate_proto_msgTypes[115]
+	mi := &file_wire_quorate_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13239,7 +14527,7 @@ func (x *Merged) String() string {
 func (*Merged) ProtoMessage() {}
 
 func (x *Merged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[115]
+	mi := &file_wire_quorate_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13252,7 +14540,7 @@ func (x *Merged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Merged.ProtoReflect.Descriptor instead.
 func (*Merged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{115}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *Merged) GetFileId() string {
@@ -13284,7 +14572,7 @@ type PrepareForward struct {
 
 func (x *PrepareForward) Reset() {
 	*x = PrepareForward{}
-	mi := &file_wire_quorate_proto_msgTypes[116]
+	mi := &file_wire_quorate_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13296,7 +14584,7 @@ func (x *PrepareForward) String() string {
 func (*PrepareForward) ProtoMessage() {}
 
 func (x *PrepareForward) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[116]
+	mi := &file_wire_quorate_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13309,7 +14597,7 @@ func (x *PrepareForward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareForward.ProtoReflect.Descriptor instead.
 func (*PrepareForward) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{116}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *PrepareForward) GetConversation() string {
@@ -13351,7 +14639,7 @@ type ForwardSource struct {
 
 func (x *ForwardSource) Reset() {
 	*x = ForwardSource{}
-	mi := &file_wire_quorate_proto_msgTypes[117]
+	mi := &file_wire_quorate_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13363,7 +14651,7 @@ func (x *ForwardSource) String() string {
 func (*ForwardSource) ProtoMessage() {}
 
 func (x *ForwardSource) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[117]
+	mi := &file_wire_quorate_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13376,7 +14664,7 @@ func (x *ForwardSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ForwardSource.ProtoReflect.Descriptor instead.
 func (*ForwardSource) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{117}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *ForwardSource) GetConversation() string {
@@ -13407,7 +14695,7 @@ type PreparedForward struct {
 
 func (x *PreparedForward) Reset() {
 	*x = PreparedForward{}
-	mi := &file_wire_quorate_proto_msgTypes[118]
+	mi := &file_wire_quorate_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13419,7 +14707,7 @@ func (x *PreparedForward) String() string {
 func (*PreparedForward) ProtoMessage() {}
 
 func (x *PreparedForward) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[118]
+	mi := &file_wire_quorate_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13432,7 +14720,7 @@ func (x *PreparedForward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreparedForward.ProtoReflect.Descriptor instead.
 func (*PreparedForward) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{118}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *PreparedForward) GetPending() bool {
@@ -13485,7 +14773,7 @@ type GetMerged struct {
 
 func (x *GetMerged) Reset() {
 	*x = GetMerged{}
-	mi := &file_wire_quorate_proto_msgTypes[119]
+	mi := &file_wire_quorate_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13497,7 +14785,7 @@ func (x *GetMerged) String() string {
 func (*GetMerged) ProtoMessage() {}
 
 func (x *GetMerged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[119]
+	mi := &file_wire_quorate_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13510,7 +14798,7 @@ func (x *GetMerged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMerged.ProtoReflect.Descriptor instead.
 func (*GetMerged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{119}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *GetMerged) GetConversation() string {
@@ -13552,7 +14840,7 @@ type Location struct {
 
 func (x *Location) Reset() {
 	*x = Location{}
-	mi := &file_wire_quorate_proto_msgTypes[120]
+	mi := &file_wire_quorate_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13564,7 +14852,7 @@ func (x *Location) String() string {
 func (*Location) ProtoMessage() {}
 
 func (x *Location) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[120]
+	mi := &file_wire_quorate_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13577,7 +14865,7 @@ func (x *Location) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Location.ProtoReflect.Descriptor instead.
 func (*Location) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{120}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *Location) GetLatitude() float64 {
@@ -13605,7 +14893,7 @@ type Custom struct {
 
 func (x *Custom) Reset() {
 	*x = Custom{}
-	mi := &file_wire_quorate_proto_msgTypes[121]
+	mi := &file_wire_quorate_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13617,7 +14905,7 @@ func (x *Custom) String() string {
 func (*Custom) ProtoMessage() {}
 
 func (x *Custom) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[121]
+	mi := &file_wire_quorate_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13630,7 +14918,7 @@ func (x *Custom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Custom.ProtoReflect.Descriptor instead.
 func (*Custom) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{121}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *Custom) GetType() string {
@@ -13661,7 +14949,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_wire_quorate_proto_msgTypes[122]
+	mi := &file_wire_quorate_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13673,7 +14961,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[122]
+	mi := &file_wire_quorate_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13686,7 +14974,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{122}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
 }
 
 func (x *Reply) GetId() string {
@@ -13723,7 +15011,7 @@ type Sender struct {
 
 func (x *Sender) Reset() {
 	*x = Sender{}
-	mi := &file_wire_quorate_proto_msgTypes[123]
+	mi := &file_wire_quorate_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13735,7 +15023,7 @@ func (x *Sender) String() string {
 func (*Sender) ProtoMessage() {}
 
 func (x *Sender) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[123]
+	mi := &file_wire_quorate_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13748,7 +15036,7 @@ func (x *Sender) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sender.ProtoReflect.Descriptor instead.
 func (*Sender) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{123}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *Sender) GetName() string {
@@ -13791,7 +15079,7 @@ type GetMessages struct {
 
 func (x *GetMessages) Reset() {
 	*x = GetMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[124]
+	mi := &file_wire_quorate_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13803,7 +15091,7 @@ func (x *GetMessages) String() string {
 func (*GetMessages) ProtoMessage() {}
 
 func (x *GetMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[124]
+	mi := &file_wire_quorate_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13816,7 +15104,7 @@ func (x *GetMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetMessages.ProtoReflect.Descriptor instead.
 func (*GetMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{124}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
 }
 
 func (x *GetMessages) GetConversation() string {
@@ -13847,7 +15135,7 @@ type React struct {
 
 func (x *React) Reset() {
 	*x = React{}
-	mi := &file_wire_quorate_proto_msgTypes[125]
+	mi := &file_wire_quorate_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13859,7 +15147,7 @@ func (x *React) String() string {
 func (*React) ProtoMessage() {}
 
 func (x *React) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[125]
+	mi := &file_wire_quorate_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13872,7 +15160,7 @@ func (x *React) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use React.ProtoReflect.Descriptor instead.
 func (*React) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{125}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *React) GetConversation() string {
@@ -13915,7 +15203,7 @@ type Reaction struct {
 
 func (x *Reaction) Reset() {
 	*x = Reaction{}
-	mi := &file_wire_quorate_proto_msgTypes[126]
+	mi := &file_wire_quorate_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13927,7 +15215,7 @@ func (x *Reaction) String() string {
 func (*Reaction) ProtoMessage() {}
 
 func (x *Reaction) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[126]
+	mi := &file_wire_quorate_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13940,7 +15228,7 @@ func (x *Reaction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reaction.ProtoReflect.Descriptor instead.
 func (*Reaction) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{126}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *Reaction) GetEmoji() string {
@@ -13978,7 +15266,7 @@ type Reacted struct {
 
 func (x *Reacted) Reset() {
 	*x = Reacted{}
-	mi := &file_wire_quorate_proto_msgTypes[127]
+	mi := &file_wire_quorate_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13990,7 +15278,7 @@ func (x *Reacted) String() string {
 func (*Reacted) ProtoMessage() {}
 
 func (x *Reacted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[127]
+	mi := &file_wire_quorate_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14003,7 +15291,7 @@ func (x *Reacted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reacted.ProtoReflect.Descriptor instead.
 func (*Reacted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{127}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *Reacted) GetId() string {
@@ -14055,7 +15343,7 @@ type ListReactors struct {
 
 func (x *ListReactors) Reset() {
 	*x = ListReactors{}
-	mi := &file_wire_quorate_proto_msgTypes[128]
+	mi := &file_wire_quorate_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14067,7 +15355,7 @@ func (x *ListReactors) String() string {
 func (*ListReactors) ProtoMessage() {}
 
 func (x *ListReactors) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[128]
+	mi := &file_wire_quorate_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14080,7 +15368,7 @@ func (x *ListReactors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReactors.ProtoReflect.Descriptor instead.
 func (*ListReactors) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{128}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *ListReactors) GetConversation() string {
@@ -14129,7 +15417,7 @@ type UserPage struct {
 
 func (x *UserPage) Reset() {
 	*x = UserPage{}
-	mi := &file_wire_quorate_proto_msgTypes[129]
+	mi := &file_wire_quorate_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14141,7 +15429,7 @@ func (x *UserPage) String() string {
 func (*UserPage) ProtoMessage() {}
 
 func (x *UserPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[129]
+	mi := &file_wire_quorate_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14154,7 +15442,7 @@ func (x *UserPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserPage.ProtoReflect.Descriptor instead.
 func (*UserPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{129}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *UserPage) GetUsers() []string {
@@ -14185,7 +15473,7 @@ type SetExtensions struct {
 
 func (x *SetExtensions) Reset() {
 	*x = SetExtensions{}
-	mi := &file_wire_quorate_proto_msgTypes[130]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14197,7 +15485,7 @@ func (x *SetExtensions) String() string {
 func (*SetExtensions) ProtoMessage() {}
 
 func (x *SetExtensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[130]
+	mi := &file_wire_quorate_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14210,7 +15498,7 @@ func (x *SetExtensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetExtensions.ProtoReflect.Descriptor instead.
 func (*SetExtensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{130}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *SetExtensions) GetConversation() string {
@@ -14254,7 +15542,7 @@ type Extension struct {
 
 func (x *Extension) Reset() {
 	*x = Extension{}
-	mi := &file_wire_quorate_proto_msgTypes[131]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14266,7 +15554,7 @@ func (x *Extension) String() string {
 func (*Extension) ProtoMessage() {}
 
 func (x *Extension) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[131]
+	mi := &file_wire_quorate_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14279,7 +15567,7 @@ func (x *Extension) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Extension.ProtoReflect.Descriptor instead.
 func (*Extension) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{131}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
 }
 
 func (x *Extension) GetKey() string {
@@ -14323,7 +15611,7 @@ type Extensions struct {
 
 func (x *Extensions) Reset() {
 	*x = Extensions{}
-	mi := &file_wire_quorate_proto_msgTypes[132]
+	mi := &file_wire_quorate_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14335,7 +15623,7 @@ func (x *Extensions) String() string {
 func (*Extensions) ProtoMessage() {}
 
 func (x *Extensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[132]
+	mi := &file_wire_quorate_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14348,7 +15636,7 @@ func (x *Extensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Extensions.ProtoReflect.Descriptor instead.
 func (*Extensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{132}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
 }
 
 func (x *Extensions) GetId() string {
@@ -14390,7 +15678,7 @@ type GetExtensions struct {
 
 func (x *GetExtensions) Reset() {
 	*x = GetExtensions{}
-	mi := &file_wire_quorate_proto_msgTypes[133]
+	mi := &file_wire_quorate_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14402,7 +15690,7 @@ func (x *GetExtensions) String() string {
 func (*GetExtensions) ProtoMessage() {}
 
 func (x *GetExtensions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[133]
+	mi := &file_wire_quorate_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14415,7 +15703,7 @@ func (x *GetExtensions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetExtensions.ProtoReflect.Descriptor instead.
 func (*GetExtensions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{133}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *GetExtensions) GetConversation() string {
@@ -14444,7 +15732,7 @@ type SendReceipts struct {
 
 func (x *SendReceipts) Reset() {
 	*x = SendReceipts{}
-	mi := &file_wire_quorate_proto_msgTypes[134]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14456,7 +15744,7 @@ func (x *SendReceipts) String() string {
 func (*SendReceipts) ProtoMessage() {}
 
 func (x *SendReceipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[134]
+	mi := &file_wire_quorate_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14469,7 +15757,7 @@ func (x *SendReceipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendReceipts.ProtoReflect.Descriptor instead.
 func (*SendReceipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{134}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *SendReceipts) GetConversation() string {
@@ -14497,7 +15785,7 @@ type GetReceipts struct {
 
 func (x *GetReceipts) Reset() {
 	*x = GetReceipts{}
-	mi := &file_wire_quorate_proto_msgTypes[135]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14509,7 +15797,7 @@ func (x *GetReceipts) String() string {
 func (*GetReceipts) ProtoMessage() {}
 
 func (x *GetReceipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[135]
+	mi := &file_wire_quorate_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14522,7 +15810,7 @@ func (x *GetReceipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetReceipts.ProtoReflect.Descriptor instead.
 func (*GetReceipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{135}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
 }
 
 func (x *GetReceipts) GetConversation() string {
@@ -14549,7 +15837,7 @@ type Receipts struct {
 
 func (x *Receipts) Reset() {
 	*x = Receipts{}
-	mi := &file_wire_quorate_proto_msgTypes[136]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14561,7 +15849,7 @@ func (x *Receipts) String() string {
 func (*Receipts) ProtoMessage() {}
 
 func (x *Receipts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[136]
+	mi := &file_wire_quorate_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14574,7 +15862,7 @@ func (x *Receipts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipts.ProtoReflect.Descriptor instead.
 func (*Receipts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{136}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *Receipts) GetReceipts() []*Receipt {
@@ -14598,7 +15886,7 @@ type Receipt struct {
 
 func (x *Receipt) Reset() {
 	*x = Receipt{}
-	mi := &file_wire_quorate_proto_msgTypes[137]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14610,7 +15898,7 @@ func (x *Receipt) String() string {
 func (*Receipt) ProtoMessage() {}
 
 func (x *Receipt) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[137]
+	mi := &file_wire_quorate_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14623,7 +15911,7 @@ func (x *Receipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Receipt.ProtoReflect.Descriptor instead.
 func (*Receipt) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{137}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
 }
 
 func (x *Receipt) GetConversation() string {
@@ -14675,7 +15963,7 @@ type ListReaders struct {
 
 func (x *ListReaders) Reset() {
 	*x = ListReaders{}
-	mi := &file_wire_quorate_proto_msgTypes[138]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14687,7 +15975,7 @@ func (x *ListReaders) String() string {
 func (*ListReaders) ProtoMessage() {}
 
 func (x *ListReaders) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[138]
+	mi := &file_wire_quorate_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14700,7 +15988,7 @@ func (x *ListReaders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReaders.ProtoReflect.Descriptor instead.
 func (*ListReaders) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{138}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *ListReaders) GetConversation() string {
@@ -14751,7 +16039,7 @@ type PinMessage struct {
 
 func (x *PinMessage) Reset() {
 	*x = PinMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[139]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14763,7 +16051,7 @@ func (x *PinMessage) String() string {
 func (*PinMessage) ProtoMessage() {}
 
 func (x *PinMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[139]
+	mi := &file_wire_quorate_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14776,7 +16064,7 @@ func (x *PinMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PinMessage.ProtoReflect.Descriptor instead.
 func (*PinMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{139}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *PinMessage) GetConversation() string {
@@ -14812,7 +16100,7 @@ type Pinned struct {
 
 func (x *Pinned) Reset() {
 	*x = Pinned{}
-	mi := &file_wire_quorate_proto_msgTypes[140]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14824,7 +16112,7 @@ func (x *Pinned) String() string {
 func (*Pinned) ProtoMessage() {}
 
 func (x *Pinned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[140]
+	mi := &file_wire_quorate_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14837,7 +16125,7 @@ func (x *Pinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pinned.ProtoReflect.Descriptor instead.
 func (*Pinned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{140}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *Pinned) GetId() string {
@@ -14871,7 +16159,7 @@ type ListPinned struct {
 
 func (x *ListPinned) Reset() {
 	*x = ListPinned{}
-	mi := &file_wire_quorate_proto_msgTypes[141]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14883,7 +16171,7 @@ func (x *ListPinned) String() string {
 func (*ListPinned) ProtoMessage() {}
 
 func (x *ListPinned) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[141]
+	mi := &file_wire_quorate_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14896,7 +16184,7 @@ func (x *ListPinned) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPinned.ProtoReflect.Descriptor instead.
 func (*ListPinned) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{141}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *ListPinned) GetConversation() string {
@@ -14919,7 +16207,7 @@ type ThreadSummary struct {
 
 func (x *ThreadSummary) Reset() {
 	*x = ThreadSummary{}
-	mi := &file_wire_quorate_proto_msgTypes[142]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14931,7 +16219,7 @@ func (x *ThreadSummary) String() string {
 func (*ThreadSummary) ProtoMessage() {}
 
 func (x *ThreadSummary) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[142]
+	mi := &file_wire_quorate_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14944,7 +16232,7 @@ func (x *ThreadSummary) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadSummary.ProtoReflect.Descriptor instead.
 func (*ThreadSummary) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{142}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *ThreadSummary) GetReplies() uint64 {
@@ -14980,7 +16268,7 @@ type ThreadChanged struct {
 
 func (x *ThreadChanged) Reset() {
 	*x = ThreadChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[143]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14992,7 +16280,7 @@ func (x *ThreadChanged) String() string {
 func (*ThreadChanged) ProtoMessage() {}
 
 func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[143]
+	mi := &file_wire_quorate_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15005,7 +16293,7 @@ func (x *ThreadChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadChanged.ProtoReflect.Descriptor instead.
 func (*ThreadChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{143}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *ThreadChanged) GetId() string {
@@ -15042,7 +16330,7 @@ type ThreadCursor struct {
 
 func (x *ThreadCursor) Reset() {
 	*x = ThreadCursor{}
-	mi := &file_wire_quorate_proto_msgTypes[144]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15054,7 +16342,7 @@ func (x *ThreadCursor) String() string {
 func (*ThreadCursor) ProtoMessage() {}
 
 func (x *ThreadCursor) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[144]
+	mi := &file_wire_quorate_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15067,7 +16355,7 @@ func (x *ThreadCursor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadCursor.ProtoReflect.Descriptor instead.
 func (*ThreadCursor) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{144}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *ThreadCursor) GetId() string {
@@ -15114,7 +16402,7 @@ type ListThreads struct {
 
 func (x *ListThreads) Reset() {
 	*x = ListThreads{}
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15126,7 +16414,7 @@ func (x *ListThreads) String() string {
 func (*ListThreads) ProtoMessage() {}
 
 func (x *ListThreads) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[145]
+	mi := &file_wire_quorate_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15139,7 +16427,7 @@ func (x *ListThreads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListThreads.ProtoReflect.Descriptor instead.
 func (*ListThreads) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{145}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *ListThreads) GetConversation() string {
@@ -15198,7 +16486,7 @@ type ListFollowedThreads struct {
 
 func (x *ListFollowedThreads) Reset() {
 	*x = ListFollowedThreads{}
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15210,7 +16498,7 @@ func (x *ListFollowedThreads) String() string {
 func (*ListFollowedThreads) ProtoMessage() {}
 
 func (x *ListFollowedThreads) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[146]
+	mi := &file_wire_quorate_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15223,7 +16511,7 @@ func (x *ListFollowedThreads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFollowedThreads.ProtoReflect.Descriptor instead.
 func (*ListFollowedThreads) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{146}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
 }
 
 func (x *ListFollowedThreads) GetUnread() bool {
@@ -15258,7 +16546,7 @@ type ThreadPage struct {
 
 func (x *ThreadPage) Reset() {
 	*x = ThreadPage{}
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15270,7 +16558,7 @@ func (x *ThreadPage) String() string {
 func (*ThreadPage) ProtoMessage() {}
 
 func (x *ThreadPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[147]
+	mi := &file_wire_quorate_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15283,7 +16571,7 @@ func (x *ThreadPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ThreadPage.ProtoReflect.Descriptor instead.
 func (*ThreadPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{147}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *ThreadPage) GetThreads() []*Thread {
@@ -15317,7 +16605,7 @@ type Thread struct {
 
 func (x *Thread) Reset() {
 	*x = Thread{}
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15329,7 +16617,7 @@ func (x *Thread) String() string {
 func (*Thread) ProtoMessage() {}
 
 func (x *Thread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[148]
+	mi := &file_wire_quorate_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15342,7 +16630,7 @@ func (x *Thread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Thread.ProtoReflect.Descriptor instead.
 func (*Thread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{148}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
 }
 
 func (x *Thread) GetRoot() *Message {
@@ -15400,7 +16688,7 @@ type ListMentions struct {
 
 func (x *ListMentions) Reset() {
 	*x = ListMentions{}
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15412,7 +16700,7 @@ func (x *ListMentions) String() string {
 func (*ListMentions) ProtoMessage() {}
 
 func (x *ListMentions) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[149]
+	mi := &file_wire_quorate_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15425,7 +16713,7 @@ func (x *ListMentions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMentions.ProtoReflect.Descriptor instead.
 func (*ListMentions) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{149}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *ListMentions) GetAfter() string {
@@ -15453,7 +16741,7 @@ type MentionPage struct {
 
 func (x *MentionPage) Reset() {
 	*x = MentionPage{}
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15465,7 +16753,7 @@ func (x *MentionPage) String() string {
 func (*MentionPage) ProtoMessage() {}
 
 func (x *MentionPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[150]
+	mi := &file_wire_quorate_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15478,7 +16766,7 @@ func (x *MentionPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MentionPage.ProtoReflect.Descriptor instead.
 func (*MentionPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{150}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *MentionPage) GetMessages() []*Message {
@@ -15508,7 +16796,7 @@ type FollowThread struct {
 
 func (x *FollowThread) Reset() {
 	*x = FollowThread{}
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15520,7 +16808,7 @@ func (x *FollowThread) String() string {
 func (*FollowThread) ProtoMessage() {}
 
 func (x *FollowThread) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[151]
+	mi := &file_wire_quorate_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15533,7 +16821,7 @@ func (x *FollowThread) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FollowThread.ProtoReflect.Descriptor instead.
 func (*FollowThread) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{151}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *FollowThread) GetConversation() string {
@@ -15569,7 +16857,7 @@ type MarkThreadRead struct {
 
 func (x *MarkThreadRead) Reset() {
 	*x = MarkThreadRead{}
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15581,7 +16869,7 @@ func (x *MarkThreadRead) String() string {
 func (*MarkThreadRead) ProtoMessage() {}
 
 func (x *MarkThreadRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[152]
+	mi := &file_wire_quorate_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15594,7 +16882,7 @@ func (x *MarkThreadRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkThreadRead.ProtoReflect.Descriptor instead.
 func (*MarkThreadRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{152}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *MarkThreadRead) GetConversation() string {
@@ -15631,7 +16919,7 @@ type ListThreadFollowers struct {
 
 func (x *ListThreadFollowers) Reset() {
 	*x = ListThreadFollowers{}
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15643,7 +16931,7 @@ func (x *ListThreadFollowers) String() string {
 func (*ListThreadFollowers) ProtoMessage() {}
 
 func (x *ListThreadFollowers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[153]
+	mi := &file_wire_quorate_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15656,7 +16944,7 @@ func (x *ListThreadFollowers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListThreadFollowers.ProtoReflect.Descriptor instead.
 func (*ListThreadFollowers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{153}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
 }
 
 func (x *ListThreadFollowers) GetConversation() string {
@@ -15705,7 +16993,7 @@ type CreateTopic struct {
 
 func (x *CreateTopic) Reset() {
 	*x = CreateTopic{}
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15717,7 +17005,7 @@ func (x *CreateTopic) String() string {
 func (*CreateTopic) ProtoMessage() {}
 
 func (x *CreateTopic) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[154]
+	mi := &file_wire_quorate_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15730,7 +17018,7 @@ func (x *CreateTopic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTopic.ProtoReflect.Descriptor instead.
 func (*CreateTopic) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{154}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *CreateTopic) GetConversation() string {
@@ -15773,7 +17061,7 @@ type DeleteTopics struct {
 
 func (x *DeleteTopics) Reset() {
 	*x = DeleteTopics{}
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15785,7 +17073,7 @@ func (x *DeleteTopics) String() string {
 func (*DeleteTopics) ProtoMessage() {}
 
 func (x *DeleteTopics) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[155]
+	mi := &file_wire_quorate_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15798,7 +17086,7 @@ func (x *DeleteTopics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteTopics.ProtoReflect.Descriptor instead.
 func (*DeleteTopics) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{155}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *DeleteTopics) GetConversation() string {
@@ -15835,7 +17123,7 @@ type ListTopics struct {
 
 func (x *ListTopics) Reset() {
 	*x = ListTopics{}
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15847,7 +17135,7 @@ func (x *ListTopics) String() string {
 func (*ListTopics) ProtoMessage() {}
 
 func (x *ListTopics) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[156]
+	mi := &file_wire_quorate_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15860,7 +17148,7 @@ func (x *ListTopics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTopics.ProtoReflect.Descriptor instead.
 func (*ListTopics) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{156}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *ListTopics) GetConversation() string {
@@ -15903,7 +17191,7 @@ type TopicPage struct {
 
 func (x *TopicPage) Reset() {
 	*x = TopicPage{}
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15915,7 +17203,7 @@ func (x *TopicPage) String() string {
 func (*TopicPage) ProtoMessage() {}
 
 func (x *TopicPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[157]
+	mi := &file_wire_quorate_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15928,7 +17216,7 @@ func (x *TopicPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicPage.ProtoReflect.Descriptor instead.
 func (*TopicPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{157}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
 }
 
 func (x *TopicPage) GetTopics() []*Topic {
@@ -15972,7 +17260,7 @@ type Topic struct {
 
 func (x *Topic) Reset() {
 	*x = Topic{}
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15984,7 +17272,7 @@ func (x *Topic) String() string {
 func (*Topic) ProtoMessage() {}
 
 func (x *Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[158]
+	mi := &file_wire_quorate_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15997,7 +17285,7 @@ func (x *Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Topic.ProtoReflect.Descriptor instead.
 func (*Topic) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{158}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
 }
 
 func (x *Topic) GetConversation() *Conversation {
@@ -16074,7 +17362,7 @@ type TopicChanged struct {
 
 func (x *TopicChanged) Reset() {
 	*x = TopicChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16086,7 +17374,7 @@ func (x *TopicChanged) String() string {
 func (*TopicChanged) ProtoMessage() {}
 
 func (x *TopicChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[159]
+	mi := &file_wire_quorate_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16099,7 +17387,7 @@ func (x *TopicChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicChanged.ProtoReflect.Descriptor instead.
 func (*TopicChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{159}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *TopicChanged) GetTopic() string {
@@ -16136,7 +17424,7 @@ type AppendMessage struct {
 
 func (x *AppendMessage) Reset() {
 	*x = AppendMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16148,7 +17436,7 @@ func (x *AppendMessage) String() string {
 func (*AppendMessage) ProtoMessage() {}
 
 func (x *AppendMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[160]
+	mi := &file_wire_quorate_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16161,7 +17449,7 @@ func (x *AppendMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AppendMessage.ProtoReflect.Descriptor instead.
 func (*AppendMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{160}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *AppendMessage) GetConversation() string {
@@ -16210,7 +17498,7 @@ type Appended struct {
 
 func (x *Appended) Reset() {
 	*x = Appended{}
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16222,7 +17510,7 @@ func (x *Appended) String() string {
 func (*Appended) ProtoMessage() {}
 
 func (x *Appended) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[161]
+	mi := &file_wire_quorate_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16235,7 +17523,7 @@ func (x *Appended) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Appended.ProtoReflect.Descriptor instead.
 func (*Appended) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{161}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{177}
 }
 
 func (x *Appended) GetLength() uint32 {
@@ -16265,7 +17553,7 @@ type StopMessage struct {
 
 func (x *StopMessage) Reset() {
 	*x = StopMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16277,7 +17565,7 @@ func (x *StopMessage) String() string {
 func (*StopMessage) ProtoMessage() {}
 
 func (x *StopMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[162]
+	mi := &file_wire_quorate_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16290,7 +17578,7 @@ func (x *StopMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopMessage.ProtoReflect.Descriptor instead.
 func (*StopMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{162}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{178}
 }
 
 func (x *StopMessage) GetConversation() string {
@@ -16318,7 +17606,7 @@ type GetStream struct {
 
 func (x *GetStream) Reset() {
 	*x = GetStream{}
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16330,7 +17618,7 @@ func (x *GetStream) String() string {
 func (*GetStream) ProtoMessage() {}
 
 func (x *GetStream) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[163]
+	mi := &file_wire_quorate_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16343,7 +17631,7 @@ func (x *GetStream) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStream.ProtoReflect.Descriptor instead.
 func (*GetStream) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{163}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *GetStream) GetConversation() string {
@@ -16374,7 +17662,7 @@ type StreamState struct {
 
 func (x *StreamState) Reset() {
 	*x = StreamState{}
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16386,7 +17674,7 @@ func (x *StreamState) String() string {
 func (*StreamState) ProtoMessage() {}
 
 func (x *StreamState) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[164]
+	mi := &file_wire_quorate_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16399,7 +17687,7 @@ func (x *StreamState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StreamState.ProtoReflect.Descriptor instead.
 func (*StreamState) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{164}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *StreamState) GetLength() uint32 {
@@ -16438,7 +17726,7 @@ type Piece struct {
 
 func (x *Piece) Reset() {
 	*x = Piece{}
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16450,7 +17738,7 @@ func (x *Piece) String() string {
 func (*Piece) ProtoMessage() {}
 
 func (x *Piece) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[165]
+	mi := &file_wire_quorate_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16463,7 +17751,7 @@ func (x *Piece) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Piece.ProtoReflect.Descriptor instead.
 func (*Piece) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{165}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *Piece) GetConversation() string {
@@ -16517,7 +17805,7 @@ type Poll struct {
 
 func (x *Poll) Reset() {
 	*x = Poll{}
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16529,7 +17817,7 @@ func (x *Poll) String() string {
 func (*Poll) ProtoMessage() {}
 
 func (x *Poll) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[166]
+	mi := &file_wire_quorate_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16542,7 +17830,7 @@ func (x *Poll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Poll.ProtoReflect.Descriptor instead.
 func (*Poll) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{166}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
 }
 
 func (x *Poll) GetQuestion() string {
@@ -16593,7 +17881,7 @@ type PollResults struct {
 
 func (x *PollResults) Reset() {
 	*x = PollResults{}
-	mi := &file_wire_quorate_proto_msgTypes[167]
+	mi := &file_wire_quorate_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16605,7 +17893,7 @@ func (x *PollResults) String() string {
 func (*PollResults) ProtoMessage() {}
 
 func (x *PollResults) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[167]
+	mi := &file_wire_quorate_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16618,7 +17906,7 @@ func (x *PollResults) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PollResults.ProtoReflect.Descriptor instead.
 func (*PollResults) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{167}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *PollResults) GetCounts() []uint32 {
@@ -16663,7 +17951,7 @@ type PollChanged struct {
 
 func (x *PollChanged) Reset() {
 	*x = PollChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[168]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16675,7 +17963,7 @@ func (x *PollChanged) String() string {
 func (*PollChanged) ProtoMessage() {}
 
 func (x *PollChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[168]
+	mi := &file_wire_quorate_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16688,7 +17976,7 @@ func (x *PollChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PollChanged.ProtoReflect.Descriptor instead.
 func (*PollChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{168}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *PollChanged) GetId() string {
@@ -16735,7 +18023,7 @@ type Vote struct {
 
 func (x *Vote) Reset() {
 	*x = Vote{}
-	mi := &file_wire_quorate_proto_msgTypes[169]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16747,7 +18035,7 @@ func (x *Vote) String() string {
 func (*Vote) ProtoMessage() {}
 
 func (x *Vote) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[169]
+	mi := &file_wire_quorate_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16760,7 +18048,7 @@ func (x *Vote) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Vote.ProtoReflect.Descriptor instead.
 func (*Vote) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{169}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
 }
 
 func (x *Vote) GetConversation() string {
@@ -16795,7 +18083,7 @@ type ClosePoll struct {
 
 func (x *ClosePoll) Reset() {
 	*x = ClosePoll{}
-	mi := &file_wire_quorate_proto_msgTypes[170]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16807,7 +18095,7 @@ func (x *ClosePoll) String() string {
 func (*ClosePoll) ProtoMessage() {}
 
 func (x *ClosePoll) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[170]
+	mi := &file_wire_quorate_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16820,7 +18108,7 @@ func (x *ClosePoll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClosePoll.ProtoReflect.Descriptor instead.
 func (*ClosePoll) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{170}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *ClosePoll) GetConversation() string {
@@ -16851,7 +18139,7 @@ type ListVoters struct {
 
 func (x *ListVoters) Reset() {
 	*x = ListVoters{}
-	mi := &file_wire_quorate_proto_msgTypes[171]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16863,7 +18151,7 @@ func (x *ListVoters) String() string {
 func (*ListVoters) ProtoMessage() {}
 
 func (x *ListVoters) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[171]
+	mi := &file_wire_quorate_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16876,7 +18164,7 @@ func (x *ListVoters) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVoters.ProtoReflect.Descriptor instead.
 func (*ListVoters) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{171}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *ListVoters) GetConversation() string {
@@ -16935,7 +18223,7 @@ type ScheduleMessage struct {
 
 func (x *ScheduleMessage) Reset() {
 	*x = ScheduleMessage{}
-	mi := &file_wire_quorate_proto_msgTypes[172]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16947,7 +18235,7 @@ func (x *ScheduleMessage) String() string {
 func (*ScheduleMessage) ProtoMessage() {}
 
 func (x *ScheduleMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[172]
+	mi := &file_wire_quorate_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16960,7 +18248,7 @@ func (x *ScheduleMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduleMessage.ProtoReflect.Descriptor instead.
 func (*ScheduleMessage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{172}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
 }
 
 func (x *ScheduleMessage) GetConversation() string {
@@ -17005,7 +18293,7 @@ type Scheduled struct {
 
 func (x *Scheduled) Reset() {
 	*x = Scheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[173]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17017,7 +18305,7 @@ func (x *Scheduled) String() string {
 func (*Scheduled) ProtoMessage() {}
 
 func (x *Scheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[173]
+	mi := &file_wire_quorate_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17030,7 +18318,7 @@ func (x *Scheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Scheduled.ProtoReflect.Descriptor instead.
 func (*Scheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{173}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *Scheduled) GetScheduledId() uint64 {
@@ -17072,7 +18360,7 @@ type CancelScheduled struct {
 
 func (x *CancelScheduled) Reset() {
 	*x = CancelScheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[174]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17084,7 +18372,7 @@ func (x *CancelScheduled) String() string {
 func (*CancelScheduled) ProtoMessage() {}
 
 func (x *CancelScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[174]
+	mi := &file_wire_quorate_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17097,7 +18385,7 @@ func (x *CancelScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelScheduled.ProtoReflect.Descriptor instead.
 func (*CancelScheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{174}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *CancelScheduled) GetConversation() string {
@@ -17125,7 +18413,7 @@ type ListScheduled struct {
 
 func (x *ListScheduled) Reset() {
 	*x = ListScheduled{}
-	mi := &file_wire_quorate_proto_msgTypes[175]
+	mi := &file_wire_quorate_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17137,7 +18425,7 @@ func (x *ListScheduled) String() string {
 func (*ListScheduled) ProtoMessage() {}
 
 func (x *ListScheduled) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[175]
+	mi := &file_wire_quorate_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17150,7 +18438,7 @@ func (x *ListScheduled) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListScheduled.ProtoReflect.Descriptor instead.
 func (*ListScheduled) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{175}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *ListScheduled) GetConversation() string {
@@ -17178,7 +18466,7 @@ type ScheduledPage struct {
 
 func (x *ScheduledPage) Reset() {
 	*x = ScheduledPage{}
-	mi := &file_wire_quorate_proto_msgTypes[176]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17190,7 +18478,7 @@ func (x *ScheduledPage) String() string {
 func (*ScheduledPage) ProtoMessage() {}
 
 func (x *ScheduledPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[176]
+	mi := &file_wire_quorate_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17203,7 +18491,7 @@ func (x *ScheduledPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduledPage.ProtoReflect.Descriptor instead.
 func (*ScheduledPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{176}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *ScheduledPage) GetScheduled() []*Scheduled {
@@ -17231,7 +18519,7 @@ type ScheduleChanged struct {
 
 func (x *ScheduleChanged) Reset() {
 	*x = ScheduleChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[177]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17243,7 +18531,7 @@ func (x *ScheduleChanged) String() string {
 func (*ScheduleChanged) ProtoMessage() {}
 
 func (x *ScheduleChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[177]
+	mi := &file_wire_quorate_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17256,7 +18544,7 @@ func (x *ScheduleChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ScheduleChanged.ProtoReflect.Descriptor instead.
 func (*ScheduleChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{177}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *ScheduleChanged) GetConversation() string {
@@ -17288,7 +18576,7 @@ type SetDisappearing struct {
 
 func (x *SetDisappearing) Reset() {
 	*x = SetDisappearing{}
-	mi := &file_wire_quorate_proto_msgTypes[178]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17300,7 +18588,7 @@ func (x *SetDisappearing) String() string {
 func (*SetDisappearing) ProtoMessage() {}
 
 func (x *SetDisappearing) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[178]
+	mi := &file_wire_quorate_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17313,7 +18601,7 @@ func (x *SetDisappearing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetDisappearing.ProtoReflect.Descriptor instead.
 func (*SetDisappearing) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{178}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *SetDisappearing) GetConversation() string {
@@ -17340,7 +18628,7 @@ type DisappearingSet struct {
 
 func (x *DisappearingSet) Reset() {
 	*x = DisappearingSet{}
-	mi := &file_wire_quorate_proto_msgTypes[179]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17352,7 +18640,7 @@ func (x *DisappearingSet) String() string {
 func (*DisappearingSet) ProtoMessage() {}
 
 func (x *DisappearingSet) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[179]
+	mi := &file_wire_quorate_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17365,7 +18653,7 @@ func (x *DisappearingSet) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DisappearingSet.ProtoReflect.Descriptor instead.
 func (*DisappearingSet) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{179}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *DisappearingSet) GetSeconds() uint32 {
@@ -17417,7 +18705,7 @@ type Chat struct {
 
 func (x *Chat) Reset() {
 	*x = Chat{}
-	mi := &file_wire_quorate_proto_msgTypes[180]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17429,7 +18717,7 @@ func (x *Chat) String() string {
 func (*Chat) ProtoMessage() {}
 
 func (x *Chat) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[180]
+	mi := &file_wire_quorate_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17442,7 +18730,7 @@ func (x *Chat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chat.ProtoReflect.Descriptor instead.
 func (*Chat) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{180}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *Chat) GetConversation() string {
@@ -17653,7 +18941,7 @@ type Mention struct {
 
 func (x *Mention) Reset() {
 	*x = Mention{}
-	mi := &file_wire_quorate_proto_msgTypes[181]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17665,7 +18953,7 @@ func (x *Mention) String() string {
 func (*Mention) ProtoMessage() {}
 
 func (x *Mention) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[181]
+	mi := &file_wire_quorate_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17678,7 +18966,7 @@ func (x *Mention) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mention.ProtoReflect.Descriptor instead.
 func (*Mention) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{181}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *Mention) GetSeq() uint64 {
@@ -17715,7 +19003,7 @@ type Totals struct {
 
 func (x *Totals) Reset() {
 	*x = Totals{}
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17727,7 +19015,7 @@ func (x *Totals) String() string {
 func (*Totals) ProtoMessage() {}
 
 func (x *Totals) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[182]
+	mi := &file_wire_quorate_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17740,7 +19028,7 @@ func (x *Totals) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Totals.ProtoReflect.Descriptor instead.
 func (*Totals) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{182}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *Totals) GetUnread() uint64 {
@@ -17788,7 +19076,7 @@ type ListChats struct {
 
 func (x *ListChats) Reset() {
 	*x = ListChats{}
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17800,7 +19088,7 @@ func (x *ListChats) String() string {
 func (*ListChats) ProtoMessage() {}
 
 func (x *ListChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[183]
+	mi := &file_wire_quorate_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17813,7 +19101,7 @@ func (x *ListChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListChats.ProtoReflect.Descriptor instead.
 func (*ListChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{183}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *ListChats) GetAfter() string {
@@ -17884,7 +19172,7 @@ type ChatPage struct {
 
 func (x *ChatPage) Reset() {
 	*x = ChatPage{}
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17896,7 +19184,7 @@ func (x *ChatPage) String() string {
 func (*ChatPage) ProtoMessage() {}
 
 func (x *ChatPage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[184]
+	mi := &file_wire_quorate_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17909,7 +19197,7 @@ func (x *ChatPage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatPage.ProtoReflect.Descriptor instead.
 func (*ChatPage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{184}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *ChatPage) GetChats() []*Chat {
@@ -17955,7 +19243,7 @@ type WatchChats struct {
 
 func (x *WatchChats) Reset() {
 	*x = WatchChats{}
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17967,7 +19255,7 @@ func (x *WatchChats) String() string {
 func (*WatchChats) ProtoMessage() {}
 
 func (x *WatchChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[185]
+	mi := &file_wire_quorate_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17980,7 +19268,7 @@ func (x *WatchChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchChats.ProtoReflect.Descriptor instead.
 func (*WatchChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{185}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *WatchChats) GetLimit() uint32 {
@@ -18036,7 +19324,7 @@ type WatchMessages struct {
 
 func (x *WatchMessages) Reset() {
 	*x = WatchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18048,7 +19336,7 @@ func (x *WatchMessages) String() string {
 func (*WatchMessages) ProtoMessage() {}
 
 func (x *WatchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[186]
+	mi := &file_wire_quorate_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18061,7 +19349,7 @@ func (x *WatchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchMessages.ProtoReflect.Descriptor instead.
 func (*WatchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{186}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *WatchMessages) GetResume() string {
@@ -18100,7 +19388,7 @@ type NewMessages struct {
 
 func (x *NewMessages) Reset() {
 	*x = NewMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18112,7 +19400,7 @@ func (x *NewMessages) String() string {
 func (*NewMessages) ProtoMessage() {}
 
 func (x *NewMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[187]
+	mi := &file_wire_quorate_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18125,7 +19413,7 @@ func (x *NewMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMessages.ProtoReflect.Descriptor instead.
 func (*NewMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{187}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *NewMessages) GetMessages() []*Message {
@@ -18172,7 +19460,7 @@ type ChatsChanged struct {
 
 func (x *ChatsChanged) Reset() {
 	*x = ChatsChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18184,7 +19472,7 @@ func (x *ChatsChanged) String() string {
 func (*ChatsChanged) ProtoMessage() {}
 
 func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[188]
+	mi := &file_wire_quorate_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18197,7 +19485,7 @@ func (x *ChatsChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChatsChanged.ProtoReflect.Descriptor instead.
 func (*ChatsChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{188}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *ChatsChanged) GetChats() []*Chat {
@@ -18256,7 +19544,7 @@ type SetChats struct {
 
 func (x *SetChats) Reset() {
 	*x = SetChats{}
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18268,7 +19556,7 @@ func (x *SetChats) String() string {
 func (*SetChats) ProtoMessage() {}
 
 func (x *SetChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[189]
+	mi := &file_wire_quorate_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18281,7 +19569,7 @@ func (x *SetChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetChats.ProtoReflect.Descriptor instead.
 func (*SetChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{189}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *SetChats) GetConversations() []string {
@@ -18334,7 +19622,7 @@ type SetNotify struct {
 
 func (x *SetNotify) Reset() {
 	*x = SetNotify{}
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18346,7 +19634,7 @@ func (x *SetNotify) String() string {
 func (*SetNotify) ProtoMessage() {}
 
 func (x *SetNotify) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[190]
+	mi := &file_wire_quorate_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18359,7 +19647,7 @@ func (x *SetNotify) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNotify.ProtoReflect.Descriptor instead.
 func (*SetNotify) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{190}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *SetNotify) GetConversations() []string {
@@ -18396,7 +19684,7 @@ type ArchiveChats struct {
 
 func (x *ArchiveChats) Reset() {
 	*x = ArchiveChats{}
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18408,7 +19696,7 @@ func (x *ArchiveChats) String() string {
 func (*ArchiveChats) ProtoMessage() {}
 
 func (x *ArchiveChats) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[191]
+	mi := &file_wire_quorate_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18421,7 +19709,7 @@ func (x *ArchiveChats) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ArchiveChats.ProtoReflect.Descriptor instead.
 func (*ArchiveChats) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{191}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *ArchiveChats) GetConversations() []string {
@@ -18450,7 +19738,7 @@ type HideMessages struct {
 
 func (x *HideMessages) Reset() {
 	*x = HideMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18462,7 +19750,7 @@ func (x *HideMessages) String() string {
 func (*HideMessages) ProtoMessage() {}
 
 func (x *HideMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[192]
+	mi := &file_wire_quorate_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18475,7 +19763,7 @@ func (x *HideMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HideMessages.ProtoReflect.Descriptor instead.
 func (*HideMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{192}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *HideMessages) GetConversation() string {
@@ -18502,7 +19790,7 @@ type Hidden struct {
 
 func (x *Hidden) Reset() {
 	*x = Hidden{}
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18514,7 +19802,7 @@ func (x *Hidden) String() string {
 func (*Hidden) ProtoMessage() {}
 
 func (x *Hidden) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[193]
+	mi := &file_wire_quorate_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18527,7 +19815,7 @@ func (x *Hidden) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Hidden.ProtoReflect.Descriptor instead.
 func (*Hidden) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{193}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *Hidden) GetSeqs() []uint64 {
@@ -18548,7 +19836,7 @@ type ClearHistory struct {
 
 func (x *ClearHistory) Reset() {
 	*x = ClearHistory{}
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18560,7 +19848,7 @@ func (x *ClearHistory) String() string {
 func (*ClearHistory) ProtoMessage() {}
 
 func (x *ClearHistory) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[194]
+	mi := &file_wire_quorate_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18573,7 +19861,7 @@ func (x *ClearHistory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClearHistory.ProtoReflect.Descriptor instead.
 func (*ClearHistory) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{194}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *ClearHistory) GetConversation() string {
@@ -18600,7 +19888,7 @@ type Cleared struct {
 
 func (x *Cleared) Reset() {
 	*x = Cleared{}
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18612,7 +19900,7 @@ func (x *Cleared) String() string {
 func (*Cleared) ProtoMessage() {}
 
 func (x *Cleared) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[195]
+	mi := &file_wire_quorate_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18625,7 +19913,7 @@ func (x *Cleared) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cleared.ProtoReflect.Descriptor instead.
 func (*Cleared) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{195}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *Cleared) GetUptoSeq() uint64 {
@@ -18650,7 +19938,7 @@ type MarkAllRead struct {
 
 func (x *MarkAllRead) Reset() {
 	*x = MarkAllRead{}
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18662,7 +19950,7 @@ func (x *MarkAllRead) String() string {
 func (*MarkAllRead) ProtoMessage() {}
 
 func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[196]
+	mi := &file_wire_quorate_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18675,7 +19963,7 @@ func (x *MarkAllRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkAllRead.ProtoReflect.Descriptor instead.
 func (*MarkAllRead) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{196}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *MarkAllRead) GetScope() Scope {
@@ -18722,7 +20010,7 @@ type ChangeLabel struct {
 
 func (x *ChangeLabel) Reset() {
 	*x = ChangeLabel{}
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18734,7 +20022,7 @@ func (x *ChangeLabel) String() string {
 func (*ChangeLabel) ProtoMessage() {}
 
 func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[197]
+	mi := &file_wire_quorate_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18747,7 +20035,7 @@ func (x *ChangeLabel) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeLabel.ProtoReflect.Descriptor instead.
 func (*ChangeLabel) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{197}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *ChangeLabel) GetShelf() Shelf {
@@ -18808,7 +20096,7 @@ type ListLabels struct {
 
 func (x *ListLabels) Reset() {
 	*x = ListLabels{}
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18820,7 +20108,7 @@ func (x *ListLabels) String() string {
 func (*ListLabels) ProtoMessage() {}
 
 func (x *ListLabels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[198]
+	mi := &file_wire_quorate_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18833,7 +20121,7 @@ func (x *ListLabels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListLabels.ProtoReflect.Descriptor instead.
 func (*ListLabels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{198}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
 }
 
 // Labels is the names of a user's folders and lists.
@@ -18847,7 +20135,7 @@ type Labels struct {
 
 func (x *Labels) Reset() {
 	*x = Labels{}
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18859,7 +20147,7 @@ func (x *Labels) String() string {
 func (*Labels) ProtoMessage() {}
 
 func (x *Labels) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[199]
+	mi := &file_wire_quorate_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18872,7 +20160,7 @@ func (x *Labels) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Labels.ProtoReflect.Descriptor instead.
 func (*Labels) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{199}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *Labels) GetFolders() []string {
@@ -18901,7 +20189,7 @@ type OwnChanged struct {
 
 func (x *OwnChanged) Reset() {
 	*x = OwnChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18913,7 +20201,7 @@ func (x *OwnChanged) String() string {
 func (*OwnChanged) ProtoMessage() {}
 
 func (x *OwnChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[200]
+	mi := &file_wire_quorate_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18926,7 +20214,7 @@ func (x *OwnChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OwnChanged.ProtoReflect.Descriptor instead.
 func (*OwnChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{200}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *OwnChanged) GetFolders() bool {
@@ -18968,7 +20256,7 @@ type SetProfile struct {
 
 func (x *SetProfile) Reset() {
 	*x = SetProfile{}
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -18980,7 +20268,7 @@ func (x *SetProfile) String() string {
 func (*SetProfile) ProtoMessage() {}
 
 func (x *SetProfile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[201]
+	mi := &file_wire_quorate_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -18993,7 +20281,7 @@ func (x *SetProfile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetProfile.ProtoReflect.Descriptor instead.
 func (*SetProfile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{201}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *SetProfile) GetUser() string {
@@ -19068,7 +20356,7 @@ type Profile struct {
 
 func (x *Profile) Reset() {
 	*x = Profile{}
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19080,7 +20368,7 @@ func (x *Profile) String() string {
 func (*Profile) ProtoMessage() {}
 
 func (x *Profile) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[202]
+	mi := &file_wire_quorate_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19093,7 +20381,7 @@ func (x *Profile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Profile.ProtoReflect.Descriptor instead.
 func (*Profile) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{202}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *Profile) GetName() string {
@@ -19158,7 +20446,7 @@ type Presence struct {
 
 func (x *Presence) Reset() {
 	*x = Presence{}
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19170,7 +20458,7 @@ func (x *Presence) String() string {
 func (*Presence) ProtoMessage() {}
 
 func (x *Presence) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[203]
+	mi := &file_wire_quorate_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19183,7 +20471,7 @@ func (x *Presence) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Presence.ProtoReflect.Descriptor instead.
 func (*Presence) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{203}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *Presence) GetOnline() Online {
@@ -19217,7 +20505,7 @@ type SetStatus struct {
 
 func (x *SetStatus) Reset() {
 	*x = SetStatus{}
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19229,7 +20517,7 @@ func (x *SetStatus) String() string {
 func (*SetStatus) ProtoMessage() {}
 
 func (x *SetStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[204]
+	mi := &file_wire_quorate_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19242,7 +20530,7 @@ func (x *SetStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetStatus.ProtoReflect.Descriptor instead.
 func (*SetStatus) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{204}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *SetStatus) GetStatus() string {
@@ -19272,7 +20560,7 @@ type Contact struct {
 
 func (x *Contact) Reset() {
 	*x = Contact{}
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19284,7 +20572,7 @@ func (x *Contact) String() string {
 func (*Contact) ProtoMessage() {}
 
 func (x *Contact) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[205]
+	mi := &file_wire_quorate_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19297,7 +20585,7 @@ func (x *Contact) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Contact.ProtoReflect.Descriptor instead.
 func (*Contact) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{205}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *Contact) GetUser() string {
@@ -19390,7 +20678,7 @@ type FriendRequest struct {
 
 func (x *FriendRequest) Reset() {
 	*x = FriendRequest{}
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19402,7 +20690,7 @@ func (x *FriendRequest) String() string {
 func (*FriendRequest) ProtoMessage() {}
 
 func (x *FriendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[206]
+	mi := &file_wire_quorate_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19415,7 +20703,7 @@ func (x *FriendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FriendRequest.ProtoReflect.Descriptor instead.
 func (*FriendRequest) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{206}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *FriendRequest) GetText() string {
@@ -19460,7 +20748,7 @@ type Person struct {
 
 func (x *Person) Reset() {
 	*x = Person{}
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19472,7 +20760,7 @@ func (x *Person) String() string {
 func (*Person) ProtoMessage() {}
 
 func (x *Person) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[207]
+	mi := &file_wire_quorate_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19485,7 +20773,7 @@ func (x *Person) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Person.ProtoReflect.Descriptor instead.
 func (*Person) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{207}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *Person) GetUser() string {
@@ -19534,7 +20822,7 @@ type PeoplePage struct {
 
 func (x *PeoplePage) Reset() {
 	*x = PeoplePage{}
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19546,7 +20834,7 @@ func (x *PeoplePage) String() string {
 func (*PeoplePage) ProtoMessage() {}
 
 func (x *PeoplePage) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[208]
+	mi := &file_wire_quorate_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19559,7 +20847,7 @@ func (x *PeoplePage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PeoplePage.ProtoReflect.Descriptor instead.
 func (*PeoplePage) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{208}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *PeoplePage) GetPeople() []*Person {
@@ -19586,7 +20874,7 @@ type GetPeople struct {
 
 func (x *GetPeople) Reset() {
 	*x = GetPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19598,7 +20886,7 @@ func (x *GetPeople) String() string {
 func (*GetPeople) ProtoMessage() {}
 
 func (x *GetPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[209]
+	mi := &file_wire_quorate_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19611,7 +20899,7 @@ func (x *GetPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPeople.ProtoReflect.Descriptor instead.
 func (*GetPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{209}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *GetPeople) GetUsers() []string {
@@ -19636,7 +20924,7 @@ type WatchPeople struct {
 
 func (x *WatchPeople) Reset() {
 	*x = WatchPeople{}
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19648,7 +20936,7 @@ func (x *WatchPeople) String() string {
 func (*WatchPeople) ProtoMessage() {}
 
 func (x *WatchPeople) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[210]
+	mi := &file_wire_quorate_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19661,7 +20949,7 @@ func (x *WatchPeople) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchPeople.ProtoReflect.Descriptor instead.
 func (*WatchPeople) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{210}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
 }
 
 func (x *WatchPeople) GetAdd() []string {
@@ -19711,7 +20999,7 @@ type OpenPair struct {
 
 func (x *OpenPair) Reset() {
 	*x = OpenPair{}
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19723,7 +21011,7 @@ func (x *OpenPair) String() string {
 func (*OpenPair) ProtoMessage() {}
 
 func (x *OpenPair) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[211]
+	mi := &file_wire_quorate_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19736,7 +21024,7 @@ func (x *OpenPair) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPair.ProtoReflect.Descriptor instead.
 func (*OpenPair) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{211}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *OpenPair) GetUser() string {
@@ -19761,7 +21049,7 @@ type AddFriend struct {
 
 func (x *AddFriend) Reset() {
 	*x = AddFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19773,7 +21061,7 @@ func (x *AddFriend) String() string {
 func (*AddFriend) ProtoMessage() {}
 
 func (x *AddFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[212]
+	mi := &file_wire_quorate_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19786,7 +21074,7 @@ func (x *AddFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddFriend.ProtoReflect.Descriptor instead.
 func (*AddFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{212}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
 }
 
 func (x *AddFriend) GetUser() string {
@@ -19843,7 +21131,7 @@ type DecideFriend struct {
 
 func (x *DecideFriend) Reset() {
 	*x = DecideFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19855,7 +21143,7 @@ func (x *DecideFriend) String() string {
 func (*DecideFriend) ProtoMessage() {}
 
 func (x *DecideFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[213]
+	mi := &file_wire_quorate_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19868,7 +21156,7 @@ func (x *DecideFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideFriend.ProtoReflect.Descriptor instead.
 func (*DecideFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{213}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *DecideFriend) GetUser() string {
@@ -19903,7 +21191,7 @@ type RemoveFriends struct {
 
 func (x *RemoveFriends) Reset() {
 	*x = RemoveFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19915,7 +21203,7 @@ func (x *RemoveFriends) String() string {
 func (*RemoveFriends) ProtoMessage() {}
 
 func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[214]
+	mi := &file_wire_quorate_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19928,7 +21216,7 @@ func (x *RemoveFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveFriends.ProtoReflect.Descriptor instead.
 func (*RemoveFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{214}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
 }
 
 func (x *RemoveFriends) GetUsers() []string {
@@ -19959,7 +21247,7 @@ type BlockUsers struct {
 
 func (x *BlockUsers) Reset() {
 	*x = BlockUsers{}
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -19971,7 +21259,7 @@ func (x *BlockUsers) String() string {
 func (*BlockUsers) ProtoMessage() {}
 
 func (x *BlockUsers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[215]
+	mi := &file_wire_quorate_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -19984,7 +21272,7 @@ func (x *BlockUsers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BlockUsers.ProtoReflect.Descriptor instead.
 func (*BlockUsers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{215}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
 }
 
 func (x *BlockUsers) GetUsers() []string {
@@ -20014,7 +21302,7 @@ type SetFriend struct {
 
 func (x *SetFriend) Reset() {
 	*x = SetFriend{}
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20026,7 +21314,7 @@ func (x *SetFriend) String() string {
 func (*SetFriend) ProtoMessage() {}
 
 func (x *SetFriend) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[216]
+	mi := &file_wire_quorate_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20039,7 +21327,7 @@ func (x *SetFriend) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetFriend.ProtoReflect.Descriptor instead.
 func (*SetFriend) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{216}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
 }
 
 func (x *SetFriend) GetUser() string {
@@ -20083,7 +21371,7 @@ type ListContacts struct {
 
 func (x *ListContacts) Reset() {
 	*x = ListContacts{}
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20095,7 +21383,7 @@ func (x *ListContacts) String() string {
 func (*ListContacts) ProtoMessage() {}
 
 func (x *ListContacts) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[217]
+	mi := &file_wire_quorate_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20108,7 +21396,7 @@ func (x *ListContacts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListContacts.ProtoReflect.Descriptor instead.
 func (*ListContacts) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{217}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
 }
 
 func (x *ListContacts) GetRelation() Relation {
@@ -20166,7 +21454,7 @@ type SearchMessages struct {
 
 func (x *SearchMessages) Reset() {
 	*x = SearchMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20178,7 +21466,7 @@ func (x *SearchMessages) String() string {
 func (*SearchMessages) ProtoMessage() {}
 
 func (x *SearchMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[218]
+	mi := &file_wire_quorate_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20191,7 +21479,7 @@ func (x *SearchMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMessages.ProtoReflect.Descriptor instead.
 func (*SearchMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{218}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
 }
 
 func (x *SearchMessages) GetQuery() string {
@@ -20276,7 +21564,7 @@ type FoundMessages struct {
 
 func (x *FoundMessages) Reset() {
 	*x = FoundMessages{}
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20288,7 +21576,7 @@ func (x *FoundMessages) String() string {
 func (*FoundMessages) ProtoMessage() {}
 
 func (x *FoundMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[219]
+	mi := &file_wire_quorate_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20301,7 +21589,7 @@ func (x *FoundMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMessages.ProtoReflect.Descriptor instead.
 func (*FoundMessages) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{219}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
 }
 
 func (x *FoundMessages) GetMessages() []*Message {
@@ -20337,7 +21625,7 @@ type MatchCount struct {
 
 func (x *MatchCount) Reset() {
 	*x = MatchCount{}
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20349,7 +21637,7 @@ func (x *MatchCount) String() string {
 func (*MatchCount) ProtoMessage() {}
 
 func (x *MatchCount) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[220]
+	mi := &file_wire_quorate_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20362,7 +21650,7 @@ func (x *MatchCount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MatchCount.ProtoReflect.Descriptor instead.
 func (*MatchCount) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{220}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
 }
 
 func (x *MatchCount) GetConversation() string {
@@ -20400,7 +21688,7 @@ type SearchFriends struct {
 
 func (x *SearchFriends) Reset() {
 	*x = SearchFriends{}
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20412,7 +21700,7 @@ func (x *SearchFriends) String() string {
 func (*SearchFriends) ProtoMessage() {}
 
 func (x *SearchFriends) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[221]
+	mi := &file_wire_quorate_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20425,7 +21713,7 @@ func (x *SearchFriends) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchFriends.ProtoReflect.Descriptor instead.
 func (*SearchFriends) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{221}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
 }
 
 func (x *SearchFriends) GetQuery() string {
@@ -20477,7 +21765,7 @@ type SearchGroups struct {
 
 func (x *SearchGroups) Reset() {
 	*x = SearchGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20489,7 +21777,7 @@ func (x *SearchGroups) String() string {
 func (*SearchGroups) ProtoMessage() {}
 
 func (x *SearchGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[222]
+	mi := &file_wire_quorate_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20502,7 +21790,7 @@ func (x *SearchGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchGroups.ProtoReflect.Descriptor instead.
 func (*SearchGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{222}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
 }
 
 func (x *SearchGroups) GetQuery() string {
@@ -20551,7 +21839,7 @@ type FoundGroups struct {
 
 func (x *FoundGroups) Reset() {
 	*x = FoundGroups{}
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20563,7 +21851,7 @@ func (x *FoundGroups) String() string {
 func (*FoundGroups) ProtoMessage() {}
 
 func (x *FoundGroups) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[223]
+	mi := &file_wire_quorate_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20576,7 +21864,7 @@ func (x *FoundGroups) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundGroups.ProtoReflect.Descriptor instead.
 func (*FoundGroups) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{223}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
 }
 
 func (x *FoundGroups) GetConversations() []*Conversation {
@@ -20608,7 +21896,7 @@ type SearchMembers struct {
 
 func (x *SearchMembers) Reset() {
 	*x = SearchMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20620,7 +21908,7 @@ func (x *SearchMembers) String() string {
 func (*SearchMembers) ProtoMessage() {}
 
 func (x *SearchMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[224]
+	mi := &file_wire_quorate_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20633,7 +21921,7 @@ func (x *SearchMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SearchMembers.ProtoReflect.Descriptor instead.
 func (*SearchMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{224}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
 }
 
 func (x *SearchMembers) GetQuery() string {
@@ -20689,7 +21977,7 @@ type FoundMembers struct {
 
 func (x *FoundMembers) Reset() {
 	*x = FoundMembers{}
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20701,7 +21989,7 @@ func (x *FoundMembers) String() string {
 func (*FoundMembers) ProtoMessage() {}
 
 func (x *FoundMembers) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[225]
+	mi := &file_wire_quorate_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20714,7 +22002,7 @@ func (x *FoundMembers) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMembers.ProtoReflect.Descriptor instead.
 func (*FoundMembers) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{225}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
 }
 
 func (x *FoundMembers) GetMembers() []*FoundMember {
@@ -20743,7 +22031,7 @@ type FoundMember struct {
 
 func (x *FoundMember) Reset() {
 	*x = FoundMember{}
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20755,7 +22043,7 @@ func (x *FoundMember) String() string {
 func (*FoundMember) ProtoMessage() {}
 
 func (x *FoundMember) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[226]
+	mi := &file_wire_quorate_proto_msgTypes[242]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20768,7 +22056,7 @@ func (x *FoundMember) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundMember.ProtoReflect.Descriptor instead.
 func (*FoundMember) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{226}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
 }
 
 func (x *FoundMember) GetConversation() string {
@@ -20805,7 +22093,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20817,7 +22105,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[227]
+	mi := &file_wire_quorate_proto_msgTypes[243]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20830,7 +22118,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{227}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
 }
 
 func (x *KickUser) GetUser() string {
@@ -20868,7 +22156,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20880,7 +22168,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[228]
+	mi := &file_wire_quorate_proto_msgTypes[244]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20893,7 +22181,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{228}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
 }
 
 func (x *Report) GetConversation() string {
@@ -20943,7 +22231,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -20955,7 +22243,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[229]
+	mi := &file_wire_quorate_proto_msgTypes[245]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -20968,7 +22256,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{229}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
 }
 
 func (x *Call) GetId() string {
@@ -21046,7 +22334,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21058,7 +22346,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[230]
+	mi := &file_wire_quorate_proto_msgTypes[246]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21071,7 +22359,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{230}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
 }
 
 func (x *Invitee) GetUser() string {
@@ -21117,7 +22405,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[247]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21129,7 +22417,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[231]
+	mi := &file_wire_quorate_proto_msgTypes[247]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21142,7 +22430,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{231}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -21205,7 +22493,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21217,7 +22505,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[232]
+	mi := &file_wire_quorate_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21230,7 +22518,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{232}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{248}
 }
 
 func (x *CallStarted) GetId() string {
@@ -21260,7 +22548,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21272,7 +22560,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[233]
+	mi := &file_wire_quorate_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21285,7 +22573,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{233}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -21321,7 +22609,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[250]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21333,7 +22621,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[234]
+	mi := &file_wire_quorate_proto_msgTypes[250]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21346,7 +22634,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{234}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{250}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -21384,7 +22672,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[251]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21396,7 +22684,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[235]
+	mi := &file_wire_quorate_proto_msgTypes[251]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21409,7 +22697,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{235}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{251}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -21446,7 +22734,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21458,7 +22746,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[236]
+	mi := &file_wire_quorate_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21471,7 +22759,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{236}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{252}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -21499,7 +22787,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[253]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21511,7 +22799,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[237]
+	mi := &file_wire_quorate_proto_msgTypes[253]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21524,7 +22812,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{237}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{253}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -21544,7 +22832,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[254]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21556,7 +22844,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[238]
+	mi := &file_wire_quorate_proto_msgTypes[254]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21569,7 +22857,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{238}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{254}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -21591,7 +22879,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[255]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21603,7 +22891,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[239]
+	mi := &file_wire_quorate_proto_msgTypes[255]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21616,7 +22904,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{239}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{255}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -21646,7 +22934,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[256]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21658,7 +22946,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[240]
+	mi := &file_wire_quorate_proto_msgTypes[256]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21671,7 +22959,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{240}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{256}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -21714,7 +23002,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[257]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21726,7 +23014,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[241]
+	mi := &file_wire_quorate_proto_msgTypes[257]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21739,7 +23027,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{241}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{257}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -21774,7 +23062,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[258]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21786,7 +23074,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[242]
+	mi := &file_wire_quorate_proto_msgTypes[258]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21799,7 +23087,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{242}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{258}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -21828,7 +23116,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[259]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21840,7 +23128,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[259]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21853,7 +23141,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{259}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -21873,7 +23161,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[260]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21885,7 +23173,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[260]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21898,7 +23186,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{260}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -21925,7 +23213,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[261]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -21937,7 +23225,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[261]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -21950,7 +23238,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{261}
 }
 
 func (x *Device) GetName() string {
@@ -22025,7 +23313,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[262]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22037,7 +23325,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[262]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22050,7 +23338,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{262}
 }
 
 func (x *SignOut) GetUser() string {
@@ -22084,7 +23372,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[247]
+	mi := &file_wire_quorate_proto_msgTypes[263]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22096,7 +23384,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[247]
+	mi := &file_wire_quorate_proto_msgTypes[263]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22109,7 +23397,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{263}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -22130,7 +23418,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[248]
+	mi := &file_wire_quorate_proto_msgTypes[264]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22142,7 +23430,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[248]
+	mi := &file_wire_quorate_proto_msgTypes[264]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22155,7 +23443,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{248}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{264}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -22190,7 +23478,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[249]
+	mi := &file_wire_quorate_proto_msgTypes[265]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22202,7 +23490,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[249]
+	mi := &file_wire_quorate_proto_msgTypes[265]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22215,7 +23503,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{265}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -22303,7 +23591,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xdf9\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xcc?\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -22357,7 +23645,18 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"set_member\x18- \x01(\v2\x15.quorate.v1.SetMemberH\x00R\tsetMember\x129\n" +
 	"\vget_members\x18. \x01(\v2\x16.quorate.v1.GetMembersH\x00R\n" +
-	"getMembers\x12<\n" +
+	"getMembers\x12I\n" +
+	"\x10search_directory\x18\xc3\x01 \x01(\v2\x1b.quorate.v1.SearchDirectoryH\x00R\x0fsearchDirectory\x12M\n" +
+	"\x12create_invite_link\x18\xc4\x01 \x01(\v2\x1c.quorate.v1.CreateInviteLinkH\x00R\x10createInviteLink\x12J\n" +
+	"\x11list_invite_links\x18\xc5\x01 \x01(\v2\x1b.quorate.v1.ListInviteLinksH\x00R\x0flistInviteLinks\x12M\n" +
+	"\x12revoke_invite_link\x18\xc6\x01 \x01(\v2\x1c.quorate.v1.RevokeInviteLinkH\x00R\x10revokeInviteLink\x12P\n" +
+	"\x13preview_invite_link\x18\xc7\x01 \x01(\v2\x1d.quorate.v1.PreviewInviteLinkH\x00R\x11previewInviteLink\x12;\n" +
+	"\fjoin_by_link\x18\xc8\x01 \x01(\v2\x16.quorate.v1.JoinByLinkH\x00R\n" +
+	"joinByLink\x12=\n" +
+	"\finvite_users\x18\xc9\x01 \x01(\v2\x17.quorate.v1.InviteUsersH\x00R\vinviteUsers\x12I\n" +
+	"\x10list_invitations\x18\xca\x01 \x01(\v2\x1b.quorate.v1.ListInvitationsH\x00R\x0flistInvitations\x12L\n" +
+	"\x11answer_invitation\x18\xcb\x01 \x01(\v2\x1c.quorate.v1.AnswerInvitationH\x00R\x10answerInvitation\x12O\n" +
+	"\x12revoke_invitations\x18\xcc\x01 \x01(\v2\x1d.quorate.v1.RevokeInvitationsH\x00R\x11revokeInvitations\x12<\n" +
 	"\fget_messages\x18/ \x01(\v2\x17.quorate.v1.GetMessagesH\x00R\vgetMessages\x12)\n" +
 	"\x05react\x180 \x01(\v2\x11.quorate.v1.ReactH\x00R\x05react\x12?\n" +
 	"\rlist_reactors\x181 \x01(\v2\x18.quorate.v1.ListReactorsH\x00R\flistReactors\x12B\n" +
@@ -22460,7 +23759,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fstop_message\x18e \x01(\v2\x17.quorate.v1.StopMessageH\x00R\vstopMessage\x126\n" +
 	"\n" +
 	"get_stream\x18f \x01(\v2\x15.quorate.v1.GetStreamH\x00R\tgetStreamB\x04\n" +
-	"\x02op\"\xd7\x12\n" +
+	"\x02op\"\xd5\x14\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -22481,7 +23780,12 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"subscribed\x12K\n" +
 	"\x11conversation_list\x18\x14 \x01(\v2\x1c.quorate.v1.ConversationListH\x00R\x10conversationList\x12)\n" +
 	"\x05asked\x18\x15 \x01(\v2\x11.quorate.v1.AskedH\x00R\x05asked\x12B\n" +
-	"\rjoin_requests\x18\x16 \x01(\v2\x1b.quorate.v1.JoinRequestPageH\x00R\fjoinRequests\x12)\n" +
+	"\rjoin_requests\x18\x16 \x01(\v2\x1b.quorate.v1.JoinRequestPageH\x00R\fjoinRequests\x129\n" +
+	"\vinvite_link\x18X \x01(\v2\x16.quorate.v1.InviteLinkH\x00R\n" +
+	"inviteLink\x12?\n" +
+	"\finvite_links\x18Y \x01(\v2\x1a.quorate.v1.InviteLinkPageH\x00R\vinviteLinks\x12@\n" +
+	"\x0ejoined_by_link\x18Z \x01(\v2\x18.quorate.v1.JoinedByLinkH\x00R\fjoinedByLink\x12>\n" +
+	"\vinvitations\x18[ \x01(\v2\x1a.quorate.v1.InvitationPageH\x00R\vinvitations\x12)\n" +
 	"\x04bans\x18\x17 \x01(\v2\x13.quorate.v1.BanPageH\x00R\x04bans\x12,\n" +
 	"\x05users\x18\x18 \x01(\v2\x14.quorate.v1.UserPageH\x00R\x05users\x128\n" +
 	"\n" +
@@ -22800,7 +24104,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\aentries\x18\x04 \x03(\v2\x14.quorate.v1.LogEntryR\aentries\x12\x12\n" +
 	"\x04last\x18\x05 \x01(\x04R\x04last\x12\x16\n" +
 	"\x06behind\x18\x06 \x01(\bR\x06behind\x12\x14\n" +
-	"\x05ended\x18\a \x01(\bR\x05ended\"\xca\x14\n" +
+	"\x05ended\x18\a \x01(\bR\x05ended\"\x9b\x15\n" +
 	"\bLogEntry\x12\x16\n" +
 	"\x06offset\x18\x01 \x01(\x04R\x06offset\x12)\n" +
 	"\x10timestamp_millis\x18\x02 \x01(\x03R\x0ftimestampMillis\x12\x14\n" +
@@ -22845,7 +24149,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06kicked\x18! \x01(\v2\x12.quorate.v1.KickedH\x00R\x06kicked\x12/\n" +
 	"\ablocked\x18\" \x01(\v2\x13.quorate.v1.BlockedH\x00R\ablocked\x12@\n" +
 	"\x0ejoin_requested\x18# \x01(\v2\x17.quorate.v1.JoinRequestH\x00R\rjoinRequested\x12<\n" +
-	"\fjoin_decided\x18$ \x01(\v2\x17.quorate.v1.JoinRequestH\x00R\vjoinDecided\x12>\n" +
+	"\fjoin_decided\x18$ \x01(\v2\x17.quorate.v1.JoinRequestH\x00R\vjoinDecided\x12O\n" +
+	"\x12invitation_changed\x18\xc3\x01 \x01(\v2\x1d.quorate.v1.InvitationChangedH\x00R\x11invitationChanged\x12>\n" +
 	"\x0fcontact_changed\x18% \x01(\v2\x13.quorate.v1.ContactH\x00R\x0econtactChanged\x12;\n" +
 	"\x0fprofile_changed\x18& \x01(\v2\x10.quorate.v1.DoneH\x00R\x0eprofileChanged\x12<\n" +
 	"\fcall_changed\x18L \x01(\v2\x17.quorate.v1.CallChangedH\x00R\vcallChanged\x12H\n" +
@@ -23038,7 +24343,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06remove\x18\x04 \x01(\bR\x06remove\"\x0e\n" +
 	"\fCloseSession\"G\n" +
 	"\vPermissions\x128\n" +
-	"\vpermissions\x18\x01 \x03(\x0e2\x16.quorate.v1.PermissionR\vpermissions\"\xd1\v\n" +
+	"\vpermissions\x18\x01 \x03(\x0e2\x16.quorate.v1.PermissionR\vpermissions\"\xfa\v\n" +
 	"\x06Policy\x12*\n" +
 	"\x06preset\x18\x01 \x01(\x0e2\x12.quorate.v1.PresetR\x06preset\x12$\n" +
 	"\x04join\x18\x02 \x01(\x0e2\x10.quorate.v1.JoinR\x04join\x12'\n" +
@@ -23068,13 +24373,14 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\atargets\x18\x16 \x01(\bH\x05R\atargets\x88\x01\x01\x12\x1f\n" +
 	"\bmanagers\x18\x17 \x01(\bH\x06R\bmanagers\x88\x01\x01\x12&\n" +
 	"\fowner_leaves\x18\x18 \x01(\bH\aR\vownerLeaves\x88\x01\x01\x123\n" +
-	"\x13hide_member_changes\x18` \x01(\bH\bR\x11hideMemberChanges\x88\x01\x01\x12&\n" +
-	"\fmember_limit\x18\x19 \x01(\rH\tR\vmemberLimit\x88\x01\x01\x12*\n" +
-	"\x0erecall_seconds\x18\x1a \x01(\rH\n" +
-	"R\rrecallSeconds\x88\x01\x01\x120\n" +
-	"\x11retention_seconds\x18\x1b \x01(\rH\vR\x10retentionSeconds\x88\x01\x01\x123\n" +
+	"\x13hide_member_changes\x18` \x01(\bH\bR\x11hideMemberChanges\x88\x01\x01\x12\x1c\n" +
+	"\x06listed\x18\xc3\x01 \x01(\bH\tR\x06listed\x88\x01\x01\x12&\n" +
+	"\fmember_limit\x18\x19 \x01(\rH\n" +
+	"R\vmemberLimit\x88\x01\x01\x12*\n" +
+	"\x0erecall_seconds\x18\x1a \x01(\rH\vR\rrecallSeconds\x88\x01\x01\x120\n" +
+	"\x11retention_seconds\x18\x1b \x01(\rH\fR\x10retentionSeconds\x88\x01\x01\x123\n" +
 	"\x05roles\x18\x1c \x03(\v2\x1d.quorate.v1.Policy.RolesEntryR\x05roles\x12&\n" +
-	"\fslow_seconds\x18\x1d \x01(\rH\fR\vslowSeconds\x88\x01\x01\x1aQ\n" +
+	"\fslow_seconds\x18\x1d \x01(\rH\rR\vslowSeconds\x88\x01\x01\x1aQ\n" +
 	"\n" +
 	"RolesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12-\n" +
@@ -23088,7 +24394,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\b_targetsB\v\n" +
 	"\t_managersB\x0f\n" +
 	"\r_owner_leavesB\x16\n" +
-	"\x14_hide_member_changesB\x0f\n" +
+	"\x14_hide_member_changesB\t\n" +
+	"\a_listedB\x0f\n" +
 	"\r_member_limitB\x11\n" +
 	"\x0f_recall_secondsB\x14\n" +
 	"\x12_retention_secondsB\x0f\n" +
@@ -23171,7 +24478,87 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"GetMembers\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
-	"\x05users\x18\x02 \x03(\tR\x05users\"\xe1\x02\n" +
+	"\x05users\x18\x02 \x03(\tR\x05users\"\x84\x02\n" +
+	"\x0fSearchDirectory\x12\x14\n" +
+	"\x05query\x18\x01 \x01(\tR\x05query\x12K\n" +
+	"\n" +
+	"properties\x18\x02 \x03(\v2+.quorate.v1.SearchDirectory.PropertiesEntryR\n" +
+	"properties\x12#\n" +
+	"\rlargest_first\x18\x03 \x01(\bR\flargestFirst\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\rR\x05limit\x1a=\n" +
+	"\x0fPropertiesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\fR\x05value:\x028\x01\"r\n" +
+	"\x10CreateInviteLink\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x1f\n" +
+	"\vttl_seconds\x18\x02 \x01(\rR\n" +
+	"ttlSeconds\x12\x19\n" +
+	"\bmax_uses\x18\x03 \x01(\rR\amaxUses\"\xb7\x02\n" +
+	"\n" +
+	"InviteLink\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\tR\x04code\x12\"\n" +
+	"\fconversation\x18\x02 \x01(\tR\fconversation\x12\x0e\n" +
+	"\x02by\x18\x03 \x01(\tR\x02by\x12%\n" +
+	"\x0ecreated_millis\x18\x04 \x01(\x03R\rcreatedMillis\x12%\n" +
+	"\x0eexpires_millis\x18\x05 \x01(\x03R\rexpiresMillis\x12\x19\n" +
+	"\bmax_uses\x18\x06 \x01(\rR\amaxUses\x12\x12\n" +
+	"\x04uses\x18\a \x01(\rR\x04uses\x12\x1c\n" +
+	"\tsuspended\x18\b \x01(\bR\tsuspended\x12.\n" +
+	"\x05group\x18\t \x01(\v2\x18.quorate.v1.ConversationR\x05group\x12\x16\n" +
+	"\x06member\x18\n" +
+	" \x01(\bR\x06member\"a\n" +
+	"\x0fListInviteLinks\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05after\x18\x02 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"R\n" +
+	"\x0eInviteLinkPage\x12,\n" +
+	"\x05links\x18\x01 \x03(\v2\x16.quorate.v1.InviteLinkR\x05links\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"J\n" +
+	"\x10RevokeInviteLink\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
+	"\x04code\x18\x02 \x01(\tR\x04code\"'\n" +
+	"\x11PreviewInviteLink\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\tR\x04code\" \n" +
+	"\n" +
+	"JoinByLink\x12\x12\n" +
+	"\x04code\x18\x01 \x01(\tR\x04code\"L\n" +
+	"\fJoinedByLink\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
+	"\aexisted\x18\x02 \x01(\bR\aexisted\"|\n" +
+	"\vInviteUsers\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05users\x18\x02 \x03(\tR\x05users\x12\x12\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\x12\x1f\n" +
+	"\vttl_seconds\x18\x04 \x01(\rR\n" +
+	"ttlSeconds\"\xa0\x02\n" +
+	"\n" +
+	"Invitation\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
+	"\x04user\x18\x02 \x01(\tR\x04user\x12\x0e\n" +
+	"\x02by\x18\x03 \x01(\tR\x02by\x12\x12\n" +
+	"\x04text\x18\x04 \x01(\tR\x04text\x12%\n" +
+	"\x0ecreated_millis\x18\x05 \x01(\x03R\rcreatedMillis\x12%\n" +
+	"\x0eexpires_millis\x18\x06 \x01(\x03R\rexpiresMillis\x12\x1a\n" +
+	"\bdeclined\x18\a \x01(\bR\bdeclined\x12\x1c\n" +
+	"\tsuspended\x18\b \x01(\bR\tsuspended\x12.\n" +
+	"\x05group\x18\t \x01(\v2\x18.quorate.v1.ConversationR\x05group\"a\n" +
+	"\x0fListInvitations\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05after\x18\x02 \x01(\tR\x05after\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\rR\x05limit\"^\n" +
+	"\x0eInvitationPage\x128\n" +
+	"\vinvitations\x18\x01 \x03(\v2\x16.quorate.v1.InvitationR\vinvitations\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"N\n" +
+	"\x10AnswerInvitation\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x16\n" +
+	"\x06accept\x18\x02 \x01(\bR\x06accept\"M\n" +
+	"\x11RevokeInvitations\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x14\n" +
+	"\x05users\x18\x02 \x03(\tR\x05users\"^\n" +
+	"\x11InvitationChanged\x12\"\n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12%\n" +
+	"\x0eexpires_millis\x18\x02 \x01(\x03R\rexpiresMillis\"\xe1\x02\n" +
 	"\aElement\x12\x14\n" +
 	"\x04text\x18\x01 \x01(\tH\x00R\x04text\x12)\n" +
 	"\x05image\x18\x02 \x01(\v2\x11.quorate.v1.MediaH\x00R\x05image\x12)\n" +
@@ -24068,7 +25455,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 267)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 284)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -24197,167 +25584,184 @@ var file_wire_quorate_proto_goTypes = []any{
 	(*Banned)(nil),              // 124: quorate.v1.Banned
 	(*SetMember)(nil),           // 125: quorate.v1.SetMember
 	(*GetMembers)(nil),          // 126: quorate.v1.GetMembers
-	(*Element)(nil),             // 127: quorate.v1.Element
-	(*Media)(nil),               // 128: quorate.v1.Media
-	(*BeginUpload)(nil),         // 129: quorate.v1.BeginUpload
-	(*Upload)(nil),              // 130: quorate.v1.Upload
-	(*FinishUpload)(nil),        // 131: quorate.v1.FinishUpload
-	(*GetFileLinks)(nil),        // 132: quorate.v1.GetFileLinks
-	(*FileLinks)(nil),           // 133: quorate.v1.FileLinks
-	(*FileLink)(nil),            // 134: quorate.v1.FileLink
-	(*FileVariant)(nil),         // 135: quorate.v1.FileVariant
-	(*Merged)(nil),              // 136: quorate.v1.Merged
-	(*PrepareForward)(nil),      // 137: quorate.v1.PrepareForward
-	(*ForwardSource)(nil),       // 138: quorate.v1.ForwardSource
-	(*PreparedForward)(nil),     // 139: quorate.v1.PreparedForward
-	(*GetMerged)(nil),           // 140: quorate.v1.GetMerged
-	(*Location)(nil),            // 141: quorate.v1.Location
-	(*Custom)(nil),              // 142: quorate.v1.Custom
-	(*Reply)(nil),               // 143: quorate.v1.Reply
-	(*Sender)(nil),              // 144: quorate.v1.Sender
-	(*GetMessages)(nil),         // 145: quorate.v1.GetMessages
-	(*React)(nil),               // 146: quorate.v1.React
-	(*Reaction)(nil),            // 147: quorate.v1.Reaction
-	(*Reacted)(nil),             // 148: quorate.v1.Reacted
-	(*ListReactors)(nil),        // 149: quorate.v1.ListReactors
-	(*UserPage)(nil),            // 150: quorate.v1.UserPage
-	(*SetExtensions)(nil),       // 151: quorate.v1.SetExtensions
-	(*Extension)(nil),           // 152: quorate.v1.Extension
-	(*Extensions)(nil),          // 153: quorate.v1.Extensions
-	(*GetExtensions)(nil),       // 154: quorate.v1.GetExtensions
-	(*SendReceipts)(nil),        // 155: quorate.v1.SendReceipts
-	(*GetReceipts)(nil),         // 156: quorate.v1.GetReceipts
-	(*Receipts)(nil),            // 157: quorate.v1.Receipts
-	(*Receipt)(nil),             // 158: quorate.v1.Receipt
-	(*ListReaders)(nil),         // 159: quorate.v1.ListReaders
-	(*PinMessage)(nil),          // 160: quorate.v1.PinMessage
-	(*Pinned)(nil),              // 161: quorate.v1.Pinned
-	(*ListPinned)(nil),          // 162: quorate.v1.ListPinned
-	(*ThreadSummary)(nil),       // 163: quorate.v1.ThreadSummary
-	(*ThreadChanged)(nil),       // 164: quorate.v1.ThreadChanged
-	(*ThreadCursor)(nil),        // 165: quorate.v1.ThreadCursor
-	(*ListThreads)(nil),         // 166: quorate.v1.ListThreads
-	(*ListFollowedThreads)(nil), // 167: quorate.v1.ListFollowedThreads
-	(*ThreadPage)(nil),          // 168: quorate.v1.ThreadPage
-	(*Thread)(nil),              // 169: quorate.v1.Thread
-	(*ListMentions)(nil),        // 170: quorate.v1.ListMentions
-	(*MentionPage)(nil),         // 171: quorate.v1.MentionPage
-	(*FollowThread)(nil),        // 172: quorate.v1.FollowThread
-	(*MarkThreadRead)(nil),      // 173: quorate.v1.MarkThreadRead
-	(*ListThreadFollowers)(nil), // 174: quorate.v1.ListThreadFollowers
-	(*CreateTopic)(nil),         // 175: quorate.v1.CreateTopic
-	(*DeleteTopics)(nil),        // 176: quorate.v1.DeleteTopics
-	(*ListTopics)(nil),          // 177: quorate.v1.ListTopics
-	(*TopicPage)(nil),           // 178: quorate.v1.TopicPage
-	(*Topic)(nil),               // 179: quorate.v1.Topic
-	(*TopicChanged)(nil),        // 180: quorate.v1.TopicChanged
-	(*AppendMessage)(nil),       // 181: quorate.v1.AppendMessage
-	(*Appended)(nil),            // 182: quorate.v1.Appended
-	(*StopMessage)(nil),         // 183: quorate.v1.StopMessage
-	(*GetStream)(nil),           // 184: quorate.v1.GetStream
-	(*StreamState)(nil),         // 185: quorate.v1.StreamState
-	(*Piece)(nil),               // 186: quorate.v1.Piece
-	(*Poll)(nil),                // 187: quorate.v1.Poll
-	(*PollResults)(nil),         // 188: quorate.v1.PollResults
-	(*PollChanged)(nil),         // 189: quorate.v1.PollChanged
-	(*Vote)(nil),                // 190: quorate.v1.Vote
-	(*ClosePoll)(nil),           // 191: quorate.v1.ClosePoll
-	(*ListVoters)(nil),          // 192: quorate.v1.ListVoters
-	(*ScheduleMessage)(nil),     // 193: quorate.v1.ScheduleMessage
-	(*Scheduled)(nil),           // 194: quorate.v1.Scheduled
-	(*CancelScheduled)(nil),     // 195: quorate.v1.CancelScheduled
-	(*ListScheduled)(nil),       // 196: quorate.v1.ListScheduled
-	(*ScheduledPage)(nil),       // 197: quorate.v1.ScheduledPage
-	(*ScheduleChanged)(nil),     // 198: quorate.v1.ScheduleChanged
-	(*SetDisappearing)(nil),     // 199: quorate.v1.SetDisappearing
-	(*DisappearingSet)(nil),     // 200: quorate.v1.DisappearingSet
-	(*Chat)(nil),                // 201: quorate.v1.Chat
-	(*Mention)(nil),             // 202: quorate.v1.Mention
-	(*Totals)(nil),              // 203: quorate.v1.Totals
-	(*ListChats)(nil),           // 204: quorate.v1.ListChats
-	(*ChatPage)(nil),            // 205: quorate.v1.ChatPage
-	(*WatchChats)(nil),          // 206: quorate.v1.WatchChats
-	(*WatchMessages)(nil),       // 207: quorate.v1.WatchMessages
-	(*NewMessages)(nil),         // 208: quorate.v1.NewMessages
-	(*ChatsChanged)(nil),        // 209: quorate.v1.ChatsChanged
-	(*SetChats)(nil),            // 210: quorate.v1.SetChats
-	(*SetNotify)(nil),           // 211: quorate.v1.SetNotify
-	(*ArchiveChats)(nil),        // 212: quorate.v1.ArchiveChats
-	(*HideMessages)(nil),        // 213: quorate.v1.HideMessages
-	(*Hidden)(nil),              // 214: quorate.v1.Hidden
-	(*ClearHistory)(nil),        // 215: quorate.v1.ClearHistory
-	(*Cleared)(nil),             // 216: quorate.v1.Cleared
-	(*MarkAllRead)(nil),         // 217: quorate.v1.MarkAllRead
-	(*ChangeLabel)(nil),         // 218: quorate.v1.ChangeLabel
-	(*ListLabels)(nil),          // 219: quorate.v1.ListLabels
-	(*Labels)(nil),              // 220: quorate.v1.Labels
-	(*OwnChanged)(nil),          // 221: quorate.v1.OwnChanged
-	(*SetProfile)(nil),          // 222: quorate.v1.SetProfile
-	(*Profile)(nil),             // 223: quorate.v1.Profile
-	(*Presence)(nil),            // 224: quorate.v1.Presence
-	(*SetStatus)(nil),           // 225: quorate.v1.SetStatus
-	(*Contact)(nil),             // 226: quorate.v1.Contact
-	(*FriendRequest)(nil),       // 227: quorate.v1.FriendRequest
-	(*Person)(nil),              // 228: quorate.v1.Person
-	(*PeoplePage)(nil),          // 229: quorate.v1.PeoplePage
-	(*GetPeople)(nil),           // 230: quorate.v1.GetPeople
-	(*WatchPeople)(nil),         // 231: quorate.v1.WatchPeople
-	(*OpenPair)(nil),            // 232: quorate.v1.OpenPair
-	(*AddFriend)(nil),           // 233: quorate.v1.AddFriend
-	(*DecideFriend)(nil),        // 234: quorate.v1.DecideFriend
-	(*RemoveFriends)(nil),       // 235: quorate.v1.RemoveFriends
-	(*BlockUsers)(nil),          // 236: quorate.v1.BlockUsers
-	(*SetFriend)(nil),           // 237: quorate.v1.SetFriend
-	(*ListContacts)(nil),        // 238: quorate.v1.ListContacts
-	(*SearchMessages)(nil),      // 239: quorate.v1.SearchMessages
-	(*FoundMessages)(nil),       // 240: quorate.v1.FoundMessages
-	(*MatchCount)(nil),          // 241: quorate.v1.MatchCount
-	(*SearchFriends)(nil),       // 242: quorate.v1.SearchFriends
-	(*SearchGroups)(nil),        // 243: quorate.v1.SearchGroups
-	(*FoundGroups)(nil),         // 244: quorate.v1.FoundGroups
-	(*SearchMembers)(nil),       // 245: quorate.v1.SearchMembers
-	(*FoundMembers)(nil),        // 246: quorate.v1.FoundMembers
-	(*FoundMember)(nil),         // 247: quorate.v1.FoundMember
-	(*KickUser)(nil),            // 248: quorate.v1.KickUser
-	(*Report)(nil),              // 249: quorate.v1.Report
-	(*Call)(nil),                // 250: quorate.v1.Call
-	(*Invitee)(nil),             // 251: quorate.v1.Invitee
-	(*StartCall)(nil),           // 252: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 253: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 254: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 255: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 256: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 257: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 258: quorate.v1.ListCalls
-	(*CallList)(nil),            // 259: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 260: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 261: quorate.v1.CallToken
-	(*CallStep)(nil),            // 262: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 263: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 264: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 265: quorate.v1.DeviceList
-	(*Device)(nil),              // 266: quorate.v1.Device
-	(*SignOut)(nil),             // 267: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 268: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 269: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 270: quorate.v1.SetForeground
-	nil,                         // 271: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 272: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 273: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 274: quorate.v1.Member.PropertiesEntry
-	nil,                         // 275: quorate.v1.MarkDelivered.SeqsEntry
-	nil,                         // 276: quorate.v1.RoomState.CountersEntry
-	nil,                         // 277: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 278: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 279: quorate.v1.Counters.ValuesEntry
-	nil,                         // 280: quorate.v1.Policy.RolesEntry
-	nil,                         // 281: quorate.v1.SetMember.SetEntry
-	nil,                         // 282: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 283: quorate.v1.WatchChats.PeersEntry
-	nil,                         // 284: quorate.v1.SetProfile.SetEntry
-	nil,                         // 285: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 286: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 287: quorate.v1.SetFriend.SetEntry
+	(*SearchDirectory)(nil),     // 127: quorate.v1.SearchDirectory
+	(*CreateInviteLink)(nil),    // 128: quorate.v1.CreateInviteLink
+	(*InviteLink)(nil),          // 129: quorate.v1.InviteLink
+	(*ListInviteLinks)(nil),     // 130: quorate.v1.ListInviteLinks
+	(*InviteLinkPage)(nil),      // 131: quorate.v1.InviteLinkPage
+	(*RevokeInviteLink)(nil),    // 132: quorate.v1.RevokeInviteLink
+	(*PreviewInviteLink)(nil),   // 133: quorate.v1.PreviewInviteLink
+	(*JoinByLink)(nil),          // 134: quorate.v1.JoinByLink
+	(*JoinedByLink)(nil),        // 135: quorate.v1.JoinedByLink
+	(*InviteUsers)(nil),         // 136: quorate.v1.InviteUsers
+	(*Invitation)(nil),          // 137: quorate.v1.Invitation
+	(*ListInvitations)(nil),     // 138: quorate.v1.ListInvitations
+	(*InvitationPage)(nil),      // 139: quorate.v1.InvitationPage
+	(*AnswerInvitation)(nil),    // 140: quorate.v1.AnswerInvitation
+	(*RevokeInvitations)(nil),   // 141: quorate.v1.RevokeInvitations
+	(*InvitationChanged)(nil),   // 142: quorate.v1.InvitationChanged
+	(*Element)(nil),             // 143: quorate.v1.Element
+	(*Media)(nil),               // 144: quorate.v1.Media
+	(*BeginUpload)(nil),         // 145: quorate.v1.BeginUpload
+	(*Upload)(nil),              // 146: quorate.v1.Upload
+	(*FinishUpload)(nil),        // 147: quorate.v1.FinishUpload
+	(*GetFileLinks)(nil),        // 148: quorate.v1.GetFileLinks
+	(*FileLinks)(nil),           // 149: quorate.v1.FileLinks
+	(*FileLink)(nil),            // 150: quorate.v1.FileLink
+	(*FileVariant)(nil),         // 151: quorate.v1.FileVariant
+	(*Merged)(nil),              // 152: quorate.v1.Merged
+	(*PrepareForward)(nil),      // 153: quorate.v1.PrepareForward
+	(*ForwardSource)(nil),       // 154: quorate.v1.ForwardSource
+	(*PreparedForward)(nil),     // 155: quorate.v1.PreparedForward
+	(*GetMerged)(nil),           // 156: quorate.v1.GetMerged
+	(*Location)(nil),            // 157: quorate.v1.Location
+	(*Custom)(nil),              // 158: quorate.v1.Custom
+	(*Reply)(nil),               // 159: quorate.v1.Reply
+	(*Sender)(nil),              // 160: quorate.v1.Sender
+	(*GetMessages)(nil),         // 161: quorate.v1.GetMessages
+	(*React)(nil),               // 162: quorate.v1.React
+	(*Reaction)(nil),            // 163: quorate.v1.Reaction
+	(*Reacted)(nil),             // 164: quorate.v1.Reacted
+	(*ListReactors)(nil),        // 165: quorate.v1.ListReactors
+	(*UserPage)(nil),            // 166: quorate.v1.UserPage
+	(*SetExtensions)(nil),       // 167: quorate.v1.SetExtensions
+	(*Extension)(nil),           // 168: quorate.v1.Extension
+	(*Extensions)(nil),          // 169: quorate.v1.Extensions
+	(*GetExtensions)(nil),       // 170: quorate.v1.GetExtensions
+	(*SendReceipts)(nil),        // 171: quorate.v1.SendReceipts
+	(*GetReceipts)(nil),         // 172: quorate.v1.GetReceipts
+	(*Receipts)(nil),            // 173: quorate.v1.Receipts
+	(*Receipt)(nil),             // 174: quorate.v1.Receipt
+	(*ListReaders)(nil),         // 175: quorate.v1.ListReaders
+	(*PinMessage)(nil),          // 176: quorate.v1.PinMessage
+	(*Pinned)(nil),              // 177: quorate.v1.Pinned
+	(*ListPinned)(nil),          // 178: quorate.v1.ListPinned
+	(*ThreadSummary)(nil),       // 179: quorate.v1.ThreadSummary
+	(*ThreadChanged)(nil),       // 180: quorate.v1.ThreadChanged
+	(*ThreadCursor)(nil),        // 181: quorate.v1.ThreadCursor
+	(*ListThreads)(nil),         // 182: quorate.v1.ListThreads
+	(*ListFollowedThreads)(nil), // 183: quorate.v1.ListFollowedThreads
+	(*ThreadPage)(nil),          // 184: quorate.v1.ThreadPage
+	(*Thread)(nil),              // 185: quorate.v1.Thread
+	(*ListMentions)(nil),        // 186: quorate.v1.ListMentions
+	(*MentionPage)(nil),         // 187: quorate.v1.MentionPage
+	(*FollowThread)(nil),        // 188: quorate.v1.FollowThread
+	(*MarkThreadRead)(nil),      // 189: quorate.v1.MarkThreadRead
+	(*ListThreadFollowers)(nil), // 190: quorate.v1.ListThreadFollowers
+	(*CreateTopic)(nil),         // 191: quorate.v1.CreateTopic
+	(*DeleteTopics)(nil),        // 192: quorate.v1.DeleteTopics
+	(*ListTopics)(nil),          // 193: quorate.v1.ListTopics
+	(*TopicPage)(nil),           // 194: quorate.v1.TopicPage
+	(*Topic)(nil),               // 195: quorate.v1.Topic
+	(*TopicChanged)(nil),        // 196: quorate.v1.TopicChanged
+	(*AppendMessage)(nil),       // 197: quorate.v1.AppendMessage
+	(*Appended)(nil),            // 198: quorate.v1.Appended
+	(*StopMessage)(nil),         // 199: quorate.v1.StopMessage
+	(*GetStream)(nil),           // 200: quorate.v1.GetStream
+	(*StreamState)(nil),         // 201: quorate.v1.StreamState
+	(*Piece)(nil),               // 202: quorate.v1.Piece
+	(*Poll)(nil),                // 203: quorate.v1.Poll
+	(*PollResults)(nil),         // 204: quorate.v1.PollResults
+	(*PollChanged)(nil),         // 205: quorate.v1.PollChanged
+	(*Vote)(nil),                // 206: quorate.v1.Vote
+	(*ClosePoll)(nil),           // 207: quorate.v1.ClosePoll
+	(*ListVoters)(nil),          // 208: quorate.v1.ListVoters
+	(*ScheduleMessage)(nil),     // 209: quorate.v1.ScheduleMessage
+	(*Scheduled)(nil),           // 210: quorate.v1.Scheduled
+	(*CancelScheduled)(nil),     // 211: quorate.v1.CancelScheduled
+	(*ListScheduled)(nil),       // 212: quorate.v1.ListScheduled
+	(*ScheduledPage)(nil),       // 213: quorate.v1.ScheduledPage
+	(*ScheduleChanged)(nil),     // 214: quorate.v1.ScheduleChanged
+	(*SetDisappearing)(nil),     // 215: quorate.v1.SetDisappearing
+	(*DisappearingSet)(nil),     // 216: quorate.v1.DisappearingSet
+	(*Chat)(nil),                // 217: quorate.v1.Chat
+	(*Mention)(nil),             // 218: quorate.v1.Mention
+	(*Totals)(nil),              // 219: quorate.v1.Totals
+	(*ListChats)(nil),           // 220: quorate.v1.ListChats
+	(*ChatPage)(nil),            // 221: quorate.v1.ChatPage
+	(*WatchChats)(nil),          // 222: quorate.v1.WatchChats
+	(*WatchMessages)(nil),       // 223: quorate.v1.WatchMessages
+	(*NewMessages)(nil),         // 224: quorate.v1.NewMessages
+	(*ChatsChanged)(nil),        // 225: quorate.v1.ChatsChanged
+	(*SetChats)(nil),            // 226: quorate.v1.SetChats
+	(*SetNotify)(nil),           // 227: quorate.v1.SetNotify
+	(*ArchiveChats)(nil),        // 228: quorate.v1.ArchiveChats
+	(*HideMessages)(nil),        // 229: quorate.v1.HideMessages
+	(*Hidden)(nil),              // 230: quorate.v1.Hidden
+	(*ClearHistory)(nil),        // 231: quorate.v1.ClearHistory
+	(*Cleared)(nil),             // 232: quorate.v1.Cleared
+	(*MarkAllRead)(nil),         // 233: quorate.v1.MarkAllRead
+	(*ChangeLabel)(nil),         // 234: quorate.v1.ChangeLabel
+	(*ListLabels)(nil),          // 235: quorate.v1.ListLabels
+	(*Labels)(nil),              // 236: quorate.v1.Labels
+	(*OwnChanged)(nil),          // 237: quorate.v1.OwnChanged
+	(*SetProfile)(nil),          // 238: quorate.v1.SetProfile
+	(*Profile)(nil),             // 239: quorate.v1.Profile
+	(*Presence)(nil),            // 240: quorate.v1.Presence
+	(*SetStatus)(nil),           // 241: quorate.v1.SetStatus
+	(*Contact)(nil),             // 242: quorate.v1.Contact
+	(*FriendRequest)(nil),       // 243: quorate.v1.FriendRequest
+	(*Person)(nil),              // 244: quorate.v1.Person
+	(*PeoplePage)(nil),          // 245: quorate.v1.PeoplePage
+	(*GetPeople)(nil),           // 246: quorate.v1.GetPeople
+	(*WatchPeople)(nil),         // 247: quorate.v1.WatchPeople
+	(*OpenPair)(nil),            // 248: quorate.v1.OpenPair
+	(*AddFriend)(nil),           // 249: quorate.v1.AddFriend
+	(*DecideFriend)(nil),        // 250: quorate.v1.DecideFriend
+	(*RemoveFriends)(nil),       // 251: quorate.v1.RemoveFriends
+	(*BlockUsers)(nil),          // 252: quorate.v1.BlockUsers
+	(*SetFriend)(nil),           // 253: quorate.v1.SetFriend
+	(*ListContacts)(nil),        // 254: quorate.v1.ListContacts
+	(*SearchMessages)(nil),      // 255: quorate.v1.SearchMessages
+	(*FoundMessages)(nil),       // 256: quorate.v1.FoundMessages
+	(*MatchCount)(nil),          // 257: quorate.v1.MatchCount
+	(*SearchFriends)(nil),       // 258: quorate.v1.SearchFriends
+	(*SearchGroups)(nil),        // 259: quorate.v1.SearchGroups
+	(*FoundGroups)(nil),         // 260: quorate.v1.FoundGroups
+	(*SearchMembers)(nil),       // 261: quorate.v1.SearchMembers
+	(*FoundMembers)(nil),        // 262: quorate.v1.FoundMembers
+	(*FoundMember)(nil),         // 263: quorate.v1.FoundMember
+	(*KickUser)(nil),            // 264: quorate.v1.KickUser
+	(*Report)(nil),              // 265: quorate.v1.Report
+	(*Call)(nil),                // 266: quorate.v1.Call
+	(*Invitee)(nil),             // 267: quorate.v1.Invitee
+	(*StartCall)(nil),           // 268: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 269: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 270: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 271: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 272: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 273: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 274: quorate.v1.ListCalls
+	(*CallList)(nil),            // 275: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 276: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 277: quorate.v1.CallToken
+	(*CallStep)(nil),            // 278: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 279: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 280: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 281: quorate.v1.DeviceList
+	(*Device)(nil),              // 282: quorate.v1.Device
+	(*SignOut)(nil),             // 283: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 284: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 285: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 286: quorate.v1.SetForeground
+	nil,                         // 287: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 288: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 289: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 290: quorate.v1.Member.PropertiesEntry
+	nil,                         // 291: quorate.v1.MarkDelivered.SeqsEntry
+	nil,                         // 292: quorate.v1.RoomState.CountersEntry
+	nil,                         // 293: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 294: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 295: quorate.v1.Counters.ValuesEntry
+	nil,                         // 296: quorate.v1.Policy.RolesEntry
+	nil,                         // 297: quorate.v1.SetMember.SetEntry
+	nil,                         // 298: quorate.v1.SearchDirectory.PropertiesEntry
+	nil,                         // 299: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 300: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 301: quorate.v1.SetProfile.SetEntry
+	nil,                         // 302: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 303: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 304: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
 	28,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
@@ -24414,357 +25818,377 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	122, // 51: quorate.v1.Request.list_bans:type_name -> quorate.v1.ListBans
 	125, // 52: quorate.v1.Request.set_member:type_name -> quorate.v1.SetMember
 	126, // 53: quorate.v1.Request.get_members:type_name -> quorate.v1.GetMembers
-	145, // 54: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
-	146, // 55: quorate.v1.Request.react:type_name -> quorate.v1.React
-	149, // 56: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
-	151, // 57: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
-	154, // 58: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
-	155, // 59: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
-	156, // 60: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
-	159, // 61: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
-	160, // 62: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
-	162, // 63: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
-	190, // 64: quorate.v1.Request.vote:type_name -> quorate.v1.Vote
-	191, // 65: quorate.v1.Request.close_poll:type_name -> quorate.v1.ClosePoll
-	192, // 66: quorate.v1.Request.list_voters:type_name -> quorate.v1.ListVoters
-	193, // 67: quorate.v1.Request.schedule_message:type_name -> quorate.v1.ScheduleMessage
-	195, // 68: quorate.v1.Request.cancel_scheduled:type_name -> quorate.v1.CancelScheduled
-	196, // 69: quorate.v1.Request.list_scheduled:type_name -> quorate.v1.ListScheduled
-	199, // 70: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
-	204, // 71: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
-	206, // 72: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
-	207, // 73: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
-	210, // 74: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
-	211, // 75: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
-	212, // 76: quorate.v1.Request.archive_chats:type_name -> quorate.v1.ArchiveChats
-	81,  // 77: quorate.v1.Request.mark_delivered:type_name -> quorate.v1.MarkDelivered
-	213, // 78: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
-	215, // 79: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
-	217, // 80: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
-	218, // 81: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
-	219, // 82: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
-	222, // 83: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
-	230, // 84: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
-	231, // 85: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
-	225, // 86: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
-	232, // 87: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
-	233, // 88: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
-	234, // 89: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
-	235, // 90: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
-	236, // 91: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
-	237, // 92: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
-	238, // 93: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	248, // 94: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	249, // 95: quorate.v1.Request.report:type_name -> quorate.v1.Report
-	252, // 96: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	254, // 97: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	255, // 98: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	256, // 99: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	257, // 100: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	258, // 101: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	260, // 102: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
-	166, // 103: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	172, // 104: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	173, // 105: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	174, // 106: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	175, // 107: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	176, // 108: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	177, // 109: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	167, // 110: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
-	170, // 111: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
-	95,  // 112: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	96,  // 113: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	99,  // 114: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	101, // 115: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	103, // 116: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	106, // 117: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	137, // 118: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	140, // 119: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	239, // 120: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	242, // 121: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	243, // 122: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	245, // 123: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	264, // 124: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	267, // 125: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	268, // 126: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	270, // 127: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	129, // 128: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	131, // 129: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	132, // 130: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	181, // 131: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	183, // 132: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	184, // 133: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	27,  // 134: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	34,  // 135: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	38,  // 136: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	40,  // 137: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	47,  // 138: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	57,  // 139: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	182, // 140: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	185, // 141: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	61,  // 142: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	65,  // 143: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	83,  // 144: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	86,  // 145: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	90,  // 146: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	111, // 147: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	114, // 148: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	117, // 149: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	123, // 150: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	150, // 151: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	153, // 152: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	157, // 153: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	194, // 154: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	197, // 155: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	205, // 156: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	220, // 157: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	229, // 158: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	253, // 159: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	250, // 160: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	259, // 161: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	261, // 162: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	168, // 163: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	178, // 164: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	171, // 165: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
-	97,  // 166: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	102, // 167: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	105, // 168: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	139, // 169: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	240, // 170: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	244, // 171: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	246, // 172: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	265, // 173: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	269, // 174: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	130, // 175: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	127, // 176: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	133, // 177: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	35,  // 178: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	27,  // 179: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 180: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	271, // 181: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 182: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 183: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	109, // 184: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 185: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	272, // 186: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 187: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	109, // 188: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	35,  // 189: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	41,  // 190: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	273, // 191: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 192: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	48,  // 193: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 194: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	274, // 195: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 196: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	127, // 197: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 198: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	187, // 199: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	56,  // 200: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	127, // 201: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	62,  // 202: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	127, // 203: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	143, // 204: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	163, // 205: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 206: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	187, // 207: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	188, // 208: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	144, // 209: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	250, // 210: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	147, // 211: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 212: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	63,  // 213: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	63,  // 214: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	66,  // 215: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	62,  // 216: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	62,  // 217: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	62,  // 218: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	69,  // 219: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	69,  // 220: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	70,  // 221: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	38,  // 222: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	38,  // 223: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	72,  // 224: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	71,  // 225: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	71,  // 226: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	121, // 227: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	121, // 228: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	34,  // 229: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	69,  // 230: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	148, // 231: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	153, // 232: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	161, // 233: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	262, // 234: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	164, // 235: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	165, // 236: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	180, // 237: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	100, // 238: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	102, // 239: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	189, // 240: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	189, // 241: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	200, // 242: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	194, // 243: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	214, // 244: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	216, // 245: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	67,  // 246: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	68,  // 247: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	73,  // 248: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	74,  // 249: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	75,  // 250: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	76,  // 251: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	77,  // 252: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	118, // 253: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	118, // 254: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	226, // 255: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	34,  // 256: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	263, // 257: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	198, // 258: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	221, // 259: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 260: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	20,  // 261: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	65,  // 262: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	79,  // 263: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	62,  // 264: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	158, // 265: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	209, // 266: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	228, // 267: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	208, // 268: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
-	186, // 269: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	275, // 270: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
-	84,  // 271: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	87,  // 272: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	27,  // 273: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	89,  // 274: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	63,  // 275: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	91,  // 276: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	63,  // 277: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	27,  // 278: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	63,  // 279: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 280: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	98,  // 281: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	276, // 282: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 283: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	98,  // 284: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	98,  // 285: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	277, // 286: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	278, // 287: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	279, // 288: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	104, // 289: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 290: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 291: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 292: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 293: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 294: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 295: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 296: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 297: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 298: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 299: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 300: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 301: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 302: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 303: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 304: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 305: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 306: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	280, // 307: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	38,  // 308: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	35,  // 309: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	109, // 310: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	118, // 311: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	124, // 312: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	281, // 313: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	128, // 314: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	128, // 315: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	128, // 316: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	128, // 317: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	141, // 318: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	142, // 319: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	136, // 320: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	134, // 321: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	35,  // 322: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	135, // 323: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	135, // 324: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	135, // 325: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	138, // 326: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	127, // 327: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 328: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	152, // 329: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	152, // 330: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	158, // 331: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	163, // 332: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	169, // 333: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	62,  // 334: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	62,  // 335: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
-	282, // 336: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	179, // 337: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	35,  // 338: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	38,  // 339: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	62,  // 340: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 341: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 342: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	62,  // 343: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	188, // 344: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	55,  // 345: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	62,  // 346: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	27,  // 347: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	194, // 348: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 349: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 350: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	62,  // 351: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	202, // 352: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 353: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	11,  // 354: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	10,  // 355: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
-	201, // 356: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	203, // 357: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	283, // 358: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
-	10,  // 359: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
-	62,  // 360: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
-	201, // 361: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	203, // 362: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 363: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	11,  // 364: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	12,  // 365: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	284, // 366: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	13,  // 367: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	14,  // 368: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	285, // 369: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	13,  // 370: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	14,  // 371: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	15,  // 372: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	227, // 373: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	227, // 374: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	286, // 375: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	223, // 376: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	224, // 377: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	226, // 378: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	228, // 379: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	287, // 380: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	16,  // 381: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	17,  // 382: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	62,  // 383: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	241, // 384: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	62,  // 385: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	18,  // 386: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	18,  // 387: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	38,  // 388: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	18,  // 389: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	247, // 390: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	48,  // 391: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	228, // 392: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	251, // 393: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	19,  // 394: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	56,  // 395: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	250, // 396: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	19,  // 397: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	266, // 398: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	108, // 399: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	400, // [400:400] is the sub-list for method output_type
-	400, // [400:400] is the sub-list for method input_type
-	400, // [400:400] is the sub-list for extension type_name
-	400, // [400:400] is the sub-list for extension extendee
-	0,   // [0:400] is the sub-list for field type_name
+	127, // 54: quorate.v1.Request.search_directory:type_name -> quorate.v1.SearchDirectory
+	128, // 55: quorate.v1.Request.create_invite_link:type_name -> quorate.v1.CreateInviteLink
+	130, // 56: quorate.v1.Request.list_invite_links:type_name -> quorate.v1.ListInviteLinks
+	132, // 57: quorate.v1.Request.revoke_invite_link:type_name -> quorate.v1.RevokeInviteLink
+	133, // 58: quorate.v1.Request.preview_invite_link:type_name -> quorate.v1.PreviewInviteLink
+	134, // 59: quorate.v1.Request.join_by_link:type_name -> quorate.v1.JoinByLink
+	136, // 60: quorate.v1.Request.invite_users:type_name -> quorate.v1.InviteUsers
+	138, // 61: quorate.v1.Request.list_invitations:type_name -> quorate.v1.ListInvitations
+	140, // 62: quorate.v1.Request.answer_invitation:type_name -> quorate.v1.AnswerInvitation
+	141, // 63: quorate.v1.Request.revoke_invitations:type_name -> quorate.v1.RevokeInvitations
+	161, // 64: quorate.v1.Request.get_messages:type_name -> quorate.v1.GetMessages
+	162, // 65: quorate.v1.Request.react:type_name -> quorate.v1.React
+	165, // 66: quorate.v1.Request.list_reactors:type_name -> quorate.v1.ListReactors
+	167, // 67: quorate.v1.Request.set_extensions:type_name -> quorate.v1.SetExtensions
+	170, // 68: quorate.v1.Request.get_extensions:type_name -> quorate.v1.GetExtensions
+	171, // 69: quorate.v1.Request.send_receipts:type_name -> quorate.v1.SendReceipts
+	172, // 70: quorate.v1.Request.get_receipts:type_name -> quorate.v1.GetReceipts
+	175, // 71: quorate.v1.Request.list_readers:type_name -> quorate.v1.ListReaders
+	176, // 72: quorate.v1.Request.pin_message:type_name -> quorate.v1.PinMessage
+	178, // 73: quorate.v1.Request.list_pinned:type_name -> quorate.v1.ListPinned
+	206, // 74: quorate.v1.Request.vote:type_name -> quorate.v1.Vote
+	207, // 75: quorate.v1.Request.close_poll:type_name -> quorate.v1.ClosePoll
+	208, // 76: quorate.v1.Request.list_voters:type_name -> quorate.v1.ListVoters
+	209, // 77: quorate.v1.Request.schedule_message:type_name -> quorate.v1.ScheduleMessage
+	211, // 78: quorate.v1.Request.cancel_scheduled:type_name -> quorate.v1.CancelScheduled
+	212, // 79: quorate.v1.Request.list_scheduled:type_name -> quorate.v1.ListScheduled
+	215, // 80: quorate.v1.Request.set_disappearing:type_name -> quorate.v1.SetDisappearing
+	220, // 81: quorate.v1.Request.list_chats:type_name -> quorate.v1.ListChats
+	222, // 82: quorate.v1.Request.watch_chats:type_name -> quorate.v1.WatchChats
+	223, // 83: quorate.v1.Request.watch_messages:type_name -> quorate.v1.WatchMessages
+	226, // 84: quorate.v1.Request.set_chats:type_name -> quorate.v1.SetChats
+	227, // 85: quorate.v1.Request.set_notify:type_name -> quorate.v1.SetNotify
+	228, // 86: quorate.v1.Request.archive_chats:type_name -> quorate.v1.ArchiveChats
+	81,  // 87: quorate.v1.Request.mark_delivered:type_name -> quorate.v1.MarkDelivered
+	229, // 88: quorate.v1.Request.hide_messages:type_name -> quorate.v1.HideMessages
+	231, // 89: quorate.v1.Request.clear_history:type_name -> quorate.v1.ClearHistory
+	233, // 90: quorate.v1.Request.mark_all_read:type_name -> quorate.v1.MarkAllRead
+	234, // 91: quorate.v1.Request.change_label:type_name -> quorate.v1.ChangeLabel
+	235, // 92: quorate.v1.Request.list_labels:type_name -> quorate.v1.ListLabels
+	238, // 93: quorate.v1.Request.set_profile:type_name -> quorate.v1.SetProfile
+	246, // 94: quorate.v1.Request.get_people:type_name -> quorate.v1.GetPeople
+	247, // 95: quorate.v1.Request.watch_people:type_name -> quorate.v1.WatchPeople
+	241, // 96: quorate.v1.Request.set_status:type_name -> quorate.v1.SetStatus
+	248, // 97: quorate.v1.Request.open_pair:type_name -> quorate.v1.OpenPair
+	249, // 98: quorate.v1.Request.add_friend:type_name -> quorate.v1.AddFriend
+	250, // 99: quorate.v1.Request.decide_friend:type_name -> quorate.v1.DecideFriend
+	251, // 100: quorate.v1.Request.remove_friends:type_name -> quorate.v1.RemoveFriends
+	252, // 101: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
+	253, // 102: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
+	254, // 103: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
+	264, // 104: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	265, // 105: quorate.v1.Request.report:type_name -> quorate.v1.Report
+	268, // 106: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	270, // 107: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	271, // 108: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	272, // 109: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	273, // 110: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	274, // 111: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	276, // 112: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	182, // 113: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
+	188, // 114: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	189, // 115: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	190, // 116: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	191, // 117: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	192, // 118: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	193, // 119: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	183, // 120: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
+	186, // 121: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
+	95,  // 122: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	96,  // 123: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	99,  // 124: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	101, // 125: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	103, // 126: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	106, // 127: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	153, // 128: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	156, // 129: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	255, // 130: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	258, // 131: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	259, // 132: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	261, // 133: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	280, // 134: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	283, // 135: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	284, // 136: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	286, // 137: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	145, // 138: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	147, // 139: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	148, // 140: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	197, // 141: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	199, // 142: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	200, // 143: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	27,  // 144: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	34,  // 145: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	38,  // 146: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	40,  // 147: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	47,  // 148: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	57,  // 149: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	198, // 150: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	201, // 151: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	61,  // 152: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	65,  // 153: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	83,  // 154: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	86,  // 155: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	90,  // 156: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	111, // 157: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	114, // 158: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	117, // 159: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	129, // 160: quorate.v1.Response.invite_link:type_name -> quorate.v1.InviteLink
+	131, // 161: quorate.v1.Response.invite_links:type_name -> quorate.v1.InviteLinkPage
+	135, // 162: quorate.v1.Response.joined_by_link:type_name -> quorate.v1.JoinedByLink
+	139, // 163: quorate.v1.Response.invitations:type_name -> quorate.v1.InvitationPage
+	123, // 164: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	166, // 165: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	169, // 166: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	173, // 167: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	210, // 168: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	213, // 169: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	221, // 170: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	236, // 171: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	245, // 172: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	269, // 173: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	266, // 174: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	275, // 175: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	277, // 176: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	184, // 177: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	194, // 178: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	187, // 179: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
+	97,  // 180: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	102, // 181: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	105, // 182: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	155, // 183: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	256, // 184: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	260, // 185: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	262, // 186: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	281, // 187: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	285, // 188: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	146, // 189: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	143, // 190: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	149, // 191: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	35,  // 192: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	27,  // 193: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 194: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	287, // 195: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 196: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 197: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	109, // 198: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 199: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	288, // 200: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 201: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	109, // 202: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	35,  // 203: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	41,  // 204: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	289, // 205: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 206: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	48,  // 207: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 208: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	290, // 209: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 210: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	143, // 211: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 212: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	203, // 213: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	56,  // 214: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	143, // 215: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	62,  // 216: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	143, // 217: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	159, // 218: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	179, // 219: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 220: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	203, // 221: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	204, // 222: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	160, // 223: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	266, // 224: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	163, // 225: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 226: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	63,  // 227: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	63,  // 228: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	66,  // 229: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	62,  // 230: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	62,  // 231: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	62,  // 232: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	69,  // 233: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	69,  // 234: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	70,  // 235: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	38,  // 236: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	38,  // 237: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	72,  // 238: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	71,  // 239: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	71,  // 240: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	121, // 241: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	121, // 242: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	34,  // 243: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	69,  // 244: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	164, // 245: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	169, // 246: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	177, // 247: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	278, // 248: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	180, // 249: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	181, // 250: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	196, // 251: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	100, // 252: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	102, // 253: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	205, // 254: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	205, // 255: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	216, // 256: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	210, // 257: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	230, // 258: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	232, // 259: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	67,  // 260: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	68,  // 261: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	73,  // 262: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	74,  // 263: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	75,  // 264: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	76,  // 265: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	77,  // 266: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	118, // 267: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	118, // 268: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	142, // 269: quorate.v1.LogEntry.invitation_changed:type_name -> quorate.v1.InvitationChanged
+	242, // 270: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	34,  // 271: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	279, // 272: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	214, // 273: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	237, // 274: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 275: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	20,  // 276: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	65,  // 277: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	79,  // 278: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	62,  // 279: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	174, // 280: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	225, // 281: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	244, // 282: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	224, // 283: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	202, // 284: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	291, // 285: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
+	84,  // 286: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	87,  // 287: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	27,  // 288: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	89,  // 289: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	63,  // 290: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	91,  // 291: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	63,  // 292: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	27,  // 293: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	63,  // 294: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 295: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	98,  // 296: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	292, // 297: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 298: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	98,  // 299: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	98,  // 300: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	293, // 301: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	294, // 302: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	295, // 303: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	104, // 304: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 305: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 306: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 307: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 308: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 309: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 310: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 311: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 312: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 313: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 314: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 315: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 316: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 317: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 318: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 319: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 320: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 321: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	296, // 322: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	38,  // 323: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	35,  // 324: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	109, // 325: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	118, // 326: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	124, // 327: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	297, // 328: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	298, // 329: quorate.v1.SearchDirectory.properties:type_name -> quorate.v1.SearchDirectory.PropertiesEntry
+	38,  // 330: quorate.v1.InviteLink.group:type_name -> quorate.v1.Conversation
+	129, // 331: quorate.v1.InviteLinkPage.links:type_name -> quorate.v1.InviteLink
+	38,  // 332: quorate.v1.Invitation.group:type_name -> quorate.v1.Conversation
+	137, // 333: quorate.v1.InvitationPage.invitations:type_name -> quorate.v1.Invitation
+	144, // 334: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	144, // 335: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	144, // 336: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	144, // 337: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	157, // 338: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	158, // 339: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	152, // 340: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	150, // 341: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	35,  // 342: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	151, // 343: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	151, // 344: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	151, // 345: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	154, // 346: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	143, // 347: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 348: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	168, // 349: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	168, // 350: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	174, // 351: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	179, // 352: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	185, // 353: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	62,  // 354: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	62,  // 355: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
+	299, // 356: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	195, // 357: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	35,  // 358: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	38,  // 359: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	62,  // 360: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 361: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 362: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	62,  // 363: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	204, // 364: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	55,  // 365: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	62,  // 366: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	27,  // 367: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	210, // 368: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 369: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 370: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	62,  // 371: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	218, // 372: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 373: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	11,  // 374: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	10,  // 375: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
+	217, // 376: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	219, // 377: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	300, // 378: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	10,  // 379: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
+	62,  // 380: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	217, // 381: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	219, // 382: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 383: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	11,  // 384: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	12,  // 385: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	301, // 386: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	13,  // 387: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 388: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	302, // 389: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	13,  // 390: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 391: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	15,  // 392: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	243, // 393: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	243, // 394: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	303, // 395: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	239, // 396: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	240, // 397: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	242, // 398: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	244, // 399: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	304, // 400: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	16,  // 401: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	17,  // 402: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	62,  // 403: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	257, // 404: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	62,  // 405: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	18,  // 406: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	18,  // 407: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	38,  // 408: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	18,  // 409: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	263, // 410: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	48,  // 411: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	244, // 412: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	267, // 413: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	19,  // 414: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	56,  // 415: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	266, // 416: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	19,  // 417: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	282, // 418: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	108, // 419: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	420, // [420:420] is the sub-list for method output_type
+	420, // [420:420] is the sub-list for method input_type
+	420, // [420:420] is the sub-list for extension type_name
+	420, // [420:420] is the sub-list for extension extendee
+	0,   // [0:420] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -24826,6 +26250,16 @@ func file_wire_quorate_proto_init() {
 		(*Request_ListBans)(nil),
 		(*Request_SetMember)(nil),
 		(*Request_GetMembers)(nil),
+		(*Request_SearchDirectory)(nil),
+		(*Request_CreateInviteLink)(nil),
+		(*Request_ListInviteLinks)(nil),
+		(*Request_RevokeInviteLink)(nil),
+		(*Request_PreviewInviteLink)(nil),
+		(*Request_JoinByLink)(nil),
+		(*Request_InviteUsers)(nil),
+		(*Request_ListInvitations)(nil),
+		(*Request_AnswerInvitation)(nil),
+		(*Request_RevokeInvitations)(nil),
 		(*Request_GetMessages)(nil),
 		(*Request_React)(nil),
 		(*Request_ListReactors)(nil),
@@ -24924,6 +26358,10 @@ func file_wire_quorate_proto_init() {
 		(*Response_ConversationList)(nil),
 		(*Response_Asked)(nil),
 		(*Response_JoinRequests)(nil),
+		(*Response_InviteLink)(nil),
+		(*Response_InviteLinks)(nil),
+		(*Response_JoinedByLink)(nil),
+		(*Response_Invitations)(nil),
 		(*Response_Bans)(nil),
 		(*Response_Users)(nil),
 		(*Response_Extensions)(nil),
@@ -24995,6 +26433,7 @@ func file_wire_quorate_proto_init() {
 		(*LogEntry_Blocked)(nil),
 		(*LogEntry_JoinRequested)(nil),
 		(*LogEntry_JoinDecided)(nil),
+		(*LogEntry_InvitationChanged)(nil),
 		(*LogEntry_ContactChanged)(nil),
 		(*LogEntry_ProfileChanged)(nil),
 		(*LogEntry_CallChanged)(nil),
@@ -25005,7 +26444,7 @@ func file_wire_quorate_proto_init() {
 	file_wire_quorate_proto_msgTypes[77].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[88].OneofWrappers = []any{}
 	file_wire_quorate_proto_msgTypes[104].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[106].OneofWrappers = []any{
+	file_wire_quorate_proto_msgTypes[122].OneofWrappers = []any{
 		(*Element_Text)(nil),
 		(*Element_Image)(nil),
 		(*Element_Audio)(nil),
@@ -25015,21 +26454,21 @@ func file_wire_quorate_proto_init() {
 		(*Element_Custom)(nil),
 		(*Element_Merged)(nil),
 	}
-	file_wire_quorate_proto_msgTypes[131].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[160].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[161].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[164].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[189].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[201].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[210].OneofWrappers = []any{}
-	file_wire_quorate_proto_msgTypes[216].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[147].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[176].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[177].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[180].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[205].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[217].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[226].OneofWrappers = []any{}
+	file_wire_quorate_proto_msgTypes[232].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      21,
-			NumMessages:   267,
+			NumMessages:   284,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

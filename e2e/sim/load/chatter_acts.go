@@ -29,6 +29,7 @@ func chatterActs() (acts []func(context.Context, *chatter)) {
 		{5, markChats},
 		{8, arrange},
 		{9, comeOrGo},
+		{6, invite},
 		{4, govern},
 		{2, perform},
 		{2, peek},

@@ -44,6 +44,7 @@ type circle struct {
 	mu    sync.Mutex
 	talks []wire.ConversationID // the groups, then pairs
 	posts []post                // that were acknowledged
+	link  client.InviteLink     // the newest
 }
 
 // post is a message that a chatter has sent.

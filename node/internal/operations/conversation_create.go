@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/internal/protocol"
@@ -18,12 +19,30 @@ const maxTTLSeconds = 30 * 24 * 60 * 60
 func handleCreateConversation(c *call) {
 	r := c.req.GetCreateConversation()
 	app, _ := c.Table().App(c.caller.App)
+	if defaults := door.GroupDefaults(app.Settings, state.Template(r.GetPreset())); defaults != nil {
+		createWithDefaults(c, defaults, app.Settings)
+		return
+	}
 	applyDefaults(r, app.Settings)
 	if r.GetUnique() {
 		inSteps(createUnique)(c)
 		return
 	}
 	runAddition(c)
+}
+
+// createWithDefaults creates a group whose preset the app has changed.
+func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[string]string) {
+	if !cluster.Knows(c.Table(), 22) { // without them the group could be more open than the app wants
+		c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "the app has defaults for this preset: %v", cluster.ErrOldNodes))
+		return
+	}
+	defaults.RecallMillis = cmp.Or(defaults.RecallMillis, door.ParseChatSettings(settings).RecallMillis)
+	command := createConversation(c).(*state.CreateConversation)
+	if command.More != nil {
+		command.More.Defaults = defaults
+	}
+	c.submitAddition(command)
 }
 
 // applyDefaults fills in the app's join policy and recall window where the client gave none.
@@ -97,7 +116,7 @@ func inviteOnly(k *protocol.Checker, r *pb.CreateConversation) bool {
 // addPolicy adds the preset, policy, owner and managers of a new conversation to its command.
 func addPolicy(k *protocol.Checker, r *pb.CreateConversation, c *state.CreateConversation) {
 	c.More = &state.Founding{
-		Template: state.Template(k.Enum("preset", r.GetPreset())), Change: policyChange(k, r.GetPolicy()), Managers: protocol.IDs[wire.UserID](k, "user", r.GetManagers(), 0),
+		Template: state.Template(k.Enum("preset", r.GetPreset())), Change: k.PolicyChange(r.GetPolicy()), Managers: protocol.IDs[wire.UserID](k, "user", r.GetManagers(), 0),
 	}
 	if r.GetOwner() != "" {
 		c.More.Owner = k.User(r.GetOwner())

@@ -75,13 +75,14 @@ func readConversation(st *state.State, r state.Reader, members int) (*pb.Convers
 	if err != nil {
 		return nil, err
 	}
-	out := conversation(&c)
 	if denied != nil {
-		if !c.Policy.Has(state.FeatureFindable) {
+		if !c.Policy.Has(state.FeatureFindable | state.FeatureListed) {
 			return nil, denied
 		}
-		out.LastSeq, out.LastOffset, out.LastMessageMillis = 0, 0, 0
-	} else if members > 0 {
+		return preview(&c), nil
+	}
+	out := conversation(&c)
+	if members > 0 {
 		page, err := st.Members(r.App, r.Conversation, "", members)
 		if err != nil {
 			return nil, err
@@ -93,13 +94,20 @@ func readConversation(st *state.State, r state.Reader, members int) (*pb.Convers
 	return out, nil
 }
 
+// preview converts a conversation for a non-member.
+func preview(c *state.Conversation) *pb.Conversation {
+	out := conversation(c)
+	out.LastSeq, out.LastOffset, out.LastMessageMillis = 0, 0, 0
+	return out
+}
+
 func conversation(c *state.Conversation) *pb.Conversation {
 	out := &pb.Conversation{
 		Id: string(c.ID), Name: c.Name, Kind: pb.Kind(c.Policy.Preset), Creator: string(c.Creator), Community: string(c.ID.Community()),
 		CreatedMillis: c.Created, UpdatedMillis: c.Updated, MemberCount: c.MemberCount,
 		DisappearSeconds: uint32(c.Policy.DisappearMillis / 1000),
 		LastSeq:          uint64(c.LastSeq), LastOffset: uint64(c.LastOffset), LastMessageMillis: c.LastMessage,
-		Unique: c.Unique, ExpiresMillis: c.Expires, Muted: c.Muted, Join: pb.Join_JOIN_INVITED, Policy: policy(&c.Policy), Properties: protocol.Properties(c.Properties),
+		Unique: c.Unique, ExpiresMillis: c.Expires, Muted: c.Muted, Join: pb.Join_JOIN_INVITED, Policy: protocol.Policy(&c.Policy), Properties: protocol.Properties(c.Properties),
 	}
 	if c.Policy.Join == state.WhoAnyone {
 		out.Join = pb.Join_JOIN_ANYONE

@@ -18,8 +18,9 @@ func addMembers(c *call) kernel.Command {
 
 // runAddition is runCommand for a request that adds users, without those who have blocked the caller.
 // It waits for their shards, so that the session's later commands cannot overtake it.
-func runAddition(c *call) {
-	command := c.op.Command(c)
+func runAddition(c *call) { c.submitAddition(c.op.Command(c)) }
+
+func (c *call) submitAddition(command kernel.Command) {
 	if c.Err != nil {
 		c.fail(c.Err)
 		return

@@ -106,6 +106,8 @@ func (c *call) checkReserved(s *door.AbuseSettings) error {
 	switch {
 	case s.AppChoosesIDs && id != "" && !id.Generated():
 		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can choose an id (the setting conversation.ids): let the client generate one")
+	case s.AppListsGroups && policyIn(c.req).GetListed():
+		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can list a group (the setting conversation.listers)")
 	case s.AppWritesProfiles && profile != nil && (profile.Name != nil || profile.Avatar != nil || len(profile.GetSet())+len(profile.GetUnset()) > 0):
 		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can change a name, an avatar or properties (the setting profile.writers)")
 	default:

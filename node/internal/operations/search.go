@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/internal/fairqueue"
+	shardquery "github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/search"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -19,6 +21,11 @@ func viaSearch(handler func(search.Client, context.Context, *pb.Request) (*pb.Re
 		defer permits.Release(by)
 		return handler(search.Client{Chat: c.Shards.Chat(c.caller), Queries: c.Shards.Queries()}, ctx, c.req)
 	})
+}
+
+// AnswerDirectory is the handler of [search.DirectoryQuery].
+func AnswerDirectory(ctx context.Context, st *state.State, h shardquery.Header, r *pb.SearchDirectory) (*pb.FoundGroups, error) {
+	return search.AnswerDirectory(ctx, st, h, r, preview)
 }
 
 // searchFields is the FieldLevel of search_messages.

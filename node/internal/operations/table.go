@@ -81,6 +81,27 @@ var table = []*Operation{
 	},
 	{Name: "mark_requests_read", Level: 8, Callers: UsersOnly, Rate: Housekeeping, Command: markRequestsRead},
 
+	// The directory, invite links and invitations.
+	{Name: "search_directory", Response: "found_groups", Level: 22, Callers: Anyone, Rate: Searches, Effect: audit.Reads, Handle: viaSearch(search.Client.Directory)},
+	{Name: "create_invite_link", Response: "invite_link", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: createInviteLink, Result: createdInviteLink},
+	{Name: "list_invite_links", Response: "invite_links", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.ReadsSecrets, Query: listInviteLinks},
+	{Name: "revoke_invite_link", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: revokeInviteLink},
+	{
+		Name: "preview_invite_link", Response: "invite_link", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
+		Query: previewInviteLink, Handle: inSteps(handlePreviewInviteLink),
+	},
+	{
+		Name: "join_by_link", Response: "joined_by_link", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeJoinByLink), Rate: Writes, Order: ByUser,
+		Handle: inSteps(joinByLink),
+	},
+	{Name: "invite_users", Level: 22, Callers: Anyone, StoppedBy: Ban, Names: names("text"), Rate: Writes, Command: inviteUsers, Handle: handleInviteUsers},
+	{
+		Name: "list_invitations", Response: "invitations", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads,
+		Query: listInvitations, Handle: handleListInvitations,
+	},
+	{Name: "answer_invitation", Level: 22, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeAnswerInvitation), Rate: Writes, Command: answerInvitation},
+	{Name: "revoke_invitations", Level: 22, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: revokeInvitations},
+
 	// Moderation.
 	{Name: "mute", Label: "member.mute", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: mute},
 	{Name: "ban", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeBan), Names: names("reason"), Rate: Writes, Command: ban},

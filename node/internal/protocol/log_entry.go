@@ -144,6 +144,8 @@ func personEntry(out *pb.LogEntry, e *state.Entry) {
 		out.What = &pb.LogEntry_JoinDecided{JoinDecided: &pb.JoinRequest{
 			Conversation: id, User: user, DecidedMillis: e.Until, Accepted: !e.JoinRefused(), By: string(e.Actor), Reason: e.Reason,
 		}}
+	case state.EntryInvitation:
+		out.What = &pb.LogEntry_InvitationChanged{InvitationChanged: &pb.InvitationChanged{Conversation: id, ExpiresMillis: e.Until}}
 	case state.EntryContact:
 		is := e.Relation()
 		c := &pb.Contact{User: user, Friend: is&state.RelationFriend != 0, Blocked: is&state.RelationBlocked != 0}

@@ -12,6 +12,7 @@ const (
 	Search            byte = 8  // messages or names in some conversations
 	FilesJSON         byte = 9  // the files that a user may see
 	Viewers           byte = 13 // the viewers of a room
+	Directory         byte = 56 // the listed conversations that match; from format level 22
 	Audit             byte = 16 // a page of the audit log
 	SignIn            byte = 48 // as UserDevices, and the end of the user's log; from format level 20
 

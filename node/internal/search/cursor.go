@@ -41,6 +41,8 @@ const (
 	friendsCursor
 	groupsCursor
 	membersCursor
+	directoryByNameCursor
+	directoryBySizeCursor
 )
 
 func (c cursor) encode(kind cursorKind) string {

@@ -52,7 +52,7 @@ func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.Us
 		return s, nil
 	}
 	others := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(added))), func(u wire.UserID) bool { return u == actor })
-	blockers, err := c.blockersOf(ctx, app, actor, others)
+	blockers, err := c.BlockersOf(ctx, app, actor, others)
 	if err != nil || len(blockers) == 0 {
 		return s, err
 	}
@@ -104,9 +104,9 @@ func (s *Screened) leaveOut(blockers []wire.UserID) {
 	}
 }
 
-// blockersOf returns those of some users who have blocked the actor. A block hides presence, so one
+// BlockersOf returns those of some users who have blocked the actor. A block hides presence, so one
 // query for each shard rules out most of them. Only those who hide it are asked one by one.
-func (c *Client) blockersOf(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
+func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
 	if len(users) == 0 {
 		return nil, nil
 	}

@@ -1,0 +1,57 @@
+package state
+
+import (
+	"bytes"
+	"context"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// The directory is an app's conversations with [FeatureListed]. Each has a marker in its own slot, which
+// the command that changes the policy writes. A search reads the markers of all shards. An index in one
+// slot would be cheaper to page through, but would show a name after it was changed, unlisted or erased.
+
+// updateDirectory makes the marker follow the policy.
+func (c *conversation) updateDirectory(t *txn, wasListed bool) {
+	switch key, listed := c.scope.Key(nil, tableDirectory), c.info.Policy.Has(FeatureListed); {
+	case listed && !wasListed:
+		t.Put(key, marker())
+	case wasListed && !listed:
+		t.Delete(key)
+	}
+}
+
+// EachListed calls f with the app's listed conversations in this shard, in no useful order, until it
+// returns false. It leaves out those that have banned the user.
+func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID, f func(*Conversation) bool) error {
+	v, err := s.View()
+	if err != nil {
+		return err
+	}
+	v.Pace(ctx.Err)
+	first := func(slot wire.Slot) []byte {
+		return kernel.AppendShort(kernel.AppendTable(nil, slot, tableDirectory), app)
+	}
+	for at, more := first(s.Slots().First), true; more; {
+		key, _ := v.NextInTable(at)
+		if key == nil {
+			break
+		}
+		switch slot := kernel.KeySlot(key); {
+		case bytes.HasPrefix(key, first(slot)):
+			at = append(bytes.Clone(key), 0)
+			scope, _, err := kernel.SplitKey(key)
+			if err != nil {
+				v.Fail(err)
+			} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) {
+				more = f(new(c.shown()))
+			}
+		case bytes.Compare(key, first(slot)) < 0:
+			at = first(slot)
+		default:
+			at, more = first(slot+1), slot < s.Slots().Last
+		}
+	}
+	return v.Close()
+}

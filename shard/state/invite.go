@@ -1,0 +1,159 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Invite is an invite link or a user's invitation. Both let a user join, whatever the policy says
+// about joining, on the authority of who made them. That authority is checked when they are used, so
+// a member who is removed or demoted leaves no way in behind, for others or for themselves.
+//
+// The conversation's row alone decides. An invitee's own slot has a row with only the times, by
+// which their invitations are listed.
+type Invite struct {
+	ID      string      // in the key: the link's secret, or the invitee
+	By      wire.UserID // empty: the app
+	Created int64       // milliseconds since 1970
+	Expires int64       // 0: never
+
+	MaxUses, Uses uint32 // of a link; 0: no limit
+
+	Text     string // of an invitation
+	Declined bool
+
+	Suspended bool // not stored: By may no longer admit users
+}
+
+func (i *Invite) fields(f *form) {
+	f.of(&i.By, &i.Created, &i.Expires, &i.MaxUses, &i.Uses, &i.Text, &i.Declined)
+}
+
+func (i *Invite) expired(now int64) bool { return i.Expires != 0 && now >= i.Expires }
+
+// maxInvites bounds the links of a conversation, and its invitations.
+const maxInvites = 1000
+
+// inviteRow is the key of an [Invite]. Its methods keep the row and its timer together.
+type inviteRow []byte
+
+func inviteAt[S ~string](s kernel.Scope, table byte, id S) inviteRow {
+	return s.Name(nil, table, string(id))
+}
+
+// load returns the row, or nil if there is none or it has expired.
+func (key inviteRow) load(r kernel.Reader) *Invite {
+	if i := new(Invite); loadRow(r, key, i) && !i.expired(r.Now()) {
+		return i
+	}
+	return nil
+}
+
+func (key inviteRow) store(t *txn, i *Invite) {
+	key.remove(t)
+	if t.Put(key, encodeRow(i)); i.Expires != 0 {
+		t.SetTimer(i.Expires, timerInvite, key)
+	}
+}
+
+// remove reports whether there was a row. Without one it writes nothing.
+func (key inviteRow) remove(t *txn) bool {
+	var old Invite
+	if !loadRow(t, key, &old) {
+		return false
+	}
+	if t.Delete(key); old.Expires != 0 {
+		t.ClearTimer(old.Expires, timerInvite, key)
+	}
+	return true
+}
+
+// sweepInvite deletes an expired row; a timer named it.
+func sweepInvite(t *txn, key inviteRow) {
+	if t.Get(key) != nil && key.load(t) == nil {
+		t.Delete(key)
+	}
+}
+
+// repairInvite restarts the lifetime of an invite that a wrong clock has dated in the future.
+func repairInvite(t *txn, w kernel.Timer) int64 {
+	var i Invite
+	if !loadRow(t, w.Row, &i) || !t.InFuture(i.Created) {
+		return w.Due
+	}
+	i.Created, i.Expires = t.Stamp, t.Stamp+i.Expires-i.Created
+	t.Put(w.Row, encodeRow(&i))
+	return i.Expires
+}
+
+// admits reports whether the links and invitations of a user, or of the app, are good. Where strangers
+// can join or ask to, approvers could let them in anyway, so they need no permission to invite.
+func (c *conversation) admits(r kernel.Reader, by wire.UserID) bool {
+	if by == "" {
+		return true
+	}
+	p := &c.info.Policy
+	m, _ := loadMember(r, c.scope, by)
+	return p.permits(&m, MayInvite) || (p.Joining() == JoinAnyone || p.Joining() == JoinApproval) && p.permits(&m, MayApprove)
+}
+
+// overseesInvites reports whether a user sees and revokes what others have made.
+func (c *conversation) overseesInvites(r kernel.Reader, user wire.UserID) bool {
+	m, _ := loadMember(r, c.scope, user)
+	return user == "" || m.Role >= RoleManager || c.info.Policy.grants(&m, MayApprove)
+}
+
+// checkInvites refuses a conversation that cannot have invites, and an actor who is no member.
+func checkInvites(t *txn, c *conversation) kernel.Result {
+	switch r := c.live(t.Stamp); {
+	case r != kernel.None:
+		return kernel.Refuse(r, "")
+	case !c.info.Policy.Members:
+		return kernel.Refuse(kernel.Invalid, "a chat room is open to everybody: share its id")
+	case c.isTopic():
+		return refuseTopic(c)
+	case IsPair(c.id()):
+		return refusePair(c)
+	case isReserved(c.id()):
+		return kernel.Refuse(kernel.Invalid, "nobody can be invited to this kind of conversation")
+	default:
+		return kernel.Refuse(c.allow(t, t.Header.Actor, WhoMember), "")
+	}
+}
+
+// checkInviter is checkInvites for an actor who makes one.
+func checkInviter(t *txn, c *conversation) kernel.Result {
+	r := checkInvites(t, c)
+	if r.Refusal == kernel.None && !c.admits(t, t.Header.Actor) {
+		return kernel.Refuse(kernel.Forbidden, "may not invite to the conversation")
+	}
+	return r
+}
+
+// mayRevoke refuses an actor who may not revoke an invite, which is nil if there is none.
+func (c roster) mayRevoke(i *Invite) kernel.Refusal {
+	switch actor := c.t.Header.Actor; {
+	case i == nil:
+		return kernel.NotFound
+	case i.By != actor && !c.overseesInvites(c.t, actor):
+		return kernel.Forbidden
+	default:
+		return kernel.None
+	}
+}
+
+// usableInvite returns a link or an invitation with which a user can join now, or nil.
+func (c *conversation) usableInvite(r kernel.Reader, table byte, id string) *Invite {
+	i := inviteAt(c.scope, table, id).load(r)
+	if i == nil || i.Declined || !c.admits(r, i.By) {
+		return nil
+	}
+	i.ID = id
+	return i
+}
+
+// inviteIsUsers is the [userRule.owns] of links and invitations: they end with who made them.
+func inviteIsUsers(o *RowOwner, value []byte, user wire.UserID) bool {
+	var i Invite
+	return o.table == tableInvitation && keyIsUser(o, value, user) || decodeRow(value, &i) == nil && i.By == user
+}

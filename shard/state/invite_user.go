@@ -1,0 +1,208 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+const maxInvitationMillis = 90 * dayMillis
+
+// InviteUsers gives each user an [Invite], in place of one that they have declined or that another
+// member has made. Users who are refused are listed in Result.Users.
+type InviteUsers struct {
+	Conversation wire.ConversationID
+	Users        []wire.UserID // at most 500
+	Text         string
+	Millis       int64 // the lifetime
+
+	// Blockers have blocked the actor. They appear to be invited, so that the block stays private,
+	// but their own slots are not told, and another member's invitation stays as it is.
+	Blockers []wire.UserID
+}
+
+func (*InviteUsers) Kind() kernel.Kind         { return kindInviteUsers }
+func (c *InviteUsers) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *InviteUsers) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *InviteUsers) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *InviteUsers) fields(f *form) {
+	f.of(&c.Conversation, &c.Text, &c.Millis)
+	several(f, &c.Users)
+	several(f, &c.Blockers)
+}
+
+func (c *InviteUsers) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, users := roster{t.conversation(t.Scope), t}, distinct(c.Users)
+	if r := c.check(conv, users); r.Refusal != kernel.None {
+		return r
+	}
+	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
+	invitation := &Invite{By: h.Actor, Created: t.Stamp, Expires: t.Stamp + c.Millis, Text: c.Text}
+	room := maxInvites - countRows(t, conv.scope.Key(nil, tableInvitation), maxInvites)
+	for _, user := range users {
+		r := conv.invitable(user)
+		if r == kernel.None && t.Get(inviteAt(conv.scope, tableInvitation, user)) == nil {
+			if room--; room < 0 {
+				r = kernel.Limit
+			}
+		}
+		if r == kernel.None {
+			conv.invite(user, invitation, slices.Contains(c.Blockers, user))
+		} else {
+			result.Users = append(result.Users, kernel.UserResult{User: user, Refusal: r})
+		}
+	}
+	if len(users) == 1 && len(result.Users) == 1 && result.Users[0].Refusal != kernel.Exists {
+		return kernel.Refuse(result.Users[0].Refusal, "")
+	}
+	return result
+}
+
+func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
+	if r := checkUsers(conv.conversation, conv.t.Stamp, users); r.Refusal != kernel.None {
+		return r
+	}
+	switch r := checkInviter(conv.t, conv.conversation); {
+	case r.Refusal != kernel.None:
+		return r
+	case len(c.Text) > maxReasonBytes:
+		return kernel.Refuse(kernel.Limit, "the text is too long")
+	case c.Millis <= 0 || c.Millis > maxInvitationMillis:
+		return kernel.Refuse(kernel.Limit, "an invitation lasts at most 90 days")
+	case outboxFull(conv.t, conv.conversation, users):
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
+	default:
+		return kernel.Result{}
+	}
+}
+
+// invite stores an invitation, unless a pending one is to stay.
+func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
+	row := inviteAt(c.scope, tableInvitation, user)
+	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocks) {
+		i = old
+	} else {
+		row.store(c.t, i)
+	}
+	if !blocks {
+		c.tellInvitee(user, i) // a block may have hidden the old one
+	}
+}
+
+// invitable refuses a user who could not be added. Whether there is room counts when they accept.
+func (c roster) invitable(user wire.UserID) kernel.Refusal {
+	if _, skipped := c.addable([]wire.UserID{user}); len(skipped) > 0 && skipped[0].Refusal != kernel.Limit {
+		return skipped[0].Refusal
+	}
+	return kernel.None
+}
+
+// AnswerInvitation accepts or declines the actor's invitation. A member's acceptance changes nothing (Result.Existed).
+type AnswerInvitation struct {
+	Conversation wire.ConversationID
+	Accept       bool
+}
+
+func (*AnswerInvitation) Kind() kernel.Kind         { return kindAnswerInvitation }
+func (c *AnswerInvitation) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *AnswerInvitation) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *AnswerInvitation) Decode(in *bin.Reader)   { readForm(in, c) }
+func (c *AnswerInvitation) fields(f *form)          { f.of(&c.Conversation, &c.Accept) }
+
+func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
+	conv, users := roster{t.conversation(t.Scope), t}, []wire.UserID{h.Actor}
+	if r := checkMembers(conv.conversation, t.Stamp, users); r.Refusal != kernel.None {
+		return r
+	}
+	if c.Accept && t.member(conv.scope, h.Actor).User != "" {
+		return kernel.Result{Conversation: c.Conversation, Existed: true}
+	}
+	switch invitation := conv.usableInvite(t, tableInvitation, string(h.Actor)); {
+	case invitation == nil:
+		return kernel.Refuse(kernel.NotFound, "there is no invitation, or it has expired, was revoked or was declined")
+	case c.Accept:
+		return conv.admit(users)
+	case outboxFull(t, conv.conversation, users):
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
+	default:
+		invitation.Declined = true
+		t.Put(inviteAt(conv.scope, tableInvitation, h.Actor), encodeRow(invitation))
+		conv.tellInvitee(h.Actor, nil)
+		return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
+	}
+}
+
+// RevokeInvitations deletes invitations, also declined ones. Users who are refused are listed in Result.Users.
+type RevokeInvitations struct {
+	Conversation wire.ConversationID
+	Users        []wire.UserID // at most 500
+}
+
+func (*RevokeInvitations) Kind() kernel.Kind         { return kindRevokeInvitations }
+func (c *RevokeInvitations) Subject() kernel.Subject { return ofConversation(c.Conversation) }
+func (c *RevokeInvitations) Append(b []byte) []byte  { return appendForm(b, c) }
+func (c *RevokeInvitations) Decode(in *bin.Reader)   { readForm(in, c) }
+
+func (c *RevokeInvitations) fields(f *form) {
+	f.of(&c.Conversation)
+	several(f, &c.Users)
+}
+
+func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
+	conv, users := roster{t.conversation(t.Scope), t}, distinct(c.Users)
+	if r := checkUsers(conv.conversation, t.Stamp, users); r.Refusal != kernel.None {
+		return r
+	}
+	if r := checkInvites(t, conv.conversation); r.Refusal != kernel.None {
+		return r
+	}
+	if outboxFull(t, conv.conversation, users) {
+		return kernel.Refuse(kernel.Backlogged, "too much waits to be told to the users")
+	}
+	result := kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
+	for _, user := range users {
+		if r := conv.mayRevoke(inviteAt(conv.scope, tableInvitation, user).load(t)); r != kernel.None {
+			result.Users = append(result.Users, kernel.UserResult{User: user, Refusal: r})
+		} else {
+			conv.endInvitation(user)
+		}
+	}
+	return result
+}
+
+// endInvitation deletes a user's invitation, if they have one. Joining in any way does that, and so does a ban.
+func (c roster) endInvitation(user wire.UserID) {
+	if inviteAt(c.scope, tableInvitation, user).remove(c.t) {
+		c.tellInvitee(user, nil)
+	}
+}
+
+// tellInvitee tells a user's slot of their invitation; nil: it has ended.
+func (c roster) tellInvitee(user wire.UserID, i *Invite) {
+	n := kernel.OutboxNote{On: i != nil, By: c.t.Header.Actor}
+	if i != nil {
+		n.Body = encodeRow(&Invite{Created: i.Created, Expires: i.Expires})
+	}
+	note(c.t, c.scope, outboxInvitation, n, user)
+}
+
+// takeInvitation takes, for a user, that they are invited to a conversation, or no longer.
+func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
+	var times Invite
+	if o.On && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {
+		return false
+	}
+	u := t.user(o.App, o.User)
+	row := inviteAt(u.scope, tableUserInvitation, o.Conversation)
+	switch old := row.load(t); {
+	case o.On && (old == nil || *old != times):
+		row.store(t, &times)
+	case o.On || !row.remove(t):
+		return true // they know it already, or never did
+	}
+	u.tell(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
+	return true
+}

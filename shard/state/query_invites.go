@@ -1,0 +1,80 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// InviteLinks returns a page of a conversation's links, by secret. Ordinary members get only their own.
+func (s Groups) InviteLinks(r Reader, p Paging) (page []Invite, more bool, err error) {
+	return s.invites(r, tableInviteLink, p)
+}
+
+// Invitations is [Groups.InviteLinks] for invitations, by invitee.
+func (s Groups) Invitations(r Reader, p Paging) (page []Invite, more bool, err error) {
+	return s.invites(r, tableInvitation, p)
+}
+
+func (s Groups) invites(r Reader, table byte, p Paging) (page []Invite, more bool, err error) {
+	p.Limit = min(p.Limit, maxTexts)
+	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
+		all := c.overseesInvites(c.v, r.User)
+		scanAfter(c.v, c.scope.Key(nil, table), string(p.After), func(id string, value []byte) bool {
+			i := Invite{ID: id}
+			return readRow(c.v, value, &i) && (i.expired(c.v.Now()) || !all && i.By != r.User || paged(&page, &more, p, i))
+		})
+		for i := range page {
+			page[i].Suspended = !c.admits(c.v, page[i].By)
+		}
+		return kernel.None
+	})
+	return page, more, err
+}
+
+// InvitePreview is an invite as its holder sees it.
+type InvitePreview struct {
+	Invite
+	Group  Conversation
+	Member bool // the reader is one already
+}
+
+// PreviewLink returns the link with a secret, if the reader could join by it.
+func (s Groups) PreviewLink(r Reader, secret string) (InvitePreview, error) {
+	return s.preview(r, func(c reading) (*Invite, *kernel.RefusedError) { return c.openLink(c.v, secret, r.User) })
+}
+
+// PreviewInvitation returns the reader's own invitation, if they could accept it.
+func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
+	return s.preview(r, func(c reading) (*Invite, *kernel.RefusedError) {
+		if refusal := c.live(c.v.Now()); refusal != kernel.None {
+			return nil, &kernel.RefusedError{Refusal: refusal}
+		}
+		return c.usableInvite(c.v, tableInvitation, string(r.User)), &kernel.RefusedError{Refusal: kernel.NotMember}
+	})
+}
+
+// preview refuses as open says if that returns no invite.
+func (s Groups) preview(r Reader, open func(reading) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
+	v, err := s.View()
+	if err != nil {
+		return InvitePreview{}, err
+	}
+	c := reading{conversation: loadConversation(v, conversationScope(r.App, r.Conversation)), v: v}
+	i, refused := open(c)
+	if i == nil {
+		return InvitePreview{}, closeRefused(v, refused)
+	}
+	_, member := loadMember(v, c.scope, r.User)
+	return InvitePreview{Invite: *i, Group: c.shown(), Member: member}, v.Close()
+}
+
+// InvitedTo returns a page of the conversations that have invited the reader, as far as their own slot knows.
+func (s Groups) InvitedTo(r Reader, p Paging) (page []wire.ConversationID, more bool, err error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, false, err
+	}
+	prefix := userScope(r.App, r.User).Key(nil, tableUserInvitation)
+	scanAfter(v, prefix, wire.ConversationID(p.After), func(id wire.ConversationID, _ []byte) bool { return paged(&page, &more, p, id) })
+	return page, more, v.Close()
+}
