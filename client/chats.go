@@ -65,7 +65,8 @@ type Chat struct {
 	Title       string // its name; of a pair the user's remark, or the peer's name; else an id
 	Avatar      string // its property "avatar"; of a pair the peer's
 	Peer        wire.UserID
-	PeerErased  bool // the other user of a direct chat was erased, and cannot be written to
+	PeerErased  bool                // the other user of a direct chat was erased, and cannot be written to
+	Account     wire.ConversationID // the official account that it is, or is a private chat with
 	MemberCount int
 	Last        *Message // nil: there is none
 	Unread      uint64
@@ -115,6 +116,7 @@ func chatOf(p *pb.Chat) Chat {
 	c := Chat{
 		ID: wire.ConversationID(p.GetConversation()), Kind: Kind(p.GetKind()), Preset: Preset(p.GetPreset()), Title: p.GetTitle(), Avatar: p.GetAvatar(),
 		Peer: wire.UserID(p.GetPeer()), PeerErased: p.GetPeerErased(), MemberCount: int(p.GetMemberCount()), Unread: p.GetUnread(), Read: wire.Seq(p.GetReadSeq()),
+		Account:    wire.ConversationID(p.GetAccount()),
 		LastOffset: wire.Offset(p.GetLastOffset()), Active: timeOf(p.GetActiveMillis()), Notify: Notify(p.GetNotify()), Pinned: p.GetPinned(),
 		Marks: Marks(p.GetMarks()), Draft: p.GetDraft(), Drafted: timeOf(p.GetDraftMillis()), Folders: p.GetFolders(), Deleted: p.GetDeleted(),
 		UnreadThreads: int(p.GetUnreadThreads()), MentionedThreads: int(p.GetMentionedThreads()), UnreadTopics: int(p.GetUnreadTopics()), MentionedTopics: int(p.GetMentionedTopics()),

@@ -58,8 +58,9 @@ type Extras struct {
 	Platform  string
 	Reply     *Reply
 	Sender    *Sender
-	Call      *Call       // the message is the record of this call
-	Editor    wire.UserID // who has edited it last, if not its sender
+	Account   wire.ConversationID // in [Announcements]: the official account that has sent it
+	Call      *Call               // the message is the record of this call
+	Editor    wire.UserID         // who has edited it last, if not its sender
 	Reactions []Reaction
 	Pinned    bool
 
@@ -134,7 +135,7 @@ func extrasOf(p *pb.Message) Extras {
 	e := Extras{
 		Call:     callOf(p.GetCall()),
 		Elements: each(p.GetElements(), elementOf), ClientID: p.GetClientId(), Custom: p.GetCustom(), Platform: p.GetPlatform(), Priority: Priority(p.GetPriority()),
-		Editor: wire.UserID(p.GetEditor()), Pinned: p.GetPinned(),
+		Editor: wire.UserID(p.GetEditor()), Pinned: p.GetPinned(), Account: wire.ConversationID(p.GetAccount()),
 		Streaming: p.GetStreaming(), StreamEnd: StreamEnd(p.GetStreamEnd()), Truncated: p.GetTruncated(),
 		Reactions: each(p.GetReactions(), func(r *pb.Reaction) Reaction { return Reaction{r.GetEmoji(), int(r.GetCount()), r.GetOwn()} }),
 		Poll:      pollOf(p.GetPoll()), PollResults: pollResultsOf(p.GetPollResults()), Disappears: timeOf(p.GetDisappearsMillis()), Disappeared: p.GetDisappeared(),

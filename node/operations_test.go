@@ -138,6 +138,10 @@ var sampleRequests = map[string]string{
 	"answer_invitation":   `{"conversation":"C","accept":true}`,
 	"revoke_invitations":  `{"conversation":"C","users":["applicant"]}`,
 
+	"announce":          `{"account":"shop","users":["ann"],"message":{"body":"aGk="}}`,
+	"get_reach":         `{"account":"shop","id":"M"}`,
+	"open_account_chat": `{"account":"shop"}`,
+
 	"list_threads":          `{"conversation":"C"}`,
 	"follow_thread":         `{"conversation":"C","thread":"M"}`,
 	"mark_thread_read":      `{"conversation":"C","thread":"M"}`,

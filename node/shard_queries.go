@@ -5,12 +5,15 @@ import (
 
 	"golang.org/x/sync/semaphore"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
+	"github.com/quorate/quorate/node/internal/propose"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/replicas"
@@ -40,6 +43,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 	return query.NewTable(
 		query.Handle(shardclient.NativeQuery, clients, fromState(operations.Answer)),
 		query.Handle(shardclient.AskQuery, clients, answerAsk),
+		query.Handle(shardclient.AnnouncedQuery, clients, n.noteAnnounced),
 		query.Handle(sessions.UserQuery, clients, fromState(sessions.AnswerUser)),
 		query.Handle(sessions.UserDevicesQuery, clients, fromState(sessions.AnswerUser)),
 		query.Handle(sessions.SignInQuery, clients, fromState(sessions.AnswerSignIn)),
@@ -95,6 +99,10 @@ func answerAudit(st *state.State, _ query.Header, q audit.Query) (state.AuditPag
 
 func (n *Node) answerViewers(_ context.Context, r *replicas.Replica, h query.Header, req *pb.Request) (*pb.Response, error) {
 	return operations.AnswerViewers(r.State, r.Hub, h, req, n.env.Wall.Millis())
+}
+
+func (n *Node) noteAnnounced(ctx context.Context, _ *replicas.Replica, h query.Header, _ struct{}) (struct{}, error) {
+	return struct{}{}, propose.Meta(ctx, n.meta, cluster.SetAppSettings{App: h.App, Settings: map[string]string{door.SettingAnnounced: "on"}})
 }
 
 // shardQueries returns the function with which the router answers queries from this node's replicas.

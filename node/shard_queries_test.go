@@ -34,6 +34,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQueryOf(t, shardclient.NativeQuery, request, shardclient.NativeResponse{Response: response}),
 		goldenQueryOf(t, operations.ViewersQuery, request, response),
 		goldenQueryOf(t, shardclient.AskQuery, filled[ask.Request](), filled[shardclient.AskResponse]("Refused"), filled[shardclient.AskResponse]("Answer")),
+		goldenQueryOf(t, shardclient.AnnouncedQuery, struct{}{}, struct{}{}),
 		goldenQuery(t, sessions.UserQuery),
 		goldenQuery(t, sessions.UserDevicesQuery),
 		goldenQuery(t, sessions.SignInQuery),

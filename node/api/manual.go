@@ -20,6 +20,7 @@ const (
 	failureSchema = "Failure"
 	// scheduledSchema is a SendMessage inside a ScheduleMessage, where its conversation is not required.
 	scheduledSchema = "MessageToSchedule"
+	announcedSchema = "MessageToAnnounce" // the same inside an Announce
 )
 
 // manual is the content of the OpenAPI document and of the reference page. Its texts are Markdown
@@ -104,6 +105,7 @@ func newManual() *manual {
 		m.Chapters = append(m.Chapters, c)
 	}
 	m.Schemas[scheduledSchema].Description = "A message to send later. It has the fields of `send_message`, but need not name its conversation."
+	m.Schemas[announcedSchema].Description = "A message to announce. Of the fields of `send_message`, it may have the content, `custom`, `client_id`, `push` and `push_options`."
 	for _, x := range decodeExamples[[]example](recordedExamples) {
 		e := endpoints[x.Operation]
 		e.Examples = append(e.Examples, x)
@@ -122,6 +124,9 @@ func newManual() *manual {
 func schemaName(f protoreflect.FieldDescriptor) string {
 	if f.FullName() == "quorate.v1.ScheduleMessage.message" {
 		return scheduledSchema
+	}
+	if f.FullName() == "quorate.v1.Announce.message" {
+		return announcedSchema
 	}
 	return string(f.Message().Name())
 }

@@ -70,6 +70,11 @@ var sections = []section{
 		{"get_merged", "Read a merged message", "conversation file_id"},
 		{"read_log", "Read an event log", ""},
 	}},
+	{"Announcements", "Official accounts, and their messages to all users or to chosen ones.", []entry{
+		{"announce", "Send an announcement", "account message"},
+		{"get_reach", "Count who has received and read a message", "account id"},
+		{"open_account_chat", "Open a private chat with an official account", "account"},
+	}},
 	{"Files", "Uploads and download links. The content travels over the returned URLs, which need no headers.", []entry{
 		{"begin_upload", "Begin an upload", "conversation name"},
 		{"finish_upload", "Finish an upload", "conversation file_id"},

@@ -90,7 +90,7 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 	g, row := &c.preview, c.current()
 	out := &pb.Chat{
 		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
-		Title:  cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, string(row.Conversation)),
+		Title: cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, c.fallbackTitle()), Account: string(c.account()),
 		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
 		ActiveMillis: max(row.Active, row.Drafted), Archived: row.Archived, Pinned: row.Pinned, Marks: row.Marks, Folders: labels.Names(row.Labels), Deleted: row.IsAbsent(),
 	}

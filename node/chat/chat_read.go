@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// readRows reads the user's own slot, and has their list made when it is read for the first time.
-func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
+// readStoredRows reads the user's own slot, and has their list made when it is read for the first time.
+func readStoredRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	for {
 		rows, err := queryShard(ctx, c, ListQuery, c.User, *q)
 		if err != nil || rows.Ready {
@@ -44,6 +44,9 @@ type faceSource func(context.Context, []wire.UserID) (map[wire.UserID]versionedF
 // readInFull reads all that a list shows of some chats.
 func readInFull(ctx context.Context, c Client, chats []*chat, source faceSource) error {
 	if err := readPreviews(ctx, c, chats, true); err != nil {
+		return err
+	}
+	if err := addAccounts(ctx, c, chats); err != nil {
 		return err
 	}
 	direct, peers := directChats(chats)

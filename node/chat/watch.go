@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -82,12 +83,21 @@ func (w *Watches) Listed(session uint64, chats []*pb.Chat) {
 	}
 }
 
-// SettingsChanged updates the watches of apps that have changed who sees presence.
+// SettingsChanged updates the watches of apps that have changed who sees presence, or sent their first announcement.
 func (w *Watches) SettingsChanged() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, one := range w.people {
 		one.checkAudience()
+	}
+	announced := map[wire.AppID]bool{}
+	for _, one := range w.chats {
+		if _, known := announced[one.App]; !known {
+			announced[one.App] = one.hasAnnouncements()
+		}
+		if announced[one.App] && !one.announced.Load() {
+			one.notify(func() {})
+		}
 	}
 }
 

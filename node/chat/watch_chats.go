@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync/atomic"
 
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/internal/fanout"
@@ -28,6 +29,8 @@ type chatWatch struct {
 	worker
 	peers peerWatch
 	warm  warmChats
+
+	announced atomic.Bool // it knows that the app has announcements
 
 	// Guarded by the worker's lock.
 	queue   eventQueue
@@ -91,11 +94,14 @@ func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 		}
 	}
 	w.mu.Unlock()
-	switch {
+	switch announced := w.learnAnnouncements(); {
 	case !open: // the grant starts the next step
 		return nil
 	case missed, request != nil, w.failed:
 		err = w.query(ctx, func(ctx context.Context) error { return w.resume(ctx, granted) })
+	case announced:
+		w.stale[state.BroadcastLog] = true
+		fallthrough
 	default:
 		err = w.update(ctx, events)
 	}
@@ -128,7 +134,7 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 			chats = append(chats, one)
 		}
 	}
-	err := addFaces(ctx, chats, w.peers.faces)
+	err := w.addTitles(ctx, chats)
 	if err == nil && len(w.stale) > 0 {
 		return w.query(ctx, func(ctx context.Context) error { return w.readStale(ctx, chats) })
 	}
@@ -140,6 +146,14 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 
 // cursorKind includes the filter, because a client with another one holds other chats.
 func (w *chatWatch) cursorKind() byte { return listCursor | byte(w.filter.Archived)<<4 }
+
+// addTitles adds the names and avatars that the chats' updates lack.
+func (w *chatWatch) addTitles(ctx context.Context, chats []*chat) error {
+	if err := addFaces(ctx, chats, w.peers.faces); err != nil || !slices.ContainsFunc(chats, (*chat).isWithAccount) {
+		return err
+	}
+	return w.query(ctx, func(ctx context.Context) error { return addAccounts(ctx, w.Client, chats) })
+}
 
 func (w *chatWatch) needsReset() bool { return w.stale[""] || len(w.stale) > protocol.MaxIDs }
 

@@ -76,7 +76,7 @@ func (w *chatWatch) resume(ctx context.Context, granted string) error {
 // list that came with the feed's grant is enough. It may be empty.
 func (w *chatWatch) changedRows(ctx context.Context, granted string) (state.ChatRows, error) {
 	since := state.ListVersion{Epoch: w.sent.epoch, Offset: wire.Offset(w.sent.position)}
-	if granted != "" && len(w.stale) == 0 {
+	if granted != "" && len(w.stale) == 0 && !w.announced.Load() {
 		if rows, err := fanout.GrantedList.Decode([]byte(granted)); err == nil && rows.Version == since {
 			rows.Resumed = true
 			return rows, nil

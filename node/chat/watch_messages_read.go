@@ -25,7 +25,7 @@ func (s *messageStream) catchUp(ctx context.Context) error {
 		if err := s.shortenCursor(ctx); err != nil {
 			return err
 		}
-		rows, err := readRows(ctx, s.Client, &state.ChatListQuery{Inbox: s.next, InboxOnly: !s.missed})
+		rows, err := readStoredRows(ctx, s.Client, &state.ChatListQuery{Inbox: s.next, InboxOnly: !s.missed})
 		if err != nil {
 			return err
 		}

@@ -150,6 +150,9 @@ func urgent(e *state.Entry) bool {
 // postpone schedules a read of a chat. It returns false if the group is too small for a delay.
 func (c *warmChats) postpone(one *chat) bool {
 	window := min(time.Duration(one.preview.Members)*delayPerMember, maxDelay)
+	if one.preview.Preset == state.PresetBroadcast { // all users follow it
+		window = maxDelay
+	}
 	if window <= gatherFor {
 		return false
 	}

@@ -137,7 +137,18 @@ func placesOf(ctx context.Context, log Log, app wire.AppID, user wire.UserID, pa
 
 // HandedBroadcasts notes that a user was handed broadcasts up to one.
 func HandedBroadcasts(ctx context.Context, log Log, app wire.AppID, user wire.UserID, upto wire.Seq) error {
-	return place(ctx, log, app, user, state.BroadcastPlace{Name: state.PlaceHanded, Seq: upto})
+	return placeWithCursor(ctx, log, app, state.BroadcastPlace{Name: state.PlaceHanded, Seq: upto}, state.CursorMove{User: user, Delivered: upto})
+}
+
+// placeWithCursor also moves the user's cursor in the broadcasts, for native chat lists and the counts of
+// readers. That cursor covers all services. Below format level 22 its move is refused, which is no error.
+func placeWithCursor(ctx context.Context, log Log, app wire.AppID, p state.BroadcastPlace, move state.CursorMove) error {
+	if err := place(ctx, log, app, move.User, p); err != nil {
+		return err
+	}
+	move.Conversation = state.BroadcastLog
+	_, err := log.Change(ctx, kernel.Header{App: app, Actor: move.User}, &state.MoveCursors{Moves: []state.CursorMove{move}})
+	return err
 }
 
 func place(ctx context.Context, log Log, app wire.AppID, user wire.UserID, p state.BroadcastPlace) error {
@@ -168,7 +179,7 @@ func ReadService(ctx context.Context, log Log, h kernel.Header, service wire.Con
 		case seq == 0:
 			return nil // nothing of this log is read, or there is none
 		case id == state.BroadcastLog:
-			return place(ctx, log, h.App, h.Actor, state.BroadcastPlace{Name: service, Seq: seq})
+			return placeWithCursor(ctx, log, h.App, state.BroadcastPlace{Name: service, Seq: seq}, state.CursorMove{User: h.Actor, Read: seq})
 		default:
 			_, err = log.Change(ctx, h, &state.MoveCursors{Moves: []state.CursorMove{{Conversation: id, User: h.Actor, Read: seq}}})
 			return err // who is no member has no place to move

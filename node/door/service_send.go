@@ -25,6 +25,15 @@ func SendToService(ctx context.Context, log Log, h kernel.Header, service wire.C
 	return sendInThread(ctx, log, h, thread{app: h.App, service: service, user: h.Actor}, send)
 }
 
+// OpenServiceChat makes a user's thread with a service, unless it is there. It refuses as [SendToService] does.
+func OpenServiceChat(ctx context.Context, log Log, app wire.AppID, service wire.ConversationID, user wire.UserID) (kernel.Result, error) {
+	id, ok := state.ThreadOf(service, user)
+	if !ok {
+		return kernel.Result{Refusal: kernel.NotFound}, nil
+	}
+	return thread{app: app, service: service, user: user}.make(ctx, log, id)
+}
+
 // SentToUsers is what became of a message to some users.
 type SentToUsers struct {
 	ID      wire.MessageID // the same for all of them

@@ -13,6 +13,7 @@ type ChatSettings struct {
 	RecallMillis *int64 // for how long senders can recall in new ones; nil: as the preset says
 
 	BlocksStopAdds bool // a user cannot add somebody who has blocked them to a conversation
+	Announced      bool // the app has sent a message to all users, so chat lists show those
 }
 
 // The names of these settings.
@@ -24,10 +25,14 @@ const (
 	settingAdders   = "conversation.adders"
 )
 
+// SettingAnnounced is set by the app's first message to all users, and by nobody else.
+const SettingAnnounced = "chats.announced"
+
 const onlyUnblocked = "unblocked"
 
 // ParseChatSettings reads them without reading all settings.
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
+	s.Announced = texts[SettingAnnounced] != ""
 	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) == 0 {
 		return s
 	}

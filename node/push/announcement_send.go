@@ -77,15 +77,10 @@ func (s *announcing) send(ctx context.Context) error {
 		return err
 	}
 	r.Begin(settings.Kinds)
-	c, err := parse(r.Data)
-	if err == nil && s.began >= r.Until {
-		err = errors.New("it has expired before all devices were sent it")
+	c, err := s.content(ctx)
+	if c == nil {
+		return err
 	}
-	if err != nil {
-		r.End(err.Error())
-		return nil
-	}
-	c.obey(&r.Order)
 	at := map[string][]string{}
 	for kind, lane := range r.Lanes {
 		if lane.Due <= s.began {
@@ -116,6 +111,25 @@ func (s *announcing) send(ctx context.Context) error {
 	return nil
 }
 
+// content returns what to send. Without that and without an error, it has ended the announcement.
+func (s *announcing) content(ctx context.Context) (*content, error) {
+	r := s.record
+	c, err := parse(r.Data)
+	if s.began >= r.Until && (err == nil || r.Message != "") {
+		err = errors.New("it has expired before all devices were sent it")
+	} else if r.Message != "" {
+		if c, err = s.app.messageContent(ctx, &r.Order); err != nil && !errors.Is(err, errNothingToShow) {
+			return nil, err
+		}
+	}
+	if err != nil {
+		r.End(err.Error())
+		return nil, nil
+	}
+	c.obey(&r.Order)
+	return c, nil
+}
+
 // page gives an errand its devices, and returns the last one; empty: there are no more.
 func (s *announcing) page(ctx context.Context, e *errand) (last string, err error) {
 	rows := s.named()
@@ -136,8 +150,18 @@ func (s *announcing) page(ctx context.Context, e *errand) (last string, err erro
 			e.devices = append(e.devices, d)
 		}
 	}
-	e.devices, _, err = s.app.signedIn(ctx, e.devices, s.began)
+	e.devices, err = s.app.addressed(ctx, s.record, e.devices, s.began)
 	return last, err
+}
+
+// addressed returns those of the devices that are signed in and, for the notification of a message, not in use.
+func (a *App) addressed(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
+	all, logins, err := a.signedIn(ctx, all, since)
+	if r.Message == "" {
+		return all, err
+	}
+	s := a.settings.Load()
+	return slices.DeleteFunc(all, func(d *device) bool { return d.holder() != "" && logins[d.holder()].silences(s, d) }), err
 }
 
 // stillAddressed returns devices as they are now, without those that were removed or that the

@@ -270,7 +270,7 @@ func (o *outlet) retryAnnouncement(ctx context.Context, e errand, due map[string
 	if e.devices, err = o.app.stillAddressed(ctx, r, slices.Collect(maps.Values(due))); err != nil {
 		return err
 	}
-	if e.devices, _, err = o.app.signedIn(ctx, e.devices, now); err != nil {
+	if e.devices, err = o.app.addressed(ctx, r, e.devices, now); err != nil {
 		return err
 	}
 	return o.deliverRest(ctx, &e, had)

@@ -143,7 +143,7 @@ func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
 	read := readOf(r, c, m)
 	return ChatPreview{
 		Conversation: c.id(), Standing: standingAfter(r, c, m, read), Offset: c.head.offset, Seq: c.head.seq, Sent: c.lastArrived(r), Read: read,
-		Warm: c.head.flags&headWarm != 0, Changes: c.head.listChanges, Joined: m.JoinedOffset, Pushed: c.head.isPushed(),
+		Warm: c.head.flags&headWarm != 0 || c.isBroadcasts(), Changes: c.head.listChanges, Joined: m.JoinedOffset, Pushed: c.head.isPushed(),
 	}
 }
 
@@ -180,7 +180,9 @@ func (g *ChatPreview) Add(m *Message, user wire.UserID) {
 	if g.Ignored {
 		return
 	}
-	if inConversation(m, user).unread {
+	if g.Preset == PresetBroadcast && isUnreadBroadcast(m, &Member{User: user}, m.Timestamp) {
+		g.Unread, g.Absent = min(g.Unread+1, maxAnnouncements), false
+	} else if inConversation(m, user).unread {
 		g.Unread, g.Absent = g.Unread+1, false
 	}
 	if one, ok := MentionOf(m, user); ok && len(g.Mentions) < maxMentions {

@@ -22,7 +22,7 @@ type CursorMove struct {
 	User         wire.UserID
 	Read         wire.Seq // 0: not moved
 	ReadAt       int64    // milliseconds
-	Delivered    wire.Seq // 0: not moved; kept only where the policy has receipts
+	Delivered    wire.Seq // 0: not moved; kept only where the policy has receipts, and for a [Reach]
 	DeliveredAt  int64    // milliseconds
 }
 
@@ -109,7 +109,7 @@ func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
 		unkept := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
 		switch conv := t.conversation(conversationScope(h.App, m.Conversation)); {
 		case conv.live(t.Stamp) != kernel.None:
-		case conv.info.Policy.Members && conv.sharesCursors():
+		case conv.info.Policy.Members && conv.sharesCursors(), conv.countsReach(t):
 			m.apply(t, h)
 		case !slices.Contains(result.Users, unkept):
 			result.Users = append(result.Users, unkept)
@@ -123,16 +123,8 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	scope := conversationScope(h.App, m.Conversation)
 	t.WriteBundlesOf(scope.Slot)
 	c := t.conversation(scope)
-	if refusal := c.live(t.Stamp); refusal != kernel.None {
+	if refusal := m.check(t, h, c); refusal != kernel.None {
 		return now, false, refusal
-	}
-	switch {
-	case h.Actor != "" && h.Actor != m.User:
-		return now, false, kernel.Forbidden
-	case !c.info.Policy.Members:
-		return now, false, kernel.Forbidden // nobody's place is kept
-	case t.member(c.scope, m.User).User == "":
-		return now, false, kernel.NotMember
 	}
 	old := loadCursor(t, c.scope, m.User)
 	move := *m
@@ -146,6 +138,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	t.KeyBuf = c.scope.Name(t.KeyBuf[:0], tableCursor, string(m.User))
 	t.ValBuf = now.encode(t.ValBuf[:0])
 	t.Put(t.KeyBuf, t.ValBuf)
+	c.addReach(t, m.User, old, now)
 	if now.Read/pruneEvery != old.Read/pruneEvery {
 		pruneRead(t, c.scope, m.User, now.Read)
 		c.pruneUnreadThreads(t, m.User)
@@ -163,6 +156,24 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	return now, true, kernel.None
 }
 
+// check refuses a move for a user who has no cursors in the conversation.
+func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Refusal {
+	switch refusal := c.live(t.Stamp); {
+	case refusal != kernel.None:
+		return refusal
+	case h.Actor != "" && h.Actor != m.User:
+		return kernel.Forbidden
+	case c.isBroadcasts() && m.User != "" && t.AtLevel(announcementsLevel):
+		return kernel.None
+	case !c.info.Policy.Members:
+		return kernel.Forbidden // nobody's place is kept
+	case t.member(c.scope, m.User).User == "":
+		return kernel.NotMember
+	default:
+		return kernel.None
+	}
+}
+
 // moved returns where the move takes the cursors: never back, never past the
 // last message, never into the future.
 func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
@@ -173,7 +184,7 @@ func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	if m.Read != 0 && m.Read >= now.Read {
 		now.ReadAt = c.pastStreamEnds(t, now.Read, now.ReadAt, clampTime(m.ReadAt, stamp))
 	}
-	if !c.sharesCursors() {
+	if !c.sharesCursors() && !c.countsReach(t) {
 		return now
 	}
 	// What was read was delivered.

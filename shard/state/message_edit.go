@@ -98,6 +98,7 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	case m.Is(TraitPoll):
 		return refusePollEdit()
 	}
+	c.keepWrapped(t, conv, m)
 	if r := c.check(t, conv, m); r.Refusal != kernel.None {
 		return r
 	}

@@ -194,6 +194,7 @@ const (
 	asideFollower  byte = 9  // | user | their [ThreadCursor]
 	asideVote      byte = 10 // | user | their choices in the poll
 	asideVoter     byte = 11 // | option, 1 | user | unless the poll is anonymous
+	asideReach     byte = 16 // - the [Reach] of a service's message
 )
 
 func asideKey(s kernel.Scope, seq wire.Seq, what byte) []byte {

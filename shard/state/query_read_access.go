@@ -44,7 +44,7 @@ func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.Us
 		return Access{}, 0, closeRefused(v, refused)
 	}
 	var read wire.Seq
-	if user != "" && a.Policy.Members {
+	if user != "" && (a.Policy.Members || c.isBroadcasts()) {
 		read = loadCursor(v, c.scope, user).Read
 	}
 	return a, read, v.Close()
@@ -131,6 +131,9 @@ func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation
 	c := loadConversation(v, s)
 	if refusal := c.live(v.Now()); refusal != kernel.None {
 		return nil, Member{}, &kernel.RefusedError{Refusal: refusal}
+	}
+	if c.isBroadcasts() {
+		return c, broadcastReader(reader), nil
 	}
 	m, ok := loadMember(v, s, reader)
 	if !ok && reader != "" {

@@ -31,7 +31,8 @@ import (
 //
 // A user's view of a service is all of it together: the service's own log, his
 // thread and the service's broadcasts, by time and id. Who shows it merges the
-// three, which lie in different slots, when it is read.
+// three, which lie in different slots, when it is read. The native protocol calls a service an
+// official account, and shows the three as separate chats: see service_broadcast_chat.go.
 
 // The presets of conversations that only the app makes, beside [PresetSystem].
 const (

@@ -189,5 +189,5 @@ func (c *conversation) memberCount(r kernel.Reader) uint32 {
 
 // sharesCursors reports whether members see each other's cursors.
 func (c *conversation) sharesCursors() bool {
-	return c.head.members <= c.info.Policy.Receipts && !c.isTopic()
+	return c.head.members <= c.info.Policy.Receipts && !c.isTopic() && !c.isBroadcasts()
 }

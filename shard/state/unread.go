@@ -64,6 +64,9 @@ func readOf(r kernel.Reader, c *conversation, m *Member) wire.Seq {
 
 // unreadOf counts what a member has not read after a message, without what they have hidden.
 func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64 {
+	if c.isBroadcasts() {
+		return unreadBroadcasts(r, c, m, read)
+	}
 	if !c.info.Policy.Unread || read >= c.head.seq || m.more().Ignores {
 		return 0
 	}

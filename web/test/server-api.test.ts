@@ -256,6 +256,7 @@ test("the server needs no other field, except under a condition", async () => {
       if (status === 400) needed.add(field);
     }
   expect([...needed].sort()).toEqual([
+    "Announce.everyone", // or users
     "ChangeCounters.add", // or set, or remove
     "DeleteTopics.topics", // or all
     "EditMessage.text", // or other content
@@ -265,6 +266,7 @@ test("the server needs no other field, except under a condition", async () => {
     "ListDevices.user", // for the app
     "LogRef.conversation", // for the app
     "Merged.file_id", // in a message that is sent
+    "MessageToAnnounce.text", // or other content
     "MessageToSchedule.text", // or other content
     "PrepareForward.merge", // for several messages
     "ReadLog.log", // for the app

@@ -2299,6 +2299,9 @@ type Request struct {
 	//	*Request_ListContacts
 	//	*Request_KickUser
 	//	*Request_Report
+	//	*Request_Announce
+	//	*Request_GetReach
+	//	*Request_OpenAccountChat
 	//	*Request_StartCall
 	//	*Request_AcceptCall
 	//	*Request_RejectCall
@@ -3201,6 +3204,33 @@ func (x *Request) GetReport() *Report {
 	return nil
 }
 
+func (x *Request) GetAnnounce() *Announce {
+	if x != nil {
+		if x, ok := x.Op.(*Request_Announce); ok {
+			return x.Announce
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetGetReach() *GetReach {
+	if x != nil {
+		if x, ok := x.Op.(*Request_GetReach); ok {
+			return x.GetReach
+		}
+	}
+	return nil
+}
+
+func (x *Request) GetOpenAccountChat() *OpenAccountChat {
+	if x != nil {
+		if x, ok := x.Op.(*Request_OpenAccountChat); ok {
+			return x.OpenAccountChat
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetStartCall() *StartCall {
 	if x != nil {
 		if x, ok := x.Op.(*Request_StartCall); ok {
@@ -3909,6 +3939,19 @@ type Request_Report struct {
 	Report *Report `protobuf:"bytes,171,opt,name=report,proto3,oneof"`
 }
 
+type Request_Announce struct {
+	// Announcements and official accounts.
+	Announce *Announce `protobuf:"bytes,180,opt,name=announce,proto3,oneof"`
+}
+
+type Request_GetReach struct {
+	GetReach *GetReach `protobuf:"bytes,181,opt,name=get_reach,json=getReach,proto3,oneof"`
+}
+
+type Request_OpenAccountChat struct {
+	OpenAccountChat *OpenAccountChat `protobuf:"bytes,182,opt,name=open_account_chat,json=openAccountChat,proto3,oneof"`
+}
+
 type Request_StartCall struct {
 	// Calls.
 	StartCall *StartCall `protobuf:"bytes,120,opt,name=start_call,json=startCall,proto3,oneof"`
@@ -4247,6 +4290,12 @@ func (*Request_KickUser) isRequest_Op() {}
 
 func (*Request_Report) isRequest_Op() {}
 
+func (*Request_Announce) isRequest_Op() {}
+
+func (*Request_GetReach) isRequest_Op() {}
+
+func (*Request_OpenAccountChat) isRequest_Op() {}
+
 func (*Request_StartCall) isRequest_Op() {}
 
 func (*Request_AcceptCall) isRequest_Op() {}
@@ -4355,6 +4404,8 @@ type Response struct {
 	//	*Response_Receipts
 	//	*Response_Scheduled
 	//	*Response_ScheduledPage
+	//	*Response_Announced
+	//	*Response_Reach
 	//	*Response_Chats
 	//	*Response_Labels
 	//	*Response_People
@@ -4655,6 +4706,24 @@ func (x *Response) GetScheduledPage() *ScheduledPage {
 	if x != nil {
 		if x, ok := x.Result.(*Response_ScheduledPage); ok {
 			return x.ScheduledPage
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetAnnounced() *Announced {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Announced); ok {
+			return x.Announced
+		}
+	}
+	return nil
+}
+
+func (x *Response) GetReach() *Reach {
+	if x != nil {
+		if x, ok := x.Result.(*Response_Reach); ok {
+			return x.Reach
 		}
 	}
 	return nil
@@ -4966,6 +5035,14 @@ type Response_ScheduledPage struct {
 	ScheduledPage *ScheduledPage `protobuf:"bytes,71,opt,name=scheduled_page,json=scheduledPage,proto3,oneof"`
 }
 
+type Response_Announced struct {
+	Announced *Announced `protobuf:"bytes,80,opt,name=announced,proto3,oneof"`
+}
+
+type Response_Reach struct {
+	Reach *Reach `protobuf:"bytes,81,opt,name=reach,proto3,oneof"`
+}
+
 type Response_Chats struct {
 	Chats *ChatPage `protobuf:"bytes,27,opt,name=chats,proto3,oneof"`
 }
@@ -5105,6 +5182,10 @@ func (*Response_Receipts) isResponse_Result() {}
 func (*Response_Scheduled) isResponse_Result() {}
 
 func (*Response_ScheduledPage) isResponse_Result() {}
+
+func (*Response_Announced) isResponse_Result() {}
+
+func (*Response_Reach) isResponse_Result() {}
 
 func (*Response_Chats) isResponse_Result() {}
 
@@ -5455,7 +5536,7 @@ type Conversation struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Id                string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                                                                            // the conversation's id
 	Name              string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                                                                                        // the display name
-	Kind              Kind                   `protobuf:"varint,3,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                                                                  // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
+	Kind              Kind                   `protobuf:"varint,3,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`                                                                  // the type of conversation; the number 5 for a private chat with an official account, 6 for "~broadcast"
 	Creator           string                 `protobuf:"bytes,4,opt,name=creator,proto3" json:"creator,omitempty"`                                                                                  // the user who created it, or the owner that the app named; empty: the app
 	CreatedMillis     int64                  `protobuf:"varint,5,opt,name=created_millis,json=createdMillis,proto3" json:"created_millis,omitempty"`                                                // when it was created
 	UpdatedMillis     int64                  `protobuf:"varint,6,opt,name=updated_millis,json=updatedMillis,proto3" json:"updated_millis,omitempty"`                                                // when it was last updated
@@ -7515,6 +7596,7 @@ type Message struct {
 	PollResults      *PollResults           `protobuf:"bytes,89,opt,name=poll_results,json=pollResults,proto3" json:"poll_results,omitempty"`                 // the poll's current votes
 	DisappearsMillis int64                  `protobuf:"varint,90,opt,name=disappears_millis,json=disappearsMillis,proto3" json:"disappears_millis,omitempty"` // when it is deleted; 0: never
 	Disappeared      bool                   `protobuf:"varint,91,opt,name=disappeared,proto3" json:"disappeared,omitempty"`                                   // in the entry "recalled": its time is over, so drop it. History does not have it
+	Account          string                 `protobuf:"bytes,100,opt,name=account,proto3" json:"account,omitempty"`                                           // in "~broadcast": the official account that has announced it
 	Platform         string                 `protobuf:"bytes,24,opt,name=platform,proto3" json:"platform,omitempty"`                                          // the platform that the sender named
 	Sender           *Sender                `protobuf:"bytes,25,opt,name=sender,proto3" json:"sender,omitempty"`                                              // the sender's name, avatar and rank when it was sent
 	// The message is the record of this call, without the data of the answers. Its text is `[call]`, or `[missed call]`
@@ -7769,6 +7851,13 @@ func (x *Message) GetDisappeared() bool {
 		return x.Disappeared
 	}
 	return false
+}
+
+func (x *Message) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
 }
 
 func (x *Message) GetPlatform() string {
@@ -9706,7 +9795,8 @@ func (x *MoveCursor) GetLazy() bool {
 // delivery cursors move in a batch within about two seconds. If that batch is lost, the next receipt makes up for it.
 //
 // Receipts are kept where members see each other's cursors: by default in direct chats and groups of up to 50, and never
-// in topics or rooms. "skipped" has the conversations that are known to keep none, for which a client can stop sending.
+// in topics or rooms. Official accounts and "~broadcast" keep them for GetReach.
+// "skipped" has the conversations that are known to keep none, for which a client can stop sending.
 // One that the user is not in is ignored.
 type MarkDelivered struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -18668,7 +18758,7 @@ func (x *DisappearingSet) GetSeconds() uint32 {
 type Chat struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
 	Conversation string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`             // the conversation's id
-	Kind         Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`       // the type of conversation; the number 5 or 6 for the service chats and broadcasts of LeanMessage
+	Kind         Kind                   `protobuf:"varint,2,opt,name=kind,proto3,enum=quorate.v1.Kind" json:"kind,omitempty"`       // the type of conversation; the number 5 for a private chat with an official account, 6 for "~broadcast"
 	Preset       Preset                 `protobuf:"varint,3,opt,name=preset,proto3,enum=quorate.v1.Preset" json:"preset,omitempty"` // the conversation's preset; PRESET_PAIR for a direct chat
 	Title        string                 `protobuf:"bytes,4,opt,name=title,proto3" json:"title,omitempty"`                           // the conversation's name. For a direct chat, the user's remark or the other user's name. Failing those, an id
 	Avatar       string                 `protobuf:"bytes,5,opt,name=avatar,proto3" json:"avatar,omitempty"`                         // the conversation's property "avatar", or the other user's avatar in a direct chat
@@ -18676,6 +18766,7 @@ type Chat struct {
 	// The other user of a direct chat was erased. Peer is then empty, the title is "Deleted user", and sends are
 	// forbidden. That ends when the id is in use again, and one of the two calls open_pair.
 	PeerErased  bool   `protobuf:"varint,40,opt,name=peer_erased,json=peerErased,proto3" json:"peer_erased,omitempty"`
+	Account     string `protobuf:"bytes,50,opt,name=account,proto3" json:"account,omitempty"`                            // the official account, if this is one or the user's private chat with one
 	MemberCount uint32 `protobuf:"varint,7,opt,name=member_count,json=memberCount,proto3" json:"member_count,omitempty"` // the number of members
 	// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat up only if it is among
 	// the newest 256. That matters only if nearly all messages are "unlisted" or targeted at others.
@@ -18780,6 +18871,13 @@ func (x *Chat) GetPeerErased() bool {
 		return x.PeerErased
 	}
 	return false
+}
+
+func (x *Chat) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
 }
 
 func (x *Chat) GetMemberCount() uint32 {
@@ -22080,6 +22178,333 @@ func (x *FoundMember) GetPerson() *Person {
 	return nil
 }
 
+// Announce sends a message of an official account to all users of the app, or to chosen ones. Neither need be
+// subscribed. To write to the subscribers, call SendMessage with the account's id.
+type Announce struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Account string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"` // the id of a conversation of KIND_SYSTEM. Its name and avatar become the message's "sender"
+	// It may have body, content_type, elements, custom, client_id, push and push_options, but no uploads. Up to 200 bytes
+	// of the limit for its body are taken for an announcement to everyone.
+	Message *SendMessage `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`
+	// Send it to all users, in the conversation "~broadcast". That is in every chat list from the app's first such
+	// message on, and has up to 100 unread messages. Users can pin and mark it, but not mute, archive, clear or leave it. It is
+	// not in message streams or event webhooks. The push notification goes to all devices of the app that are not in
+	// use, without a badge total, and is not withdrawn.
+	Everyone bool `protobuf:"varint,3,opt,name=everyone,proto3" json:"everyone,omitempty"`
+	// Send it to these users instead, at most 500, in each one's private chat with the account. See OpenAccountChat.
+	Users []string `protobuf:"bytes,4,rep,name=users,proto3" json:"users,omitempty"`
+	// With everyone: from this time on it is no longer unread, pushed or counted, but stays in the history. An open chat
+	// list may count it until its next read. At most 366 days ahead; 0: in 31 days.
+	ExpiresMillis int64 `protobuf:"varint,5,opt,name=expires_millis,json=expiresMillis,proto3" json:"expires_millis,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Announce) Reset() {
+	*x = Announce{}
+	mi := &file_wire_quorate_proto_msgTypes[243]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Announce) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Announce) ProtoMessage() {}
+
+func (x *Announce) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[243]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Announce.ProtoReflect.Descriptor instead.
+func (*Announce) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
+}
+
+func (x *Announce) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
+func (x *Announce) GetMessage() *SendMessage {
+	if x != nil {
+		return x.Message
+	}
+	return nil
+}
+
+func (x *Announce) GetEveryone() bool {
+	if x != nil {
+		return x.Everyone
+	}
+	return false
+}
+
+func (x *Announce) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+func (x *Announce) GetExpiresMillis() int64 {
+	if x != nil {
+		return x.ExpiresMillis
+	}
+	return 0
+}
+
+// Announced is the result of Announce.
+type Announced struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Id              string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`                                                   // the message's id, which is the same for all users; empty if all were erased
+	TimestampMillis int64                  `protobuf:"varint,2,opt,name=timestamp_millis,json=timestampMillis,proto3" json:"timestamp_millis,omitempty"` // when the cluster accepted it
+	Skipped         []*Skipped             `protobuf:"bytes,3,rep,name=skipped,proto3" json:"skipped,omitempty"`                                         // the chosen users who do not get it, such as erased ones. The others have it
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *Announced) Reset() {
+	*x = Announced{}
+	mi := &file_wire_quorate_proto_msgTypes[244]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Announced) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Announced) ProtoMessage() {}
+
+func (x *Announced) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[244]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Announced.ProtoReflect.Descriptor instead.
+func (*Announced) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
+}
+
+func (x *Announced) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *Announced) GetTimestampMillis() int64 {
+	if x != nil {
+		return x.TimestampMillis
+	}
+	return 0
+}
+
+func (x *Announced) GetSkipped() []*Skipped {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+// GetReach counts the users who have received and read a message of an official account: to everyone, to its
+// subscribers or to chosen users. A user counts when their delivery or read cursor passes the message, unless that
+// move passes 100 newer ones too. They stay counted after they unsubscribe.
+type GetReach struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Account       string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"` // the account's id
+	Id            string                 `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`           // the message's id
+	Users         []string               `protobuf:"bytes,3,rep,name=users,proto3" json:"users,omitempty"`     // only for a message to chosen users: those to count, at most 500
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetReach) Reset() {
+	*x = GetReach{}
+	mi := &file_wire_quorate_proto_msgTypes[245]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetReach) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetReach) ProtoMessage() {}
+
+func (x *GetReach) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[245]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetReach.ProtoReflect.Descriptor instead.
+func (*GetReach) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
+}
+
+func (x *GetReach) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
+func (x *GetReach) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *GetReach) GetUsers() []string {
+	if x != nil {
+		return x.Users
+	}
+	return nil
+}
+
+// Reach is the result of GetReach.
+type Reach struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Received      uint64                 `protobuf:"varint,1,opt,name=received,proto3" json:"received,omitempty"` // how many users have received it, including those who have read it
+	Read          uint64                 `protobuf:"varint,2,opt,name=read,proto3" json:"read,omitempty"`         // how many have read it
+	Readers       []string               `protobuf:"bytes,3,rep,name=readers,proto3" json:"readers,omitempty"`    // those of the request's users who have read it
+	Skipped       []*Skipped             `protobuf:"bytes,4,rep,name=skipped,proto3" json:"skipped,omitempty"`    // those of them who do not have the message
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Reach) Reset() {
+	*x = Reach{}
+	mi := &file_wire_quorate_proto_msgTypes[246]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Reach) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Reach) ProtoMessage() {}
+
+func (x *Reach) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[246]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Reach.ProtoReflect.Descriptor instead.
+func (*Reach) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
+}
+
+func (x *Reach) GetReceived() uint64 {
+	if x != nil {
+		return x.Received
+	}
+	return 0
+}
+
+func (x *Reach) GetRead() uint64 {
+	if x != nil {
+		return x.Read
+	}
+	return 0
+}
+
+func (x *Reach) GetReaders() []string {
+	if x != nil {
+		return x.Readers
+	}
+	return nil
+}
+
+func (x *Reach) GetSkipped() []*Skipped {
+	if x != nil {
+		return x.Skipped
+	}
+	return nil
+}
+
+// OpenAccountChat finds or creates the user's private chat with an official account. Only they and the app can read it.
+// Its id is the account's, "~", and 20 hex digits. Creating it needs a subscription only if the account is closed to
+// joining. To stop a user who has one, mute them in it.
+type OpenAccountChat struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Account       string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"` // the id of a conversation of KIND_SYSTEM, at most 43 bytes
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OpenAccountChat) Reset() {
+	*x = OpenAccountChat{}
+	mi := &file_wire_quorate_proto_msgTypes[247]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OpenAccountChat) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OpenAccountChat) ProtoMessage() {}
+
+func (x *OpenAccountChat) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[247]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OpenAccountChat.ProtoReflect.Descriptor instead.
+func (*OpenAccountChat) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
+}
+
+func (x *OpenAccountChat) GetAccount() string {
+	if x != nil {
+		return x.Account
+	}
+	return ""
+}
+
 // KickUser signs a user out on one device or on all. Their access tokens from before that second are then refused
 // there, but a new token signs in again.
 type KickUser struct {
@@ -22093,7 +22518,7 @@ type KickUser struct {
 
 func (x *KickUser) Reset() {
 	*x = KickUser{}
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[248]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22105,7 +22530,7 @@ func (x *KickUser) String() string {
 func (*KickUser) ProtoMessage() {}
 
 func (x *KickUser) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[243]
+	mi := &file_wire_quorate_proto_msgTypes[248]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22118,7 +22543,7 @@ func (x *KickUser) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KickUser.ProtoReflect.Descriptor instead.
 func (*KickUser) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{243}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{248}
 }
 
 func (x *KickUser) GetUser() string {
@@ -22156,7 +22581,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[249]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22168,7 +22593,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[244]
+	mi := &file_wire_quorate_proto_msgTypes[249]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22181,7 +22606,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{244}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
 }
 
 func (x *Report) GetConversation() string {
@@ -22231,7 +22656,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[250]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22243,7 +22668,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[245]
+	mi := &file_wire_quorate_proto_msgTypes[250]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22256,7 +22681,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{245}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{250}
 }
 
 func (x *Call) GetId() string {
@@ -22334,7 +22759,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[251]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22346,7 +22771,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[246]
+	mi := &file_wire_quorate_proto_msgTypes[251]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22359,7 +22784,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{246}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{251}
 }
 
 func (x *Invitee) GetUser() string {
@@ -22405,7 +22830,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[247]
+	mi := &file_wire_quorate_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22417,7 +22842,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[247]
+	mi := &file_wire_quorate_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22430,7 +22855,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{247}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{252}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -22493,7 +22918,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[248]
+	mi := &file_wire_quorate_proto_msgTypes[253]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22505,7 +22930,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[248]
+	mi := &file_wire_quorate_proto_msgTypes[253]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22518,7 +22943,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{248}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{253}
 }
 
 func (x *CallStarted) GetId() string {
@@ -22548,7 +22973,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[249]
+	mi := &file_wire_quorate_proto_msgTypes[254]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22560,7 +22985,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[249]
+	mi := &file_wire_quorate_proto_msgTypes[254]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22573,7 +22998,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{254}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -22609,7 +23034,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[250]
+	mi := &file_wire_quorate_proto_msgTypes[255]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22621,7 +23046,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[250]
+	mi := &file_wire_quorate_proto_msgTypes[255]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22634,7 +23059,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{250}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{255}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -22672,7 +23097,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[251]
+	mi := &file_wire_quorate_proto_msgTypes[256]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22684,7 +23109,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[251]
+	mi := &file_wire_quorate_proto_msgTypes[256]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22697,7 +23122,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{251}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{256}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -22734,7 +23159,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[252]
+	mi := &file_wire_quorate_proto_msgTypes[257]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22746,7 +23171,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[252]
+	mi := &file_wire_quorate_proto_msgTypes[257]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22759,7 +23184,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{252}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{257}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -22787,7 +23212,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[253]
+	mi := &file_wire_quorate_proto_msgTypes[258]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22799,7 +23224,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[253]
+	mi := &file_wire_quorate_proto_msgTypes[258]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22812,7 +23237,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{253}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{258}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -22832,7 +23257,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[254]
+	mi := &file_wire_quorate_proto_msgTypes[259]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22844,7 +23269,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[254]
+	mi := &file_wire_quorate_proto_msgTypes[259]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22857,7 +23282,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{254}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{259}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -22879,7 +23304,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[255]
+	mi := &file_wire_quorate_proto_msgTypes[260]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22891,7 +23316,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[255]
+	mi := &file_wire_quorate_proto_msgTypes[260]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22904,7 +23329,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{255}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{260}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -22934,7 +23359,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[256]
+	mi := &file_wire_quorate_proto_msgTypes[261]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22946,7 +23371,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[256]
+	mi := &file_wire_quorate_proto_msgTypes[261]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22959,7 +23384,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{256}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{261}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -23002,7 +23427,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[257]
+	mi := &file_wire_quorate_proto_msgTypes[262]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23014,7 +23439,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[257]
+	mi := &file_wire_quorate_proto_msgTypes[262]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23027,7 +23452,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{257}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{262}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -23062,7 +23487,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[258]
+	mi := &file_wire_quorate_proto_msgTypes[263]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23074,7 +23499,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[258]
+	mi := &file_wire_quorate_proto_msgTypes[263]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23087,7 +23512,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{258}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{263}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -23116,7 +23541,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[259]
+	mi := &file_wire_quorate_proto_msgTypes[264]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23128,7 +23553,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[259]
+	mi := &file_wire_quorate_proto_msgTypes[264]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23141,7 +23566,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{259}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{264}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -23161,7 +23586,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[260]
+	mi := &file_wire_quorate_proto_msgTypes[265]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23173,7 +23598,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[260]
+	mi := &file_wire_quorate_proto_msgTypes[265]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23186,7 +23611,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{260}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{265}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -23213,7 +23638,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[261]
+	mi := &file_wire_quorate_proto_msgTypes[266]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23225,7 +23650,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[261]
+	mi := &file_wire_quorate_proto_msgTypes[266]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23238,7 +23663,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{261}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{266}
 }
 
 func (x *Device) GetName() string {
@@ -23313,7 +23738,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[262]
+	mi := &file_wire_quorate_proto_msgTypes[267]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23325,7 +23750,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[262]
+	mi := &file_wire_quorate_proto_msgTypes[267]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23338,7 +23763,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{262}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{267}
 }
 
 func (x *SignOut) GetUser() string {
@@ -23372,7 +23797,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[263]
+	mi := &file_wire_quorate_proto_msgTypes[268]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23384,7 +23809,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[263]
+	mi := &file_wire_quorate_proto_msgTypes[268]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23397,7 +23822,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{263}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{268}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -23418,7 +23843,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[264]
+	mi := &file_wire_quorate_proto_msgTypes[269]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23430,7 +23855,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[264]
+	mi := &file_wire_quorate_proto_msgTypes[269]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23443,7 +23868,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{264}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{269}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -23478,7 +23903,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[265]
+	mi := &file_wire_quorate_proto_msgTypes[270]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23490,7 +23915,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[265]
+	mi := &file_wire_quorate_proto_msgTypes[270]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23503,7 +23928,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{265}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{270}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -23591,7 +24016,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xcc?\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x83A\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -23712,7 +24137,10 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"set_friend\x18K \x01(\v2\x15.quorate.v1.SetFriendH\x00R\tsetFriend\x12?\n" +
 	"\rlist_contacts\x18L \x01(\v2\x18.quorate.v1.ListContactsH\x00R\flistContacts\x123\n" +
 	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x12-\n" +
-	"\x06report\x18\xab\x01 \x01(\v2\x12.quorate.v1.ReportH\x00R\x06report\x126\n" +
+	"\x06report\x18\xab\x01 \x01(\v2\x12.quorate.v1.ReportH\x00R\x06report\x123\n" +
+	"\bannounce\x18\xb4\x01 \x01(\v2\x14.quorate.v1.AnnounceH\x00R\bannounce\x124\n" +
+	"\tget_reach\x18\xb5\x01 \x01(\v2\x14.quorate.v1.GetReachH\x00R\bgetReach\x12J\n" +
+	"\x11open_account_chat\x18\xb6\x01 \x01(\v2\x1b.quorate.v1.OpenAccountChatH\x00R\x0fopenAccountChat\x126\n" +
 	"\n" +
 	"start_call\x18x \x01(\v2\x15.quorate.v1.StartCallH\x00R\tstartCall\x129\n" +
 	"\vaccept_call\x18y \x01(\v2\x16.quorate.v1.AcceptCallH\x00R\n" +
@@ -23759,7 +24187,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fstop_message\x18e \x01(\v2\x17.quorate.v1.StopMessageH\x00R\vstopMessage\x126\n" +
 	"\n" +
 	"get_stream\x18f \x01(\v2\x15.quorate.v1.GetStreamH\x00R\tgetStreamB\x04\n" +
-	"\x02op\"\xd5\x14\n" +
+	"\x02op\"\xb7\x15\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -23793,7 +24221,9 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"extensions\x122\n" +
 	"\breceipts\x18\x1a \x01(\v2\x14.quorate.v1.ReceiptsH\x00R\breceipts\x125\n" +
 	"\tscheduled\x18F \x01(\v2\x15.quorate.v1.ScheduledH\x00R\tscheduled\x12B\n" +
-	"\x0escheduled_page\x18G \x01(\v2\x19.quorate.v1.ScheduledPageH\x00R\rscheduledPage\x12,\n" +
+	"\x0escheduled_page\x18G \x01(\v2\x19.quorate.v1.ScheduledPageH\x00R\rscheduledPage\x125\n" +
+	"\tannounced\x18P \x01(\v2\x15.quorate.v1.AnnouncedH\x00R\tannounced\x12)\n" +
+	"\x05reach\x18Q \x01(\v2\x11.quorate.v1.ReachH\x00R\x05reach\x12,\n" +
 	"\x05chats\x18\x1b \x01(\v2\x14.quorate.v1.ChatPageH\x00R\x05chats\x12,\n" +
 	"\x06labels\x18\x1c \x01(\v2\x12.quorate.v1.LabelsH\x00R\x06labels\x120\n" +
 	"\x06people\x18\x1d \x01(\v2\x16.quorate.v1.PeoplePageH\x00R\x06people\x12<\n" +
@@ -24043,7 +24473,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\blast_seq\x18\x03 \x01(\x04R\alastSeq\x12\x1f\n" +
 	"\vlast_offset\x18\x04 \x01(\x04R\n" +
 	"lastOffset\x12\x19\n" +
-	"\bnext_seq\x18\x05 \x01(\x04R\anextSeq\"\xc0\n" +
+	"\bnext_seq\x18\x05 \x01(\x04R\anextSeq\"\xda\n" +
 	"\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
@@ -24079,7 +24509,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04poll\x18X \x01(\v2\x10.quorate.v1.PollR\x04poll\x12:\n" +
 	"\fpoll_results\x18Y \x01(\v2\x17.quorate.v1.PollResultsR\vpollResults\x12+\n" +
 	"\x11disappears_millis\x18Z \x01(\x03R\x10disappearsMillis\x12 \n" +
-	"\vdisappeared\x18[ \x01(\bR\vdisappeared\x12\x1a\n" +
+	"\vdisappeared\x18[ \x01(\bR\vdisappeared\x12\x18\n" +
+	"\aaccount\x18d \x01(\tR\aaccount\x12\x1a\n" +
 	"\bplatform\x18\x18 \x01(\tR\bplatform\x12*\n" +
 	"\x06sender\x18\x19 \x01(\v2\x12.quorate.v1.SenderR\x06sender\x12$\n" +
 	"\x04call\x18K \x01(\v2\x10.quorate.v1.CallR\x04call\x12\x16\n" +
@@ -24909,7 +25340,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
 	"\aseconds\x18\x02 \x01(\rR\aseconds\"+\n" +
 	"\x0fDisappearingSet\x12\x18\n" +
-	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xad\a\n" +
+	"\aseconds\x18\x01 \x01(\rR\aseconds\"\xc7\a\n" +
 	"\x04Chat\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12$\n" +
 	"\x04kind\x18\x02 \x01(\x0e2\x10.quorate.v1.KindR\x04kind\x12*\n" +
@@ -24918,7 +25349,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06avatar\x18\x05 \x01(\tR\x06avatar\x12\x12\n" +
 	"\x04peer\x18\x06 \x01(\tR\x04peer\x12\x1f\n" +
 	"\vpeer_erased\x18( \x01(\bR\n" +
-	"peerErased\x12!\n" +
+	"peerErased\x12\x18\n" +
+	"\aaccount\x182 \x01(\tR\aaccount\x12!\n" +
 	"\fmember_count\x18\a \x01(\rR\vmemberCount\x12'\n" +
 	"\x04last\x18\b \x01(\v2\x13.quorate.v1.MessageR\x04last\x12\x16\n" +
 	"\x06unread\x18\t \x01(\x04R\x06unread\x12/\n" +
@@ -25203,7 +25635,28 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\vFoundMember\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12*\n" +
 	"\x06member\x18\x02 \x01(\v2\x12.quorate.v1.MemberR\x06member\x12*\n" +
-	"\x06person\x18\x03 \x01(\v2\x12.quorate.v1.PersonR\x06person\"N\n" +
+	"\x06person\x18\x03 \x01(\v2\x12.quorate.v1.PersonR\x06person\"\xb0\x01\n" +
+	"\bAnnounce\x12\x18\n" +
+	"\aaccount\x18\x01 \x01(\tR\aaccount\x121\n" +
+	"\amessage\x18\x02 \x01(\v2\x17.quorate.v1.SendMessageR\amessage\x12\x1a\n" +
+	"\beveryone\x18\x03 \x01(\bR\beveryone\x12\x14\n" +
+	"\x05users\x18\x04 \x03(\tR\x05users\x12%\n" +
+	"\x0eexpires_millis\x18\x05 \x01(\x03R\rexpiresMillis\"u\n" +
+	"\tAnnounced\x12\x0e\n" +
+	"\x02id\x18\x01 \x01(\tR\x02id\x12)\n" +
+	"\x10timestamp_millis\x18\x02 \x01(\x03R\x0ftimestampMillis\x12-\n" +
+	"\askipped\x18\x03 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"J\n" +
+	"\bGetReach\x12\x18\n" +
+	"\aaccount\x18\x01 \x01(\tR\aaccount\x12\x0e\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05users\x18\x03 \x03(\tR\x05users\"\x80\x01\n" +
+	"\x05Reach\x12\x1a\n" +
+	"\breceived\x18\x01 \x01(\x04R\breceived\x12\x12\n" +
+	"\x04read\x18\x02 \x01(\x04R\x04read\x12\x18\n" +
+	"\areaders\x18\x03 \x03(\tR\areaders\x12-\n" +
+	"\askipped\x18\x04 \x03(\v2\x13.quorate.v1.SkippedR\askipped\"+\n" +
+	"\x0fOpenAccountChat\x12\x18\n" +
+	"\aaccount\x18\x01 \x01(\tR\aaccount\"N\n" +
 	"\bKickUser\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
 	"\x06device\x18\x02 \x01(\tR\x06device\x12\x16\n" +
@@ -25455,7 +25908,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 284)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 289)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -25721,47 +26174,52 @@ var file_wire_quorate_proto_goTypes = []any{
 	(*SearchMembers)(nil),       // 261: quorate.v1.SearchMembers
 	(*FoundMembers)(nil),        // 262: quorate.v1.FoundMembers
 	(*FoundMember)(nil),         // 263: quorate.v1.FoundMember
-	(*KickUser)(nil),            // 264: quorate.v1.KickUser
-	(*Report)(nil),              // 265: quorate.v1.Report
-	(*Call)(nil),                // 266: quorate.v1.Call
-	(*Invitee)(nil),             // 267: quorate.v1.Invitee
-	(*StartCall)(nil),           // 268: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 269: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 270: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 271: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 272: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 273: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 274: quorate.v1.ListCalls
-	(*CallList)(nil),            // 275: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 276: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 277: quorate.v1.CallToken
-	(*CallStep)(nil),            // 278: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 279: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 280: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 281: quorate.v1.DeviceList
-	(*Device)(nil),              // 282: quorate.v1.Device
-	(*SignOut)(nil),             // 283: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 284: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 285: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 286: quorate.v1.SetForeground
-	nil,                         // 287: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 288: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 289: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 290: quorate.v1.Member.PropertiesEntry
-	nil,                         // 291: quorate.v1.MarkDelivered.SeqsEntry
-	nil,                         // 292: quorate.v1.RoomState.CountersEntry
-	nil,                         // 293: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 294: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 295: quorate.v1.Counters.ValuesEntry
-	nil,                         // 296: quorate.v1.Policy.RolesEntry
-	nil,                         // 297: quorate.v1.SetMember.SetEntry
-	nil,                         // 298: quorate.v1.SearchDirectory.PropertiesEntry
-	nil,                         // 299: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 300: quorate.v1.WatchChats.PeersEntry
-	nil,                         // 301: quorate.v1.SetProfile.SetEntry
-	nil,                         // 302: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 303: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 304: quorate.v1.SetFriend.SetEntry
+	(*Announce)(nil),            // 264: quorate.v1.Announce
+	(*Announced)(nil),           // 265: quorate.v1.Announced
+	(*GetReach)(nil),            // 266: quorate.v1.GetReach
+	(*Reach)(nil),               // 267: quorate.v1.Reach
+	(*OpenAccountChat)(nil),     // 268: quorate.v1.OpenAccountChat
+	(*KickUser)(nil),            // 269: quorate.v1.KickUser
+	(*Report)(nil),              // 270: quorate.v1.Report
+	(*Call)(nil),                // 271: quorate.v1.Call
+	(*Invitee)(nil),             // 272: quorate.v1.Invitee
+	(*StartCall)(nil),           // 273: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 274: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 275: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 276: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 277: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 278: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 279: quorate.v1.ListCalls
+	(*CallList)(nil),            // 280: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 281: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 282: quorate.v1.CallToken
+	(*CallStep)(nil),            // 283: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 284: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 285: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 286: quorate.v1.DeviceList
+	(*Device)(nil),              // 287: quorate.v1.Device
+	(*SignOut)(nil),             // 288: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 289: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 290: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 291: quorate.v1.SetForeground
+	nil,                         // 292: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 293: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 294: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 295: quorate.v1.Member.PropertiesEntry
+	nil,                         // 296: quorate.v1.MarkDelivered.SeqsEntry
+	nil,                         // 297: quorate.v1.RoomState.CountersEntry
+	nil,                         // 298: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 299: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 300: quorate.v1.Counters.ValuesEntry
+	nil,                         // 301: quorate.v1.Policy.RolesEntry
+	nil,                         // 302: quorate.v1.SetMember.SetEntry
+	nil,                         // 303: quorate.v1.SearchDirectory.PropertiesEntry
+	nil,                         // 304: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 305: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 306: quorate.v1.SetProfile.SetEntry
+	nil,                         // 307: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 308: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 309: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
 	28,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
@@ -25868,327 +26326,335 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	252, // 101: quorate.v1.Request.block_users:type_name -> quorate.v1.BlockUsers
 	253, // 102: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
 	254, // 103: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
-	264, // 104: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	265, // 105: quorate.v1.Request.report:type_name -> quorate.v1.Report
-	268, // 106: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	270, // 107: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	271, // 108: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	272, // 109: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	273, // 110: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	274, // 111: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	276, // 112: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
-	182, // 113: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	188, // 114: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	189, // 115: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	190, // 116: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	191, // 117: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	192, // 118: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	193, // 119: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	183, // 120: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
-	186, // 121: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
-	95,  // 122: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	96,  // 123: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	99,  // 124: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	101, // 125: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	103, // 126: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	106, // 127: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	153, // 128: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	156, // 129: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	255, // 130: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	258, // 131: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	259, // 132: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	261, // 133: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	280, // 134: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	283, // 135: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	284, // 136: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	286, // 137: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	145, // 138: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	147, // 139: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	148, // 140: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	197, // 141: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	199, // 142: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	200, // 143: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	27,  // 144: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	34,  // 145: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	38,  // 146: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	40,  // 147: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	47,  // 148: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	57,  // 149: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	198, // 150: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	201, // 151: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	61,  // 152: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	65,  // 153: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	83,  // 154: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	86,  // 155: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	90,  // 156: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	111, // 157: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	114, // 158: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	117, // 159: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	129, // 160: quorate.v1.Response.invite_link:type_name -> quorate.v1.InviteLink
-	131, // 161: quorate.v1.Response.invite_links:type_name -> quorate.v1.InviteLinkPage
-	135, // 162: quorate.v1.Response.joined_by_link:type_name -> quorate.v1.JoinedByLink
-	139, // 163: quorate.v1.Response.invitations:type_name -> quorate.v1.InvitationPage
-	123, // 164: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	166, // 165: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	169, // 166: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	173, // 167: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	210, // 168: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	213, // 169: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	221, // 170: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	236, // 171: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	245, // 172: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	269, // 173: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	266, // 174: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	275, // 175: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	277, // 176: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	184, // 177: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	194, // 178: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	187, // 179: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
-	97,  // 180: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	102, // 181: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	105, // 182: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	155, // 183: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	256, // 184: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	260, // 185: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	262, // 186: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	281, // 187: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	285, // 188: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	146, // 189: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	143, // 190: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	149, // 191: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	35,  // 192: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	27,  // 193: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 194: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	287, // 195: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 196: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 197: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	109, // 198: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 199: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	288, // 200: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 201: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	109, // 202: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	35,  // 203: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	41,  // 204: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	289, // 205: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 206: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	48,  // 207: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 208: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	290, // 209: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 210: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	143, // 211: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 212: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	203, // 213: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	56,  // 214: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	143, // 215: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	62,  // 216: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	143, // 217: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	159, // 218: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	179, // 219: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 220: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	203, // 221: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	204, // 222: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	160, // 223: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	266, // 224: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	163, // 225: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 226: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	63,  // 227: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	63,  // 228: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	66,  // 229: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	62,  // 230: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	62,  // 231: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	62,  // 232: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	69,  // 233: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	69,  // 234: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	70,  // 235: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	38,  // 236: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	38,  // 237: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	72,  // 238: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	71,  // 239: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	71,  // 240: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	121, // 241: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	121, // 242: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	34,  // 243: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	69,  // 244: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	164, // 245: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	169, // 246: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	177, // 247: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	278, // 248: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	180, // 249: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	181, // 250: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	196, // 251: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	100, // 252: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	102, // 253: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	205, // 254: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	205, // 255: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	216, // 256: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	210, // 257: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	230, // 258: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	232, // 259: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	67,  // 260: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	68,  // 261: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	73,  // 262: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	74,  // 263: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	75,  // 264: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	76,  // 265: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	77,  // 266: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	118, // 267: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	118, // 268: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	142, // 269: quorate.v1.LogEntry.invitation_changed:type_name -> quorate.v1.InvitationChanged
-	242, // 270: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	34,  // 271: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	279, // 272: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	214, // 273: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	237, // 274: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 275: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	20,  // 276: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	65,  // 277: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	79,  // 278: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	62,  // 279: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	174, // 280: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	225, // 281: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	244, // 282: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	224, // 283: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
-	202, // 284: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	291, // 285: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
-	84,  // 286: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	87,  // 287: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	27,  // 288: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	89,  // 289: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	63,  // 290: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	91,  // 291: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	63,  // 292: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	27,  // 293: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	63,  // 294: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 295: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	98,  // 296: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	292, // 297: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 298: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	98,  // 299: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	98,  // 300: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	293, // 301: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	294, // 302: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	295, // 303: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	104, // 304: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 305: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 306: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 307: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 308: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 309: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 310: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 311: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 312: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 313: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 314: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 315: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 316: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 317: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 318: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 319: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 320: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 321: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	296, // 322: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	38,  // 323: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	35,  // 324: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	109, // 325: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	118, // 326: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	124, // 327: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	297, // 328: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	298, // 329: quorate.v1.SearchDirectory.properties:type_name -> quorate.v1.SearchDirectory.PropertiesEntry
-	38,  // 330: quorate.v1.InviteLink.group:type_name -> quorate.v1.Conversation
-	129, // 331: quorate.v1.InviteLinkPage.links:type_name -> quorate.v1.InviteLink
-	38,  // 332: quorate.v1.Invitation.group:type_name -> quorate.v1.Conversation
-	137, // 333: quorate.v1.InvitationPage.invitations:type_name -> quorate.v1.Invitation
-	144, // 334: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	144, // 335: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	144, // 336: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	144, // 337: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	157, // 338: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	158, // 339: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	152, // 340: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	150, // 341: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	35,  // 342: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	151, // 343: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	151, // 344: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	151, // 345: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	154, // 346: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	143, // 347: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 348: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	168, // 349: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	168, // 350: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	174, // 351: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	179, // 352: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	185, // 353: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	62,  // 354: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	62,  // 355: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
-	299, // 356: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	195, // 357: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	35,  // 358: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	38,  // 359: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	62,  // 360: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 361: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 362: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	62,  // 363: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	204, // 364: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	55,  // 365: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	62,  // 366: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	27,  // 367: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	210, // 368: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 369: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 370: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	62,  // 371: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	218, // 372: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 373: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	11,  // 374: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	10,  // 375: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
-	217, // 376: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	219, // 377: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	300, // 378: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
-	10,  // 379: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
-	62,  // 380: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
-	217, // 381: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	219, // 382: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 383: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	11,  // 384: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	12,  // 385: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	301, // 386: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	13,  // 387: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	14,  // 388: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	302, // 389: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	13,  // 390: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	14,  // 391: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	15,  // 392: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	243, // 393: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	243, // 394: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	303, // 395: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	239, // 396: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	240, // 397: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	242, // 398: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	244, // 399: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	304, // 400: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	16,  // 401: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	17,  // 402: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	62,  // 403: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	257, // 404: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	62,  // 405: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	18,  // 406: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	18,  // 407: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	38,  // 408: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	18,  // 409: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	263, // 410: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	48,  // 411: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	244, // 412: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	267, // 413: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	19,  // 414: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	56,  // 415: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	266, // 416: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	19,  // 417: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	282, // 418: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	108, // 419: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	420, // [420:420] is the sub-list for method output_type
-	420, // [420:420] is the sub-list for method input_type
-	420, // [420:420] is the sub-list for extension type_name
-	420, // [420:420] is the sub-list for extension extendee
-	0,   // [0:420] is the sub-list for field type_name
+	269, // 104: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
+	270, // 105: quorate.v1.Request.report:type_name -> quorate.v1.Report
+	264, // 106: quorate.v1.Request.announce:type_name -> quorate.v1.Announce
+	266, // 107: quorate.v1.Request.get_reach:type_name -> quorate.v1.GetReach
+	268, // 108: quorate.v1.Request.open_account_chat:type_name -> quorate.v1.OpenAccountChat
+	273, // 109: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	275, // 110: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	276, // 111: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	277, // 112: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	278, // 113: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	279, // 114: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	281, // 115: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	182, // 116: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
+	188, // 117: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	189, // 118: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	190, // 119: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	191, // 120: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	192, // 121: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	193, // 122: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	183, // 123: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
+	186, // 124: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
+	95,  // 125: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	96,  // 126: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	99,  // 127: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	101, // 128: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	103, // 129: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	106, // 130: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	153, // 131: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	156, // 132: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	255, // 133: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	258, // 134: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	259, // 135: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	261, // 136: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	285, // 137: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	288, // 138: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	289, // 139: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	291, // 140: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	145, // 141: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	147, // 142: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	148, // 143: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	197, // 144: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	199, // 145: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	200, // 146: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	27,  // 147: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	34,  // 148: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	38,  // 149: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	40,  // 150: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	47,  // 151: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	57,  // 152: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	198, // 153: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	201, // 154: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	61,  // 155: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	65,  // 156: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	83,  // 157: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	86,  // 158: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	90,  // 159: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	111, // 160: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	114, // 161: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	117, // 162: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	129, // 163: quorate.v1.Response.invite_link:type_name -> quorate.v1.InviteLink
+	131, // 164: quorate.v1.Response.invite_links:type_name -> quorate.v1.InviteLinkPage
+	135, // 165: quorate.v1.Response.joined_by_link:type_name -> quorate.v1.JoinedByLink
+	139, // 166: quorate.v1.Response.invitations:type_name -> quorate.v1.InvitationPage
+	123, // 167: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	166, // 168: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	169, // 169: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	173, // 170: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	210, // 171: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	213, // 172: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	265, // 173: quorate.v1.Response.announced:type_name -> quorate.v1.Announced
+	267, // 174: quorate.v1.Response.reach:type_name -> quorate.v1.Reach
+	221, // 175: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	236, // 176: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	245, // 177: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	274, // 178: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	271, // 179: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	280, // 180: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	282, // 181: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	184, // 182: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	194, // 183: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	187, // 184: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
+	97,  // 185: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	102, // 186: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	105, // 187: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	155, // 188: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	256, // 189: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	260, // 190: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	262, // 191: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	286, // 192: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	290, // 193: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	146, // 194: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	143, // 195: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	149, // 196: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	35,  // 197: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	27,  // 198: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 199: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	292, // 200: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 201: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 202: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	109, // 203: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 204: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	293, // 205: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 206: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	109, // 207: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	35,  // 208: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	41,  // 209: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	294, // 210: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 211: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	48,  // 212: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 213: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	295, // 214: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 215: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	143, // 216: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 217: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	203, // 218: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	56,  // 219: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	143, // 220: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	62,  // 221: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	143, // 222: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	159, // 223: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	179, // 224: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 225: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	203, // 226: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	204, // 227: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	160, // 228: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	271, // 229: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	163, // 230: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 231: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	63,  // 232: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	63,  // 233: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	66,  // 234: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	62,  // 235: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	62,  // 236: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	62,  // 237: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	69,  // 238: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	69,  // 239: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	70,  // 240: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	38,  // 241: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	38,  // 242: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	72,  // 243: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	71,  // 244: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	71,  // 245: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	121, // 246: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	121, // 247: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	34,  // 248: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	69,  // 249: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	164, // 250: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	169, // 251: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	177, // 252: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	283, // 253: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	180, // 254: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	181, // 255: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	196, // 256: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	100, // 257: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	102, // 258: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	205, // 259: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	205, // 260: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	216, // 261: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	210, // 262: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	230, // 263: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	232, // 264: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	67,  // 265: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	68,  // 266: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	73,  // 267: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	74,  // 268: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	75,  // 269: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	76,  // 270: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	77,  // 271: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	118, // 272: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	118, // 273: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	142, // 274: quorate.v1.LogEntry.invitation_changed:type_name -> quorate.v1.InvitationChanged
+	242, // 275: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	34,  // 276: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	284, // 277: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	214, // 278: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	237, // 279: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 280: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	20,  // 281: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	65,  // 282: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	79,  // 283: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	62,  // 284: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	174, // 285: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	225, // 286: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	244, // 287: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	224, // 288: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	202, // 289: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	296, // 290: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
+	84,  // 291: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	87,  // 292: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	27,  // 293: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	89,  // 294: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	63,  // 295: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	91,  // 296: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	63,  // 297: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	27,  // 298: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	63,  // 299: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 300: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	98,  // 301: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	297, // 302: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 303: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	98,  // 304: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	98,  // 305: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	298, // 306: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	299, // 307: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	300, // 308: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	104, // 309: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 310: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 311: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 312: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 313: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 314: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 315: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 316: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 317: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 318: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 319: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 320: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 321: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 322: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 323: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 324: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 325: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 326: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	301, // 327: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	38,  // 328: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	35,  // 329: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	109, // 330: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	118, // 331: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	124, // 332: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	302, // 333: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	303, // 334: quorate.v1.SearchDirectory.properties:type_name -> quorate.v1.SearchDirectory.PropertiesEntry
+	38,  // 335: quorate.v1.InviteLink.group:type_name -> quorate.v1.Conversation
+	129, // 336: quorate.v1.InviteLinkPage.links:type_name -> quorate.v1.InviteLink
+	38,  // 337: quorate.v1.Invitation.group:type_name -> quorate.v1.Conversation
+	137, // 338: quorate.v1.InvitationPage.invitations:type_name -> quorate.v1.Invitation
+	144, // 339: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	144, // 340: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	144, // 341: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	144, // 342: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	157, // 343: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	158, // 344: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	152, // 345: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	150, // 346: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	35,  // 347: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	151, // 348: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	151, // 349: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	151, // 350: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	154, // 351: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	143, // 352: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 353: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	168, // 354: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	168, // 355: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	174, // 356: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	179, // 357: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	185, // 358: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	62,  // 359: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	62,  // 360: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
+	304, // 361: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	195, // 362: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	35,  // 363: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	38,  // 364: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	62,  // 365: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 366: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 367: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	62,  // 368: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	204, // 369: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	55,  // 370: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	62,  // 371: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	27,  // 372: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	210, // 373: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 374: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 375: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	62,  // 376: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	218, // 377: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 378: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	11,  // 379: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	10,  // 380: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
+	217, // 381: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	219, // 382: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	305, // 383: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	10,  // 384: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
+	62,  // 385: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	217, // 386: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	219, // 387: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 388: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	11,  // 389: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	12,  // 390: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	306, // 391: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	13,  // 392: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 393: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	307, // 394: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	13,  // 395: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 396: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	15,  // 397: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	243, // 398: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	243, // 399: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	308, // 400: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	239, // 401: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	240, // 402: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	242, // 403: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	244, // 404: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	309, // 405: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	16,  // 406: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	17,  // 407: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	62,  // 408: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	257, // 409: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	62,  // 410: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	18,  // 411: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	18,  // 412: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	38,  // 413: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	18,  // 414: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	263, // 415: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	48,  // 416: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	244, // 417: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	55,  // 418: quorate.v1.Announce.message:type_name -> quorate.v1.SendMessage
+	35,  // 419: quorate.v1.Announced.skipped:type_name -> quorate.v1.Skipped
+	35,  // 420: quorate.v1.Reach.skipped:type_name -> quorate.v1.Skipped
+	272, // 421: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	19,  // 422: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	56,  // 423: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	271, // 424: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	19,  // 425: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	287, // 426: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	108, // 427: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	428, // [428:428] is the sub-list for method output_type
+	428, // [428:428] is the sub-list for method input_type
+	428, // [428:428] is the sub-list for extension type_name
+	428, // [428:428] is the sub-list for extension extendee
+	0,   // [0:428] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -26302,6 +26768,9 @@ func file_wire_quorate_proto_init() {
 		(*Request_ListContacts)(nil),
 		(*Request_KickUser)(nil),
 		(*Request_Report)(nil),
+		(*Request_Announce)(nil),
+		(*Request_GetReach)(nil),
+		(*Request_OpenAccountChat)(nil),
 		(*Request_StartCall)(nil),
 		(*Request_AcceptCall)(nil),
 		(*Request_RejectCall)(nil),
@@ -26368,6 +26837,8 @@ func file_wire_quorate_proto_init() {
 		(*Response_Receipts)(nil),
 		(*Response_Scheduled)(nil),
 		(*Response_ScheduledPage)(nil),
+		(*Response_Announced)(nil),
+		(*Response_Reach)(nil),
 		(*Response_Chats)(nil),
 		(*Response_Labels)(nil),
 		(*Response_People)(nil),
@@ -26468,7 +26939,7 @@ func file_wire_quorate_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      21,
-			NumMessages:   284,
+			NumMessages:   289,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -31,6 +31,7 @@ const maxEach = 5
 func All(h *history.History) []Violation {
 	x := newIndex(h)
 	for _, checker := range []func(*index){
+		announcements,
 		calls,
 		lost, places, retries, order, strong, sessions, cursors, visibility, follows, changes, unread, replicas, leaders, liveness, objects, files, chats, logins,
 		topics,

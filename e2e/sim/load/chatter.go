@@ -258,6 +258,10 @@ func listOf(chats []client.Chat, totals client.Totals) history.List {
 	l := history.List{Unread: totals.Unread, Loud: totals.Loud}
 	for i := range chats {
 		c := &chats[i]
+		if c.ID == client.Announcements { // the announcer checks them
+			l.Unread, l.Loud = l.Unread-c.Unread, l.Loud-c.Unread
+			continue
+		}
 		row := history.Row{
 			Conversation: c.ID, Active: millisOf(c.Active), Drafted: millisOf(c.Drafted), Draft: c.Draft,
 			Pinned: onOff(c.Pinned), Star: onOff(c.Marks&client.MarkStar != 0), Folder: onOff(len(c.Folders) > 0),

@@ -34,6 +34,7 @@ type Crew struct {
 	done    atomic.Int64 // operations
 
 	community *community
+	announcer *announcer
 }
 
 // Run lets the clients work until ctx ends or they have done all they may. Their
@@ -46,6 +47,7 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	c.phones = newPhoneLine(c)
 	c.stream = newStreamer(c)
 	c.timed = newTimedUser(c)
+	c.announcer = newAnnouncer(c)
 	rng := rand.New(rand.NewPCG(o.Seed, 1))
 	mix := drawMix(rng)
 	for u := range o.Users {
@@ -80,6 +82,7 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	c.sharer = newSharer(c)
 	all.Go(func() { c.sharer.work(ctx) })
 	all.Go(func() { c.timed.work(ctx) })
+	all.Go(func() { c.announcer.work(ctx) })
 	c.clerks = hireClerks(c)
 	for _, k := range c.clerks {
 		all.Go(func() { k.work(ctx) })
@@ -136,6 +139,7 @@ func (c *Crew) Close() {
 	}
 	c.each((*device).signOut)
 	c.timed.close()
+	c.announcer.close()
 	c.circle.close()
 	c.phones.close()
 	c.stream.close()
@@ -189,6 +193,7 @@ func (c *Crew) Finish(ctx context.Context) error {
 	for _, v := range c.viewers {
 		v.finish(ctx)
 	}
+	c.announcer.finish(ctx)
 	c.sharer.finish(ctx)
 	c.timed.finish(ctx)
 	if err := ctx.Err(); err != nil {

@@ -17,6 +17,11 @@ type BanChecker interface {
 	IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error)
 }
 
+// BroadcastReader reads a message to all users of an app. It returns nil for one that was recalled or deleted.
+type BroadcastReader interface {
+	Broadcast(ctx context.Context, app wire.AppID, id wire.MessageID) (*ask.Broadcast, error)
+}
+
 // SlotRouter can query the shard of a slot. Any other host must have a single shard.
 type SlotRouter interface {
 	AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*ask.Answer, error)

@@ -26,6 +26,7 @@ var targetFields = []struct {
 	{"role", "role"},
 	{"conversation", "conversation"},
 	{"conversations", "conversation"},
+	{"account", "conversation"},
 	{"id", "id"},
 	{"user", "user"},
 	{"users", "user"},

@@ -144,6 +144,14 @@ var table = []*Operation{
 	{Name: "list_scheduled", Response: "scheduled_page", Level: 13, Callers: Anyone, Rate: Reads, Effect: audit.ReadsMessages, Query: listScheduled},
 	{Name: "set_disappearing", Level: 13, Callers: Anyone, StoppedBy: Ban | Mute | Block | Unfriend, Rate: Writes, Command: setDisappearing},
 
+	// Announcements and official accounts.
+	{
+		Name: "announce", Response: "announced", Level: 22, Callers: AppOnly, Hook: &Hook{gate.Send, describeAnnounce, rewriteAnnounce}, Rate: Sends, Order: ByUser,
+		Prepare: prepareAnnounce, Handle: inSteps(announce),
+	},
+	{Name: "get_reach", Response: "reach", Level: 22, Callers: AppOnly, Rate: Reads, Effect: audit.Reads, Query: reachIn, Handle: inSteps(getReach)},
+	{Name: "open_account_chat", Response: "conversation", Level: 22, Callers: UsersOnly, Rate: NewConversations, Order: Unordered, Handle: inSteps(openAccountChat)},
+
 	// What is attached to messages.
 	{Name: "react", Level: 8, Callers: UsersOnly, StoppedBy: Ban | Mute | Block | Unfriend, Names: names("emoji"), Rate: Sends, Command: react},
 	{Name: "list_reactors", Response: "users", Level: 8, Callers: Anyone, StoppedBy: Ban, Rate: Reads, Effect: audit.Reads, Query: listReactors},

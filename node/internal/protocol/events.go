@@ -30,7 +30,11 @@ func EncodeCursor(c tail.Cursor) ([]byte, error) {
 
 // EncodeTransient encodes the frame of a transient message.
 func EncodeTransient(t *tail.Transient) ([]byte, error) {
-	m := Message(t.Message)
+	convert := Message
+	if t.Log.Conversation == state.BroadcastLog { // the message has no id to tell that by
+		convert = broadcast
+	}
+	m := convert(t.Message)
 	m.Conversation, m.Transient = string(t.Log.Conversation), true
 	return EncodeEvents(&pb.Events{Transients: []*pb.Message{m}})
 }

@@ -46,8 +46,9 @@ type Host struct {
 }
 
 var (
-	_ push.TrustedClock     = (*Host)(nil)
-	_ capability.BanChecker = (*Host)(nil)
+	_ push.TrustedClock          = (*Host)(nil)
+	_ capability.BanChecker      = (*Host)(nil)
+	_ capability.BroadcastReader = (*Host)(nil)
 )
 
 // Millis implements [push.Node].
@@ -139,6 +140,18 @@ func (h *Host) IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (
 	defer cancel()
 	a, err := h.Queries().Ask(ctx, app, user, string(user), &ask.Request{Sessions: &ask.Sessions{}})
 	return err == nil && (a.Sessions.Banned || a.Sessions.Erased), err
+}
+
+// Broadcast implements [capability.BroadcastReader].
+func (h *Host) Broadcast(ctx context.Context, app wire.AppID, id wire.MessageID) (*ask.Broadcast, error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	q := &ask.Broadcasts{Start: ask.Place{Message: id, Included: true}, Newer: true, Limit: 1}
+	a, err := h.Queries().Ask(ctx, app, "", string(state.BroadcastLog), &ask.Request{Broadcasts: q})
+	if err != nil || len(a.Broadcasts.Broadcasts) == 0 || a.Broadcasts.Broadcasts[0].Message.ID != id {
+		return nil, err
+	}
+	return &a.Broadcasts.Broadcasts[0], nil
 }
 
 // Allows implements [push.Node].

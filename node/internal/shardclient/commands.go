@@ -82,6 +82,9 @@ func (c *Client) Change(ctx context.Context, h kernel.Header, command kernel.Com
 	}
 	result, err := c.Propose(ctx, h.App, change)
 	chargeCommand(ctx, screened.Command, change.Encoded, result.Data)
+	if err == nil && result.Refusal == kernel.None {
+		err = c.noteAnnouncement(ctx, h.App, command)
+	}
 	return screened.Result(result), err
 }
 

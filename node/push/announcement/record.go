@@ -3,6 +3,8 @@ package announcement
 import (
 	"encoding/json"
 	"slices"
+
+	"github.com/quorate/quorate/wire"
 )
 
 // MaxDevices is how many devices an announcement can name by their tokens.
@@ -15,6 +17,9 @@ const mostErrors = 10
 type Order struct {
 	Name string          `json:"name"` // by which the app asks for it; several may share one
 	Data json.RawMessage `json:"data"` // push data
+
+	// Message names a message to all users, whose notification is sent instead of Data. It needs format level 22.
+	Message wire.MessageID `json:"message,omitempty"`
 
 	Where json.RawMessage `json:"where,omitempty"` // a query about the rows of devices; none: all
 	To    Named           `json:"to,omitzero"`     // in its place

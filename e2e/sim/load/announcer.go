@@ -1,0 +1,179 @@
+package load
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/e2e/sim/history"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	announcerSteps = 6
+	announcerTries = 3 // of one request, with the same idempotency key
+)
+
+// announcer is the app, which announces to everyone and to one reader, and that reader, who watches their chat list.
+type announcer struct {
+	crew   *Crew
+	rng    *rand.Rand
+	reader *client.Client
+	list   *client.ChatList
+	began  bool // an announcement was acknowledged
+}
+
+func newAnnouncer(c *Crew) *announcer {
+	return &announcer{crew: c, rng: rand.New(rand.NewPCG(c.opts.Seed, 8900))}
+}
+
+func (a *announcer) work(ctx context.Context) {
+	for n := 0; n < announcerSteps && clock.Sleep(ctx, time.Duration(a.rng.Int64N(int64(10*time.Second)))) == nil; n++ {
+		a.readSome(ctx)
+		if !a.began && !a.post(ctx, "create_conversation", `{"id":"announcer","kind":"KIND_SYSTEM"}`, nil) {
+			continue
+		}
+		text, to := fmt.Sprint("announcement.", n), oneOf(a.rng, `"everyone":true`, `"everyone":true`, `"users":["reader"]`)
+		outcome := history.Unknown
+		if a.post(ctx, "announce", fmt.Sprintf(`{"account":"announcer",%s,"message":{"text":%q}}`, to, text), nil) {
+			outcome, a.began = history.OK, true
+		}
+		a.crew.rec.Add(history.Event{Op: history.OpAnnounce, At: a.crew.rec.Now(), Client: "announcer", Text: text, Outcome: outcome})
+	}
+}
+
+// post calls the server API, and reports whether that has succeeded.
+func (a *announcer) post(ctx context.Context, op, body string, response any) bool {
+	for range announcerTries {
+		call, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout)
+		answer := &Answer{}
+		if r, err := http.NewRequestWithContext(call, http.MethodPost, "http://api/v1/"+op, strings.NewReader(body)); err == nil {
+			r.Header.Set("Idempotency-Key", "announcer") // it is combined with the body
+			answer = a.crew.world.Ask(a.rng.IntN(a.crew.world.Nodes()), r)
+		}
+		if cancel(); answer.Status == http.StatusOK {
+			return response == nil || json.Unmarshal(answer.Body, response) == nil
+		}
+	}
+	return false
+}
+
+// watch signs the reader in, unless they are.
+func (a *announcer) watch(ctx context.Context) error {
+	if a.reader != nil && a.reader.Err() == nil {
+		return nil
+	}
+	list := &client.ChatList{}
+	q, err := a.crew.world.Dial(ctx, a.rng.IntN(a.crew.world.Nodes()), func(o *client.Options) { o.User, o.Handlers.Chats = "reader", list.Apply })
+	if err != nil {
+		return err
+	}
+	if err := q.Chats().Watch(ctx, 20); err != nil {
+		_ = q.Close() // of a connection that may be broken
+		return err
+	}
+	a.close()
+	a.reader, a.list = q, list
+	return nil
+}
+
+func (a *announcer) readSome(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout)
+	defer cancel()
+	if a.watch(ctx) == nil && a.rng.IntN(3) == 0 {
+		_ = a.reader.Chats().MarkAllRead(ctx, client.AllChats) // the checks hold either way
+	}
+}
+
+// finish records what the reader finds, and which counts are wrong.
+func (a *announcer) finish(ctx context.Context) {
+	if !a.began {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout+a.crew.opts.Settle)
+	defer cancel()
+	e := history.Event{Op: history.OpAnnouncementsRead, Client: "announcer", Outcome: history.OK}
+	if err := a.inspect(ctx); err != nil {
+		e.Outcome, e.Error = history.Unknown, err.Error()
+	}
+	e.At = a.crew.rec.Now()
+	a.crew.rec.Add(e)
+}
+
+func (a *announcer) inspect(ctx context.Context) error {
+	if err := a.watch(ctx); err != nil {
+		return err
+	}
+	if err := clock.Sleep(ctx, 2*time.Second); err != nil { // for the watch's first event
+		return err
+	}
+	listed, err := a.reader.Chats().List(ctx, client.ChatQuery{})
+	if err != nil {
+		return err
+	}
+	same := func(x, y client.Chat) bool { return x.ID == y.ID && x.Unread == y.Unread && x.Read == y.Read }
+	if watched, totals := a.list.All(); !slices.EqualFunc(watched, listed.Items, same) || totals != listed.Totals {
+		a.record(history.OpAnnouncementWrong, "the watched list is %+v, and a read gives %+v", watched, listed.Items)
+	}
+	for i := range listed.Items {
+		if err := a.inspectChat(ctx, &listed.Items[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// inspectChat compares the unread count with the history, and each message's reach with the users' cursors.
+func (a *announcer) inspectChat(ctx context.Context, chat *client.Chat) error {
+	page, err := a.reader.Conversation(chat.ID).History(ctx, client.Range{Limit: finalPage, Strong: true})
+	if err != nil {
+		return err
+	}
+	if want := uint64(len(page.Messages)) - uint64(chat.Read); chat.Unread != want {
+		a.record(history.OpAnnouncementWrong, "%s has %d unread messages, want %d", chat.ID, chat.Unread, want)
+	}
+	var cursors struct {
+		Cursors []struct {
+			Read wire.Seq `json:"read_seq,string"`
+		}
+	}
+	if !a.post(ctx, "get_cursors", fmt.Sprintf(`{"conversation":%q}`, chat.ID), &cursors) {
+		return fmt.Errorf("read the cursors of %s", chat.ID)
+	}
+	for _, m := range page.Messages {
+		a.record(history.OpAnnouncementFound, "%s", m.Body)
+		var reach struct {
+			Read int `json:"read,string"`
+		}
+		if !a.post(ctx, "get_reach", fmt.Sprintf(`{"account":%q,"id":%q}`, chat.ID, m.ID), &reach) {
+			return fmt.Errorf("read the reach of %s", m.Body)
+		}
+		want := 0
+		for _, c := range cursors.Cursors {
+			if c.Read >= m.Seq {
+				want++
+			}
+		}
+		if reach.Read != want {
+			a.record(history.OpAnnouncementWrong, "%s counts %d readers, want %d", m.Body, reach.Read, want)
+		}
+	}
+	return nil
+}
+
+func (a *announcer) record(op history.Op, format string, args ...any) {
+	a.crew.rec.Add(history.Event{Op: op, At: a.crew.rec.Now(), Client: "announcer", Text: fmt.Sprintf(format, args...), Outcome: history.OK})
+}
+
+func (a *announcer) close() {
+	if a.reader != nil {
+		_ = a.reader.Close() // of a connection that may be broken
+	}
+}

@@ -1,0 +1,53 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// The broadcasts as a chat of the native protocol.
+//
+// Every user counts as a member of the [BroadcastLog] without a row for that. Their cursors are stored
+// there like those of members, from the first move on. So a broadcast writes one message, whatever the
+// number of users. Package chat adds the conversation to each list as one that is always warm.
+//
+// LeanCloud's SDKs show each service's broadcasts apart, and so also need [PlaceBroadcasts].
+
+// announcementsLevel is the format level from which the broadcasts keep cursors, and services a [Reach].
+const announcementsLevel = 22
+
+func (c *conversation) isBroadcasts() bool { return c.info.Policy.Preset == PresetBroadcast }
+
+// broadcastReader returns a user as a member of the broadcasts. Without a message the chat is in no list.
+func broadcastReader(user wire.UserID) Member {
+	return Member{User: user, Role: RoleMember, More: &MemberMore{Dismissed: true}}
+}
+
+// unreadBroadcasts counts the broadcasts after one that have not expired.
+func unreadBroadcasts(r kernel.Reader, c *conversation, m *Member, read wire.Seq) (n uint64) {
+	last := c.head.seq
+	if after := max(read, c.head.floorSeq, last-min(last, maxAnnouncements)); after < last {
+		now := r.Now()
+		scanMessagesBack(r, c, SeqRange{after + 1, last}, func(one *Message) bool {
+			if isUnreadBroadcast(one, m, now) {
+				n++
+			}
+			return true
+		})
+	}
+	return n
+}
+
+func isUnreadBroadcast(one *Message, m *Member, now int64) bool {
+	return one.isNewsFor(m, now) && !one.Is(TraitUncounted|TraitThreadReply)
+}
+
+// keepWrapped makes an edit of a broadcast keep its service and its expiry.
+func (c *EditMessage) keepWrapped(t *txn, conv *conversation, m *Message) {
+	if !conv.isBroadcasts() || c.ContentType == BroadcastContent || !t.AtLevel(announcementsLevel) {
+		return
+	}
+	if b, _, err := UnwrapBroadcast(m); err == nil {
+		c.Body, c.ContentType = WrapBroadcast(b, c.ContentType, c.Body), BroadcastContent
+	}
+}

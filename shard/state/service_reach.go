@@ -1,0 +1,79 @@
+package state
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// maxAnnouncements is how many of the newest messages one move of a cursor adds to their [Reach], and
+// how many broadcasts can be unread.
+const maxAnnouncements = 100
+
+// Reach counts the users who have received and read a message of a service. Each move of a cursor adds
+// to the messages that it passes, so reading the counts costs the same for any audience. Counting the
+// cursors instead would include users who came after the message had expired, and lose those who have left.
+type Reach struct{ Received, Read uint64 }
+
+func (r *Reach) fields(f *form) { f.of(&r.Received, &r.Read) }
+
+// countsReach reports whether the conversation keeps a [Reach] for its messages, and so delivery cursors.
+func (c *conversation) countsReach(t *txn) bool {
+	return c.info.Policy.Preset.ofApp() && t.AtLevel(announcementsLevel)
+}
+
+// addReach counts a user for the messages that their cursors have passed.
+func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
+	if !c.countsReach(t) {
+		return
+	}
+	member := &Member{User: user, JoinedSeq: t.member(c.scope, user).JoinedSeq}
+	received := max(old.Delivered, old.Read) // older releases stored only the read cursor
+	after, upto := received, now.Delivered
+	if now.Read > old.Read {
+		after = old.Read
+	}
+	after = max(after, c.head.floorSeq, member.JoinedSeq, upto-min(upto, maxAnnouncements))
+	for seq := after + 1; seq <= upto; seq++ {
+		if m := loadMessage(t, c.scope, seq); m == nil || !m.isNewsFor(member, t.Stamp) {
+			continue
+		}
+		var reach Reach
+		key := asideKey(c.scope, seq, asideReach)
+		if loadRow(t, key, &reach); seq > received {
+			reach.Received++
+		}
+		if seq <= now.Read {
+			reach.Read++
+		}
+		t.Put(key, encodeRow(&reach))
+	}
+}
+
+// isNewsFor reports whether a user is in the audience of a service's message at a time.
+func (m *Message) isNewsFor(member *Member, now int64) bool {
+	if m.Recalled || !m.isFor(member) {
+		return false
+	}
+	if m.ContentType != BroadcastContent {
+		return true
+	}
+	b, _, _ := UnwrapBroadcast(m) // anything else does not expire
+	return b.ValidTill == 0 || b.ValidTill > now
+}
+
+// Reach returns how many users have received and read a message of a service, of a user's chat with
+// one, or of the broadcasts. Only the app may ask.
+func (s Chats) Reach(r Reader, message wire.MessageID) (reach Reach, _ error) {
+	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
+		if r.User != "" {
+			return kernel.Forbidden
+		}
+		m := c.find(message, "", a)
+		if m == nil || !a.Policy.Preset.ofApp() {
+			return kernel.NotFound
+		}
+		loadRow(c.v, asideKey(c.scope, m.Seq, asideReach), &reach)
+		return kernel.None
+	})
+	return reach, err
+}
