@@ -46,7 +46,7 @@ func isErased(r kernel.Reader, s kernel.Scope) bool {
 }
 
 // isVacant reports whether a user was erased, and nobody has signed in with the id or given it a profile since.
-// Unlike [isErased], it stays true whatever other users do, such as adding the id to a group.
-func isVacant(r kernel.Reader, s kernel.Scope) bool {
-	return r.Get(s.Key(nil, tableCard)) == nil && r.Get(s.Key(nil, tableDevices)) == nil && wasErased(r, s)
+// Unlike [isErased], it stays true whatever other users do, such as blocking the id or adding it to a group.
+func isVacant(r kernel.Reader, s kernel.Scope, c *Card) bool {
+	return c.Updated == 0 && c.Seen == 0 && r.Get(s.Key(nil, tableDevices)) == nil && wasErased(r, s)
 }

@@ -24,7 +24,7 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 	for i, user := range users {
 		sc := userScope(app, user)
 		p := Person{User: user, Card: loadCard(v, sc), Online: v.Get(sc.Key(nil, tableOnline)) != nil}
-		p.Erased = p.Updated == 0 && p.Seen == 0 && !p.Online && isVacant(v, sc)
+		p.Erased = !p.Online && isVacant(v, sc, &p.Card)
 		p.NextPulse = beginOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
 		if reader != "" && reader != user {
 			c, audience := loadContact(v, sc, reader), max(widest, p.Audience)
