@@ -62,6 +62,7 @@ var layers = map[string]int{
 	"internal/netprefix":              0,
 	"internal/operatorkey":            1,
 	"internal/optional":               0,
+	"internal/record":                 1,
 	"internal/release":                1,
 	"internal/testsize":               0,
 	"internal/throttle":               1,

@@ -10,9 +10,10 @@ type rowKind struct {
 	name         string // the table's constant, without "table"
 	owner        owner
 	restore      restorePass
-	user         userRule // when a user is erased
-	conversation rule     // when a conversation is destroyed, expires or is erased
-	retention    rule     // when messages are trimmed, or time passes
+	user         userRule   // when a user is erased
+	export       exportRule // when a user is exported
+	conversation rule       // when a conversation is destroyed, expires or is erased
+	retention    rule       // when messages are trimmed, or time passes
 
 	// scrub, if set, returns the value without its copy of something that an erasure removes, or nil
 	// if it has none. It applies from format level 11.

@@ -3,7 +3,7 @@ package state
 import "github.com/quorate/quorate/shard/kernel"
 
 // rowTable declares every kind of row in a shard's state, indexed by the table byte of its key.
-// Erasure, deletion of a conversation, retention and restore are driven by it; [rowKind] explains
+// Erasure, export, deletion of a conversation, retention and restore are driven by it; [rowKind] explains
 // the columns. Other packages keep their table bytes unexported, so those are numbers here, and a
 // test compares them with the source.
 //
@@ -16,24 +16,28 @@ var rowTable = [256]rowKind{
 	tableHead: {
 		name: "Head", owner: ownerConversation, restore: restoreLast,
 		user:         userRule{owns: journalNamesUser, remove: eraseFromJournal},
+		export:       redundant("its journal repeats the newest messages"),
 		conversation: rule{keepTombstone, "the id must never be used again"},
 		retention:    kept("it records how far the messages are trimmed"),
 	},
 	tableInfo: {
 		name: "Info", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInInfo, afterAnonymize: anonymizeCreator},
+		export:       exported(sectionConversations, exportCreated),
 		conversation: rule{action: deleteLast},
 		retention:    kept("it is the policy, name and properties"),
 	},
 	tableMember: {
 		name: "Member", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser, remove: eraseMember},
+		export:       exported(sectionConversations, exportMember),
 		conversation: rule{action: deleteAsRange},
 		retention:    kept("it is about a user, not about a message"),
 	},
 	tableMessage: {
 		name: "Message", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInMessage, afterAnonymize: eraseOwnMessage},
+		export:       exported(sectionMessages, exportMessage),
 		conversation: rule{action: deleteAsRange},
 		retention:    rule{trimByOwnCode, "from the old floor on"},
 		scrub:        (*scrubber).orphanedQuote,
@@ -41,6 +45,7 @@ var rowTable = [256]rowKind{
 	tableEntry: {
 		name: "Entry", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInEntry},
+		export:       exported(sectionActivity, exportEntry),
 		conversation: rule{action: deleteAsRange},
 		retention:    rule{trimByOwnCode, "up to the offset of the last trimmed message"},
 		scrub:        (*scrubber).erasedChange,
@@ -48,18 +53,21 @@ var rowTable = [256]rowKind{
 	tableException: {
 		name: "Exception", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyBeginsWithUser},
+		export:       redundant("it is a sum over messages"),
 		conversation: rule{action: deleteAsRange},
 		retention:    rule{trimByOwnCode, "all but each user's last, which holds the running sum"},
 	},
 	tableRecalled: {
 		name: "Recalled", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInRecalled},
+		export:       redundant("it indexes messages"),
 		conversation: rule{action: deleteAsRange},
 		retention:    rule{action: trimBySequence},
 	},
 	tableMention: {
 		name: "Mention", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyBeginsWithUser},
+		export:       exported(sectionActivity, exportMention),
 		conversation: rule{action: deleteAsRange},
 		retention:    rule{trimByOwnCode, "with its message"},
 	},
@@ -72,12 +80,14 @@ var rowTable = [256]rowKind{
 	tableCursor: {
 		name: "Cursor", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser},
+		export:       exported(sectionConversations, exportCursor),
 		conversation: rule{action: deleteAsRange},
 		retention:    kept("it is about a user, not about a message"),
 	},
 	tableBlocked: {
 		name: "Blocked", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser},
+		export:       exported(sectionConversations, exportBlocked),
 		conversation: rule{action: deleteAsRange},
 		retention:    kept("it is about a user, not about a message"),
 	},
@@ -90,6 +100,7 @@ var rowTable = [256]rowKind{
 	tableToken: {
 		name: "Token", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInResult},
+		export:       redundant("it repeats a response, for retries"),
 		conversation: rule{keepUntilErased, "a retry of the last commands must find its result"},
 		retention:    rule{expireByTimer, "a timer deletes it when retries are no longer recognised"},
 		scrub:        (*scrubber).storedResponse,
@@ -103,6 +114,7 @@ var rowTable = [256]rowKind{
 	tableBanned: {
 		name: "Banned", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser, remove: eraseBan, names: usersInBan},
+		export:       exported(sectionConversations, exportBan),
 		conversation: rule{action: deleteAsRange},
 		retention:    kept("a ban lasts until it is lifted, or until its own timer is due"),
 		scrub:        (*scrubber).banReason,
@@ -110,18 +122,21 @@ var rowTable = [256]rowKind{
 	tableMuted: {
 		name: "Muted", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser, remove: eraseMute},
+		export:       exported(sectionConversations, exportMute),
 		conversation: rule{action: deleteAsRange},
 		retention:    rule{expireByTimer, "a timer deletes a mute that has an end"},
 	},
 	tableDeviceCursor: {
 		name: "DeviceCursor", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyBeginsWithUser},
+		export:       exported(sectionConversations, exportDeviceCursor),
 		conversation: rule{action: deleteAsRange},
 		retention:    kept("it is about a user, not about a message"),
 	},
 	tableRandomToken: {
 		name: "RandomToken", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInResult},
+		export:       redundant("it repeats a response, for retries"),
 		conversation: rule{keepUntilErased, "a retry of the last commands must find its result"},
 		retention:    rule{expireByTimer, "a timer deletes it when retries are no longer recognised"},
 		scrub:        (*scrubber).storedResponse,
@@ -129,6 +144,7 @@ var rowTable = [256]rowKind{
 	tableBrought: {
 		name: "Brought", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsByteAndUser},
+		export:       exported(sectionConversations, exportImported),
 		conversation: rule{action: deleteIfImported},
 		retention:    kept("it is about a user, not about a message"),
 	},
@@ -147,12 +163,14 @@ var rowTable = [256]rowKind{
 	tableUndo: {
 		name: "Undo", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: undoIsUsers, names: usersInUndo, note: "a former text is deleted when its message is emptied"},
+		export:       exportRule{section: sectionConversations, record: exportUndo, indirect: true},
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{trimByOwnCode, "a former text goes with its message, and a timer deletes every row after undoMillis"},
 	},
 	tableAside: {
 		name: "Aside", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: asideIsUsers, afterRemove: uncount},
+		export:       exported(sectionActivity, exportAside),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{action: trimBySequence},
 	},
@@ -165,6 +183,7 @@ var rowTable = [256]rowKind{
 	tableScheduled: {
 		name: "Scheduled", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyBeginsWithUser, names: usersInScheduled},
+		export:       exported(sectionMessages, exportScheduled),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it ends when it is sent or cancelled, or a week after it has failed"),
 	},
@@ -189,12 +208,14 @@ var rowTable = [256]rowKind{
 	tableHidden: {
 		name: "Hidden", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyBeginsWithUser},
+		export:       exported(sectionActivity, exportHidden),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{trimByOwnCode, "with its message, if it was hidden at level 11 and trimCopies reaches it; else when the member hides another, or leaves"},
 	},
 	tableApplicant: {
 		name: "Applicant", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsByteAndUser, names: usersInApplication},
+		export:       exported(sectionConversations, exportJoinRequest),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about a user, not about a message"),
 		scrub:        (*scrubber).decisionReason,
@@ -220,18 +241,21 @@ var rowTable = [256]rowKind{
 	tableOfficer: {
 		name: "Officer", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser},
+		export:       redundant("it indexes members"),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about a user, not about a message"),
 	},
 	tableRank: {
 		name: "Rank", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsByteAndUser},
+		export:       redundant("it indexes members"),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about a user, not about a message"),
 	},
 	tableCall: {
 		name: "Call", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{names: usersInCall, afterAnonymize: cancelErased},
+		export:       exported(sectionActivity, exportCall),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{expireByTimer, "a day after it stops ringing, or after the retention period if that is shorter"},
 	},
@@ -244,6 +268,7 @@ var rowTable = [256]rowKind{
 	tableUnreadThread: {
 		name: "UnreadThread", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyBeginsWithUser},
+		export:       redundant("it indexes threads"),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it holds two sequences, and is deleted when the user reads on"),
 	},
@@ -256,6 +281,7 @@ var rowTable = [256]rowKind{
 	tableTopicSettings: {
 		name: "TopicSettings", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser},
+		export:       exported(sectionConversations, exportTopicSettings),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about a user, not about a message"),
 	},
@@ -286,6 +312,7 @@ var rowTable = [256]rowKind{
 	tableAttribute: {
 		name: "Attribute", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: attributeIsUsers, afterRemove: logAttributeErased},
+		export:       exported(sectionActivity, exportAttribute),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about the conversation, not about a message"),
 	},
@@ -298,18 +325,21 @@ var rowTable = [256]rowKind{
 	tableLastSent: {
 		name: "LastSent", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: keyIsUser},
+		export:       exported(sectionConversations, exportLastSent),
 		conversation: rule{action: deleteIfPresent},
 		retention:    kept("it is about a user, not about a message"),
 	},
 	tableMerged: {
 		name: "Merged", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: mergedIsUsers, names: usersInMerged},
+		export:       exported(sectionMessages, exportMerged),
 		conversation: rule{deleteIfPresent, "if reports hold files of the conversation, it stays until the row of its file is deleted"},
 		retention:    kept("it is unreadable without its message, and is deleted with the row of its file"),
 	},
 	tableFile: {
 		name: "File", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: fileIsUsers},
+		export:       exported(sectionFiles, exportFile),
 		conversation: rule{keepUntilErased, "it is unreadable at once, and the leader drops it after removing its content"},
 		retention:    kept("it is unreadable without its message, and the leader drops it after removing its content"),
 	},
@@ -322,6 +352,7 @@ var rowTable = [256]rowKind{
 	tableBond: {
 		name: "Bond", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: bondHasUser},
+		export:       exported(sectionConversations, exportBond),
 		conversation: kept("a friendship or block outlives the direct chat"),
 		retention:    kept("it is about a user, not about a message"),
 	},
@@ -330,12 +361,14 @@ var rowTable = [256]rowKind{
 	tableUser: {
 		name: "User", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser, note: "its numbers stay under a hash of the id: see eraseUser"},
+		export:       exported(sectionProfile, exportUser),
 		conversation: notOfConversation(),
 		retention:    kept("it holds offsets, and the time from which access tokens are valid"),
 	},
 	tableUserEntry: {
 		name: "UserEntry", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser, names: usersInEntry},
+		export:       exported(sectionActivity, exportUserEntry),
 		conversation: kept("the log must have no gaps"),
 		retention:    kept("the log is capped at maxUserEntries instead"),
 		scrub:        (*scrubber).joinRequestText,
@@ -343,6 +376,7 @@ var rowTable = [256]rowKind{
 	tableMembership: {
 		name: "Membership", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser, names: usersInMembership},
+		export:       exported(sectionLists, exportMembership),
 		conversation: kept("it becomes a tombstone, so that a late outbox row changes nothing"),
 		retention:    kept("it is not about a message"),
 	},
@@ -355,36 +389,42 @@ var rowTable = [256]rowKind{
 	tableUserBlock: {
 		name: "UserBlock", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionLists, exportConversationBlock),
 		conversation: kept("only the user lifts a block"),
 		retention:    kept("it is not about a message"),
 	},
 	tableImportedBlock: {
 		name: "ImportedBlock", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionLists, exportImportedBlock),
 		conversation: kept("so is the block"),
 		retention:    kept("it is not about a message"),
 	},
 	tableUserToken: {
 		name: "UserToken", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       redundant("it repeats a response, for retries"),
 		conversation: notOfConversation(),
 		retention:    rule{expireByTimer, "a timer deletes it when retries are no longer recognised"},
 	},
 	tableTag: {
 		name: "Tag", owner: ownerUser, restore: restoreNever,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportTag),
 		conversation: notOfConversation(),
 		retention:    kept("it ends with its session"),
 	},
 	tableDevices: {
 		name: "Devices", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportDevices),
 		conversation: notOfConversation(),
 		retention:    kept("it is capped at MaxDevices instead"),
 	},
 	tableWill: {
 		name: "Will", owner: ownerUser, restore: restoreNever,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportWill),
 		conversation: kept("it ends with its session"),
 		retention:    kept("it ends with its session"),
 		scrub:        (*scrubber).willMention,
@@ -392,30 +432,35 @@ var rowTable = [256]rowKind{
 	tableRoom: {
 		name: "Room", owner: ownerUser, restore: restoreNever,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportRoom),
 		conversation: kept("it ends when the user leaves the room"),
 		retention:    kept("it ends when the user leaves, or by a timer after their session is lost"),
 	},
 	tableMembershipOrder: {
 		name: "MembershipOrder", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       redundant("it indexes memberships"),
 		conversation: rule{deleteThroughOutbox, "when the user's slot learns that the membership has ended"},
 		retention:    kept("it is not about a message"),
 	},
 	tableBroadcast: {
 		name: "Broadcast", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionLists, exportBroadcastCursor),
 		conversation: kept("it is a cursor in the app's broadcasts"),
 		retention:    kept("it is not about a message"),
 	},
 	tableUserRandomToken: {
 		name: "UserRandomToken", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       redundant("it repeats a response, for retries"),
 		conversation: notOfConversation(),
 		retention:    rule{expireByTimer, "a timer deletes it when retries are no longer recognised"},
 	},
 	tableLists: {
 		name: "Lists", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: listRowIsUsers},
+		export:       exported(sectionLists, exportListRow),
 		conversation: rule{deleteThroughOutbox, "the chat leaves the list with its draft; its version stays"},
 		retention:    kept("it holds counts and settings, no messages"),
 		scrub:        (*scrubber).draft,
@@ -423,18 +468,21 @@ var rowTable = [256]rowKind{
 	tableUserCalls: {
 		name: "UserCalls", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportRinging),
 		conversation: rule{deleteThroughOutbox, "from format level 18; before, it holds only the id, and expires"},
 		retention:    rule{expireByTimer, "when no call can ring any more"},
 	},
 	tableCard: {
 		name: "Card", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportProfile),
 		conversation: notOfConversation(),
 		retention:    kept("it is the profile"),
 	},
 	tableOnline: {
 		name: "Online", owner: ownerUser, restore: restoreNever,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionProfile, exportOnline),
 		conversation: notOfConversation(),
 		retention:    kept("it ends with the user's last session"),
 	},
@@ -469,6 +517,7 @@ var rowTable = [256]rowKind{
 	0x30: {
 		name: "document.Document", owner: ownerApp, restore: restoreFirst,
 		user:         userRule{mayRemain: true, note: "the node deletes the account, devices, files, pushes and reports; the app's own objects stay"},
+		export:       exportedByNode(),
 		conversation: kept("the node deletes the reports about an erased conversation"),
 		retention:    kept("the app deletes its objects"),
 	},
@@ -511,12 +560,14 @@ var rowTable = [256]rowKind{
 	0x36: {
 		name: "document.Event", owner: ownerApp, restore: restoreNever,
 		user:         userRule{mayRemain: true, note: "the node drops the events of the account and its files, and anonymizes the caller in others; objects in them stay"},
+		export:       exportedByNode(),
 		conversation: notOfConversation(),
 		retention:    kept("it waits for delivery"),
 	},
 	0x37: {
 		name: "document.Letter", owner: ownerApp, restore: restoreNever,
 		user:         userRule{mayRemain: true, note: "as document.Event"},
+		export:       exportedByNode(),
 		conversation: notOfConversation(),
 		retention:    kept("an operator retries or drops a dead letter"),
 	},
@@ -557,12 +608,14 @@ var rowTable = [256]rowKind{
 	0x71: {
 		name: "kernel.Outbox", owner: ownerApp, restore: restoreLast,
 		user:         userRule{owns: noteNamesUser, note: "erasure waits until it is delivered: the target depends on it"},
+		export:       redundant("it becomes an exported row within seconds"),
 		conversation: rule{deleteThroughOutbox, "it is delivered as usual"},
 		retention:    kept("it waits for delivery"),
 	},
 	0x73: {
 		name: "kernel.Inbox", owner: ownerApp, restore: restoreFirst,
 		user:         userRule{owns: refIsUser},
+		export:       redundant("it is the version of a delivered row"),
 		conversation: kept("it makes a repeated delivery harmless"),
 		retention:    kept("it makes a repeated delivery harmless"),
 	},

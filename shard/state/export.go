@@ -1,0 +1,187 @@
+package state
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// The sections of a user's export. Each is a file in the archive, and a scan of its own tables.
+const (
+	sectionProfile       = "profile"
+	sectionLists         = "lists"
+	sectionConversations = "conversations"
+	sectionMessages      = "messages"
+	sectionActivity      = "activity"
+	sectionAccount       = "account"
+	sectionFiles         = "files"
+)
+
+// ExportSections returns the sections of a user's export, in order. The last one has their files.
+func ExportSections() []string {
+	return []string{sectionProfile, sectionLists, sectionConversations, sectionMessages, sectionActivity, sectionAccount, sectionFiles}
+}
+
+// exportRule says what the export of a user has of a row. The zero value exports nothing, which suits only
+// rows that [userRule] neither removes nor anonymizes.
+type exportRule struct {
+	section string
+	// record describes a row that the user's erasure would change. It must leave out secrets, and what
+	// belongs to other users. It returns nil if nothing remains.
+	record func(*exportedRow) record.Record
+	// indirect has record see every row, because a row of this kind can be the user's without naming them.
+	indirect bool
+	// redundant says why a row has nothing that another one does not export.
+	redundant string
+}
+
+func exported(section string, describe func(*exportedRow) record.Record) exportRule {
+	return exportRule{section: section, record: describe}
+}
+
+func redundant(why string) exportRule { return exportRule{redundant: why} }
+
+// exportedByNode is for objects, whose classes this package does not know.
+func exportedByNode() exportRule { return exportRule{section: sectionAccount} }
+
+// maxExportReads bounds the rows and seeks of one [Erasure.ScanExport].
+const maxExportReads = 20_000
+
+// ScanExport visits the app's rows in [from, end) that may belong to a section of the user's export, until
+// visit returns false or the work is enough for one query. It returns the key at which to go on, or nil at the
+// end. That key is never one of another app.
+func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, visit func(key, value []byte) bool) (next []byte) {
+	prefixes, reads, stopped := e.exportPrefixes(section), 0, false
+	for next = from; next != nil && !stopped && reads < maxExportReads; {
+		if bytes.Compare(next, end) >= 0 {
+			return nil
+		}
+		start := next
+		next = nil
+		r.Scan(start, end, func(key, value []byte) bool {
+			reads++
+			if ahead, wanted := seekPrefix(key, prefixes); !wanted {
+				next = ahead
+				return false
+			}
+			if stopped = !visit(key, value) || reads >= maxExportReads; stopped {
+				next = append(bytes.Clone(key), 0)
+			}
+			return !stopped
+		})
+	}
+	return next
+}
+
+// exportPrefixes returns how the keys of a section go on after the slot, in order.
+func (e *Erasure) exportPrefixes(section string) (prefixes [][]byte) {
+	for table := range rowTable {
+		kind := &rowTable[table]
+		// Files are objects too.
+		if kind.export.section != section && (section != sectionFiles || kind.name != "document.Document") {
+			continue
+		}
+		prefix := kernel.AppendShort([]byte{byte(table)}, e.App)
+		if kind.owner == ownerUser { // what other users keep about this one is theirs
+			prefix = kernel.AppendShort(prefix, e.User)
+		}
+		prefixes = append(prefixes, prefix)
+	}
+	return prefixes
+}
+
+// seekPrefix reports whether a key has one of the prefixes after its slot. If not, it returns the next key
+// that would, or nil after the last slot.
+func seekPrefix(key []byte, prefixes [][]byte) (next []byte, wanted bool) {
+	slot, rest := key[:2], key[2:]
+	for _, prefix := range prefixes {
+		if bytes.HasPrefix(rest, prefix) {
+			return nil, true
+		}
+		if bytes.Compare(rest, prefix) < 0 {
+			return slices.Concat(slot, prefix), false
+		}
+	}
+	if n := binary.BigEndian.Uint16(slot); n < wire.Slots-1 && len(prefixes) > 0 {
+		return append(binary.BigEndian.AppendUint16(nil, n+1), prefixes[0]...), false
+	}
+	return nil, false
+}
+
+// Export returns the user's record of a row, or nil if there is none. It reads related rows from r, which must
+// not be in the middle of a scan, and fails r if a row does not decode.
+func (e *Erasure) Export(r kernel.Reader, key, value []byte) record.Record {
+	rule := &rowKindOf(kernel.KeyTable(key)).export
+	if rule.record == nil || !rule.indirect && !e.Concerns(key, value) {
+		return nil
+	}
+	o, ok := OwnerOf(key)
+	if !ok || o.App != e.App || o.User != "" && o.User != e.User {
+		return nil
+	}
+	return rule.record(&exportedRow{RowOwner: &o, user: e.User, key: key, value: value, rows: r})
+}
+
+// exportedRow is the argument of the functions for [exportRule.record].
+type exportedRow struct {
+	*RowOwner
+
+	user       wire.UserID
+	key, value []byte
+	rows       kernel.Reader
+}
+
+// in returns a record about the row's conversation. The id of a direct chat is a hash, so it also names the peer.
+func (x *exportedRow) in(kind string, fields ...any) record.Record {
+	r := record.Of(kind, "conversation", x.Conversation)
+	if IsPair(x.Conversation) {
+		b := loadBond(x.rows, x.conversationScope())
+		if own, other := b.sides(x.user); own.User == x.user {
+			r = r.With("with", other.User)
+		}
+	}
+	return r.With(fields...)
+}
+
+// read decodes the row's value, and reports whether it could.
+func (x *exportedRow) read(v formed) bool { return readRow(x.rows, x.value, v) }
+
+func (x *exportedRow) lastNumber() uint64 { return kernel.LastNumber(x.key) }
+
+// decoded returns the value of a row that has a decoder of its own. A failure fails the export.
+func decoded[T any](x *exportedRow, decode func([]byte) (T, error)) T {
+	v, err := decode(x.value)
+	if err != nil {
+		x.rows.Fail(err)
+	}
+	return v
+}
+
+// nameOfValue returns the name of an enum's value, or its number if it has none.
+func nameOfValue[T ~uint8](v T, names ...string) any {
+	if int(v) < len(names) {
+		return names[v]
+	}
+	return uint8(v)
+}
+
+func propertiesRecord(all []Property) (r record.Record) {
+	for _, p := range all {
+		r = r.With(p.Name, record.Bytes(p.Value))
+	}
+	return r
+}
+
+// contentFields describes the body of a message.
+func contentFields(contentType string, body []byte) record.Record {
+	text := wire.ReadableText(contentType, body)
+	r := record.Record{"text", text, "content_type", ShownType(contentType)}
+	if text != string(body) {
+		r = r.With("body", record.Bytes(body))
+	}
+	return r
+}

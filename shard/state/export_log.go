@@ -1,0 +1,102 @@
+package state
+
+import (
+	"slices"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/wire"
+)
+
+// entryEvents names the kinds of log entries in an export. Others appear with their number.
+//
+//nolint:gochecknoglobals // a lookup table
+var entryEvents = map[EntryKind]string{
+	EntryEdited: "message edited", EntryRecalled: "message recalled", EntryMembersAdded: "members added", EntryMembersRemoved: "members removed",
+	EntryRoleChanged: "role changed", EntryCreated: "conversation created", EntryUpdated: "conversation changed", EntryDestroyed: "conversation deleted",
+	EntryMuted: "muted", EntryUnmuted: "unmuted", EntryBanned: "banned", EntryUnbanned: "unbanned", EntryPolicy: "policy changed",
+	EntryMemberChanged: "member changed", EntryReacted: "reaction changed", EntryExtended: "message extensions changed", EntryPinned: "pin changed",
+	EntryHidden: "messages deleted for you", EntryCleared: "history cleared", EntryThread: "thread changed", EntryThreadCursor: "thread read or followed",
+	EntryTopic: "topic changed", EntryAttributes: "attributes changed", EntryCounters: "counters changed", EntryVoted: "voted", EntryOwnVote: "voted",
+	EntryPollClosed: "poll closed", EntryDisappearingSet: "disappearing messages changed", EntryScheduleFailed: "scheduled message failed",
+	EntryTrimmed: "old messages removed", EntryRewritten: "messages changed", EntryDisappeared: "message disappeared", EntryTopicActivity: "topics changed",
+	EntryCallStarted: "call started", EntryCallAccepted: "call accepted", EntryCallRejected: "call rejected", EntryCallCancelled: "call cancelled", EntryCallTimedOut: "call timed out",
+
+	EntryCallChanged: "call changed", EntryJoined: "joined", EntryLeft: "left", EntryTagTaken: "signed in with a tag", EntryKicked: "signed out", EntryBlocked: "conversation blocked",
+	EntryUnblocked: "conversation unblocked", EntrySettingsChanged: "settings changed", EntryRoomEntered: "room entered", EntryRoomLeft: "room left",
+	EntryShutOut: "banned", EntryLetIn: "unbanned", EntryApplied: "join requests changed", EntryDecided: "join request decided",
+	EntryContact: "contact changed", EntryProfile: "profile changed", EntryScheduleChanged: "scheduled messages changed",
+}
+
+// moderationEntries are the kinds whose Users are those to whom something was done.
+//
+//nolint:gochecknoglobals // a lookup table
+var moderationEntries = []EntryKind{
+	EntryMembersAdded, EntryMembersRemoved, EntryRoleChanged, EntryMuted, EntryUnmuted, EntryBanned, EntryUnbanned, EntryMemberChanged,
+}
+
+func (x *exportedRow) entry() *Entry {
+	return decoded(x, func(b []byte) (*Entry, error) { return decodeEntryRow(wire.Offset(x.lastNumber()), b) })
+}
+
+func eventFields(e *Entry) record.Record {
+	var event any = entryEvents[e.Kind]
+	if event == "" {
+		event = uint8(e.Kind)
+	}
+	return record.Record{"event", event, "time", record.Time(e.Stamp)}
+}
+
+// exportEntry has what the user did in a conversation, and what was done to them.
+func exportEntry(x *exportedRow) record.Record {
+	e := x.entry()
+	if e == nil {
+		return nil
+	}
+	moderation := slices.Contains(moderationEntries, e.Kind)
+	if e.Actor != x.user && !e.Kind.IsPrivate() {
+		if !moderation {
+			return nil
+		}
+		return x.in("done_to_you", eventFields(e)...).With("role", roleName(e.Role), "reason", e.RemovalReason())
+	}
+	r := x.in("done_by_you", eventFields(e)...).With("seq", e.Target, "reason", e.RemovalReason())
+	if moderation {
+		return r.With("users", e.Users, "role", roleName(e.Role))
+	}
+	return r.With(changeFields(e)...)
+}
+
+// changeFields has what the actor of an entry has written.
+func changeFields(e *Entry) record.Record {
+	switch e.Kind {
+	case EntryUpdated:
+		return record.Record{"changed", record.Bytes(e.Changed), "sent", record.Bytes(e.Sent)}
+	case EntryReacted:
+		return record.Record{"emoji", e.Reaction().Emoji, "removed", e.ReactionRemoved()}
+	case EntryPinned:
+		return record.Record{"removed", e.Unpinned()}
+	case EntryVoted, EntryOwnVote:
+		return record.Record{"options", e.Choices().Options()}
+	case EntryExtended, EntryAttributes:
+		changed := map[string]string{}
+		for _, one := range DecodeExtensions(e.Changed) {
+			changed[one.Key] = one.Value
+		}
+		return record.Record{"changed", changed}
+	default:
+		return nil
+	}
+}
+
+// exportUserEntry has an entry of the user's own log, without the requests of others to join their groups.
+func exportUserEntry(x *exportedRow) record.Record {
+	e := x.entry()
+	if e == nil {
+		return nil
+	}
+	r := record.Of("notice", eventFields(e)...).With("conversation", e.Conversation)
+	if e.Kind == EntryApplied && e.Actor != x.user {
+		return r
+	}
+	return r.With("users", e.Users, "tag", e.Tag, "device", e.Device, "reason", e.Reason)
+}

@@ -1,0 +1,112 @@
+package state
+
+import (
+	"github.com/quorate/quorate/internal/record"
+)
+
+// The functions for [exportRule.record] of a user's standing in a conversation. They do not name the
+// moderators who have decided about the user.
+
+func exportCreated(x *exportedRow) record.Record {
+	return x.in("conversation_created", "time", record.Time(decoded(x, decodeInfo).Created))
+}
+
+func roleName(r Role) any { return nameOfValue(r, "", "member", "manager", "owner") }
+
+func exportMember(x *exportedRow) record.Record {
+	m := decoded(x, func(b []byte) (Member, error) { return decodeMember(x.user, b) })
+	name, more := "", m.more()
+	if c := loadConversation(x.rows, x.conversationScope()); c != nil {
+		name = c.info.Name
+	}
+	return x.in("member",
+		"conversation_name", name, "role", roleName(m.Role), "title", more.Title, "nickname", m.Nickname, "properties", propertiesRecord(more.Properties),
+		"joined", record.Time(m.Joined), "muted", m.Muted, "muted_until", record.Time(m.MutedUntil),
+		"notifications_off", m.Quiet, "ignored", more.Ignores, "cleared_up_to_seq", more.ClearedSeq)
+}
+
+func exportTopicSettings(x *exportedRow) record.Record {
+	var s topicSettings
+	x.read(&s)
+	return x.in("topic_settings", "notifications", nameOfValue(s.Quiet, "", "off", "on"), "ignored", s.Ignores, "cleared_up_to_seq", s.ClearedSeq)
+}
+
+func exportCursor(x *exportedRow) record.Record {
+	c := decoded(x, decodeCursorRow)
+	return x.in("read_position", "read_seq", c.Read, "read", record.Time(c.ReadAt), "delivered_seq", c.Delivered, "delivered", record.Time(c.DeliveredAt))
+}
+
+func exportDeviceCursor(x *exportedRow) record.Record {
+	c := decoded(x, decodeDeviceCursorRow)
+	return x.in("device_position", "device", string(x.rest[1+len(x.user):]), "delivered_seq", c.Delivered, "delivered", record.Time(c.At))
+}
+
+func exportBlocked(x *exportedRow) record.Record {
+	return x.in("may_not_be_added", "lifted", !decoded(x, decodeBlockRow).Blocked)
+}
+
+func exportBan(x *exportedRow) record.Record {
+	b := decoded(x, decodeBannedRow)
+	terms := record.Record{"time", record.Time(b.Since), "until", record.Time(b.Until), "reason", b.Reason}
+	if string(x.rest) == string(x.user) {
+		return x.in("ban", terms...)
+	}
+	return x.in("ban_given", "user", string(x.rest)).With(terms...)
+}
+
+func exportMute(x *exportedRow) record.Record {
+	return x.in("mute", "until", record.Time(decoded(x, decodeMutedRow).Until))
+}
+
+func exportJoinRequest(x *exportedRow) record.Record {
+	var a Application
+	x.read(&a)
+	decision := record.Record{"decided", record.Time(a.Decided), "accepted", a.Accepted, "reason", a.Reason}
+	if applicant := string(x.rest[1:]); applicant != string(x.user) {
+		return x.in("join_request_decided", "user", applicant).With(decision...)
+	}
+	return x.in("join_request", "time", record.Time(a.Asked), "text", a.Text).With(decision...)
+}
+
+func exportLastSent(x *exportedRow) record.Record {
+	var l lastSent
+	x.read(&l)
+	return x.in("slow_mode", "last_sent", record.Time(l.Millis))
+}
+
+// exportBond has only the user's side. The other side says whether they are blocked.
+func exportBond(x *exportedRow) record.Record {
+	var b bond
+	x.read(&b)
+	own, _ := b.sides(x.user)
+	if own.Tie == (Tie{}) { // the row may exist only because of the other's block
+		return nil
+	}
+	return x.in("relationship", tieFields(&own.Tie)...)
+}
+
+func importedAsName(as byte) any {
+	return nameOfValue(as, "", "member", "manager", "muted", "banned", "unread messages", "notifications off")
+}
+
+func exportImported(x *exportedRow) record.Record {
+	return x.in("imported", "as", importedAsName(x.rest[0]))
+}
+
+// exportUndo has what an import has removed, and keeps in case it is undone.
+func exportUndo(x *exportedRow) record.Record {
+	var row undoRow
+	x.read(&row)
+	until := record.Time(row.Until)
+	if undoIsUsers(x.RowOwner, x.value, x.user) {
+		return x.in("removed_by_import", "was", importedAsName(x.rest[0]), "kept_until", until)
+	}
+	if UndoKind(x.rest[0]) != UndoMessage {
+		return nil
+	}
+	m := x.message(x.rest[1:])
+	if m == nil || m.From != x.user {
+		return nil
+	}
+	return x.in("replaced_by_import", "message", m.ID, "kept_until", until).With(contentFields(row.Message.ContentType, row.Message.Body)...)
+}

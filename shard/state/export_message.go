@@ -1,0 +1,176 @@
+package state
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/wire"
+)
+
+// The functions for [exportRule.record] of messages and what belongs to them. Of another user's message they
+// have only the id and the time. None reveals that somebody blocks the user.
+
+// message reads the message of the row's conversation whose sequence is at the start of b. It may be gone.
+func (x *exportedRow) message(b []byte) *Message {
+	return loadMessage(x.rows, x.conversationScope(), wire.Seq(binary.BigEndian.Uint64(b)))
+}
+
+func exportMessage(x *exportedRow) record.Record {
+	m := decoded(x, func(b []byte) (*Message, error) { return decodeMessage(x.Conversation, wire.Seq(x.lastNumber()), b) })
+	if m == nil || m.From != x.user && !m.visibleTo(x.user) {
+		return nil
+	}
+	which := record.Record{"id", m.ID, "seq", m.Seq, "time", record.Time(m.Sent())}
+	switch {
+	case m.Is(TraitCall) && m.More.Call != nil:
+		return x.call(m.More.Call)
+	case m.From == x.user:
+		(&conversation{scope: x.conversationScope()}).loadStreamText(x.rows, m)
+		return x.in("message", which...).With(ownMessageFields(m)...)
+	case m.More != nil && m.More.Editor == x.user:
+		return x.in("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
+	case slices.Contains(m.Targets, x.user):
+		return x.in("message_to_you", which...)
+	default:
+		return nil
+	}
+}
+
+func ownMessageFields(m *Message) record.Record {
+	r := contentFields(m.ContentType, m.Body).With(
+		"mentions", m.Mentions, "mentions_all", m.MentionAll, "push", record.Bytes(m.Push),
+		"edited", record.Time(m.Edited), "recalled", m.Recalled, "deleted", m.Deleted)
+	if !m.Is(TraitDropped) {
+		r = r.With("only_for", m.Targets)
+	}
+	if m.More != nil {
+		r = r.With(carriedFields(&m.More.Carried)...).With("nickname", m.More.Nickname)
+	}
+	return r
+}
+
+// carriedFields leaves out the quote, which is another user's text.
+func carriedFields(c *Carried) record.Record {
+	return record.Record{
+		"reply_to", c.ReplyTo, "thread", c.Thread, "forwarded", c.Traits&TraitForwarded != 0, "custom", record.Bytes(c.Custom),
+		"client_id", c.ClientID, "platform", c.Platform, "sender_name", c.Face.Name, "sender_avatar", c.Face.Avatar,
+	}
+}
+
+func exportScheduled(x *exportedRow) record.Record {
+	var s Scheduled
+	if x.read(&s); !keyBeginsWithUser(x.RowOwner, nil, x.user) && s.Send.From != x.user {
+		return nil
+	}
+	r := x.in("scheduled_message", "time", record.Time(s.At), "failed", s.Refusal != 0).With(contentFields(s.Send.ContentType, s.Send.Body)...).
+		With("mentions", s.Send.Mentions, "only_for", s.Send.Targets, "push", record.Bytes(s.Send.Push))
+	if s.Send.More != nil {
+		r = r.With(carriedFields(&s.Send.More.Carried)...)
+	}
+	return r
+}
+
+// exportMerged does not say who has forwarded the message, or where to.
+func exportMerged(x *exportedRow) record.Record {
+	var m MergedMessage
+	if x.read(&m); m.From != x.user {
+		return nil
+	}
+	return record.Of("forwarded_copy", "time", record.Time(m.Timestamp)).With(contentFields(m.ContentType, m.Body)...).
+		With("custom", record.Bytes(m.Custom), "sender_name", m.Face.Name, "sender_avatar", m.Face.Avatar)
+}
+
+// exportFile leaves out the secret that signs links, and where another user has forwarded the file.
+func exportFile(x *exportedRow) record.Record {
+	f := decoded(x, DecodeFile)
+	if f == nil {
+		return nil
+	}
+	r := record.Of("forwarded_copy")
+	if f.Owner == x.user {
+		r = x.in("file", "id", string(x.rest), "seq", f.Seq)
+	}
+	return r.With("name", f.Name, "content_type", f.Type, "size", f.Size, "unfinished", !f.Finished, "deleted", f.Dropped, "merged_messages", f.Copy.Merged)
+}
+
+func exportMention(x *exportedRow) record.Record { return x.about("mention", x.key[len(x.key)-8:]) }
+
+func exportHidden(x *exportedRow) record.Record {
+	return x.about("message_deleted_for_you", x.key[len(x.key)-8:])
+}
+
+// about returns a record about the message whose sequence is at the start of b.
+func (x *exportedRow) about(kind string, b []byte) record.Record {
+	r := x.in(kind, "seq", binary.BigEndian.Uint64(b))
+	if m := x.message(b); m != nil {
+		r = r.With("message", m.ID)
+	}
+	return r
+}
+
+// asideExports has the kinds of rows in tableAside. Those with nil are nobody's, or index another row.
+//
+//nolint:gochecknoglobals // a lookup table
+var asideExports = map[byte]func(*exportedRow) record.Record{
+	asideTally: nil, asideQuote: nil, asideReply: nil, asideHidden: nil, asideVoter: nil,
+	asideReceipt: func(x *exportedRow) record.Record { return x.about("read_receipt", x.rest) },
+	asideReaction: func(x *exportedRow) record.Record {
+		return x.about("reaction", x.rest).With("emoji", readAside(x.rest, x.value).emoji)
+	},
+	asideExtension: func(x *exportedRow) record.Record {
+		return x.about("message_extension", x.rest).With(extensionFields(x)...)
+	},
+	asideVote: func(x *exportedRow) record.Record {
+		var c Choices
+		x.read(&c)
+		return x.about("vote", x.rest).With("options", c.Options())
+	},
+	asideFollower: func(x *exportedRow) record.Record {
+		var c ThreadCursor
+		x.read(&c)
+		return x.about("thread", x.rest).With("following", c.Following, "read_seq", c.Read, "read", record.Time(c.ReadAt))
+	},
+}
+
+func exportAside(x *exportedRow) record.Record {
+	if describe := asideExports[readAside(x.rest, x.value).what]; describe != nil {
+		return describe(x)
+	}
+	return nil
+}
+
+func extensionFields(x *exportedRow) record.Record {
+	var e extensionRow
+	x.read(&e)
+	return record.Record{"key", e.Key, "value", e.Value}
+}
+
+func exportAttribute(x *exportedRow) record.Record { return x.in("attribute", extensionFields(x)...) }
+
+func exportCall(x *exportedRow) record.Record {
+	var c Call
+	x.read(&c)
+	return x.call(&c)
+}
+
+func (x *exportedRow) call(c *Call) record.Record {
+	if c.Caller != x.user && (c.Dropped || c.isBlockedBy(x.user)) {
+		return nil
+	}
+	r := x.in("call", "id", c.ID, "time", record.Time(c.Started), "caller", c.Caller, "video", c.Video)
+	var invitees record.Record
+	for _, one := range c.Invitees {
+		state := record.Record{"state", nameOfValue(one.State, "", "ringing", "accepted", "rejected", "cancelled", "timed out")}
+		if one.State == CallCancelled && c.Caller == x.user || one.State != CallCancelled && one.User == x.user {
+			state = state.With("data", one.Data)
+		}
+		if c.Caller == x.user || one.User == x.user {
+			invitees = invitees.With(string(one.User), state)
+		}
+	}
+	if c.Caller == x.user {
+		r = r.With("data", c.Data, "push", record.Bytes(c.Push))
+	}
+	return r.With("invitees", invitees)
+}
