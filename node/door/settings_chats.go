@@ -36,12 +36,7 @@ func ParseChatSettings(texts map[string]string) (s ChatSettings) {
 	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) == 0 {
 		return s
 	}
-	for _, o := range s.all() {
-		if text, ok := texts[o.Name]; ok {
-			_ = o.parse(text) // it sets nothing if it fails
-		}
-	}
-	return s
+	return parsedSettings.of(texts).Chats
 }
 
 func (s *ChatSettings) all() []setting {

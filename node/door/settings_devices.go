@@ -29,19 +29,9 @@ func (s *DeviceSettings) MaxOn(platform string) int {
 	return s.onPlatform[slices.Index(platforms[:], Platform(platform))]
 }
 
-// ParseDeviceSettings reads them without reading all settings.
-func ParseDeviceSettings(texts map[string]string) (s DeviceSettings) {
-	for name, text := range texts {
-		if name != settingExpire && !strings.HasPrefix(name, settingMaxDevices) {
-			continue
-		}
-		for _, o := range s.all() {
-			if o.Name == name {
-				_ = o.parse(text) // it sets nothing if it fails
-			}
-		}
-	}
-	return s
+// ParseDeviceSettings returns that part of [ParseSettings].
+func ParseDeviceSettings(texts map[string]string) DeviceSettings {
+	return parsedSettings.of(texts).Devices
 }
 
 const (

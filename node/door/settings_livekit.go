@@ -11,12 +11,9 @@ import (
 // LiveKitSettings name the LiveKit server that carries the audio and video of an app's calls.
 type LiveKitSettings struct{ URL, Key, Secret string }
 
-// ParseLiveKitSettings reads them without reading all settings.
-func ParseLiveKitSettings(texts map[string]string) (s LiveKitSettings) {
-	for _, o := range s.all() {
-		_ = o.parse(texts[o.Name]) // it sets nothing if it fails
-	}
-	return s
+// ParseLiveKitSettings returns that part of [ParseSettings].
+func ParseLiveKitSettings(texts map[string]string) LiveKitSettings {
+	return parsedSettings.of(texts).LiveKit
 }
 
 func (s *LiveKitSettings) all() []setting {

@@ -110,7 +110,7 @@ func (q *request) identifyByAppKey() error {
 		return err
 	}
 	// An unknown app takes the same way as a wrong key.
-	q.app, q.settings = app, q.door.settings.of(&app)
+	q.app, q.settings = app, door.ParseSettings(app.Settings)
 	key, sign := header("X-LC-Key", "X-AVOSCloud-Application-Key"), q.http.Header.Get("X-LC-Sign")
 	err = q.tryKeys(key+sign, func(keys auth.Keys) error {
 		q.role, q.actor = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Header(key) })

@@ -52,7 +52,6 @@ type handler struct {
 	host     Host
 	mux      *http.ServeMux
 	rates    *rates
-	settings *settingsCache
 	people   *people.People
 	bans     *userban.Checker
 	ends     *signingOut
@@ -68,7 +67,7 @@ type handler struct {
 // closing: nothing runs when no request does. Accounts has all but the time; servers leads to
 // those of the apps.
 func Handler(host Host, accounts people.Options, servers *upstream.Passage) http.Handler {
-	h := &handler{host: host, mux: http.NewServeMux(), rates: newRates(), settings: newSettingsCache(), classes: classes.New(host.Objects(), host.Millis)}
+	h := &handler{host: host, mux: http.NewServeMux(), rates: newRates(), classes: classes.New(host.Objects(), host.Millis)}
 	if accounts.Logger == nil {
 		accounts.Logger = slog.New(slog.DiscardHandler)
 	}

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 
+	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/mailpage"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/wire"
@@ -70,7 +71,7 @@ func openLink(q *request, page *mailpage.Page, code string) error {
 	if !known {
 		return people.ErrCode
 	}
-	q.app, q.settings = app, q.door.settings.of(&app)
+	q.app, q.settings = app, door.ParseSettings(app.Settings)
 	page.Chinese = q.settings.Users.Chinese()
 	purpose := people.ToVerify
 	if page.Kind == mailpage.Reset {

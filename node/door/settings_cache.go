@@ -1,0 +1,59 @@
+package door
+
+import (
+	"hash/maphash"
+	"maps"
+	"sync"
+)
+
+// maxCachedSettings is how many versions of settings are kept, of all apps. Beyond it, a new one replaces any other.
+const maxCachedSettings = 4096
+
+// settingsCache memoizes parsing, which takes hundreds of allocations. Its key is the texts themselves, so
+// a change takes effect at once, apps with equal settings share an entry, and nobody has to invalidate it.
+type settingsCache struct {
+	seed maphash.Seed
+
+	mu       sync.RWMutex
+	versions map[uint64]*cachedSettings
+}
+
+// cachedSettings are shared, and never changed.
+type cachedSettings struct {
+	texts  map[string]string
+	parsed Settings
+}
+
+var parsedSettings = newSettingsCache() //nolint:gochecknoglobals // it memoizes a pure function
+
+func newSettingsCache() *settingsCache {
+	return &settingsCache{seed: maphash.MakeSeed(), versions: map[uint64]*cachedSettings{}}
+}
+
+// of returns the parsed texts, which the caller must not change.
+func (c *settingsCache) of(texts map[string]string) *Settings {
+	var hash uint64
+	for name, text := range texts {
+		hash += maphash.Comparable(c.seed, [2]string{name, text})
+	}
+	c.mu.RLock()
+	s := c.versions[hash]
+	c.mu.RUnlock()
+	if s == nil || !maps.Equal(s.texts, texts) {
+		s = &cachedSettings{texts: maps.Clone(texts), parsed: parseSettings(texts)}
+		c.add(hash, s)
+	}
+	return &s.parsed
+}
+
+func (c *settingsCache) add(hash uint64, s *cachedSettings) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for old := range c.versions {
+		if len(c.versions) < maxCachedSettings {
+			break
+		}
+		delete(c.versions, old)
+	}
+	c.versions[hash] = s
+}
