@@ -15,7 +15,8 @@ import (
 // It is bounded in bytes, evicts the oldest values first, and is safe for concurrent use.
 //
 // Its memory lies outside of the Go heap, where the garbage collector would double it, and is
-// touched only as the cache fills.
+// touched only as the cache fills. Until it is nearly full, new values take the place of dropped and
+// outgrown ones. Otherwise short-lived rows, such as dirty marks, would fill it in time, whatever the data.
 type PackedCache struct {
 	stripes [packedStripes]packedStripe
 }
@@ -44,6 +45,10 @@ type packedStripe struct {
 	written uint64 // bytes, in all laps; a position is its lower half at the time
 	index   []byte // a power of two of buckets; it grows within its capacity
 	used    int    // ways
+
+	// holes has a list of unused records for each size. A link is a position plus one, and the first
+	// bytes of a hole link to the next.
+	holes map[int]uint32
 }
 
 // NewPackedCache returns an empty cache that grows to about so many bytes.
@@ -91,7 +96,7 @@ func (p *PackedCache) get(b []byte, key keyHash) ([]byte, bool) {
 	}
 	start := len(b)
 	b = append(b, record[recordHead:len(record)-int(record[10])]...)
-	if s.age(w) > len(s.log)/4*3 { // a value that is in use stays
+	if s.age(w) > s.oldAge() { // a value that is in use stays
 		s.append(w, key, b[start:], 0)
 	}
 	return b, true
@@ -107,6 +112,7 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	switch {
 	case !s.fits(value):
 		if record != nil {
+			s.release(w, record)
 			s.free(w)
 		}
 	case record == nil:
@@ -114,7 +120,8 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	case recordHead+len(value) <= len(record):
 		writeRecord(record, key, value)
 	default: // it will probably grow again
-		s.append(w, key, value, len(value)/4)
+		s.release(w, record)
+		s.append(w, key, value, min(len(value)/4, math.MaxUint8))
 	}
 	return replaced
 }
@@ -137,8 +144,37 @@ func (p *PackedCache) drop(key keyHash) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
 	if w, record := s.find(key); record != nil {
+		s.release(w, record)
 		s.free(w)
 	}
+}
+
+// oldAge is the age from which a value is about to be overwritten.
+func (s *packedStripe) oldAge() int { return len(s.log) / 4 * 3 }
+
+// reusesHoles reports whether no record is old yet. After that, a value in a hole would soon be evicted.
+func (s *packedStripe) reusesHoles() bool { return s.written <= uint64(s.oldAge()) }
+
+// release makes a way's record a hole. The way must be freed or set next.
+func (s *packedStripe) release(w way, record []byte) {
+	if !s.reusesHoles() {
+		return
+	}
+	if s.holes == nil {
+		s.holes = map[int]uint32{}
+	}
+	binary.LittleEndian.PutUint32(record, s.holes[len(record)])
+	s.holes[len(record)] = s.position(w) + 1
+}
+
+// takeHole returns the position of an unused record of a size, if there is one.
+func (s *packedStripe) takeHole(size int) (position uint32, ok bool) {
+	if !s.reusesHoles() || s.holes[size] == 0 {
+		return 0, false
+	}
+	position = s.holes[size] - 1
+	s.holes[size] = binary.LittleEndian.Uint32(s.log[position:])
+	return position, true
 }
 
 // way is where a tag lies in the index.
@@ -243,9 +279,14 @@ func (s *packedStripe) usedWays(end way) func(yield func(way) bool) {
 	}
 }
 
-// append writes a record at the end of the log, and points a way at it.
+// append writes a record into a hole or at the end of the log, and points a way at it.
 func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
 	size, at := recordHead+len(value)+spare, int(s.written%uint64(len(s.log)))
+	if hole, ok := s.takeHole(size); ok {
+		writeRecord(s.log[hole:][:size], key, value)
+		s.set(w, key.tag(), hole)
+		return
+	}
 	if at+size > len(s.log) {
 		s.written, at = s.written+uint64(len(s.log)-at), 0
 	}

@@ -139,3 +139,30 @@ func TestPackedCacheKeepsWhatFits(t *testing.T) {
 		t.Error("an unused value was not evicted")
 	}
 }
+
+// TestPackedCacheFollowsItsContent has values come, grow and go, while their number stays the same.
+func TestPackedCacheFollowsItsContent(t *testing.T) {
+	const keys = 5000
+	rng, p, hasher := rand.New(rand.NewPCG(1, 1)), NewPackedCache(64<<20), newKeyHasher()
+	model, settled := map[int][]byte{}, int64(0)
+	for step := range 300_000 {
+		n := rng.IntN(keys)
+		key := hasher.ofString(fmt.Sprint(n))
+		if got, _ := p.get(nil, key); !bytes.Equal(got, model[n]) {
+			t.Fatalf("step %d: %q, want %q", step, got, model[n])
+		}
+		if len(model[n]) >= 40 {
+			p.drop(key)
+			delete(model, n)
+		} else {
+			model[n] = fmt.Appendf(model[n], "%010d", step)
+			p.put(key, model[n])
+		}
+		if step == 150_000 {
+			settled = p.Bytes()
+		}
+	}
+	if got := p.Bytes(); got > settled*11/10 {
+		t.Errorf("%d bytes have become %d", settled, got)
+	}
+}
