@@ -148,8 +148,12 @@ func (s scatter[T]) runAll(ctx context.Context, groups [][]T) error {
 	errs, permits := make([]error, len(groups)), make(chan struct{}, parallel)
 	var running sync.WaitGroup
 	for i, group := range groups {
-		permits <- struct{}{}
+		if permits <- struct{}{}; i == len(groups)-1 { // the caller would only wait
+			errs[i] = s.run(ctx, i, group, 0)
+			break
+		}
 		running.Go(func() {
+			tasks.GrowStack()
 			errs[i] = s.run(ctx, i, group, 0)
 			<-permits
 		})
