@@ -77,7 +77,8 @@ func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, er
 }
 
 // list reads a page with all that it shows.
-func list(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
+func list(ctx context.Context, c Client, q *state.ChatListQuery, source faceSource) (*listing, error) {
+	q.Remarks = len(q.Named) == 0 && !q.Filter.Groups
 	l, err := choose(ctx, c, q)
 	if err != nil {
 		return nil, err
@@ -87,9 +88,7 @@ func list(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, erro
 			l.read = append(l.read, one)
 		}
 	}
-	err = readInFull(ctx, c, l.page, func(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
-		return readFaces(ctx, c, users)
-	})
+	err = readInFull(ctx, c, &l.rows, l.page, source)
 	l.page = slices.DeleteFunc(l.page, func(one *chat) bool { return one.isExcluded(q.Filter) })
 	sortChats(l.page)
 	return l, err
@@ -165,7 +164,7 @@ func (c Client) ListChats(ctx context.Context, req *pb.Request) (*pb.Response, e
 		}
 		q.Limit, q.Filter.Absent, q.Filter.Archived = 0, true, state.SwitchKeep
 	}
-	l, err := list(ctx, c, q)
+	l, err := list(ctx, c, q, c.readFaces)
 	if err != nil {
 		return nil, err
 	}

@@ -41,26 +41,33 @@ func readPreviews(ctx context.Context, c Client, chats []*chat, full bool) error
 // faceSource returns users' names and avatars.
 type faceSource func(context.Context, []wire.UserID) (map[wire.UserID]versionedFace, error)
 
-// readInFull reads all that a list shows of some chats.
-func readInFull(ctx context.Context, c Client, chats []*chat, source faceSource) error {
+// readInFull reads all that a list shows of some chats, beyond their rows.
+func readInFull(ctx context.Context, c Client, rows *state.ChatRows, chats []*chat, source faceSource) error {
 	if err := readPreviews(ctx, c, chats, true); err != nil {
 		return err
 	}
 	if err := addAccounts(ctx, c, chats); err != nil {
 		return err
 	}
+	if err := addRemarks(ctx, c, rows, chats); err != nil {
+		return err
+	}
+	return addFaces(ctx, chats, source)
+}
+
+func addRemarks(ctx context.Context, c Client, rows *state.ChatRows, chats []*chat) error {
 	direct, peers := directChats(chats)
-	if len(peers) == 0 {
+	if rows.HasRemarks || len(peers) == 0 {
+		for i, peer := range peers {
+			direct[i].remark = rows.Remarks[peer]
+		}
 		return nil
 	}
 	own, err := contacts(ctx, c, &state.ContactQuery{Named: peers})
-	if err != nil {
-		return err
-	}
 	for i := range own.Named {
 		direct[i].remark = own.Named[i].Remark
 	}
-	return addFaces(ctx, direct, source)
+	return err
 }
 
 func directChats(chats []*chat) (direct []*chat, peers []wire.UserID) {
@@ -84,7 +91,8 @@ func addFaces(ctx context.Context, chats []*chat, source faceSource) error {
 	return err
 }
 
-func readFaces(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
+// readFaces is a [faceSource].
+func (c Client) readFaces(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
 	faces := make(map[wire.UserID]versionedFace, len(users))
 	return faces, readPersons(ctx, c, users, func(p *state.Person) { faces[p.User] = versionedFace{p.Face, p.NextPulse} })
 }

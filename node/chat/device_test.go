@@ -23,6 +23,7 @@ type device struct {
 	chats    map[string]*pb.Chat
 	list     *pb.ChatsChanged // the last event
 	resets   int
+	people   []string // the names in the events about people
 	cursor   string // of the stream
 	gaps     int
 	messages map[wire.ConversationID][]wire.Seq
@@ -97,6 +98,12 @@ func (c connection) Push(frame []byte, _ bool) bool {
 		for _, m := range e.GetMessages() {
 			id := wire.ConversationID(m.GetConversation())
 			c.messages[id] = append(c.messages[id], wire.Seq(m.GetSeq()))
+		}
+		return true
+	}
+	if people := f.GetEvents().GetPeople(); people != nil {
+		for _, p := range people {
+			c.people = append(c.people, p.GetUser()+"="+p.GetProfile().GetName())
 		}
 		return true
 	}

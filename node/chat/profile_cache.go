@@ -1,6 +1,7 @@
 package chat
 
 import (
+	"context"
 	"slices"
 	"sync"
 
@@ -9,11 +10,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// profileCache keeps the names and avatars that a node's chat lists show current, with one subscription
-// for each user. An entry lasts while some list shows it. The zero value is empty.
+// manyWatchers is from how many on they are notified in a task, and not under the edge's lock.
+const manyWatchers = 64
+
+// profileCache follows users' profile feeds for all of a node's watches, with one subscription for each
+// user, and keeps their names and avatars current. An entry lasts while it has a watcher. The zero value is empty.
 type profileCache struct {
+	recent recentPersons
+
 	mu     sync.Mutex
+	host   Host // nil before the first watcher
 	byUser map[profileKey]*profile
+}
+
+// profileWatcher is told what the cache learns. It must not block.
+type profileWatcher interface {
+	profileChanged(user wire.UserID, e profileEvent)
+}
+
+// profileEvent is what the cache has learned of a user. The zero value is nothing.
+type profileEvent struct {
+	face    bool        // the name or the avatar may have changed
+	person  bool        // anything may have
+	granted wire.Offset // the subscription has begun, and this is the feed's next offset
 }
 
 type profileKey struct {
@@ -30,7 +49,7 @@ type versionedFace struct {
 type profile struct {
 	face     versionedFace
 	next     wire.Offset // of the feed, as far as the subscription knows; 0: it is not granted yet
-	watchers []*peerWatch
+	watchers []profileWatcher
 	waiting  []heldVersion // watchers who have nothing to compare with until the grant
 	sub      *subscription
 }
@@ -53,43 +72,60 @@ func (c *profileCache) get(key profileKey) (versionedFace, bool) {
 	return versionedFace{}, false
 }
 
-// change changes an entry, if there is one. If how returns true, its watchers compare what they show.
-func (c *profileCache) change(key profileKey, how func(*profile) bool) {
-	var watchers []*peerWatch
+// isAt reports whether a user's feed has some next offset, as far as the cache knows.
+func (c *profileCache) isAt(key profileKey, next wire.Offset) bool {
+	face, current := c.get(key)
+	return current && face.next == next
+}
+
+// change changes an entry, if there is one, and passes the event on to its watchers.
+func (c *profileCache) change(key profileKey, how func(*profile) profileEvent) {
+	var watchers []profileWatcher
+	var e profileEvent
 	c.mu.Lock()
-	if p := c.byUser[key]; p != nil && how(p) {
-		watchers = slices.Clone(p.watchers)
+	if p := c.byUser[key]; p != nil {
+		if e = how(p); e != (profileEvent{}) {
+			watchers = slices.Clone(p.watchers)
+		}
 	}
+	host := c.host
 	c.mu.Unlock()
+	if len(watchers) < manyWatchers {
+		notifyWatchers(watchers, key.user, e)
+		return
+	}
+	many, event := watchers, e // only these escape
+	host.Go(func(context.Context) { notifyWatchers(many, key.user, event) })
+}
+
+func notifyWatchers(watchers []profileWatcher, user wire.UserID, e profileEvent) {
 	for _, w := range watchers {
-		w.suspect(key.user)
+		w.profileChanged(user, e)
 	}
 }
 
-// put takes what a query or the feed has said.
+// put takes what a query has said.
 func (c *profileCache) put(key profileKey, face versionedFace) {
-	c.change(key, func(p *profile) (changed bool) {
+	c.change(key, func(p *profile) (e profileEvent) {
 		if face.next > p.face.next {
-			changed, p.face = p.face.next != 0 && p.face.Face != face.Face, face
+			e.face, p.face = p.face.next != 0 && p.face.Face != face.Face, face
 		}
-		return changed
+		return e
 	})
 }
 
-// watch adds a watcher, who has read face. It may be called again after an error.
-func (c *profileCache) watch(key profileKey, w *peerWatch, face versionedFace) error {
+// watch adds a new watcher, who may have read face. It reports whether the subscription is granted already.
+func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face versionedFace) (granted bool, _ error) {
 	c.mu.Lock()
 	p := c.byUser[key]
 	if p == nil {
 		if c.byUser == nil {
-			c.byUser = map[profileKey]*profile{}
+			c.byUser, c.host = map[profileKey]*profile{}, host
 		}
 		p = &profile{}
 		c.byUser[key] = p
 	}
-	if !slices.Contains(p.watchers, w) {
-		p.watchers = append(p.watchers, w)
-	}
+	p.watchers, granted = append(p.watchers, w), p.next != 0
 	var sub *subscription
 	if p.sub == nil {
 		sub = &subscription{onBatch: func(b *tail.Batch) { c.fed(key, b) }, onBehind: func(upto wire.Offset) { c.reach(key, upto) }}
@@ -97,16 +133,18 @@ func (c *profileCache) watch(key profileKey, w *peerWatch, face versionedFace) e
 	}
 	c.mu.Unlock()
 	if c.put(key, face); sub == nil {
-		return nil
+		return granted, nil
 	}
-	app := Client{Host: w.worker.Host} // the subscription is shared, so it belongs to no user
-	_, err := app.subscribe(w.worker.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.granted(key, at) })
+	app := Client{Host: host} // the subscription is shared, so it belongs to no user
+	app.App = key.app
+	_, err := app.subscribe(app.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.granted(key, at) })
 	if err != nil {
 		c.mu.Lock()
-		defer c.mu.Unlock()
 		p.sub, p.face = nil, versionedFace{}
+		c.mu.Unlock()
+		c.unwatch(key, w)
 	}
-	return err
+	return false, err
 }
 
 // compareAtGrant has a watcher's version compared with the face that the subscription's grant brings.
@@ -126,14 +164,15 @@ func (c *profileCache) compareAtGrant(key profileKey, held heldVersion) bool {
 func (c *profileCache) granted(key profileKey, at tail.Started) (missed bool) {
 	var waiting []heldVersion
 	var face state.Face
-	c.change(key, func(p *profile) (changed bool) {
-		if p.next = at.Last + 1; at.Face != nil && p.next > p.face.next { // an earlier release sends none
-			changed = p.face.next != 0 && p.face.Face != *at.Face
+	c.change(key, func(p *profile) (e profileEvent) {
+		e.granted = at.Last + 1
+		if p.next = e.granted; at.Face != nil && p.next > p.face.next { // an earlier release sends none
+			e.face = p.face.next != 0 && p.face.Face != *at.Face
 			p.face = versionedFace{*at.Face, p.next}
 		}
 		waiting, p.waiting = p.waiting, nil
 		face, missed = p.face.Face, p.face.next != p.next
-		return changed
+		return e
 	})
 	for _, held := range waiting {
 		if !missed && held.version != peerVersion(key.user, face, "") {
@@ -145,33 +184,32 @@ func (c *profileCache) granted(key profileKey, at tail.Started) (missed bool) {
 
 // reach records where a user's feed ends.
 func (c *profileCache) reach(key profileKey, last wire.Offset) {
-	c.change(key, func(p *profile) bool {
+	c.change(key, func(p *profile) profileEvent {
 		p.next = last + 1
-		return false
+		return profileEvent{}
 	})
 }
 
-// fed takes a batch of a user's feed. Most entries are about presence, and wake nobody.
+// fed takes a batch of a user's feed. Most entries are about presence, and wake no chat list.
 func (c *profileCache) fed(key profileKey, b *tail.Batch) {
-	c.change(key, func(p *profile) bool {
+	c.change(key, func(p *profile) profileEvent {
 		was := p.face
-		if p.face = (versionedFace{}); b == nil || len(b.Entries) == 0 {
-			return true
+		if p.face = (versionedFace{}); b != nil && len(b.Entries) > 0 {
+			p.next = b.Upto + 1
+			if face := b.Entries[len(b.Entries)-1].Face; face != nil {
+				p.face = versionedFace{*face, p.next}
+			}
 		}
-		if p.next = b.Upto + 1; b.Entries[len(b.Entries)-1].Face == nil {
-			return true
-		}
-		p.face = versionedFace{*b.Entries[len(b.Entries)-1].Face, p.next}
-		return was.next == 0 || was.Face != p.face.Face
+		return profileEvent{person: true, face: p.face.next == 0 || was.next == 0 || was.Face != p.face.Face}
 	})
 }
 
-func (c *profileCache) unwatch(key profileKey, w *peerWatch) {
+func (c *profileCache) unwatch(key profileKey, w profileWatcher) {
 	var unused *subscription
 	c.mu.Lock()
 	if p := c.byUser[key]; p != nil {
 		p.waiting = slices.DeleteFunc(p.waiting, func(held heldVersion) bool { return held.watcher == w })
-		if p.watchers = slices.DeleteFunc(p.watchers, func(other *peerWatch) bool { return other == w }); len(p.watchers) == 0 {
+		if p.watchers = slices.DeleteFunc(p.watchers, func(other profileWatcher) bool { return other == w }); len(p.watchers) == 0 {
 			unused = p.sub
 			delete(c.byUser, key)
 		}

@@ -47,8 +47,6 @@ func (c Client) feed(user wire.UserID, which state.ChangeFeed) tail.Request {
 	return tail.Request{Log: state.LogKey{App: c.App, User: user, Pulse: which}, FromEnd: true}
 }
 
-func always(tail.Started) bool { return true }
-
 // isOpen reports whether there is a subscription that has not ended. That of a conversation ends
 // with the membership. That of a change feed never does: it is not refused, and begins at the end.
 func (s *subscription) isOpen() bool { return s != nil && !s.ended.Load() }

@@ -41,7 +41,7 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 		return named(req.ChatName(), w.replaceStreamLocked(c, session, to, req.GetWatchMessages()))
 	case r == nil:
 		if w.people[session] == nil {
-			w.people[session] = newPeopleWatch(c, to, w.steps)
+			w.people[session] = newPeopleWatch(c, to, w.steps, &w.profiles)
 		}
 		return named(req.ChatName(), w.people[session].change(req.GetWatchPeople()))
 	case r.GetStop() && had != nil:

@@ -51,7 +51,7 @@ type chatWatch struct {
 
 func newChatWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *chatWatch {
 	w := &chatWatch{stale: map[wire.ConversationID]bool{}}
-	w.peers = peerWatch{worker: &w.worker, cache: profiles, shown: map[wire.UserID]uint32{}}
+	w.peers = peerWatch{worker: &w.worker, cache: profiles, shown: map[wire.UserID]shownPeer{}}
 	w.warm = warmChats{worker: &w.worker, following: map[wire.ConversationID]*warmChat{}}
 	w.Client, w.to, w.steps, w.step = c, to, steps, w.takeStep
 	w.interval, w.burst = gatherFor, listBurst
@@ -87,6 +87,7 @@ func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 	events, missed := w.queue.take()
 	if w.request = nil; request != nil {
 		w.limit = limitOf(request.GetLimit(), defaultChats)
+		w.peers.window = max(w.limit, defaultChats)
 		w.filter.Archived, _ = archivedOf(request.GetArchive()) // it was checked
 		w.sent, _ = w.decodeCursor(w.cursorKind(), request.GetResume())
 		for user, version := range request.GetPeers() {

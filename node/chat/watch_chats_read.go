@@ -14,7 +14,7 @@ import (
 // reset sends the first page, with which the client starts anew.
 func (w *chatWatch) reset(ctx context.Context) error {
 	w.sent = cursor{}
-	l, err := list(ctx, w.Client, &state.ChatListQuery{Filter: w.filter, Limit: w.limit})
+	l, err := list(ctx, w.Client, &state.ChatListQuery{Filter: w.filter, Limit: w.limit}, w.peers.firstFaces)
 	if err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (w *chatWatch) resume(ctx context.Context, granted string) error {
 	}
 	enlistUnsettled(w.Client, unstored)
 	changed := w.sent.missing(&rows, unstored)
-	if err := readInFull(ctx, w.Client, changed, w.peers.faces); err != nil {
+	if err := readInFull(ctx, w.Client, &rows, changed, w.peers.faces); err != nil {
 		return err
 	}
 	w.startFrom(&rows, slices.Concat(unstored, changed))
@@ -120,7 +120,7 @@ func (w *chatWatch) readStale(ctx context.Context, others []*chat) error {
 	if rows.Version.Epoch != w.version.Epoch || w.needsReset() {
 		return w.reset(ctx)
 	}
-	if err := readInFull(ctx, w.Client, read, w.peers.faces); err != nil {
+	if err := readInFull(ctx, w.Client, &rows, read, w.peers.faces); err != nil {
 		return err
 	}
 	enlistUnsettled(w.Client, read)

@@ -58,7 +58,7 @@ func TestSmallChatsNeedNoQueries(t *testing.T) {
 		id, d := h.befriend("ann"), h.device()
 		cool()
 		d.watchList()
-		d.expect("the first page", 4) // the list, the conversation, the remark and the profile
+		d.expect("the first page", 3) // the list, the conversation and the profile
 		d.watchMessages()
 		d.expect("opening the first stream", 3)
 		_, subscriptions := h.edge.Follows()
@@ -207,6 +207,6 @@ func TestWatchSeesARenameBeforeItsSubscription(t *testing.T) {
 		}
 		d := h.device()
 		d.watchList()
-		d.expect("a read, the remark and a read without the profile", 4+1+3)
+		d.expect("a read, the remark and a read without the profile", 3+1+3)
 	})
 }

@@ -10,7 +10,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
@@ -18,8 +17,11 @@ import (
 
 // peopleWatch follows users' profile feeds. It sends only what has changed for its user, so that it does not
 // reveal hidden presence.
+//
+// It reads a new user at once, and again if the grant of their feed shows another offset than the read did.
 type peopleWatch struct {
 	worker
+	profiles *profileCache
 
 	// Guarded by the worker's lock.
 	asked   map[wire.UserID]bool
@@ -36,16 +38,44 @@ type peopleWatch struct {
 }
 
 type watched struct {
-	*subscription
+	watch *peopleWatch
 	told  uint64 // a hash of what was
 	named bool   // else they are watched as a friend
+
+	// The next offsets of their feed, as of the last read and of the grant. Guarded by the worker's lock.
+	wasRead       bool
+	read, granted wire.Offset // granted is 0 before the grant, and once the two were compared
 }
 
-func newPeopleWatch(c Client, to Pusher, steps *stepLimit) *peopleWatch {
-	w := &peopleWatch{asked: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
+// profileChanged implements [profileWatcher]. The grant of the user's own feed also has their friends listed again.
+func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
+	switch {
+	case e.person, e.granted != 0 && user == one.watch.User:
+		one.watch.markStale(user)
+	case e.granted != 0:
+		one.compare(user, func() { one.granted = e.granted })
+	}
+}
+
+// compare records one of the offsets, and has the user read again if both are known and differ.
+func (one *watched) compare(user wire.UserID, record func()) {
+	one.watch.mu.Lock()
+	record()
+	missed := one.wasRead && one.granted != 0 && one.granted != one.read
+	if one.wasRead {
+		one.granted = 0
+	}
+	one.watch.mu.Unlock()
+	if missed {
+		one.watch.markStale(user)
+	}
+}
+
+func newPeopleWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *peopleWatch {
+	w := &peopleWatch{profiles: profiles, asked: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
 	w.Client, w.to, w.steps = c, to, steps
 	w.step = func(ctx context.Context) error { return w.query(ctx, w.takeStep) }
-	w.interval, w.burst = gatherFor, 2 // a new user takes one step to subscribe, and one to read
+	w.interval, w.burst = gatherFor, 2 // a grant may add a step
 	w.dropped, w.widest = map[wire.UserID]bool{}, c.Host.Settings(c.App).Presence
 	w.leave = func() { w.keep(nil, false) }
 	return w
@@ -83,6 +113,16 @@ func (w *peopleWatch) change(r *pb.WatchPeople) (err error) {
 	return err
 }
 
+func (w *peopleWatch) key(user wire.UserID) profileKey { return profileKey{w.App, user} }
+
+func (w *peopleWatch) markStale(user wire.UserID) { w.notify(func() { addStale(w.stale, user) }) }
+
+func addStale(stale map[wire.UserID]bool, user wire.UserID) {
+	if !stale[user] {
+		stale[user] = false
+	}
+}
+
 // checkAudience has everybody read again if the app has changed who sees presence.
 func (w *peopleWatch) checkAudience() {
 	now := w.Host.Settings(w.App).Presence
@@ -106,7 +146,7 @@ func (w *peopleWatch) takeStep(ctx context.Context) error {
 	w.mu.Unlock()
 	var err error
 	if _, own := stale[w.User]; changed || own && friends { // the user's own feed reports each change of a contact
-		err = w.arrange(ctx, maps.Clone(asked), friends)
+		err = w.arrange(ctx, maps.Clone(asked), friends, stale)
 	}
 	if err == nil {
 		err = w.tellDropped(ctx, report)
@@ -125,8 +165,11 @@ func (w *peopleWatch) takeStep(ctx context.Context) error {
 	return err
 }
 
-// arrange follows those who are wanted: with true, by name. Each is read once that is granted.
-func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, friends bool) error {
+// arrange follows those who are wanted: with true, by name. It adds the new ones to stale.
+func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, friends bool, stale map[wire.UserID]bool) error {
+	if err := w.follow(w.User, stale); err != nil { // first, so that no change of the contacts is missed
+		return err
+	}
 	if wanted[w.User] = true; friends {
 		own, err := contacts(ctx, w.Client, &state.ContactQuery{Relation: state.RelationFriend, Brief: true, Paging: state.Paging{Limit: math.MaxInt}})
 		if err != nil {
@@ -141,22 +184,26 @@ func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, 
 	w.keep(wanted, friends)
 	for _, user := range slices.Sorted(maps.Keys(wanted)) {
 		delete(w.dropped, user)
-		if one := w.watched[user]; one != nil {
-			one.named = wanted[user]
-			continue
-		}
-		changed := func(*tail.Batch) {
-			w.notify(func() {
-				if !w.stale[user] {
-					w.stale[user] = false
-				}
-			})
-		}
-		sub, err := w.subscribe(w.feed(user, state.FeedProfile), &subscription{onBatch: changed}, always)
-		if err != nil {
+		if err := w.follow(user, stale); err != nil {
 			return err
 		}
-		w.watched[user] = &watched{subscription: sub, named: wanted[user]}
+		w.watched[user].named = wanted[user]
+	}
+	return nil
+}
+
+// follow adds a user, unless they are watched. The session's own user is read once their feed is granted.
+func (w *peopleWatch) follow(user wire.UserID, stale map[wire.UserID]bool) error {
+	if w.watched[user] != nil {
+		return nil
+	}
+	one := &watched{watch: w}
+	granted, err := w.profiles.watch(w.Host, w.key(user), one, versionedFace{})
+	if err != nil {
+		return err
+	}
+	if w.watched[user] = one; granted || user != w.User {
+		addStale(stale, user)
 	}
 	return nil
 }
@@ -165,7 +212,7 @@ func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, 
 func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	for user, one := range w.watched {
 		if _, ok := wanted[user]; !ok {
-			one.close()
+			w.profiles.unwatch(w.key(user), one)
 			delete(w.watched, user)
 			w.dropped[user] = friends && !one.named
 		}
@@ -199,13 +246,14 @@ func (w *peopleWatch) tellDropped(ctx context.Context, all bool) error {
 func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) error {
 	users := slices.DeleteFunc(slices.Sorted(maps.Keys(stale)), func(user wire.UserID) bool { return w.watched[user] == nil })
 	for part := range slices.Chunk(users, protocol.MaxIDs) {
-		found, err := persons(ctx, w.Client, part)
+		found, err := w.read(ctx, part)
 		if err != nil {
 			return err
 		}
 		out := &pb.Events{}
-		for _, user := range part {
-			if stale[user] || hashOf(found[user]) != w.watched[user].told {
+		hashes := make([]uint64, len(part))
+		for i, user := range part {
+			if hashes[i] = hashOf(found[user]); stale[user] || hashes[i] != w.watched[user].told {
 				out.People = append(out.People, found[user])
 			}
 		}
@@ -214,12 +262,36 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 				return err
 			}
 		}
-		for _, user := range part {
-			w.watched[user].told = hashOf(found[user])
+		for i, user := range part {
+			w.watched[user].told = hashes[i]
 			delete(stale, user)
 		}
 	}
 	return nil
+}
+
+// read returns watched users. A new one needs no query if the chat list has just read them, and their feed
+// is not known to have moved since.
+func (w *peopleWatch) read(ctx context.Context, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+	found := make(map[wire.UserID]*pb.Person, len(users))
+	take := func(p *state.Person) {
+		one := w.watched[p.User]
+		found[p.User] = showPerson(p, w.User)
+		one.compare(p.User, func() { one.wasRead, one.read = true, p.NextPulse })
+	}
+	var missing []wire.UserID
+	recent := w.profiles.recent.of(w.key(w.User), w.Host.Settings(w.App).Presence)
+	for _, user := range users {
+		if p := recent[user]; p != nil && !w.watched[user].wasRead && w.profiles.isAt(w.key(user), p.NextPulse) {
+			take(p)
+		} else {
+			missing = append(missing, user)
+		}
+	}
+	if len(missing) == 0 {
+		return found, nil
+	}
+	return found, readPersons(ctx, w.Client, missing, take)
 }
 
 func hashOf(p *pb.Person) uint64 {

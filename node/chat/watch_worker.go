@@ -8,6 +8,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -103,6 +104,7 @@ func (w *worker) nextPause() time.Duration {
 // query runs the part of a step that reads from shards, within the node's limit and the step's timeout.
 func (w *worker) query(ctx context.Context, read func(context.Context) error) error {
 	if w.release == nil {
+		tasks.GrowStack()
 		w.release = w.steps.acquire(ctx, w)
 		w.counted, w.deadline = true, time.Now().Add(stepTimeout)
 	}

@@ -54,6 +54,8 @@ type ChatListQuery struct {
 	InboxOnly bool `json:",omitempty"`
 	// Recent lets the chats with a message in the last 10 s pass Filter.Unread, since an update may have been lost.
 	Recent bool `json:",omitempty"`
+	// Remarks asks for [ChatRows.Remarks].
+	Remarks bool `json:",omitempty"`
 }
 
 // ListVersion identifies a state of a user's stored chat list.
@@ -79,6 +81,11 @@ type ChatRows struct {
 	Edited  []ChatRow `json:",omitempty"` // all others
 
 	Inbox InboxPage `json:",omitzero"`
+
+	// Remarks has all the user's remarks if HasRemarks is set, which saves a query of the contacts. It is
+	// not set for a user with many contacts, nor by an earlier release.
+	Remarks    map[wire.UserID]string `json:",omitempty"`
+	HasRemarks bool                   `json:",omitempty"`
 }
 
 // List reads a user's chats. pending has the revisions of recent [ChatUpdate]s for the user.
@@ -113,8 +120,28 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	out.Settled = settled(v, sc, q, func(c *ChatRow) bool {
 		return c.Revision >= pending[c.Conversation] && q.wants(c, &out.Labels, v.Now())
 	})
-	out.findChanges(v, d, q.Since)
+	if out.findChanges(v, d, q.Since); q.Remarks {
+		out.readRemarks(v, sc)
+	}
 	return out, v.Close()
+}
+
+// maxRemarkScan is how many contacts cost about half as much to scan as a query does.
+const maxRemarkScan = 64
+
+func (out *ChatRows) readRemarks(v *kernel.View, s kernel.Scope) {
+	remarks, scanned := map[wire.UserID]string{}, 0
+	var c Contact
+	scanAfter(v, listKey(s, listContact, ""), "", func(other wire.UserID, value []byte) bool {
+		if c = (Contact{}); readRow(v, value, &c) && c.Remark != "" {
+			remarks[other] = c.Remark
+		}
+		scanned++
+		return scanned <= maxRemarkScan
+	})
+	if out.HasRemarks = scanned <= maxRemarkScan; out.HasRemarks && len(remarks) > 0 {
+		out.Remarks = remarks
+	}
 }
 
 func (q *ChatListQuery) wants(c *ChatRow, labels *Labels, now int64) bool {
