@@ -163,7 +163,7 @@ func Shown(texts map[string]string) map[string]string {
 // ParseSettings reads the settings of an app. What is wrong has its default: a
 // door must open, also with settings that a newer node has let in. They are
 // checked when they are set, see [CheckSettings]. Each version is parsed once, so a request may call it.
-func ParseSettings(texts map[string]string) Settings { return *parsedSettings.of(texts) }
+func ParseSettings(texts map[string]string) Settings { return parsedSettings.of(texts).all }
 
 func parseSettings(texts map[string]string) Settings {
 	var s Settings

@@ -21,7 +21,8 @@ type settingsCache struct {
 // cachedSettings are shared, and never changed.
 type cachedSettings struct {
 	texts  map[string]string
-	parsed Settings
+	all Settings
+	chats ChatSettings
 }
 
 var parsedSettings = newSettingsCache() //nolint:gochecknoglobals // it memoizes a pure function
@@ -31,7 +32,7 @@ func newSettingsCache() *settingsCache {
 }
 
 // of returns the parsed texts, which the caller must not change.
-func (c *settingsCache) of(texts map[string]string) *Settings {
+func (c *settingsCache) of(texts map[string]string) *cachedSettings {
 	var hash uint64
 	for name, text := range texts {
 		hash += maphash.Comparable(c.seed, [2]string{name, text})
@@ -40,10 +41,10 @@ func (c *settingsCache) of(texts map[string]string) *Settings {
 	s := c.versions[hash]
 	c.mu.RUnlock()
 	if s == nil || !maps.Equal(s.texts, texts) {
-		s = &cachedSettings{texts: maps.Clone(texts), parsed: parseSettings(texts)}
+		s = &cachedSettings{texts: maps.Clone(texts), all: parseSettings(texts), chats: parseChatSettings(texts)}
 		c.add(hash, s)
 	}
-	return &s.parsed
+	return s
 }
 
 func (c *settingsCache) add(hash uint64, s *cachedSettings) {

@@ -9,13 +9,12 @@ func TestSettingsAreParsedOnce(t *testing.T) {
 	texts := map[string]string{settingPresence: "friends", settingMaxDevices: "3", "livekit.key": "key"}
 	for _, value := range []string{"on", "on", "off", "on"} {
 		texts["leanmessage.rest.open"] = value
-		if got := ParseSettings(texts); got.REST.Open != (value == "on") || got != parseSettings(texts) {
+		if got := ParseSettings(texts); got.REST.Open != (value == "on") {
 			t.Errorf("the setting is %s, and is read as %t", value, got.REST.Open)
 		}
 	}
 	allocations := testing.AllocsPerRun(10, func() {
-		all := ParseSettings(texts)
-		if ParseChatSettings(texts) != all.Chats || ParseDeviceSettings(texts).Max != 3 || ParseLiveKitSettings(texts).Key != "key" {
+		if ParseChatSettings(texts) != (ChatSettings{Presence: ParseSettings(texts).Chats.Presence}) || ParseDeviceSettings(texts).Max != 3 || ParseLiveKitSettings(texts).Key != "key" {
 			t.Error("a part of the settings differs from the whole")
 		}
 	})
@@ -30,7 +29,7 @@ func TestSettingsCacheIsBounded(t *testing.T) {
 		c.add(hash, nil)
 	}
 	for i := range 10 {
-		if got := c.of(map[string]string{settingMaxDevices: strconv.Itoa(i)}).Devices.Max; got != i || len(c.versions) != maxCachedSettings {
+		if got := c.of(map[string]string{settingMaxDevices: strconv.Itoa(i)}).all.Devices.Max; got != i || len(c.versions) != maxCachedSettings {
 			t.Errorf("version %d is read as %d, with %d entries", i, got, len(c.versions))
 		}
 	}

@@ -30,13 +30,23 @@ const SettingAnnounced = "chats.announced"
 
 const onlyUnblocked = "unblocked"
 
-// ParseChatSettings reads them without reading all settings.
+// ParseChatSettings reads them without copying all settings.
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
 	s.Announced = texts[SettingAnnounced] != ""
 	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) == 0 {
 		return s
 	}
-	return parsedSettings.of(texts).Chats
+	return parsedSettings.of(texts).chats
+}
+
+// parseChatSettings applies no defaults, so that RecallMillis is nil unless it is set.
+func parseChatSettings(texts map[string]string) (s ChatSettings) {
+	for _, o := range s.all() {
+		if text, ok := texts[o.Name]; ok {
+			_ = o.parse(text) // it sets nothing if it fails
+		}
+	}
+	return s
 }
 
 func (s *ChatSettings) all() []setting {

@@ -31,7 +31,7 @@ func (s *DeviceSettings) MaxOn(platform string) int {
 
 // ParseDeviceSettings returns that part of [ParseSettings].
 func ParseDeviceSettings(texts map[string]string) DeviceSettings {
-	return parsedSettings.of(texts).Devices
+	return parsedSettings.of(texts).all.Devices
 }
 
 const (

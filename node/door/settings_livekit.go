@@ -13,7 +13,7 @@ type LiveKitSettings struct{ URL, Key, Secret string }
 
 // ParseLiveKitSettings returns that part of [ParseSettings].
 func ParseLiveKitSettings(texts map[string]string) LiveKitSettings {
-	return parsedSettings.of(texts).LiveKit
+	return parsedSettings.of(texts).all.LiveKit
 }
 
 func (s *LiveKitSettings) all() []setting {
