@@ -126,3 +126,15 @@ func BenchmarkReadMark(b *testing.B) {
 		})
 	}
 }
+
+func TestMarksAreBounded(t *testing.T) {
+	var m marks
+	for user := range uint32(2 * maxMarked) {
+		if m.add(user); !m.has(user) || !m.has(user/2) {
+			t.Fatalf("user %d or an earlier one is missing", user)
+		}
+	}
+	if len(m.slots) > 0 {
+		t.Errorf("%d slots are kept", len(m.slots))
+	}
+}
