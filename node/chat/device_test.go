@@ -24,7 +24,7 @@ type device struct {
 	list     *pb.ChatsChanged // the last event
 	resets   int
 	people   []string // the names in the events about people
-	cursor   string // of the stream
+	cursor   string   // of the stream
 	gaps     int
 	messages map[wire.ConversationID][]wire.Seq
 }

@@ -136,6 +136,7 @@ func TestRemarksComeWithTheList(t *testing.T) {
 				h.befriend(wire.UserID(fmt.Sprint("peer", 100+n)))
 			}
 			last := wire.UserID(fmt.Sprint("peer", 99+c.contacts))
+			cool()
 			h.do("tom", &state.SetFriend{User: "tom", Other: last, Remark: new("Boss")})
 			cool()
 			h.takeQueries()

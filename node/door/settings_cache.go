@@ -20,8 +20,8 @@ type settingsCache struct {
 
 // cachedSettings are shared, and never changed.
 type cachedSettings struct {
-	texts  map[string]string
-	all Settings
+	texts map[string]string
+	all   Settings
 	chats ChatSettings
 }
 

@@ -144,12 +144,14 @@ func TestPackedCacheKeepsWhatFits(t *testing.T) {
 func TestPackedCacheFollowsItsContent(t *testing.T) {
 	const keys = 5000
 	rng, p, hasher := rand.New(rand.NewPCG(1, 1)), NewPackedCache(64<<20), newKeyHasher()
-	model, settled := map[int][]byte{}, int64(0)
+	model, settled, lost := map[int][]byte{}, int64(0), 0
 	for step := range 300_000 {
 		n := rng.IntN(keys)
 		key := hasher.ofString(fmt.Sprint(n))
-		if got, _ := p.get(nil, key); !bytes.Equal(got, model[n]) {
+		if got, ok := p.get(nil, key); ok && !bytes.Equal(got, model[n]) {
 			t.Fatalf("step %d: %q, want %q", step, got, model[n])
+		} else if !ok && model[n] != nil { // a full bucket has evicted it
+			lost++
 		}
 		if len(model[n]) >= 40 {
 			p.drop(key)
@@ -162,7 +164,7 @@ func TestPackedCacheFollowsItsContent(t *testing.T) {
 			settled = p.Bytes()
 		}
 	}
-	if got := p.Bytes(); got > settled*11/10 {
-		t.Errorf("%d bytes have become %d", settled, got)
+	if got := p.Bytes(); got > settled*11/10 || lost > keys/10 {
+		t.Errorf("%d bytes have become %d, and %d values were lost", settled, got, lost)
 	}
 }

@@ -19324,7 +19324,8 @@ func (x *ChatPage) GetTotals() *Totals {
 // After a burst of five, events are throttled to five a second. In a large group, the member count and the last
 // message's reactions follow within 10 ms per member, and at most about a minute. Above 32 members, the counts of
 // threads and topics take that long plus a second, except for a reply outside a topic that names the user. A community
-// whose chat the user has deleted has no counts until it returns.
+// whose chat the user has deleted has no counts until it returns. The title and avatar of a direct chat follow within
+// 10 minutes if it is below the first page, and the session has not read it with ListChats.
 type WatchChats struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Limit uint32                 `protobuf:"varint,1,opt,name=limit,proto3" json:"limit,omitempty"` // of the page in a reset

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/operatorkey"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
