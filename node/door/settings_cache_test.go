@@ -6,7 +6,7 @@ import (
 )
 
 func TestSettingsAreParsedOnce(t *testing.T) {
-	texts := map[string]string{settingPresence: "friends", settingMaxDevices: "3", "livekit.key": "key"}
+	texts := map[string]string{settingPresence: "friends", settingMaxDevices: "3", "livekit.key": "key", SettingAnnounced: "on"}
 	for _, value := range []string{"on", "on", "off", "on"} {
 		texts["leanmessage.rest.open"] = value
 		if got := ParseSettings(texts); got.REST.Open != (value == "on") {
@@ -14,7 +14,7 @@ func TestSettingsAreParsedOnce(t *testing.T) {
 		}
 	}
 	allocations := testing.AllocsPerRun(10, func() {
-		if ParseChatSettings(texts) != (ChatSettings{Presence: ParseSettings(texts).Chats.Presence}) || ParseDeviceSettings(texts).Max != 3 || ParseLiveKitSettings(texts).Key != "key" {
+		if ParseChatSettings(texts) != (ChatSettings{Presence: ParseSettings(texts).Chats.Presence, Announced: true}) || ParseDeviceSettings(texts).Max != 3 || ParseLiveKitSettings(texts).Key != "key" {
 			t.Error("a part of the settings differs from the whole")
 		}
 	})

@@ -32,11 +32,11 @@ const onlyUnblocked = "unblocked"
 
 // ParseChatSettings reads them without copying all settings.
 func ParseChatSettings(texts map[string]string) (s ChatSettings) {
-	s.Announced = texts[SettingAnnounced] != ""
-	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) == 0 {
-		return s
+	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) > 0 {
+		s = parsedSettings.of(texts).chats
 	}
-	return parsedSettings.of(texts).chats
+	s.Announced = texts[SettingAnnounced] != ""
+	return s
 }
 
 // parseChatSettings applies no defaults, so that RecallMillis is nil unless it is set.
