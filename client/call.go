@@ -20,6 +20,7 @@ type call struct {
 	order   uint64 // its place among all calls of the client
 
 	once    bool      // never written twice: a transient message
+	noWait  bool      // fails where it would wait for slow mode or a rate limit
 	bound   bool      // belongs to the session it was written to, and is forgotten with it
 	place   bool      // holds a place of the link's gate
 	over    bool      // answered or given up

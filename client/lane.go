@@ -26,6 +26,7 @@ type lane struct {
 
 	flight    int     // written to the session and not answered
 	holding   bool    // one was refused for now: nothing is written until flight is 0 and a pause is over, and then a probe
+	limited   bool    // the last refusal was by slow mode or a rate limit
 	scheduled bool    // the pause has begun
 	probe     *call   // the one that is written while the lane holds; nil: none
 	held      []*call // refused, or behind one that was

@@ -85,6 +85,7 @@ type command struct {
 	numbered bool   // it changes something, and has a number
 	token    *Token // gets the command's token, or has it already; may be nil
 	once     bool
+	noWait   bool // see [Draft.NoWait]
 }
 
 // do sends a request and waits for its answer.
@@ -118,7 +119,7 @@ func (l *link) start(ctx context.Context, cmd command, done func(*pb.Response, e
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("%s: %w", cmd.op, context.Cause(ctx))
 	}
-	c := &call{payload: cmd.payload, once: cmd.once, done: done}
+	c := &call{payload: cmd.payload, once: cmd.once, noWait: cmd.noWait, done: done}
 	if cmd.token != nil && cmd.token.N > 0 {
 		if cmd.token.Instance != l.instance {
 			return nil, wire.Errorf(wire.CodeInvalid, cmd.op, "the token is another client's")
@@ -167,6 +168,10 @@ func (l *link) admitLocked(ctx context.Context, c *call, cmd command) error {
 	}
 	if cmd.numbered {
 		c.lane = l.laneLocked(cmd.lane)
+		if c.noWait && c.lane.holding && c.lane.limited {
+			const text = "an earlier command waits for slow mode or a rate limit"
+			return &wire.Error{Code: wire.CodeLimit, Op: cmd.op, Text: text, RetryAfter: max(time.Until(c.lane.notBefore), time.Millisecond)}
+		}
 		if err := l.enterLocked(ctx, &c.lane.gate, cmd.op); err != nil {
 			return err
 		}
@@ -320,7 +325,7 @@ func (l *link) answer(s *session, resp *pb.Response) {
 	now := time.Now()
 	refusal := resp.GetError()
 	err := errorOf(refusal)
-	if err != nil && !c.once && !c.bound && mayRetry(refusal) {
+	if err != nil && c.mayRetry(refusal) {
 		l.refusedLocked(c, err, err.RetryAfter)
 		l.slowDownLocked(c, err, now)
 		l.leaveIfSickLocked(s, err, now)
@@ -376,9 +381,9 @@ func (l *link) leaveIfSickLocked(s *session, refusal *wire.Error, now time.Time)
 // client looks for another.
 const sickAfter = 3 * time.Second
 
-func mayRetry(e *pb.Error) bool {
+func (c *call) mayRetry(e *pb.Error) bool {
 	code := wire.Code(e.GetCode())
-	return code.Retryable() || code == wire.CodeLimit && e.GetRetryAfterMillis() > 0
+	return !c.once && !c.bound && (code.Retryable() || code == wire.CodeLimit && e.GetRetryAfterMillis() > 0 && !c.noWait)
 }
 
 // refusedLocked keeps a call that was refused for now. A command holds back
@@ -395,7 +400,7 @@ func (l *link) refusedLocked(c *call, err *wire.Error, after time.Duration) {
 		c.lane.holding, c.lane.probe = true, nil
 		c.lane.refusals++
 	}
-	c.lane.held = append(c.lane.held, c)
+	c.lane.held, c.lane.limited = append(c.lane.held, c), err.Code == wire.CodeLimit
 	if due := time.Now().Add(after); due.After(c.lane.notBefore) {
 		c.lane.notBefore = due
 	}

@@ -47,6 +47,10 @@ type Draft struct {
 	// theirs with it into this conversation is the first one again, from any client.
 	ClientID string
 
+	// NoWait makes the send fail with wire.CodeLimit where it would wait for slow mode or a rate limit.
+	// The error's RetryAfter says for how long.
+	NoWait bool
+
 	Custom   []byte         // the app's, at most 2 KiB; in an edit, nil leaves it as it is
 	ReplyTo  wire.MessageID // a message that the user can read
 	Quote    string         // a part of its text, at most 512 bytes
@@ -64,6 +68,10 @@ type Sent struct {
 	Seq    wire.Seq
 	Offset wire.Offset
 	Time   time.Time
+
+	// Duplicate means that nothing was stored now, and the other fields are those of an earlier send with
+	// the same client id or token. That may be this one, if it was retried after a lost response.
+	Duplicate bool
 }
 
 // Message is a message as it is now.
@@ -82,6 +90,10 @@ type Message struct {
 	Edited       time.Time // zero: as it was sent
 	Recalled     bool      // the body is empty
 	Transient    bool
+
+	// Notify means that the message should alert the user, by the rules of push notifications. Only a
+	// [MessageStream] sets it.
+	Notify bool
 
 	Extras
 }
@@ -108,7 +120,7 @@ func messageOf(p *pb.Message, conversation string) Message {
 		Conversation: wire.ConversationID(conversation), From: wire.UserID(p.GetFrom()), Time: timeOf(p.GetTimestampMillis()),
 		Body: p.GetBody(), ContentType: p.GetContentType(),
 		Mentions: idsOf(p.GetMentions()), MentionAll: p.GetMentionAll(), Targets: idsOf(p.GetTargets()),
-		Edited: timeOf(p.GetEditedMillis()), Recalled: p.GetRecalled(), Transient: p.GetTransient(), Extras: extrasOf(p),
+		Edited: timeOf(p.GetEditedMillis()), Recalled: p.GetRecalled(), Transient: p.GetTransient(), Notify: p.GetNotify(), Extras: extrasOf(p),
 	}
 }
 
@@ -148,7 +160,7 @@ func (v *Conversation) SendAsync(ctx context.Context, d Draft, done func(Sent, e
 }
 
 func (v *Conversation) sendCommand(payload []byte, d Draft) command {
-	cmd := command{op: opSend, payload: payload, lane: string(v.id), numbered: !d.Transient, once: d.Transient}
+	cmd := command{op: opSend, payload: payload, lane: string(v.id), numbered: !d.Transient, once: d.Transient, noWait: d.NoWait}
 	if cmd.numbered {
 		cmd.token = d.Token
 	}
@@ -163,7 +175,7 @@ func (v *Conversation) sent(resp *pb.Response) (Sent, error) {
 	v.link.seen.note(string(v.id), wire.Offset(p.GetOffset()))
 	return Sent{
 		ID: wire.MessageID(p.GetId()), Seq: wire.Seq(p.GetSeq()),
-		Offset: wire.Offset(p.GetOffset()), Time: timeOf(p.GetTimestampMillis()),
+		Offset: wire.Offset(p.GetOffset()), Time: timeOf(p.GetTimestampMillis()), Duplicate: p.GetDuplicate(),
 	}, nil
 }
 

@@ -30,10 +30,11 @@ type MessageBatch struct {
 }
 
 // MessageStream delivers the new messages of all conversations in the user's chat list, including
-// thread replies and the user's own. Each conversation's messages arrive in order and once, also
-// across reconnects. A slow reader pauses the stream. One goroutine at a time may read it.
+// topics, thread replies and the user's own. Each conversation's messages arrive in order and once, also
+// across reconnects. A streamed message arrives when it ends, with its whole text. A slow reader pauses
+// the stream. One goroutine at a time may read it.
 //
-// It does not cover topics, rooms without members, transient messages, edits or recalls.
+// It does not cover rooms without members, transient messages, edits or recalls.
 type MessageStream struct {
 	link   *link
 	signal chan struct{} // something changed; capacity 1
@@ -45,6 +46,7 @@ type MessageStream struct {
 	returned string // the cursor before the queue
 	opened   bool   // the first event has arrived
 	paused   bool
+	complete bool
 	refusal  error // the latest one that is being retried
 	err      error // why the stream has ended
 }
@@ -112,6 +114,14 @@ func (s *MessageStream) Cursor() string {
 	return s.returned
 }
 
+// Complete reports whether the stream has topics, finished streamed texts and [Message.Notify]. It has
+// not if the cluster is below format level 22, or with [Options.PlainMessageStream].
+func (s *MessageStream) Complete() bool {
+	s.link.mu.Lock()
+	defer s.link.mu.Unlock()
+	return s.complete
+}
+
 // Close ends the stream and discards its unread batches. It may be called at any time, more than once.
 func (s *MessageStream) Close() {
 	s.link.mu.Lock()
@@ -146,7 +156,7 @@ func (s *MessageStream) waitLocked(ctx context.Context) error {
 
 // pushLocked queues an event, and pauses the stream if that fills the queue.
 func (s *MessageStream) pushLocked(e *pb.NewMessages) {
-	s.refusal = nil
+	s.refusal, s.complete = nil, e.GetComplete()
 	if len(e.GetMessages()) == 0 && !e.GetGap() {
 		if !s.opened {
 			s.returned = e.GetCursor()

@@ -65,7 +65,7 @@ func (w *messageWatch) takeLocked(s *session, now time.Time) {
 	}
 	op := &pb.WatchMessages{Stream: w.number, Stop: !w.wantedLocked()}
 	if !op.GetStop() {
-		op.Resume = w.stream.received
+		op.Resume, op.Complete = w.stream.received, !w.link.opts.PlainMessageStream
 	}
 	payload, err := encode(requestOf(op))
 	if err == nil {

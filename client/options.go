@@ -106,6 +106,10 @@ type Options struct {
 	// conversations. Beyond it calls wait for their turn. Default 4096.
 	MaxPending int
 
+	// PlainMessageStream makes [Client.Messages] leave out topics and [Message.Notify], and deliver a
+	// streamed message when it begins, as a cluster below format level 22 does.
+	PlainMessageStream bool
+
 	// Wall is the wall time that tokens are signed with. Default: the machine's.
 	Wall clock.Wall
 

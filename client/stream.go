@@ -9,6 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
+const opAppend = "append_message"
+
 // maxAppendBytes is how much text one request carries, so that it fits into a frame.
 const maxAppendBytes = 8 << 10
 
@@ -25,29 +27,33 @@ const (
 // Stream writes a message whose text grows, up to wire.MaxStreamBytes. One goroutine at a time uses it.
 type Stream struct {
 	Sent
+
+	// Previous is the text that an earlier attempt with the same client id has left.
+	Previous string
+	// Ended means that such an attempt was finished, or stopped by a reader. Nothing is left to write.
+	Ended bool
+
 	ref    MessageRef
 	length int
+	replay *replay // nil: appends continue the stored text
 }
 
 // Stream sends the beginning of a streaming message. The draft has only text, which may be empty.
+//
+// With a [Draft.ClientID], a writer that was interrupted can simply run again. While it repeats the text
+// that is stored, the same message goes on. If its text differs, or the message has timed out, that
+// message is recalled and a new one replaces it, which changes [Stream.Sent].
 func (v *Conversation) Stream(ctx context.Context, d Draft) (*Stream, error) {
-	send := d.encode(v.id)
-	send.Streaming = true
-	payload, err := encode(opSend, &pb.Request{Op: &pb.Request_SendMessage{SendMessage: send}})
-	if err != nil {
-		return nil, err
-	}
-	resp, err := v.link.do(ctx, v.sendCommand(payload, d))
-	if err != nil {
-		return nil, err
-	}
-	sent, err := v.sent(resp)
-	if err != nil {
-		return nil, err
-	}
-	s := &Stream{Sent: sent, ref: v.Message(sent.ID), length: len(d.Body)}
+	first := string(d.Body)
 	for _, e := range d.Elements {
-		s.length += len(e.Text)
+		first += e.Text
+	}
+	s := &Stream{length: len(first), replay: &replay{in: v, draft: d, written: first, first: first}}
+	if err := s.begin(ctx); err != nil {
+		return nil, err
+	}
+	if !s.Duplicate || s.Ended {
+		s.replay = nil
 	}
 	return s, nil
 }
@@ -78,26 +84,36 @@ func (s *Stream) Append(ctx context.Context, text string) error { return s.write
 func (s *Stream) End(ctx context.Context, text string) error { return s.write(ctx, text, true) }
 
 func (s *Stream) write(ctx context.Context, text string, end bool) error {
-	const op = "append_message"
 	if !utf8.ValidString(text) {
-		return wire.Errorf(wire.CodeInvalid, op, "text is not UTF-8")
+		return wire.Errorf(wire.CodeInvalid, opAppend, "text is not UTF-8")
 	}
 	if s.length+len(text) > wire.MaxStreamBytes { // before any part of it is stored
-		return wire.Errorf(wire.CodeLimit, op, "a streamed text has at most %d bytes: end it, and continue in a new message", wire.MaxStreamBytes)
+		return wire.Errorf(wire.CodeLimit, opAppend, "a streamed text has at most %d bytes: end it, and continue in a new message", wire.MaxStreamBytes)
 	}
-	for at := s.length; ; {
+	if s.replay != nil {
+		return s.writeAgain(ctx, text, end)
+	}
+	length, err := s.writeAt(ctx, s.length, text, end)
+	if err == nil {
+		s.length = length
+	}
+	return err
+}
+
+// writeAt returns the position after the text.
+func (s *Stream) writeAt(ctx context.Context, at int, text string, end bool) (int, error) {
+	for {
 		part := truncate.UTF8(text, maxAppendBytes)
 		text = text[len(part):]
-		resp, err := s.ref.link.ask(ctx, op, &pb.Request{Op: &pb.Request_AppendMessage{AppendMessage: &pb.AppendMessage{
+		resp, err := s.ref.link.ask(ctx, opAppend, &pb.Request{Op: &pb.Request_AppendMessage{AppendMessage: &pb.AppendMessage{
 			Conversation: string(s.ref.conversation), Id: string(s.ref.id), At: new(uint32(at)), Text: part, End: end && text == "",
 		}}})
 		if err != nil {
-			return err
+			return 0, err
 		}
 		if at += len(part); text == "" {
-			s.length = at
 			s.ref.link.seen.note(string(s.ref.conversation), wire.Offset(resp.GetAppended().GetOffset()))
-			return nil
+			return at, nil
 		}
 	}
 }

@@ -256,7 +256,7 @@ func (s *notifyState) changes() bool { return s.meanwhile != nil || s.reads }
 // notifyExcuses says why no case uses a request, a field or an entry. Everything else must occur in a case.
 var notifyExcuses = map[string][]string{
 	"It concerns a session or a device, and adds nothing to a conversation.": {
-		"Request.subscribe", "Request.unsubscribe", "Request.watch_messages", "Request.watch_people", "Request.close_session",
+		"Request.subscribe", "Request.unsubscribe", "Request.watch_people", "Request.close_session",
 		"Request.remove_device", "Request.kick_user", "Request.sign_out", "Request.refresh_token", "Request.set_foreground",
 		"LogEntry.tag_taken", "LogEntry.kicked",
 	},

@@ -438,6 +438,7 @@ func (m *notifyModel) viewPushes(v notifyView) {
 	for _, msg := range m.messages {
 		add(msg.name, msg.push)
 	}
+	v["notifying, streamed"] = sortedText(slices.Clone(pushes))
 	if m.call != nil {
 		add("call", m.call.push)
 	}

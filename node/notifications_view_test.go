@@ -46,6 +46,9 @@ func (c *notifyCase) view() notifyView {
 		chats, totals, ringing := c.desk.state()
 		c.viewChats(v, "watched", chats, totals)
 		v["ringing, watched"] = fmt.Sprint(ringing)
+		if !c.state.reading && !c.model.foreground { // a stream does not wait, and knows nothing of devices
+			v["notifying, streamed"] = sortedText(pick(c.desk.notified(), c.messageName))
+		}
 	}
 	c.viewPushes(v)
 	return v
@@ -138,7 +141,7 @@ func (p *notifyPhones) of(token string) []servicetest.Push {
 	return p.byToken[token]
 }
 
-// notifySession is a device of Bob that watches his chat list, and his calls if the case has one.
+// notifySession is a device of Bob that watches his chat list and his messages, and his calls if the case has one.
 type notifySession struct {
 	conn    transport.Conn
 	calls   *client.Client
@@ -148,6 +151,8 @@ type notifySession struct {
 	chats   []*pb.Chat
 	totals  *pb.Totals
 	ringing bool
+
+	notifying []*pb.Message // of the message stream
 }
 
 func (c *notifyCase) signIn() *notifySession {
@@ -160,6 +165,9 @@ func (c *notifyCase) signIn() *notifySession {
 	watch := &pb.Request{Id: 1, Op: &pb.Request_WatchChats{WatchChats: &pb.WatchChats{}}}
 	s.send(&pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: watch}})
 	r.note(watch)
+	stream := &pb.Request{Id: 2, Op: &pb.Request_WatchMessages{WatchMessages: &pb.WatchMessages{Complete: true}}}
+	s.send(&pb.ClientFrame{Body: &pb.ClientFrame_Request{Request: stream}})
+	r.note(stream)
 	s.readers.Go(s.read)
 	if c.kind.call {
 		s.calls = sure(r.tryDial(user, r.nodes[0], func(o *client.Options) { o.Device = "laptop" }))
@@ -193,7 +201,16 @@ func (s *notifySession) read() {
 		if changed := f.GetEvents().GetChats(); changed != nil {
 			s.apply(changed)
 		}
+		s.mu.Lock()
+		s.notifying = append(s.notifying, slices.DeleteFunc(f.GetEvents().GetMessages().GetMessages(), func(m *pb.Message) bool { return !m.GetNotify() })...)
+		s.mu.Unlock()
 	}
+}
+
+func (s *notifySession) notified() []*pb.Message {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.notifying)
 }
 
 func (s *notifySession) apply(changed *pb.ChatsChanged) {

@@ -59,6 +59,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),
 		query.Handle(chat.PreviewsQuery, chats, fromChats(chat.Source.Previews)),
 		query.Handle(chat.MessagesQuery, chats, fromChats(chat.Source.Messages)),
+		query.Handle(chat.CompleteQuery, chats, fromChats(chat.Source.Complete)),
 		query.Handle(chat.PersonsQuery, chats, fromChats(chat.Source.Persons)),
 		query.Handle(chat.ContactsQuery, chats, fromChats(chat.Source.Contacts)),
 	)

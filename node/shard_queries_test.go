@@ -49,6 +49,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, chat.ListQuery),
 		goldenQuery(t, chat.PreviewsQuery),
 		goldenQuery(t, chat.MessagesQuery),
+		goldenQuery(t, chat.CompleteQuery),
 		goldenQuery(t, chat.PersonsQuery),
 		goldenQuery(t, chat.ContactsQuery),
 	}

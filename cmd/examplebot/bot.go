@@ -22,9 +22,10 @@ const (
 )
 
 type bot struct {
-	user  wire.UserID
-	in    *client.Conversation
-	model model
+	client *client.Client
+	user   wire.UserID
+	only   wire.ConversationID // empty: all chats
+	model  model
 }
 
 // publicText returns the text of a message for all members. The answer is for all, so the model sees no other.
@@ -37,22 +38,26 @@ func publicText(m *client.Message) string {
 
 // isQuestion leaves out streamed messages, so that two bots do not answer each other forever.
 func (b bot) isQuestion(m *client.Message) bool {
-	return m.From != b.user && publicText(m) != "" && !m.Streaming && m.StreamEnd == 0
+	return (b.only == "" || m.Conversation == b.only) && publicText(m) != "" && m.StreamEnd == 0
 }
 
-func (b bot) answer(ctx context.Context, question *client.Message) error {
-	page, err := b.in.History(ctx, client.Range{FromSeq: question.Seq, Limit: contextMessages})
+func (b bot) answer(ctx context.Context, question client.Message) error {
+	if !b.isQuestion(&question) {
+		return nil
+	}
+	in := b.client.Conversation(question.Conversation)
+	page, err := in.History(ctx, client.Range{FromSeq: question.Seq, Limit: contextMessages})
 	if err != nil {
 		return err
 	}
-	stream, err := b.in.Stream(ctx, client.Draft{ReplyTo: question.ID, Thread: question.Thread})
-	if err != nil {
+	stream, err := in.Stream(ctx, client.Draft{ClientID: string(question.ID), ReplyTo: question.ID, Thread: question.Thread})
+	if err != nil || stream.Ended {
 		return err
 	}
 	if err = b.relay(ctx, b.turns(page.Messages), stream); err == nil || wire.CodeOf(err) == wire.CodeGone { // gone: a reader has stopped it
 		return nil
 	}
-	return errors.Join(err, b.in.Message(stream.ID).Stop(ctx))
+	return errors.Join(err, in.Message(stream.ID).Stop(ctx))
 }
 
 // turns converts messages, newest first, into turns that begin with the user's and alternate. The chat

@@ -98,12 +98,16 @@ func (c Client) readFaces(ctx context.Context, users []wire.UserID) (map[wire.Us
 }
 
 // readMessages returns a page for each of some ranges, which are of different conversations.
-func readMessages(ctx context.Context, c Client, ranges []state.LogRange) (map[wire.ConversationID]*state.MessagePage, error) {
+func readMessages(ctx context.Context, c Client, ranges []state.LogRange, complete bool) (map[wire.ConversationID]*state.MessagePage, error) {
+	kind := MessagesQuery
+	if complete {
+		kind = CompleteQuery
+	}
 	var mu sync.Mutex
 	found := make(map[wire.ConversationID]*state.MessagePage, len(ranges))
 	root := func(r state.LogRange) string { return string(r.Conversation) }
 	return found, query.EachOf(ctx, c.grouping(), ranges, root, func(ctx context.Context, part []state.LogRange) error {
-		pages, err := queryShard(ctx, c, MessagesQuery, part[0].Conversation, part)
+		pages, err := queryShard(ctx, c, kind, part[0].Conversation, part)
 		mu.Lock()
 		defer mu.Unlock()
 		for i := range pages {

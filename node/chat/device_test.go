@@ -18,6 +18,8 @@ type device struct {
 	client  Client
 	session uint64
 
+	complete bool // of the stream
+
 	mu       sync.Mutex
 	full     bool // its session takes no pushes
 	chats    map[string]*pb.Chat
@@ -65,7 +67,7 @@ func (d *device) watchList() {
 func (d *device) watchMessages() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.requestLocked(&pb.Request{Op: &pb.Request_WatchMessages{WatchMessages: &pb.WatchMessages{Resume: d.cursor}}})
+	d.requestLocked(&pb.Request{Op: &pb.Request_WatchMessages{WatchMessages: &pb.WatchMessages{Resume: d.cursor, Complete: d.complete}}})
 }
 
 func (d *device) disconnect() {

@@ -35,7 +35,7 @@ func (testReplica) Ended() bool { return false }
 func newTestRouter(source Source, delay func()) *testRouter {
 	return &testRouter{replica: testReplica{source}, delay: delay, table: query.NewTable(
 		rowOf(GeneralQuery, Source.General), rowOf(ListQuery, Source.List), rowOf(PreviewsQuery, Source.Previews),
-		rowOf(MessagesQuery, Source.Messages), rowOf(PersonsQuery, Source.Persons), rowOf(ContactsQuery, Source.Contacts),
+		rowOf(MessagesQuery, Source.Messages), rowOf(CompleteQuery, Source.Complete), rowOf(PersonsQuery, Source.Persons), rowOf(ContactsQuery, Source.Contacts),
 	)}
 }
 

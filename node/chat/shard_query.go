@@ -22,6 +22,7 @@ type question struct {
 	List     *state.ChatListQuery `json:"Desk,omitempty"`
 	Contacts *state.ContactQuery  `json:",omitempty"`
 	Messages []state.LogRange     `json:",omitempty"`
+	Complete []state.LogRange     `json:",omitempty"` // from format level 22
 	PreviewRequest
 	PersonRequest
 }
@@ -47,6 +48,7 @@ var (
 	PersonsQuery  = newKind[[]state.Person]("persons", query.Persons, func(r PersonRequest) question { return question{PersonRequest: r} })
 	ContactsQuery = newKind[state.Contacts]("contacts", query.Contacts, func(r state.ContactQuery) question { return question{Contacts: &r} })
 	MessagesQuery = newKind[[]state.MessagePage]("new_messages", query.NewMessages, func(r []state.LogRange) question { return question{Messages: r} })
+	CompleteQuery = newKind[[]state.MessagePage]("complete_messages", query.CompleteMessages, func(r []state.LogRange) question { return question{Complete: r} })
 )
 
 // newKind returns a kind that is sent as a [GeneralQuery] below format level 17.

@@ -43,6 +43,11 @@ func (s Source) Messages(_ context.Context, h query.Header, r []state.LogRange) 
 	return s.State.Chats.NewMessages(h.App, h.User, r)
 }
 
+// Complete is the handler of [CompleteQuery].
+func (s Source) Complete(_ context.Context, h query.Header, r []state.LogRange) ([]state.MessagePage, error) {
+	return s.State.Chats.CompleteMessages(h.App, h.User, r)
+}
+
 // General is the handler of [GeneralQuery].
 func (s Source) General(ctx context.Context, h query.Header, q question) (any, error) {
 	switch {
@@ -60,6 +65,8 @@ func (s Source) General(ctx context.Context, h query.Header, q question) (any, e
 		return s.Contacts(ctx, h, *q.Contacts)
 	case q.Messages != nil:
 		return s.Messages(ctx, h, q.Messages)
+	case q.Complete != nil:
+		return s.Complete(ctx, h, q.Complete)
 	case q.Previews != nil:
 		return s.Previews(ctx, h, q.PreviewRequest)
 	case q.Persons != nil:

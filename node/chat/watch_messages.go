@@ -32,11 +32,14 @@ const (
 //
 // Its position is an entry of the user's inbox, and an offset for each chat in which it is ahead of that.
 // Messages come with the updates of small conversations, and from subscriptions to the warm ones. Whenever an
-// event does not continue the position, the stream reads the inbox and the logs.
+// event does not continue the position, the stream reads the inbox and the logs. For what a complete stream
+// adds, see watch_messages_complete.go.
 type messageStream struct {
 	worker
 	number uint32     // the client's
 	queue  eventQueue // guarded by the worker's lock
+
+	wantsComplete bool
 
 	// The steps' own.
 	feed     *subscription
@@ -49,6 +52,8 @@ type messageStream struct {
 	followed map[wire.ConversationID]*followedLog
 	out      []*pb.Message // covered by the position, and not sent yet
 	gap      bool
+	complete bool // the client wants it, and the cluster's format level allows it
+	deferred map[wire.ConversationID]deferredRead
 }
 
 // followedLog is a warm chat.
@@ -56,6 +61,10 @@ type followedLog struct {
 	sub    *subscription
 	upto   wire.Offset // covered
 	behind bool        // it has to be read from there
+
+	// As of the last read, in a complete stream.
+	member    *state.Member
+	hasTopics bool
 }
 
 func newMessageStream(c Client, to Pusher, steps *stepLimit, r *pb.WatchMessages) (*messageStream, error) {
@@ -64,7 +73,7 @@ func newMessageStream(c Client, to Pusher, steps *stepLimit, r *pb.WatchMessages
 		return nil, wire.Errorf(wire.CodeInvalid, "", "resume is not a cursor of this user's message stream: pass the last one unchanged, or none to begin now")
 	}
 	s := &messageStream{
-		number: r.GetStream(), epoch: at.epoch, next: at.position,
+		number: r.GetStream(), epoch: at.epoch, next: at.position, wantsComplete: r.GetComplete(),
 		ahead: map[chatHash]state.LogRange{}, followed: map[wire.ConversationID]*followedLog{},
 	}
 	for _, p := range at.ahead {
@@ -91,6 +100,9 @@ func (s *messageStream) takeStep(ctx context.Context) (err error) {
 	if !open { // the grant starts the next step
 		return nil
 	}
+	if s.wantsComplete && !s.complete && s.atLevel(completeLevel) {
+		s.complete, missed = true, true
+	}
 	if s.missed = missed || s.failed; s.missed {
 		s.followOnly(nil)
 		events = nil
@@ -98,12 +110,24 @@ func (s *messageStream) takeStep(ctx context.Context) (err error) {
 	for _, e := range events {
 		s.missed = !s.take(e) || s.missed
 	}
-	if s.missed || len(s.ahead) > maxStreamPositions {
-		if err := s.query(ctx, s.catchUp); err != nil {
+	if err := s.read(ctx); err != nil {
+		return err
+	}
+	return s.flush(ctx)
+}
+
+// read adds what a step's events have left open.
+func (s *messageStream) read(ctx context.Context) error {
+	defer func() { s.deferred = nil }()
+	if !s.missed && len(s.deferred) > 0 {
+		if err := s.query(ctx, s.readDeferred); err != nil {
 			return err
 		}
 	}
-	return s.flush(ctx)
+	if s.missed || len(s.ahead) > maxStreamPositions {
+		return s.query(ctx, s.catchUp)
+	}
+	return nil
 }
 
 // take reports whether an event needs no read.
@@ -136,7 +160,13 @@ func (s *messageStream) takeUpdate(u *tail.ChatUpdate) bool {
 	if u.Stored.Inbox == s.next {
 		s.passed = nil // later updates are hardly ever older
 	}
-	return s.continues(state.LogRange{Conversation: id, After: u.After, Upto: u.Preview.Offset}, max(at.Upto, u.Start), u.Messages)
+	r, covered := state.LogRange{Conversation: id, After: u.After, Upto: u.Preview.Offset}, max(at.Upto, u.Start)
+	if _, waits := s.deferred[id]; waits || s.complete && !isPlain(u) {
+		return s.deferRead(r, covered, u.Preview.Joined)
+	}
+	p := &u.Preview // it has all of the member's choices of notifications
+	member := state.Member{User: s.User, Quiet: p.Quiet, More: &state.MemberMore{Ignores: p.Ignored, Muting: p.Muting, Archived: p.Archived}}
+	return s.continues(r, covered, u.Messages, reader{&member, p.Read})
 }
 
 // coveredByInbox returns how far the entries before the position cover a chat, given its row at an earlier or the same time.
@@ -158,9 +188,12 @@ func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.Sto
 }
 
 func (s *messageStream) takeStored(e *state.Entry) bool {
-	c := e.List
+	c, f := e.List, s.followed[e.Conversation]
+	if f != nil && s.complete {
+		f.behind = true // the member's settings may be others
+	}
 	switch {
-	case c == nil, c.Cold == 0, s.followed[e.Conversation] != nil: // the warm chats may be others
+	case c == nil, c.Cold == 0, f != nil: // the warm chats may be others
 		return false
 	case c.Inbox <= s.next:
 		return true
@@ -177,13 +210,17 @@ func (s *messageStream) takeBatch(b *tail.Batch) bool {
 	if f == nil {
 		return true
 	}
+	if s.complete && !b.Behind && f.needsRead(b) {
+		f.behind = true
+		return s.deferRead(state.LogRange{Conversation: id, Upto: logEnd}, f.upto, f.member.JoinedOffset)
+	}
 	var messages []*state.Message
 	for _, e := range b.Entries {
 		if e.IsNewMessage() {
 			messages = append(messages, e.Message)
 		}
 	}
-	if !b.Behind && s.continues(state.LogRange{Conversation: id, After: b.After, Upto: b.Upto}, f.upto, messages) {
+	if !b.Behind && s.continues(state.LogRange{Conversation: id, After: b.After, Upto: b.Upto}, f.upto, messages, reader{member: f.member}) {
 		return true
 	}
 	if f.behind = true; !f.sub.isOpen() {
@@ -193,30 +230,38 @@ func (s *messageStream) takeBatch(b *tail.Batch) bool {
 }
 
 // continues adds the messages of a range to a chat that is covered up to an offset, unless some lie between.
-func (s *messageStream) continues(r state.LogRange, covered wire.Offset, messages []*state.Message) bool {
+func (s *messageStream) continues(r state.LogRange, covered wire.Offset, messages []*state.Message, to reader) bool {
 	if covered >= r.Upto {
 		return true
 	}
-	if covered < r.After || len(s.ahead) > 2*maxStreamPositions {
+	if covered < r.After || s.isCursorFull() {
 		return false
 	}
-	r.After = covered
-	s.add(r, messages)
+	for _, m := range messages {
+		if m.Offset > covered && (!s.complete || !m.Is(state.TraitStreamed)) {
+			s.add(r.Conversation, m, s.complete && to.isNotified(m))
+		}
+	}
+	s.cover(r.Conversation, r.Upto)
 	return true
 }
 
-// add moves the position over a range.
-func (s *messageStream) add(r state.LogRange, messages []*state.Message) {
-	for _, m := range messages {
-		if m.Offset > r.After {
-			shown := protocol.Message(m)
-			shown.Conversation = string(r.Conversation)
-			s.out = append(s.out, shown)
-		}
-	}
-	s.ahead[hashChat(r.Conversation)] = state.LogRange{Conversation: r.Conversation, Upto: r.Upto}
-	if f := s.followed[r.Conversation]; f != nil {
-		f.upto = max(f.upto, r.Upto)
+func (s *messageStream) isCursorFull() bool {
+	return len(s.ahead)+len(s.deferred) > 2*maxStreamPositions
+}
+
+// add queues a message. The position must cover it before the next flush.
+func (s *messageStream) add(id wire.ConversationID, m *state.Message, notify bool) {
+	shown := protocol.Message(m)
+	shown.Conversation, shown.Notify = string(id), notify
+	s.out = append(s.out, shown)
+}
+
+// cover moves a chat's position to an offset.
+func (s *messageStream) cover(id wire.ConversationID, upto wire.Offset) {
+	s.ahead[hashChat(id)] = state.LogRange{Conversation: id, Upto: upto}
+	if f := s.followed[id]; f != nil {
+		f.upto = max(f.upto, upto)
 	}
 }
 
@@ -238,7 +283,7 @@ func (s *messageStream) flush(ctx context.Context) error {
 	for chat, r := range s.ahead {
 		at.ahead = append(at.ahead, chatPosition{chat, uint64(r.Upto)})
 	}
-	e := &pb.Events{Messages: &pb.NewMessages{Messages: s.out, Cursor: s.encodeCursor(streamCursor, at), Gap: s.gap, Stream: s.number}}
+	e := &pb.Events{Messages: &pb.NewMessages{Messages: s.out, Cursor: s.encodeCursor(streamCursor, at), Gap: s.gap, Stream: s.number, Complete: s.complete}}
 	err := s.push(e)
 	for try := 0; errors.Is(err, errFull); try++ {
 		if err = clock.Sleep(ctx, backoff.Policy{First: streamInterval, Max: retryAfter}.Delay(try)); err == nil {
@@ -251,16 +296,19 @@ func (s *messageStream) flush(ctx context.Context) error {
 	return err
 }
 
-// follow subscribes to a warm chat that is covered up to an offset.
-func (s *messageStream) follow(id wire.ConversationID, upto wire.Offset) error {
+// follow subscribes to a warm chat that is covered up to the end of a page.
+func (s *messageStream) follow(p *state.MessagePage) error {
+	id, upto := p.Conversation, p.Upto
 	if f := s.followed[id]; f != nil {
-		f.upto, f.behind = max(f.upto, upto), false
+		f.caughtUp(p)
 		return nil
 	}
 	log := state.LogKey{App: s.App, Conversation: id}
 	sub, err := s.subscribe(tail.Request{Log: log, After: upto}, &subscription{onBatch: func(b *tail.Batch) {
 		if b == nil {
 			b = &tail.Batch{Log: log, Behind: true}
+		} else if b.Upto == 0 { // entries were withheld
+			b = &tail.Batch{Log: log}
 		}
 		size := 0
 		for _, e := range b.Entries {
@@ -269,9 +317,14 @@ func (s *messageStream) follow(id wire.ConversationID, upto wire.Offset) error {
 		s.notify(func() { s.queue.add(event{batch: b}, size) })
 	}}, func(tail.Started) bool { return false })
 	if err == nil {
-		s.followed[id] = &followedLog{sub: sub, upto: upto}
+		s.followed[id] = &followedLog{sub: sub}
+		s.followed[id].caughtUp(p)
 	}
 	return err
+}
+
+func (f *followedLog) caughtUp(p *state.MessagePage) {
+	f.upto, f.behind, f.member, f.hasTopics = max(f.upto, p.Upto), false, p.Member, p.HasTopics
 }
 
 // followOnly ends the subscriptions of all other chats.

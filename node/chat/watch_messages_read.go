@@ -90,13 +90,13 @@ func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
 	for i := range unstored {
 		ends[i] = state.LogRange{Conversation: unstored[i].Conversation, After: logEnd, Upto: logEnd}
 	}
-	pages, err := readMessages(ctx, s.Client, ends)
+	pages, err := readMessages(ctx, s.Client, ends, false)
 	if err != nil {
 		return err
 	}
 	for i := range unstored {
 		if p := pages[unstored[i].Conversation]; p.Joined == unstored[i].Joined && p.Upto > max(unstored[i].Offset, p.Start) {
-			s.add(state.LogRange{Conversation: p.Conversation, Upto: p.Upto}, nil)
+			s.cover(p.Conversation, p.Upto)
 		}
 	}
 	if len(s.ahead) <= 2*maxStreamPositions {
@@ -142,7 +142,7 @@ func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) 
 		id := row.Conversation
 		covered := max(row.Offset, s.ahead[hashChat(id)].Upto)
 		if covered > row.Offset {
-			s.add(state.LogRange{Conversation: id, Upto: covered}, nil)
+			s.cover(id, covered)
 		}
 		if f := s.followed[id]; f == nil || f.behind {
 			ranges, byID[id] = append(ranges, state.LogRange{Conversation: id, After: covered, Upto: logEnd}), &row
@@ -173,7 +173,7 @@ func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.Conv
 		if !p.Listed {
 			unlisted = append(unlisted, p.Conversation)
 		}
-		if err := s.follow(p.Conversation, p.Upto); err != nil {
+		if err := s.follow(p); err != nil {
 			return err
 		}
 	}
@@ -185,7 +185,7 @@ func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.Conv
 // user has left, and those with another membership than their row has, if one is given.
 func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, rows map[wire.ConversationID]*state.ChatRow) (ends []*state.MessagePage, _ error) {
 	for size := 0; len(ranges) > 0; {
-		pages, err := readMessages(ctx, s.Client, ranges)
+		pages, err := readMessages(ctx, s.Client, ranges, s.complete)
 		if err != nil {
 			return nil, err
 		}
@@ -206,7 +206,7 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 					return nil, err
 				}
 			}
-			p.Messages = nil
+			p.Messages, p.Complete = nil, nil
 		}
 		ranges = rest
 	}
@@ -216,14 +216,19 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 // addPage adds the messages after an offset. In a small chat the position stops at the last of them. No inbox
 // entry need ever reach what follows, such as another member's private entry, and the chat would stay in the cursor.
 func (s *messageStream) addPage(after wire.Offset, p *state.MessagePage) {
-	upto := p.Upto
-	if p.Pushed {
-		if len(p.Messages) == 0 {
-			return
-		}
-		upto = p.Messages[len(p.Messages)-1].Offset
+	var upto wire.Offset
+	for _, m := range p.Messages {
+		s.add(p.Conversation, m, false)
+		upto = m.Offset
+	}
+	for _, m := range p.Complete {
+		s.add(m.Conversation, m.Message, m.Notify)
+		upto = m.At
+	}
+	if !p.Pushed {
+		upto = p.Upto
 	}
 	if upto > max(after, p.Start) {
-		s.add(state.LogRange{Conversation: p.Conversation, After: after, Upto: upto}, p.Messages)
+		s.cover(p.Conversation, upto)
 	}
 }

@@ -108,6 +108,7 @@ func TestExpiredCursorIsAGap(t *testing.T) {
 func (h *testHost) streamingDevice() *device {
 	cool()
 	d := h.device()
+	d.complete = true
 	d.watchMessages()
 	cool()
 	return d

@@ -3,6 +3,7 @@ package chat
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -23,13 +24,15 @@ type randomWorld struct {
 	ids       []wire.ConversationID
 	last      map[wire.ConversationID]kernel.Result
 	streaming bool
+	topics    map[wire.ConversationID]wire.ConversationID // of each community
 
 	left      map[wire.ConversationID]bool
 	must, may map[wire.ConversationID][]wire.Seq // be streamed
 }
 
 // The first round is below format level 17, so the others begin with cold and warm chats of the older rules.
-// With an odd seed, the replica is on the node of the watches.
+// With an odd seed, the replica is on the node of the watches. With two seeds of three the stream is complete,
+// and there are topics and streamed messages.
 func TestWatchesUnderChance(t *testing.T) {
 	for seed := range *seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -45,6 +48,9 @@ func TestWatchesUnderChance(t *testing.T) {
 				w.watchList()
 				w.round()
 				h.setLevel(kernel.MaxLevel)
+				if w.complete = seed%3 != 0; w.complete {
+					w.addCommunities(3, state.MaxPushedMembers, 40)
+				}
 				w.watchMessages()
 				time.Sleep(time.Second)
 				w.streaming = true
@@ -53,6 +59,20 @@ func TestWatchesUnderChance(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+func (w *randomWorld) addCommunities(sizes ...int) {
+	w.topics = map[wire.ConversationID]wire.ConversationID{}
+	for _, size := range sizes {
+		id, members := wire.ConversationID(fmt.Sprint("town", size)), []wire.UserID{"ann", "tom"}
+		for len(members) < size {
+			members = append(members, wire.UserID(fmt.Sprint("u", len(members))))
+		}
+		founding := &state.Founding{Template: state.TemplateCommunity, Change: state.PolicyChange{On: state.FeatureTargets}}
+		w.h.do("ann", &state.CreateConversation{ID: id, Preset: state.PresetBasic, Members: members, More: founding})
+		w.ids, w.topics[id] = append(w.ids, id), wire.TopicID("app", id, "help")
+		w.h.do("ann", &state.CreateTopic{Community: id, ID: w.topics[id]})
 	}
 }
 
@@ -74,7 +94,7 @@ func (w *randomWorld) round() {
 	w.checkList("a round")
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for _, id := range w.ids {
+	for _, id := range slices.AppendSeq(slices.Clone(w.ids), maps.Values(w.topics)) {
 		got := w.messages[id]
 		want := slices.DeleteFunc(slices.Clone(w.may[id]), func(seq wire.Seq) bool { return !slices.Contains(got, seq) && !slices.Contains(w.must[id], seq) })
 		if !slices.Equal(got, want) || w.gaps > 0 {
@@ -115,7 +135,11 @@ func (w *randomWorld) try(actor wire.UserID, c kernel.Command) (kernel.Result, b
 	return r, err == nil && r.Refusal == kernel.None
 }
 
-func (w *randomWorld) send(id wire.ConversationID) {
+func (w *randomWorld) send(chat wire.ConversationID) {
+	id := chat
+	if topic := w.topics[chat]; topic != "" && w.rng.IntN(4) > 0 {
+		id = topic
+	}
 	c, from := &state.SendMessage{Conversation: id, Body: []byte("hi"), MentionAll: w.rng.IntN(4) == 0}, wire.UserID("ann")
 	switch w.rng.IntN(6) {
 	case 0:
@@ -123,8 +147,14 @@ func (w *randomWorld) send(id wire.ConversationID) {
 	case 1:
 		from = "tom"
 	}
+	if w.complete && w.rng.IntN(4) == 0 {
+		c.More = &state.SendMore{Carried: state.Carried{Traits: state.TraitStreamed}, Stream: state.StreamStart{Written: 2}}
+	}
 	r, ok := w.try(from, c)
-	if w.last[id] = r; ok && w.streaming && !w.left[id] && c.Targets == nil {
+	if ok && c.More != nil {
+		w.try(from, &state.AppendMessage{Conversation: id, ID: r.MessageID, End: true})
+	}
+	if w.last[id] = r; ok && w.streaming && !w.left[chat] && c.Targets == nil {
 		w.must[id], w.may[id] = append(w.must[id], r.Seq), append(w.may[id], r.Seq)
 	}
 }
@@ -144,15 +174,15 @@ func (w *randomWorld) change(id wire.ConversationID) {
 		w.try("tom", &state.SetFriend{User: "tom", Other: "ann", Remark: new(text[1:])})
 	case 5:
 		w.try("tom", &state.Clear{Conversation: id, Dismiss: on})
-		w.must[id] = nil
+		w.must[id], w.must[w.topics[id]] = nil, nil
 	case 6:
 		w.setMember(id, "guest", on)
 	case 7:
 		if w.setMember(id, "tom", w.left[id]) {
-			w.left[id], w.must[id] = !w.left[id], nil
+			w.left[id], w.must[id], w.must[w.topics[id]] = !w.left[id], nil, nil
 		}
 	case 8:
-		if len(w.ids) < 7 && w.streaming {
+		if len(w.ids) < 7+len(w.topics) && w.streaming {
 			w.ids = append(w.ids, w.h.group(wire.ConversationID(fmt.Sprint("new", len(w.ids))), 3))
 		}
 	default:

@@ -2,13 +2,16 @@ package door
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/wire"
 )
 
 // AbuseSettings limit what an app's users can do, in all protocols. The zero value limits nothing.
 type AbuseSettings struct {
 	PerUser  [ratelimit.Classes]int64 // in the period of each class; 0: no limit
+	Exempt   string                   // the users to whom PerUser does not apply, separated by commas
 	Storage  int64                    // bytes of the app; 0: no limit
 	Sessions int64                    // of the app's users; 0: no limit
 
@@ -25,6 +28,7 @@ const (
 )
 
 const (
+	settingExempt   = "rate.exempt"
 	settingIDs      = "conversation.ids"
 	settingListers  = "conversation.listers"
 	settingProfiles = "profile.writers"
@@ -70,6 +74,7 @@ func (s *AbuseSettings) all() []setting {
 		rate(ratelimit.Background, "read cursors, receipts and subscriptions", " Above it they are delayed, not refused."),
 		rate(ratelimit.SignIns, "sign-ins and reconnects", ""),
 		size(uploads.Setting(), &s.PerUser[uploads], help(uploads, "uploaded bytes", "")),
+		userList(settingExempt, &s.Exempt, "Users to whom no rate.* limit applies, such as bots. Slow mode, quotas and the leanmessage.rate.* limits still do."),
 		size(SettingStorageQuota, &s.Storage, "Quota: the size of the app's data and files, without replication. Above it, new messages, conversations, objects and files are refused. 0: no limit."),
 		count(SettingSessionQuota, &s.Sessions, "Quota: sessions of the app's users in the whole cluster. Further sign-ins have to wait. 0: no limit."),
 		numbered(settingIDs, func(i int) { s.AppChoosesIDs = i == 1 },
@@ -81,4 +86,27 @@ func (s *AbuseSettings) all() []setting {
 		numbered(settingClasses, func(i int) { s.AppCreatesClasses = i == 1 },
 			"Who can create a class by saving its first object. With app, that needs the master key or an import, and clients get error 119.", "anyone", onlyApp),
 	}
+}
+
+// userList is a setting of user ids. It stores them without the spaces around the commas.
+func userList(name string, at *string, help string) setting {
+	const none, most = "none", 100
+	values := fmt.Sprintf("%s, or up to %d user ids separated by commas", none, most)
+	return setting{Setting{name, none, values, help}, func(text string) error {
+		if text == none {
+			*at = ""
+			return nil
+		}
+		users := strings.Split(text, ",")
+		if len(users) > most {
+			return fmt.Errorf("has %d ids, expected %s", len(users), values)
+		}
+		for i := range users {
+			if users[i] = strings.TrimSpace(users[i]); wire.ValidID(users[i]) != nil {
+				return fmt.Errorf("has %q, expected %s", users[i], values)
+			}
+		}
+		*at = strings.Join(users, ",")
+		return nil
+	}}
 }

@@ -44,10 +44,15 @@ func (c listing) updateCommunity(users []wire.UserID) {
 
 // invalidateNested follows a change of the members' unread threads or topics that has no entry in this log.
 func (c listing) invalidateNested() {
-	switch t, h := c.t, &c.head; {
-	case h.isSmall():
+	if c.head.isSmall() {
 		c.invalidate()
-	case h.flags&headListed != 0 && h.nested&headTopicsChanged == 0:
+	} else if c.head.flags&headListed != 0 {
+		c.sweepTopicsLater()
+	}
+}
+
+func (c listing) sweepTopicsLater() {
+	if t, h := c.t, &c.head; h.nested&headTopicsChanged == 0 {
 		h.nested |= headTopicsChanged
 		c.touch(t)
 		t.SetTimer(t.Stamp+topicActivityMillis, timerTopics, c.scope.Key(nil, tableHead))
@@ -62,6 +67,7 @@ func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	case c.live(t.Stamp) == kernel.None && c.head.nested&headTopicsChanged != 0:
 		c.head.nested &^= headTopicsChanged
 		c.appendAside(t, &Entry{Kind: EntryTopicActivity})
+		listing{c, t}.logTopicRanges()
 	}
 	return kernel.None
 }

@@ -26,7 +26,7 @@ type extendable interface{ isExtended() bool }
 
 var _ = []extendable{
 	(*Call)(nil), (*ChatRow)(nil), (*chatList)(nil), (*chatNote)(nil), (*MergedMessage)(nil),
-	(*blockMarker)(nil), (*replacedRow)(nil), (*Stream)(nil), (*ThreadCursor)(nil),
+	(*blockMarker)(nil), (*replacedRow)(nil), (*Stream)(nil), (*ThreadCursor)(nil), (*topicRow)(nil),
 }
 
 // nestable is a row whose third version has the counts of threads and topics. They are zero below format level 18.

@@ -49,7 +49,7 @@ const (
 	EntryDisappeared                    // the lifetime of Message is over
 	EntryDisappearingSet                // later messages have another lifetime, see [Entry.Lifetime]
 	EntryScheduleFailed                 // for Users[0] alone: their scheduled message was refused, see [Entry.ScheduleFailure]
-	EntryTopicActivity   EntryKind = 44 // for nobody: its topics have changed or its threads were backfilled, so chat lists read it again
+	EntryTopicActivity   EntryKind = 44 // for nobody: its topics have changed or its threads were backfilled, so chat lists read it again. See [Entry.topicRange]
 	EntryJoined          EntryKind = 64 // user log: the user is a member of Conversation since ConversationOffset, and Until there
 	EntryLeft            EntryKind = 65 // user log: the user is no member of Conversation since then; Expired: it is gone
 	EntryTagTaken        EntryKind = 66 // user log: Tag belongs to Device with Login

@@ -288,4 +288,7 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	if t.told != nil {
 		t.appendEntry(c.scope, c.log(), t.sent.tell())
 	}
+	if m.Brought == 0 && !m.Is(TraitStreamed) {
+		listing{c, t}.completedMessage(m.Offset)
+	}
 }

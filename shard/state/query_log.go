@@ -28,6 +28,8 @@ type LogQuery struct {
 	// Onward is for a reader who cannot start over: where he has read what is lost since,
 	// he goes on behind that.
 	Onward bool
+
+	topicRanges bool // include the entries that point to topics, which no client may get
 }
 
 // ReadLog reads a log's entries after an offset, in order. A reader who is at a
@@ -115,6 +117,8 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 		if shown := e.For(q.Reader, &a.Policy); shown != nil && (e.Message == nil || c.shows(e.Message, q.Reader, &a)) {
 			page.Entries = append(page.Entries, shown)
 			left -= e.size()
+		} else if q.topicRanges && e.Kind == EntryTopicActivity {
+			page.Entries = append(page.Entries, e)
 		}
 		return left > 0
 	})

@@ -16,6 +16,19 @@ type MessagePage struct {
 	Start  wire.Offset // no stream includes what is before: the member's joining, or format level 17
 	Pushed bool        // as in [ChatPreview]
 	Listed bool        // else it needs an [Enlist]
+
+	// Only from [Chats.CompleteMessages].
+	Complete  []CompleteMessage `json:",omitempty"` // instead of Messages
+	Member    *Member           `json:",omitempty"` // unless the chat is pushed
+	HasTopics bool              `json:",omitempty"`
+}
+
+// CompleteMessage is a message that has all of its content.
+type CompleteMessage struct {
+	Message      *Message
+	Conversation wire.ConversationID // the page's, or one of its topics
+	At           wire.Offset         // of the entry that has delivered it, in the page's log
+	Notify       bool                // it should alert the member
 }
 
 func (c *conversation) streamStart(m *Member) wire.Offset {
@@ -31,6 +44,15 @@ const newMessagesBytes = 128 << 10
 // NewMessages returns a page for each range. A range may reach, or begin, beyond the end of its log.
 // Imported messages are not new, and are left out.
 func (s Chats) NewMessages(app wire.AppID, user wire.UserID, ranges []LogRange) ([]MessagePage, error) {
+	return s.messagePages(app, user, ranges, false)
+}
+
+// CompleteMessages is NewMessages with the messages of topics, and with streamed ones where they end.
+func (s Chats) CompleteMessages(app wire.AppID, user wire.UserID, ranges []LogRange) ([]MessagePage, error) {
+	return s.messagePages(app, user, ranges, true)
+}
+
+func (s Chats) messagePages(app wire.AppID, user wire.UserID, ranges []LogRange, complete bool) ([]MessagePage, error) {
 	v, err := s.View()
 	if err != nil {
 		return nil, err
@@ -43,17 +65,21 @@ func (s Chats) NewMessages(app wire.AppID, user wire.UserID, ranges []LogRange) 
 			continue
 		}
 		p.Joined, p.Start, p.Pushed, p.Listed = m.JoinedOffset, c.streamStart(&m), c.head.isPushed(), c.head.flags&headListed != 0
+		if complete && !p.Pushed {
+			p.Member, p.HasTopics = &m, c.head.nested&headHasTopics != 0
+		}
 		end := min(r.Upto, c.head.offset)
 		if p.Upto = min(max(r.After, p.Start, c.head.floorOffset), end); p.Upto < end && room > 0 {
 			limit := int(min(end-p.Upto, wire.MaxPageEntries))
-			room -= p.read(v, &LogQuery{Log: c.log(), Reader: user, After: p.Upto, Limit: limit, Bytes: room, Onward: true}, end)
+			q := &LogQuery{Log: c.log(), Reader: user, After: p.Upto, Limit: limit, Bytes: room, Onward: true, topicRanges: complete}
+			room -= p.read(v, &recipient{v, c, m}, q, end)
 		}
 		p.More = p.Upto < end
 	}
 	return pages, v.Close()
 }
 
-func (p *MessagePage) read(v *kernel.View, q *LogQuery, end wire.Offset) (size int) {
+func (p *MessagePage) read(v *kernel.View, to *recipient, q *LogQuery, end wire.Offset) (size int) {
 	log, refused := readConversationLog(v, q)
 	if refused != nil {
 		v.Fail(refused)
@@ -61,8 +87,54 @@ func (p *MessagePage) read(v *kernel.View, q *LogQuery, end wire.Offset) (size i
 	}
 	p.Upto = min(log.Upto, end)
 	for _, e := range log.Entries {
-		if size += e.size(); e.IsNewMessage() && e.Offset <= end {
+		switch size += e.size(); {
+		case e.Offset > end:
+		case e.Kind == EntryTopicActivity:
+			size += p.addTopicRange(v, to, e)
+		case q.topicRanges:
+			p.addComplete(to, e, e.Offset)
+		case e.IsNewMessage():
 			p.Messages = append(p.Messages, e.Message)
+		}
+		if q.topicRanges && size >= q.Bytes { // the log's page has not counted the topics
+			p.Upto = min(e.Offset, end)
+			break
+		}
+	}
+	return size
+}
+
+// addComplete adds the message that an entry completes, if it was sent during the membership.
+func (p *MessagePage) addComplete(to *recipient, e *Entry, at wire.Offset) bool {
+	m := e.Message
+	if !e.CompletesMessage() || m.Brought != 0 || m.Seq <= to.member.JoinedSeq {
+		return false
+	}
+	p.Complete = append(p.Complete, CompleteMessage{m, to.c.id(), at, to.pushVerdict(m).pushed})
+	return true
+}
+
+// addTopicRange adds the messages that an entry of a community points to, unless their topic is gone.
+func (p *MessagePage) addTopicRange(v *kernel.View, community *recipient, e *Entry) (size int) {
+	r, ok := e.topicRange()
+	if !ok {
+		return 0
+	}
+	user := community.member.User
+	topic, m, refused := readable(v, conversationScope(community.c.scope.App, r.Conversation), user)
+	if refused != nil {
+		return 0
+	}
+	after := min(max(r.After, topic.head.floorOffset), topic.head.offset)
+	log, refused := readConversationLog(v, &LogQuery{Log: topic.log(), Reader: user, After: after, Limit: topicRangeEntries, Bytes: wire.MaxPageBytes, Onward: true})
+	if refused != nil {
+		v.Fail(refused)
+		return 0
+	}
+	to := &recipient{v, topic, m}
+	for _, one := range log.Entries {
+		if one.Offset <= r.Upto && p.addComplete(to, one, e.Offset) {
+			size += one.size()
 		}
 	}
 	return size
@@ -75,6 +147,9 @@ func (e *Entry) IsNewMessage() bool { return e.Kind == EntryMessage && e.Message
 func (p *MessagePage) FrameSize() (size int) {
 	for _, m := range p.Messages {
 		size += m.size()
+	}
+	for i := range p.Complete {
+		size += p.Complete[i].Message.size()
 	}
 	return size
 }

@@ -132,7 +132,9 @@ func (c *conversation) endStream(t *txn, m *Message, s *Stream, why StreamEnd) k
 	}
 	t.Put(key, encodeRow(&left))
 	m.changeMore().StreamEnd = why
-	return c.changeWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
+	result := c.changeWith(t, &Entry{Kind: EntryEdited, Expired: true}, m)
+	listing{c, t}.completedMessage(result.Offset)
+	return result
 }
 
 // dropStream deletes the stream of a message that loses its content.

@@ -35,9 +35,18 @@ func (c *conversation) mayHaveTopics() bool {
 type topicRow struct {
 	ID     wire.ConversationID // in the key
 	Marked wire.Seq            // of the topic's last [joinMark]
+	// Unlogged is the first of the topic's offsets that the community's log has yet to name; 0: none.
+	// See topic_activity.go.
+	Unlogged wire.Offset `json:",omitempty"`
 }
 
-func (r *topicRow) fields(f *form) { f.of(&r.Marked) }
+func (r *topicRow) isExtended() bool { return r.Unlogged != 0 }
+
+func (r *topicRow) fields(f *form) {
+	if f.of(&r.Marked); f.extended {
+		f.of(&r.Unlogged)
+	}
+}
 
 func (c *conversation) topicKey(id wire.ConversationID) []byte {
 	return c.scope.Name(nil, tableTopic, string(id))

@@ -139,7 +139,8 @@ func (c roster) joinTopics(offset wire.Offset) {
 	for _, row := range c.topicRows(c.t) {
 		if topic := c.topic(c.t, row.ID); topic != nil && topic.head.seq != row.Marked {
 			c.t.Put(topic.scope.Number(nil, tableJoinMark, uint64(offset)), encodeRow(&joinMark{topic.head.seq, topic.head.offset}))
-			c.t.Put(c.topicKey(row.ID), encodeRow(&topicRow{Marked: topic.head.seq}))
+			row.Marked = topic.head.seq
+			c.t.Put(c.topicKey(row.ID), encodeRow(&row))
 		}
 	}
 }

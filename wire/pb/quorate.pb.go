@@ -7142,8 +7142,11 @@ type Sent struct {
 	Seq             uint64                 `protobuf:"varint,2,opt,name=seq,proto3" json:"seq,omitempty"`                                                // the message's sequence number
 	Offset          uint64                 `protobuf:"varint,3,opt,name=offset,proto3" json:"offset,omitempty"`                                          // the offset of its entry in the conversation's log
 	TimestampMillis int64                  `protobuf:"varint,4,opt,name=timestamp_millis,json=timestampMillis,proto3" json:"timestamp_millis,omitempty"` // when the cluster accepted it
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Nothing was stored now, and the other fields are those of an earlier send with the same client id or idempotency
+	// key, whatever its content was. That send may be this one, if it was retried after a lost response.
+	Duplicate     bool `protobuf:"varint,5,opt,name=duplicate,proto3" json:"duplicate,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Sent) Reset() {
@@ -7202,6 +7205,13 @@ func (x *Sent) GetTimestampMillis() int64 {
 		return x.TimestampMillis
 	}
 	return 0
+}
+
+func (x *Sent) GetDuplicate() bool {
+	if x != nil {
+		return x.Duplicate
+	}
+	return false
 }
 
 // EditMessage replaces the content and mentions of a message. Its sender may, and whoever has the permission "edit".
@@ -7602,13 +7612,16 @@ type Message struct {
 	// The message is the record of this call, without the data of the answers. Its text is `[call]`, or `[missed call]`
 	// if nobody accepted or rejected, and users cannot edit it. It lacks the call's data if someone who cannot read
 	// earlier messages joined during the call.
-	Call          *Call       `protobuf:"bytes,75,opt,name=call,proto3" json:"call,omitempty"`
-	Editor        string      `protobuf:"bytes,26,opt,name=editor,proto3" json:"editor,omitempty"`                                                   // who has edited it last, if not its sender
-	Reactions     []*Reaction `protobuf:"bytes,27,rep,name=reactions,proto3" json:"reactions,omitempty"`                                             // the count for each emoji
-	Pinned        bool        `protobuf:"varint,28,opt,name=pinned,proto3" json:"pinned,omitempty"`                                                  // it is pinned in the conversation
-	Streaming     bool        `protobuf:"varint,60,opt,name=streaming,proto3" json:"streaming,omitempty"`                                            // the text is still growing, see AppendMessage
-	StreamEnd     StreamEnd   `protobuf:"varint,61,opt,name=stream_end,json=streamEnd,proto3,enum=quorate.v1.StreamEnd" json:"stream_end,omitempty"` // why a streamed message has ended
-	Truncated     bool        `protobuf:"varint,62,opt,name=truncated,proto3" json:"truncated,omitempty"`                                            // a list shows only the first 5 KiB of a streamed text; GetMessages returns all
+	Call      *Call       `protobuf:"bytes,75,opt,name=call,proto3" json:"call,omitempty"`
+	Editor    string      `protobuf:"bytes,26,opt,name=editor,proto3" json:"editor,omitempty"`                                                   // who has edited it last, if not its sender
+	Reactions []*Reaction `protobuf:"bytes,27,rep,name=reactions,proto3" json:"reactions,omitempty"`                                             // the count for each emoji
+	Pinned    bool        `protobuf:"varint,28,opt,name=pinned,proto3" json:"pinned,omitempty"`                                                  // it is pinned in the conversation
+	Streaming bool        `protobuf:"varint,60,opt,name=streaming,proto3" json:"streaming,omitempty"`                                            // the text is still growing, see AppendMessage
+	StreamEnd StreamEnd   `protobuf:"varint,61,opt,name=stream_end,json=streamEnd,proto3,enum=quorate.v1.StreamEnd" json:"stream_end,omitempty"` // why a streamed message has ended
+	Truncated bool        `protobuf:"varint,62,opt,name=truncated,proto3" json:"truncated,omitempty"`                                            // a list shows only the first 5 KiB of a streamed text; GetMessages returns all
+	// Only in a complete message stream: the message should alert the user, by the rules of push notifications for their
+	// settings of the chat, followed threads and read cursor. Settings of devices and the app's hooks do not count.
+	Notify        bool `protobuf:"varint,63,opt,name=notify,proto3" json:"notify,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7919,6 +7932,13 @@ func (x *Message) GetStreamEnd() StreamEnd {
 func (x *Message) GetTruncated() bool {
 	if x != nil {
 		return x.Truncated
+	}
+	return false
+}
+
+func (x *Message) GetNotify() bool {
+	if x != nil {
+		return x.Notify
 	}
 	return false
 }
@@ -19409,14 +19429,21 @@ func (x *WatchChats) GetArchive() ArchiveFilter {
 // session's previous stream. The first event is sent even if it has no messages.
 //
 // It includes thread replies, muted chats and newly joined ones, and each message as it is on delivery: one that was
-// recalled by then is empty. It leaves out edits, recalls, appends, transient and imported messages, topics and rooms.
+// recalled by then is empty. It leaves out edits, recalls, appends, transient and imported messages, and rooms.
 // A user who leaves a chat loses what was not yet delivered of it, and after a rejoin gets the messages since that
 // join. A new stream may begin with messages that were still on their way.
 type WatchMessages struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Resume        string                 `protobuf:"bytes,1,opt,name=resume,proto3" json:"resume,omitempty"` // the cursor of the last NewMessages that the client has processed; empty: begin now
-	Stop          bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
-	Stream        uint32                 `protobuf:"varint,3,opt,name=stream,proto3" json:"stream,omitempty"` // repeated in each event, so that the client can ignore those of a replaced stream
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Resume string                 `protobuf:"bytes,1,opt,name=resume,proto3" json:"resume,omitempty"` // the cursor of the last NewMessages that the client has processed; empty: begin now
+	Stop   bool                   `protobuf:"varint,2,opt,name=stop,proto3" json:"stop,omitempty"`
+	Stream uint32                 `protobuf:"varint,3,opt,name=stream,proto3" json:"stream,omitempty"` // repeated in each event, so that the client can ignore those of a replaced stream
+	// Include the messages of topics, set Message.notify, and deliver a streamed message when it ends and not when it
+	// begins. That can be after later messages, and never happens if it is recalled first. Cursors are the same with and
+	// without this field, which a cluster below format level 22 ignores.
+	//
+	// Topics are followed through their community's log. So their messages take up to a second longer if the community
+	// has more than 32 members, and those not yet delivered are lost if that log is cleared or trimmed by retention.
+	Complete      bool `protobuf:"varint,4,opt,name=complete,proto3" json:"complete,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -19472,6 +19499,13 @@ func (x *WatchMessages) GetStream() uint32 {
 	return 0
 }
 
+func (x *WatchMessages) GetComplete() bool {
+	if x != nil {
+		return x.Complete
+	}
+	return false
+}
+
 // NewMessages continues a user's message stream. Each conversation's messages arrive in order, and once.
 type NewMessages struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -19479,8 +19513,9 @@ type NewMessages struct {
 	// The position after these messages, valid on any node and device of the user. It has up to 16 KiB, and lasts until a
 	// restore or for 100,000 changes of the user's chats. A busy chat counts about once in 2 s.
 	Cursor        string `protobuf:"bytes,2,opt,name=cursor,proto3" json:"cursor,omitempty"`
-	Gap           bool   `protobuf:"varint,3,opt,name=gap,proto3" json:"gap,omitempty"`       // the resumed cursor has expired: messages were skipped, and the stream begins now
-	Stream        uint32 `protobuf:"varint,4,opt,name=stream,proto3" json:"stream,omitempty"` // from the request
+	Gap           bool   `protobuf:"varint,3,opt,name=gap,proto3" json:"gap,omitempty"`           // the resumed cursor has expired: messages were skipped, and the stream begins now
+	Stream        uint32 `protobuf:"varint,4,opt,name=stream,proto3" json:"stream,omitempty"`     // from the request
+	Complete      bool   `protobuf:"varint,5,opt,name=complete,proto3" json:"complete,omitempty"` // the request has asked for it, and the cluster supports it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -19541,6 +19576,13 @@ func (x *NewMessages) GetStream() uint32 {
 		return x.Stream
 	}
 	return 0
+}
+
+func (x *NewMessages) GetComplete() bool {
+	if x != nil {
+		return x.Complete
+	}
+	return false
 }
 
 // ChatsChanged tells of chats as they are now. It is never older than a page of ListChats for long: so keep what
@@ -24433,12 +24475,13 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x04data\x18\x04 \x01(\tR\x04data\x12\x1d\n" +
 	"\n" +
 	"keep_badge\x18\x05 \x01(\bR\tkeepBadge\x12\x14\n" +
-	"\x05sound\x18\x06 \x01(\tR\x05sound\"k\n" +
+	"\x05sound\x18\x06 \x01(\tR\x05sound\"\x89\x01\n" +
 	"\x04Sent\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x16\n" +
 	"\x06offset\x18\x03 \x01(\x04R\x06offset\x12)\n" +
-	"\x10timestamp_millis\x18\x04 \x01(\x03R\x0ftimestampMillis\"\xd2\x02\n" +
+	"\x10timestamp_millis\x18\x04 \x01(\x03R\x0ftimestampMillis\x12\x1c\n" +
+	"\tduplicate\x18\x05 \x01(\bR\tduplicate\"\xd2\x02\n" +
 	"\vEditMessage\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
@@ -24474,7 +24517,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\blast_seq\x18\x03 \x01(\x04R\alastSeq\x12\x1f\n" +
 	"\vlast_offset\x18\x04 \x01(\x04R\n" +
 	"lastOffset\x12\x19\n" +
-	"\bnext_seq\x18\x05 \x01(\x04R\anextSeq\"\xda\n" +
+	"\bnext_seq\x18\x05 \x01(\x04R\anextSeq\"\xf2\n" +
 	"\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
@@ -24521,7 +24564,8 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\tstreaming\x18< \x01(\bR\tstreaming\x124\n" +
 	"\n" +
 	"stream_end\x18= \x01(\x0e2\x15.quorate.v1.StreamEndR\tstreamEnd\x12\x1c\n" +
-	"\ttruncated\x18> \x01(\bR\ttruncated\",\n" +
+	"\ttruncated\x18> \x01(\bR\ttruncated\x12\x16\n" +
+	"\x06notify\x18? \x01(\bR\x06notify\",\n" +
 	"\x06LogRef\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\"\x83\x01\n" +
 	"\aReadLog\x12$\n" +
@@ -25409,16 +25453,18 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"PeersEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"S\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x01\"o\n" +
 	"\rWatchMessages\x12\x16\n" +
 	"\x06resume\x18\x01 \x01(\tR\x06resume\x12\x12\n" +
 	"\x04stop\x18\x02 \x01(\bR\x04stop\x12\x16\n" +
-	"\x06stream\x18\x03 \x01(\rR\x06stream\"\x80\x01\n" +
+	"\x06stream\x18\x03 \x01(\rR\x06stream\x12\x1a\n" +
+	"\bcomplete\x18\x04 \x01(\bR\bcomplete\"\x9c\x01\n" +
 	"\vNewMessages\x12/\n" +
 	"\bmessages\x18\x01 \x03(\v2\x13.quorate.v1.MessageR\bmessages\x12\x16\n" +
 	"\x06cursor\x18\x02 \x01(\tR\x06cursor\x12\x10\n" +
 	"\x03gap\x18\x03 \x01(\bR\x03gap\x12\x16\n" +
-	"\x06stream\x18\x04 \x01(\rR\x06stream\"\xb8\x01\n" +
+	"\x06stream\x18\x04 \x01(\rR\x06stream\x12\x1a\n" +
+	"\bcomplete\x18\x05 \x01(\bR\bcomplete\"\xb8\x01\n" +
 	"\fChatsChanged\x12&\n" +
 	"\x05chats\x18\x01 \x03(\v2\x10.quorate.v1.ChatR\x05chats\x12\x12\n" +
 	"\x04gone\x18\x02 \x03(\tR\x04gone\x12*\n" +

@@ -35,6 +35,7 @@ func All(h *history.History) []Violation {
 		calls,
 		lost, places, retries, order, strong, sessions, cursors, visibility, follows, changes, unread, replicas, leaders, liveness, objects, files, chats, logins,
 		topics,
+		assistant,
 		liveRoom,
 		sharing,
 		streams,

@@ -35,6 +35,7 @@ type Crew struct {
 
 	community *community
 	announcer *announcer
+	assistant *assistant
 }
 
 // Run lets the clients work until ctx ends or they have done all they may. Their
@@ -75,6 +76,8 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	}
 	c.community = newCommunity(c)
 	all.Go(func() { c.community.work(ctx) })
+	c.assistant = &assistant{community: community{crew: c, rng: rand.New(rand.NewPCG(o.Seed, 6550))}}
+	all.Go(func() { c.assistant.work(ctx) })
 	c.viewers = newRoomViewers(c)
 	for _, v := range c.viewers {
 		all.Go(func() { v.work(ctx) })
@@ -190,6 +193,7 @@ func (c *Crew) Finish(ctx context.Context) error {
 	}
 	c.clerks[0].readAll(ctx)
 	c.community.finish(ctx)
+	c.assistant.finish(ctx)
 	for _, v := range c.viewers {
 		v.finish(ctx)
 	}

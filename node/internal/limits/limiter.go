@@ -113,7 +113,7 @@ func (l *Limiter) current() *config {
 	for _, app := range table.Apps() {
 		s := door.ParseAbuseSettings(app.Settings)
 		if s != (door.AbuseSettings{}) {
-			c.apps[app.ID] = &appLimits{limiter: l, id: app.ID, settings: s, nodes: len(c.others) + 1}
+			c.apps[app.ID] = &appLimits{limiter: l, id: app.ID, settings: s, exempt: exemptUsers(&s), nodes: len(c.others) + 1}
 		}
 		if s.Storage > 0 {
 			c.storageQuotas[app.ID] = true

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/clock"
@@ -28,7 +29,16 @@ type appLimits struct {
 	limiter  *Limiter
 	id       wire.AppID
 	settings door.AbuseSettings
+	exempt   map[wire.UserID]bool
 	nodes    int
+}
+
+func exemptUsers(s *door.AbuseSettings) map[wire.UserID]bool {
+	users := map[wire.UserID]bool{}
+	for user := range strings.FieldsFuncSeq(s.Exempt, func(r rune) bool { return r == ',' }) {
+		users[wire.UserID(user)] = true
+	}
+	return users
 }
 
 // Settings implements [door.AppLimits].
@@ -37,7 +47,7 @@ func (a *appLimits) Settings() *door.AbuseSettings { return &a.settings }
 // counted converts a use. Its limit is 0 if none applies.
 func (a *appLimits) counted(use door.Use) ratelimit.Use {
 	u := ratelimit.Use{Budget: ratelimit.Budget{App: string(a.id), User: string(use.User), Class: use.Class}, Amount: use.Amount}
-	if use.User != "" {
+	if use.User != "" && !a.exempt[use.User] {
 		u.Limit = a.settings.Limit(use.Class)
 	}
 	return u

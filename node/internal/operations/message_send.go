@@ -90,7 +90,7 @@ func traitsOf(r *pb.SendMessage) (traits state.Trait) {
 
 func sentMessage(_ *pb.Request, r kernel.Result) *pb.Response {
 	return &pb.Response{Result: &pb.Response_Sent{Sent: &pb.Sent{
-		Id: string(r.MessageID), Seq: uint64(r.Seq), Offset: uint64(r.Offset), TimestampMillis: r.ShownTime(),
+		Id: string(r.MessageID), Seq: uint64(r.Seq), Offset: uint64(r.Offset), TimestampMillis: r.ShownTime(), Duplicate: r.Again,
 	}}}
 }
 

@@ -30,6 +30,8 @@ const (
 	NewMessages  byte = 19
 	Persons      byte = 40
 	Contacts     byte = 41
+
+	CompleteMessages byte = 58 // from format level 22
 )
 
 // BinaryLevel is the format level from which nodes know the numbers from 17 on.

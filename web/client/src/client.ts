@@ -26,7 +26,7 @@ import {
 import { Identity, identities } from "./identity.js";
 import { newConversationId } from "./ids.js";
 import { Link, type CallOptions } from "./link.js";
-import type { MessageStream } from "./message-stream.js";
+import type { MessageStream, MessageStreamOptions } from "./message-stream.js";
 import { MessageWatch } from "./message-watch.js";
 import type { Fetch, Options, Transport } from "./options.js";
 import {
@@ -223,6 +223,7 @@ export class Client extends Emitter<ClientEvents> {
     if (op.name === "watchChats") this.#standing.resume.clear();
     const answer = await this.#link.call(name, op.params as Params<N>, {
       signal: options?.signal,
+      wait: options?.wait,
     });
     this.#standing.note(op);
     if (op.name === "listChats")
@@ -301,7 +302,7 @@ export class Client extends Emitter<ClientEvents> {
    */
   async messages(
     cursor?: string,
-    options?: CallOptions,
+    options?: MessageStreamOptions,
   ): Promise<MessageStream> {
     validateRequest("watchMessages", { resume: cursor });
     return this.#messages.open(cursor ?? "", options);

@@ -9,22 +9,22 @@ import {
   type TransferOptions,
   type UploadOptions,
 } from "./files.js";
-import type {
-  Conversation as Info,
-  Element,
-  FileLinks,
-  Message,
-  MessagePage,
-  Scheduled,
-  Sent,
-  Skipped,
+import {
+  SendMessageSchema,
+  type Conversation as Info,
+  type Element,
+  type FileLinks,
+  type Message,
+  type MessagePage,
+  type Scheduled,
+  type Sent,
+  type Skipped,
 } from "./gen/quorate_pb.js";
 import type { CallOptions } from "./link.js";
 import type { Answer, Name, Params } from "./requests.js";
 import { Stream } from "./stream.js";
 import type { Subscription } from "./subscription.js";
 import { requireFields } from "./validation.js";
-import { encodeUtf8 } from "./utf8.js";
 
 /** The requests that name one conversation. */
 export type ConversationName = {
@@ -36,6 +36,24 @@ export type ConversationParams<N extends ConversationName> = Omit<
   Params<N>,
   "conversation" | "$typeName" | "$unknown"
 >;
+
+/** The options of a call, and any fields of the message that its draft does not set, such as `clientId`. */
+export type SendOptions = CallOptions & Draft;
+
+/** Returns a draft with the fields that the options add. */
+function draftWith(
+  draft: string | Draft,
+  options: SendOptions | undefined,
+  request: string,
+): Draft {
+  const added = Object.entries(options ?? {}).filter(([key]) =>
+    SendMessageSchema.fields.some((field) => field.localName === key),
+  );
+  const fields = draftOf(draft, request);
+  return added.length > 0
+    ? { ...Object.fromEntries(added), ...fields }
+    : fields;
+}
 
 /** What a user does in one conversation. The most common requests have methods; `call` takes all. */
 export class Conversation {
@@ -64,20 +82,26 @@ export class Conversation {
   }
 
   /** Sends a message. Those that are started in a row are stored in that order, unless a failure or overload intervenes. An `Outbox` always keeps it. */
-  async send(draft: string | Draft, options?: CallOptions): Promise<Sent> {
-    return this.call("sendMessage", draftOf(draft, "sendMessage"), options);
+  async send(draft: string | Draft, options?: SendOptions): Promise<Sent> {
+    return this.call(
+      "sendMessage",
+      draftWith(draft, options, "sendMessage"),
+      options,
+    );
   }
 
-  /** Sends the beginning of a message whose text grows. The draft has only text, which may be empty. */
+  /**
+   * Sends the beginning of a message whose text grows. The draft has only text, which may be empty.
+   *
+   * With a `clientId`, a writer that was interrupted can simply run again. While it repeats the text that is
+   * stored, the same message goes on. If its text differs, or the message has timed out, that message is
+   * recalled and a new one replaces it.
+   */
   async stream(
     draft: string | Draft = "",
-    options?: CallOptions,
+    options?: SendOptions,
   ): Promise<Stream> {
-    const fields = draftOf(draft, "sendMessage");
-    const { id } = await this.send({ ...fields, streaming: true }, options);
-    const what = fields.elements?.[0]?.what;
-    const body = what?.case === "text" ? encodeUtf8(what.value) : fields.body;
-    return new Stream(this, id, body?.length ?? 0);
+    return Stream.open(this, draftWith(draft, options, "sendMessage"), options);
   }
 
   /** Returns a writer that continues the user's streaming message, after a failure or a restart. */
@@ -143,9 +167,9 @@ export class Conversation {
   async schedule(
     draft: string | Draft,
     at: Date,
-    options?: CallOptions,
+    options?: SendOptions,
   ): Promise<Scheduled> {
-    const message = draftOf(draft, "scheduleMessage");
+    const message = draftWith(draft, options, "scheduleMessage");
     return this.call(
       "scheduleMessage",
       { message, sendMillis: BigInt(Number(at) || 0) },

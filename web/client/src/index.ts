@@ -5,6 +5,7 @@ import "./platform.js";
 export * from "./gen/quorate_pb.js";
 export type { Conversation as Info } from "./gen/quorate_pb.js";
 
+export { startBot, type Bot, type BotOptions } from "./bot.js";
 export { Calls, ringsFor } from "./calls.js";
 export { ChatList, compareChats } from "./chat-list.js";
 export { Client, connect, type ClientEvents } from "./client.js";
@@ -20,6 +21,7 @@ export {
   Conversation,
   type ConversationName,
   type ConversationParams,
+  type SendOptions,
 } from "./conversation.js";
 export { QuorateError, codeOf, errorOf, type Code } from "./errors.js";
 export type { FileSource } from "./file-source.js";
@@ -31,7 +33,11 @@ export type { Live, LiveEvents } from "./live.js";
 export { LiveRoom } from "./live-room.js";
 export { LocalTimeline } from "./local-timeline.js";
 export { MemoryStore } from "./memory-store.js";
-export type { MessageBatch, MessageStream } from "./message-stream.js";
+export type {
+  MessageBatch,
+  MessageStream,
+  MessageStreamOptions,
+} from "./message-stream.js";
 export type {
   Fetch,
   FetchResponse,

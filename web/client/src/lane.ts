@@ -16,6 +16,8 @@ export interface Call {
   readonly once: boolean;
   /** It belongs to one session, and fails with it. */
   readonly bound: boolean;
+  /** It waits for slow mode and rate limits. */
+  readonly waits: boolean;
   /** Selects temporary refusals that fail it, without a retry. */
   readonly giveUp?: (error: QuorateError) => boolean;
   /** It is written to the present session, and not answered. */
@@ -41,11 +43,19 @@ export class Lane {
   readonly calls: Call[] = [];
   /** Refusals since the last answer; the pause grows with it. */
   refusals = 0;
+  /** The last refusal was by slow mode or a rate limit. */
+  limited = false;
   pause?: ReturnType<typeof setTimeout>;
   #pauseEnds = 0;
 
   /** @param last The last number that was given out. */
   constructor(public last = 0n) {}
+
+  /** How long the lane still waits for slow mode or a rate limit. */
+  get limitedMillis(): number {
+    if (!this.limited || this.pause === undefined) return 0;
+    return Math.max(this.#pauseEnds - Date.now(), 1);
+  }
 
   /** Returns the call that may be written now. */
   next(): Call | undefined {

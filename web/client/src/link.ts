@@ -24,12 +24,21 @@ const sickAfterMillis = 3000;
 export interface CallOptions {
   /** Ends the wait. A command may have been carried out all the same. */
   signal?: AbortSignal;
+  /** With false, the call fails with `limit` where it would wait for slow mode or a rate limit. */
+  wait?: boolean;
 }
 
 interface LinkOptions extends CallOptions {
   /** The call is about the present session: it goes first in its lane, and fails with the session. */
   bound?: boolean;
   giveUp?: Call["giveUp"];
+}
+
+function behindLimit(lane: Lane): QuorateError {
+  const text = "an earlier command waits for slow mode or a rate limit";
+  return Object.assign(new QuorateError("limit", text), {
+    retryAfterMillis: lane.limitedMillis,
+  });
 }
 
 /** Carries calls over one session after another, until each has its answer. */
@@ -86,7 +95,7 @@ export class Link {
 
   #start(
     op: Operation,
-    { signal, bound = false, giveUp }: LinkOptions,
+    { signal, wait = true, bound = false, giveUp }: LinkOptions,
   ): Promise<Response> {
     if (this.ended) throw this.ended;
     throwIfAborted(signal);
@@ -112,6 +121,7 @@ export class Link {
       throw new QuorateError("unavailable", "there is no connection", op.name);
     const place = placeOf(op);
     const lane = this.#lanes.get(place.key);
+    if (!wait && lane.limitedMillis > 0) throw behindLimit(lane);
     return new Promise((resolve, reject) => {
       const abort = () => {
         // What waited behind a refused call may be allowed at once.
@@ -123,6 +133,7 @@ export class Link {
         payload,
         once,
         bound,
+        waits: wait,
         giveUp,
         n: place.log === undefined ? 0n : ++lane.last,
         flying: false,
@@ -183,7 +194,8 @@ export class Link {
     this.#wake(call.lane);
     if (response.result.case !== "error") return this.#answered(call, response);
     const error = errorOf(response.result.value);
-    const limited = error.code === "limit" && error.retryAfterMillis > 0;
+    const limited =
+      error.code === "limit" && error.retryAfterMillis > 0 && call.waits;
     if (!call.once && (limited || retryable(error)) && !call.giveUp?.(error))
       return this.#hold(call, error);
     error.unheard = call.unheard && call.n > 0n;
@@ -206,6 +218,12 @@ export class Link {
       first ? backoff(++lane.refusals) : 0,
     );
     if (millis > 0) lane.pauseFor(millis, () => this.#wake(lane));
+    if ((lane.limited = error.code === "limit"))
+      for (const behind of lane.calls.filter((c) => !c.waits && !c.flying))
+        this.#finish(
+          behind,
+          Object.assign(behindLimit(lane), { unheard: behind.unheard }),
+        );
     if (error.code === "limit" || error.retryAfterMillis > 0) {
       this.#succeeded = Date.now(); // the node works, and another would say the same
       // No copy was carried out, so the wait does not make the command too old.

@@ -24,14 +24,22 @@ export interface MessageBatch {
   gap: boolean;
 }
 
+/** What `Client.messages` takes. */
+export interface MessageStreamOptions extends CallOptions {
+  /** With false, the stream leaves out topics and `notify`, and has a streamed message when it begins. */
+  complete?: boolean;
+}
+
 /**
- * The new messages of all conversations in the user's chat list, including thread replies and the
- * user's own. Each conversation's messages arrive in order and once, also across reconnects.
- * A slow reader pauses the stream.
+ * The new messages of all conversations in the user's chat list, including topics, thread replies and the
+ * user's own. Each conversation's messages arrive in order and once, also across reconnects. A streamed
+ * message arrives when it ends, with its whole text. A slow reader pauses the stream.
  */
 export interface MessageStream extends AsyncIterable<MessageBatch> {
   /** The position after the last batch that was read, or before that, where the stream began. */
   readonly cursor: string;
+  /** False if the option `complete` was, or the cluster is below format level 22. */
+  readonly complete: boolean;
   /** Waits for the next batch. The first is ready at once. It fails if the client has ended or the stream cannot be resumed. */
   next(options?: CallOptions): Promise<MessageBatch>;
   /** Ends the stream, and a `for await` over it. Leaving such a loop does the same. */
@@ -45,6 +53,7 @@ export class MessageQueue implements MessageStream {
   /** The first event has arrived. */
   opened = false;
   paused = false;
+  complete = false;
   error?: Error;
 
   #batches: [batch: MessageBatch, bytes: number][] = [];
@@ -98,6 +107,7 @@ export class MessageQueue implements MessageStream {
 
   push(event: NewMessages): void {
     const { messages, cursor, gap } = event;
+    this.complete = event.complete;
     if (messages.length === 0 && !gap) {
       if (!this.opened) this.cursor = cursor;
       else if (cursor === this.received) return;

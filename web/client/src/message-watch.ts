@@ -1,7 +1,11 @@
 import { QuorateError, retryable } from "./errors.js";
 import type { NewMessages } from "./gen/quorate_pb.js";
-import type { CallOptions, Link } from "./link.js";
-import { MessageQueue, type MessageStream } from "./message-stream.js";
+import type { Link } from "./link.js";
+import {
+  MessageQueue,
+  type MessageStream,
+  type MessageStreamOptions,
+} from "./message-stream.js";
 
 const op = "watchMessages";
 
@@ -12,13 +16,14 @@ const op = "watchMessages";
 export class MessageWatch {
   #queue?: MessageQueue;
   #number = 0;
+  #complete = true;
   #request?: AbortController;
 
   constructor(private readonly link: Link) {}
 
   async open(
     cursor: string,
-    { signal }: CallOptions = {},
+    { signal, complete = true }: MessageStreamOptions = {},
   ): Promise<MessageStream> {
     if (this.link.ended) throw this.link.ended;
     if (this.#queue)
@@ -29,6 +34,7 @@ export class MessageWatch {
       );
     const queue = new MessageQueue(cursor, () => this.restart());
     this.#queue = queue;
+    this.#complete = complete;
     this.restart();
     try {
       await queue.wait(signal);
@@ -52,7 +58,12 @@ export class MessageWatch {
     this.link
       .call(
         op,
-        { stream: ++this.#number, stop, resume: stop ? "" : queue.received },
+        {
+          stream: ++this.#number,
+          stop,
+          resume: stop ? "" : queue.received,
+          complete: this.#complete,
+        },
         { bound: true, signal, giveUp },
       )
       .catch((error: QuorateError) => {

@@ -1,3 +1,4 @@
+import { bots } from "./bots.js";
 import { calls } from "./calls.js";
 import { chats } from "./chats.js";
 import { devices } from "./devices.js";
@@ -20,6 +21,7 @@ const scenarios = {
   ...files,
   ...forwards,
   ...streams,
+  ...bots,
   ...groups,
   ...threads,
   ...liveRooms,

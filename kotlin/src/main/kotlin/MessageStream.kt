@@ -25,8 +25,9 @@ private const val MESSAGE_OVERHEAD = 512
 public data class MessageBatch(val messages: List<Message>, val cursor: String, val gap: Boolean)
 
 /**
- * The new messages of all conversations in the user's chat list, including thread replies and the user's own. Each conversation's messages
- * arrive in order and once, also across reconnects, for one reader at a time. A slow reader pauses the stream.
+ * The new messages of all conversations in the user's chat list, including topics, thread replies and the user's own. Each conversation's
+ * messages arrive in order and once, also across reconnects, for one reader at a time. A streamed message arrives when it ends, with its whole
+ * text. A slow reader pauses the stream.
  */
 public class MessageStream internal constructor(private val loop: EventLoop, start: String, private val onChange: (MessageStream) -> Unit) :
     Closeable {

@@ -32,7 +32,9 @@ internal class MessageWatch(private val link: Link) {
         if (stream !== current) return
         if (stream.error != null) current = null
         val stopping = stream.paused || stream.error != null
-        val operation = Requests.watchMessages.operation { setStream(++number).setStop(stopping).setResume(if (stopping) "" else stream.received) }
+        val operation = Requests.watchMessages.operation {
+            setStream(++number).setStop(stopping).setComplete(true).setResume(if (stopping) "" else stream.received)
+        }
         val giveUp = { e: QuorateException -> (stopping || !stream.ready.isCompleted) && e.needsUpgrade }
         request?.cancel() // its retry must not follow the new request
         request = link.session?.scope?.launch {

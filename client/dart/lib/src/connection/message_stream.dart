@@ -31,7 +31,8 @@ final class MessageBatch {
   final bool gap;
 }
 
-/// The new messages of all the user's chats, including thread replies and the user's own.
+/// The new messages of all the user's chats, including topics, thread replies and the user's own.
+/// A streamed message arrives when it ends, with its whole text.
 ///
 /// Each conversation's messages arrive in order and once, also across
 /// reconnects, for one reader. A slow reader pauses the stream.

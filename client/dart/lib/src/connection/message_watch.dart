@@ -67,6 +67,7 @@ final class MessageWatch {
       stream: ++_number,
       stop: stop,
       resume: stop ? '' : queue.received,
+      complete: true,
     );
     bool giveUp(QuorateException error) => (stop || !queue.isOpen) && _needsUpgrade(error);
     try {

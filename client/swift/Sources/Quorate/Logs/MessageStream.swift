@@ -8,7 +8,8 @@ public struct MessageBatch: Sendable, Equatable {
   public let gap: Bool
 }
 
-/// The new messages of all conversations in the user's chat list, including thread replies and the user's own.
+/// The new messages of all conversations in the user's chat list, including topics, thread replies and the user's own.
+/// A streamed message arrives when it ends, with its whole text.
 ///
 /// Each conversation's messages arrive in order and once, also across reconnects. A slow reader pauses the stream. It
 /// closes when it is released.

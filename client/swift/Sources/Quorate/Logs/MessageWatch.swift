@@ -50,7 +50,8 @@ final class MessageWatch {
     number &+= 1
     guard let session = link.session else { return }
     let stops = current.isPaused || current.error != nil
-    let watch = WatchMessages(resume: stops ? "" : current.received, stop: stops, stream: number)
+    let watch = WatchMessages(
+      resume: stops ? "" : current.received, stop: stops, stream: number, complete: true)
     let rules = PendingCall.Rules(isBound: true) { (stops || !current.isOpen) && $0.needsUpgrade }
     let started = Result { try link.start(watch, rules) }
     request = try? started.get()
