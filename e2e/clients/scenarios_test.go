@@ -38,6 +38,7 @@ var scenarios = []scenario{
 	{"messages", "The message stream", messageStream},
 	{"chats", "The chat list", chatList},
 	{"resume", "The chat list resumes after a reconnect", listResumes},
+	{"delivery", "Delivery receipts are sent by themselves", delivery},
 	{"timeline", "Timelines", timeline},
 	{"timeline-at", "A timeline opens at a message", timelineAt},
 	{"rejoin", "A timeline resumes when the user is added again", timelineResumes},
@@ -121,6 +122,27 @@ func chatList(t *testing.T, a *actor) step {
 		a.say(t, "up", "")
 		eventually(t, slices.Concat([]string{own(round + 1)}, older), chats)
 	}
+}
+
+// delivery has a client receive a message in its chat list and one in a subscription, and read neither.
+func delivery(t *testing.T, a *actor) step {
+	delivered := func(t *testing.T) {
+		t.Helper()
+		sent, err := a.talk.Send(t.Context(), client.Text("Did it arrive?"))
+		must(t, err)
+		eventually(t, true, func() bool {
+			cursors, err := a.talk.Cursors(t.Context())
+			must(t, err)
+			return slices.ContainsFunc(cursors, func(c client.Cursor) bool { return c.User == a.login.User && c.Delivered == sent.Seq && c.Read == 0 })
+		})
+	}
+	lister := a.device("list")
+	lister.do(t, command{Op: "connect"})
+	lister.do(t, command{Op: "watch", Size: 2})
+	delivered(t)
+	lister.do(t, command{Op: "close"})
+	a.do(t, command{Op: "follow"})
+	return inRound(1, delivered)
 }
 
 func errorCodes(t *testing.T, a *actor) step {

@@ -67,6 +67,7 @@ final codecs = <String, Codec<WireMessage>>{
   'Events': Codec<Events>(Events.fromBytes, _dumpEvents),
   'CursorMoved': Codec<CursorMoved>(CursorMoved.fromBytes, _dumpCursorMoved),
   'MoveCursor': Codec<MoveCursor>(MoveCursor.fromBytes, _dumpMoveCursor),
+  'MarkDelivered': Codec<MarkDelivered>(MarkDelivered.fromBytes, _dumpMarkDelivered),
   'GetCursors': Codec<GetCursors>(GetCursors.fromBytes, _dumpGetCursors),
   'Cursors': Codec<Cursors>(Cursors.fromBytes, _dumpCursors),
   'Cursor': Codec<Cursor>(Cursor.fromBytes, _dumpCursor),
@@ -112,6 +113,22 @@ final codecs = <String, Codec<WireMessage>>{
   'Banned': Codec<Banned>(Banned.fromBytes, _dumpBanned),
   'SetMember': Codec<SetMember>(SetMember.fromBytes, _dumpSetMember),
   'GetMembers': Codec<GetMembers>(GetMembers.fromBytes, _dumpGetMembers),
+  'SearchDirectory': Codec<SearchDirectory>(SearchDirectory.fromBytes, _dumpSearchDirectory),
+  'CreateInviteLink': Codec<CreateInviteLink>(CreateInviteLink.fromBytes, _dumpCreateInviteLink),
+  'InviteLink': Codec<InviteLink>(InviteLink.fromBytes, _dumpInviteLink),
+  'ListInviteLinks': Codec<ListInviteLinks>(ListInviteLinks.fromBytes, _dumpListInviteLinks),
+  'InviteLinkPage': Codec<InviteLinkPage>(InviteLinkPage.fromBytes, _dumpInviteLinkPage),
+  'RevokeInviteLink': Codec<RevokeInviteLink>(RevokeInviteLink.fromBytes, _dumpRevokeInviteLink),
+  'PreviewInviteLink': Codec<PreviewInviteLink>(PreviewInviteLink.fromBytes, _dumpPreviewInviteLink),
+  'JoinByLink': Codec<JoinByLink>(JoinByLink.fromBytes, _dumpJoinByLink),
+  'JoinedByLink': Codec<JoinedByLink>(JoinedByLink.fromBytes, _dumpJoinedByLink),
+  'InviteUsers': Codec<InviteUsers>(InviteUsers.fromBytes, _dumpInviteUsers),
+  'Invitation': Codec<Invitation>(Invitation.fromBytes, _dumpInvitation),
+  'ListInvitations': Codec<ListInvitations>(ListInvitations.fromBytes, _dumpListInvitations),
+  'InvitationPage': Codec<InvitationPage>(InvitationPage.fromBytes, _dumpInvitationPage),
+  'AnswerInvitation': Codec<AnswerInvitation>(AnswerInvitation.fromBytes, _dumpAnswerInvitation),
+  'RevokeInvitations': Codec<RevokeInvitations>(RevokeInvitations.fromBytes, _dumpRevokeInvitations),
+  'InvitationChanged': Codec<InvitationChanged>(InvitationChanged.fromBytes, _dumpInvitationChanged),
   'Element': Codec<MessageElement>(MessageElement.fromBytes, _dumpElement),
   'Media': Codec<Media>(Media.fromBytes, _dumpMedia),
   'BeginUpload': Codec<BeginUpload>(BeginUpload.fromBytes, _dumpBeginUpload),
@@ -197,6 +214,7 @@ final codecs = <String, Codec<WireMessage>>{
   'ChatsChanged': Codec<ChatsChanged>(ChatsChanged.fromBytes, _dumpChatsChanged),
   'SetChats': Codec<SetChats>(SetChats.fromBytes, _dumpSetChats),
   'SetNotify': Codec<SetNotify>(SetNotify.fromBytes, _dumpSetNotify),
+  'ArchiveChats': Codec<ArchiveChats>(ArchiveChats.fromBytes, _dumpArchiveChats),
   'HideMessages': Codec<HideMessages>(HideMessages.fromBytes, _dumpHideMessages),
   'Hidden': Codec<Hidden>(Hidden.fromBytes, _dumpHidden),
   'ClearHistory': Codec<ClearHistory>(ClearHistory.fromBytes, _dumpClearHistory),
@@ -232,6 +250,11 @@ final codecs = <String, Codec<WireMessage>>{
   'SearchMembers': Codec<SearchMembers>(SearchMembers.fromBytes, _dumpSearchMembers),
   'FoundMembers': Codec<FoundMembers>(FoundMembers.fromBytes, _dumpFoundMembers),
   'FoundMember': Codec<FoundMember>(FoundMember.fromBytes, _dumpFoundMember),
+  'Announce': Codec<Announce>(Announce.fromBytes, _dumpAnnounce),
+  'Announced': Codec<Announced>(Announced.fromBytes, _dumpAnnounced),
+  'GetReach': Codec<GetReach>(GetReach.fromBytes, _dumpGetReach),
+  'Reach': Codec<Reach>(Reach.fromBytes, _dumpReach),
+  'OpenAccountChat': Codec<OpenAccountChat>(OpenAccountChat.fromBytes, _dumpOpenAccountChat),
   'KickUser': Codec<KickUser>(KickUser.fromBytes, _dumpKickUser),
   'Report': Codec<Report>(Report.fromBytes, _dumpReport),
   'Call': Codec<Call>(Call.fromBytes, _dumpCall),
@@ -336,6 +359,7 @@ String _dumpWelcome(Welcome m) => dumpFields([
   if (m.device.isNotEmpty) 'device=${dumpString(m.device)}',
   if (m.login != 0) 'login=${m.login}',
   if (m.expiresMillis != 0) 'expires_millis=${m.expiresMillis}',
+  if (m.receiptDelayMillis != 0) 'receipt_delay_millis=${m.receiptDelayMillis}',
 ]);
 
 String _dumpNodeInfo(NodeInfo m) => dumpFields([
@@ -463,6 +487,21 @@ String _dumpRequest(Request m) => dumpFields([
   if (m.getMerged case final v?) 'get_merged=${_dumpGetMerged(v)}',
   if (m.watchMessages case final v?) 'watch_messages=${_dumpWatchMessages(v)}',
   if (m.report case final v?) 'report=${_dumpReport(v)}',
+  if (m.announce case final v?) 'announce=${_dumpAnnounce(v)}',
+  if (m.getReach case final v?) 'get_reach=${_dumpGetReach(v)}',
+  if (m.openAccountChat case final v?) 'open_account_chat=${_dumpOpenAccountChat(v)}',
+  if (m.searchDirectory case final v?) 'search_directory=${_dumpSearchDirectory(v)}',
+  if (m.createInviteLink case final v?) 'create_invite_link=${_dumpCreateInviteLink(v)}',
+  if (m.listInviteLinks case final v?) 'list_invite_links=${_dumpListInviteLinks(v)}',
+  if (m.revokeInviteLink case final v?) 'revoke_invite_link=${_dumpRevokeInviteLink(v)}',
+  if (m.previewInviteLink case final v?) 'preview_invite_link=${_dumpPreviewInviteLink(v)}',
+  if (m.joinByLink case final v?) 'join_by_link=${_dumpJoinByLink(v)}',
+  if (m.inviteUsers case final v?) 'invite_users=${_dumpInviteUsers(v)}',
+  if (m.listInvitations case final v?) 'list_invitations=${_dumpListInvitations(v)}',
+  if (m.answerInvitation case final v?) 'answer_invitation=${_dumpAnswerInvitation(v)}',
+  if (m.revokeInvitations case final v?) 'revoke_invitations=${_dumpRevokeInvitations(v)}',
+  if (m.archiveChats case final v?) 'archive_chats=${_dumpArchiveChats(v)}',
+  if (m.markDelivered case final v?) 'mark_delivered=${_dumpMarkDelivered(v)}',
 ]);
 
 String _dumpResponse(Response m) => dumpFields([
@@ -511,6 +550,12 @@ String _dumpResponse(Response m) => dumpFields([
   if (m.scheduled case final v?) 'scheduled=${_dumpScheduled(v)}',
   if (m.scheduledPage case final v?) 'scheduled_page=${_dumpScheduledPage(v)}',
   if (m.preparedForward case final v?) 'prepared_forward=${_dumpPreparedForward(v)}',
+  if (m.announced case final v?) 'announced=${_dumpAnnounced(v)}',
+  if (m.reach case final v?) 'reach=${_dumpReach(v)}',
+  if (m.inviteLink case final v?) 'invite_link=${_dumpInviteLink(v)}',
+  if (m.inviteLinks case final v?) 'invite_links=${_dumpInviteLinkPage(v)}',
+  if (m.joinedByLink case final v?) 'joined_by_link=${_dumpJoinedByLink(v)}',
+  if (m.invitations case final v?) 'invitations=${_dumpInvitationPage(v)}',
 ]);
 
 String _dumpDone(Done m) => dumpFields([
@@ -705,6 +750,7 @@ String _dumpPushOptions(PushOptions m) => dumpFields([
   if (m.description.isNotEmpty) 'description=${dumpString(m.description)}',
   if (m.data.isNotEmpty) 'data=${dumpString(m.data)}',
   if (m.keepBadge) 'keep_badge=${m.keepBadge}',
+  if (m.sound.isNotEmpty) 'sound=${dumpString(m.sound)}',
 ]);
 
 String _dumpSent(Sent m) => dumpFields([
@@ -792,6 +838,7 @@ String _dumpMessage(Message m) => dumpFields([
   if (m.pollResults case final v?) 'poll_results=${_dumpPollResults(v)}',
   if (m.disappearsMillis != 0) 'disappears_millis=${m.disappearsMillis}',
   if (m.disappeared) 'disappeared=${m.disappeared}',
+  if (m.account.isNotEmpty) 'account=${dumpString(m.account)}',
 ]);
 
 String _dumpLogRef(LogRef m) => dumpFields([
@@ -863,6 +910,7 @@ String _dumpLogEntry(LogEntry m) => dumpFields([
   if (m.disappearingSet case final v?) 'disappearing_set=${_dumpDisappearingSet(v)}',
   if (m.scheduleFailed case final v?) 'schedule_failed=${_dumpScheduled(v)}',
   if (m.scheduleChanged case final v?) 'schedule_changed=${_dumpScheduleChanged(v)}',
+  if (m.invitationChanged case final v?) 'invitation_changed=${_dumpInvitationChanged(v)}',
 ]);
 
 String _dumpTrimmed(Trimmed m) => dumpFields([
@@ -948,6 +996,10 @@ String _dumpMoveCursor(MoveCursor m) => dumpFields([
   if (m.readSeq != 0) 'read_seq=${dumpUint64(m.readSeq)}',
   if (m.deliveredSeq != 0) 'delivered_seq=${dumpUint64(m.deliveredSeq)}',
   if (m.lazy) 'lazy=${m.lazy}',
+]);
+
+String _dumpMarkDelivered(MarkDelivered m) => dumpFields([
+  if (m.seqs.isNotEmpty) 'seqs=${dumpMap(m.seqs, (v) => dumpUint64(v))}',
 ]);
 
 String _dumpGetCursors(GetCursors m) => dumpFields([
@@ -1133,6 +1185,7 @@ String _dumpPolicy(Policy m) => dumpFields([
   if (m.roles.isNotEmpty) 'roles=${dumpMap(m.roles, (v) => _dumpPermissions(v))}',
   if (m.slowSeconds case final v?) 'slow_seconds=${v}',
   if (m.hideMemberChanges case final v?) 'hide_member_changes=${v}',
+  if (m.listed case final v?) 'listed=${v}',
 ]);
 
 String _dumpGetConversations(GetConversations m) => dumpFields([
@@ -1239,6 +1292,107 @@ String _dumpSetMember(SetMember m) => dumpFields([
 String _dumpGetMembers(GetMembers m) => dumpFields([
   if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
   if (m.users.isNotEmpty) 'users=${dumpList(m.users, (v) => dumpString(v))}',
+]);
+
+String _dumpSearchDirectory(SearchDirectory m) => dumpFields([
+  if (m.query.isNotEmpty) 'query=${dumpString(m.query)}',
+  if (m.properties.isNotEmpty) 'properties=${dumpMap(m.properties, (v) => dumpBytes(v))}',
+  if (m.largestFirst) 'largest_first=${m.largestFirst}',
+  if (m.after.isNotEmpty) 'after=${dumpString(m.after)}',
+  if (m.limit != 0) 'limit=${m.limit}',
+]);
+
+String _dumpCreateInviteLink(CreateInviteLink m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.ttlSeconds != 0) 'ttl_seconds=${m.ttlSeconds}',
+  if (m.maxUses != 0) 'max_uses=${m.maxUses}',
+]);
+
+String _dumpInviteLink(InviteLink m) => dumpFields([
+  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.by.isNotEmpty) 'by=${dumpString(m.by)}',
+  if (m.createdMillis != 0) 'created_millis=${m.createdMillis}',
+  if (m.expiresMillis != 0) 'expires_millis=${m.expiresMillis}',
+  if (m.maxUses != 0) 'max_uses=${m.maxUses}',
+  if (m.uses != 0) 'uses=${m.uses}',
+  if (m.suspended) 'suspended=${m.suspended}',
+  if (m.group case final v?) 'group=${_dumpConversation(v)}',
+  if (m.member) 'member=${m.member}',
+]);
+
+String _dumpListInviteLinks(ListInviteLinks m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.after.isNotEmpty) 'after=${dumpString(m.after)}',
+  if (m.limit != 0) 'limit=${m.limit}',
+]);
+
+String _dumpInviteLinkPage(InviteLinkPage m) => dumpFields([
+  if (m.links.isNotEmpty) 'links=${dumpList(m.links, (v) => _dumpInviteLink(v))}',
+  if (m.next.isNotEmpty) 'next=${dumpString(m.next)}',
+]);
+
+String _dumpRevokeInviteLink(RevokeInviteLink m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+]);
+
+String _dumpPreviewInviteLink(PreviewInviteLink m) => dumpFields([
+  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+]);
+
+String _dumpJoinByLink(JoinByLink m) => dumpFields([
+  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+]);
+
+String _dumpJoinedByLink(JoinedByLink m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.existed) 'existed=${m.existed}',
+]);
+
+String _dumpInviteUsers(InviteUsers m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.users.isNotEmpty) 'users=${dumpList(m.users, (v) => dumpString(v))}',
+  if (m.text.isNotEmpty) 'text=${dumpString(m.text)}',
+  if (m.ttlSeconds != 0) 'ttl_seconds=${m.ttlSeconds}',
+]);
+
+String _dumpInvitation(Invitation m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.user.isNotEmpty) 'user=${dumpString(m.user)}',
+  if (m.by.isNotEmpty) 'by=${dumpString(m.by)}',
+  if (m.text.isNotEmpty) 'text=${dumpString(m.text)}',
+  if (m.createdMillis != 0) 'created_millis=${m.createdMillis}',
+  if (m.expiresMillis != 0) 'expires_millis=${m.expiresMillis}',
+  if (m.declined) 'declined=${m.declined}',
+  if (m.suspended) 'suspended=${m.suspended}',
+  if (m.group case final v?) 'group=${_dumpConversation(v)}',
+]);
+
+String _dumpListInvitations(ListInvitations m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.after.isNotEmpty) 'after=${dumpString(m.after)}',
+  if (m.limit != 0) 'limit=${m.limit}',
+]);
+
+String _dumpInvitationPage(InvitationPage m) => dumpFields([
+  if (m.invitations.isNotEmpty) 'invitations=${dumpList(m.invitations, (v) => _dumpInvitation(v))}',
+  if (m.next.isNotEmpty) 'next=${dumpString(m.next)}',
+]);
+
+String _dumpAnswerInvitation(AnswerInvitation m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.accept) 'accept=${m.accept}',
+]);
+
+String _dumpRevokeInvitations(RevokeInvitations m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.users.isNotEmpty) 'users=${dumpList(m.users, (v) => dumpString(v))}',
+]);
+
+String _dumpInvitationChanged(InvitationChanged m) => dumpFields([
+  if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
+  if (m.expiresMillis != 0) 'expires_millis=${m.expiresMillis}',
 ]);
 
 String _dumpElement(MessageElement m) => dumpFields([
@@ -1589,6 +1743,7 @@ String _dumpTopic(Topic m) => dumpFields([
   if (m.notify.number != 0) 'notify=${m.notify.number}',
   if (m.unreadThreads != 0) 'unread_threads=${m.unreadThreads}',
   if (m.mentionedThreads != 0) 'mentioned_threads=${m.mentionedThreads}',
+  if (m.quietUntilMillis != 0) 'quiet_until_millis=${m.quietUntilMillis}',
 ]);
 
 String _dumpTopicChanged(TopicChanged m) => dumpFields([
@@ -1743,6 +1898,10 @@ String _dumpChat(Chat m) => dumpFields([
   if (m.mentionedThreads != 0) 'mentioned_threads=${m.mentionedThreads}',
   if (m.unreadTopics != 0) 'unread_topics=${m.unreadTopics}',
   if (m.mentionedTopics != 0) 'mentioned_topics=${m.mentionedTopics}',
+  if (m.quietUntilMillis != 0) 'quiet_until_millis=${m.quietUntilMillis}',
+  if (m.archived) 'archived=${m.archived}',
+  if (m.peerErased) 'peer_erased=${m.peerErased}',
+  if (m.account.isNotEmpty) 'account=${dumpString(m.account)}',
 ]);
 
 String _dumpMention(Mention m) => dumpFields([
@@ -1766,6 +1925,7 @@ String _dumpListChats(ListChats m) => dumpFields([
   if (m.folder.isNotEmpty) 'folder=${dumpString(m.folder)}',
   if (m.withDeleted) 'with_deleted=${m.withDeleted}',
   if (m.conversations.isNotEmpty) 'conversations=${dumpList(m.conversations, (v) => dumpString(v))}',
+  if (m.archive.number != 0) 'archive=${m.archive.number}',
 ]);
 
 String _dumpChatPage(ChatPage m) => dumpFields([
@@ -1779,6 +1939,7 @@ String _dumpWatchChats(WatchChats m) => dumpFields([
   if (m.stop) 'stop=${m.stop}',
   if (m.resume.isNotEmpty) 'resume=${dumpString(m.resume)}',
   if (m.peers.isNotEmpty) 'peers=${dumpMap(m.peers, (v) => v)}',
+  if (m.archive.number != 0) 'archive=${m.archive.number}',
 ]);
 
 String _dumpWatchMessages(WatchMessages m) => dumpFields([
@@ -1814,6 +1975,12 @@ String _dumpSetChats(SetChats m) => dumpFields([
 String _dumpSetNotify(SetNotify m) => dumpFields([
   if (m.conversations.isNotEmpty) 'conversations=${dumpList(m.conversations, (v) => dumpString(v))}',
   if (m.notify.number != 0) 'notify=${m.notify.number}',
+  if (m.untilMillis != 0) 'until_millis=${m.untilMillis}',
+]);
+
+String _dumpArchiveChats(ArchiveChats m) => dumpFields([
+  if (m.conversations.isNotEmpty) 'conversations=${dumpList(m.conversations, (v) => dumpString(v))}',
+  if (m.unarchive) 'unarchive=${m.unarchive}',
 ]);
 
 String _dumpHideMessages(HideMessages m) => dumpFields([
@@ -2049,6 +2216,37 @@ String _dumpFoundMember(FoundMember m) => dumpFields([
   if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
   if (m.member case final v?) 'member=${_dumpMember(v)}',
   if (m.person case final v?) 'person=${_dumpPerson(v)}',
+]);
+
+String _dumpAnnounce(Announce m) => dumpFields([
+  if (m.account.isNotEmpty) 'account=${dumpString(m.account)}',
+  if (m.message case final v?) 'message=${_dumpSendMessage(v)}',
+  if (m.everyone) 'everyone=${m.everyone}',
+  if (m.users.isNotEmpty) 'users=${dumpList(m.users, (v) => dumpString(v))}',
+  if (m.expiresMillis != 0) 'expires_millis=${m.expiresMillis}',
+]);
+
+String _dumpAnnounced(Announced m) => dumpFields([
+  if (m.id.isNotEmpty) 'id=${dumpString(m.id)}',
+  if (m.timestampMillis != 0) 'timestamp_millis=${m.timestampMillis}',
+  if (m.skipped.isNotEmpty) 'skipped=${dumpList(m.skipped, (v) => _dumpSkipped(v))}',
+]);
+
+String _dumpGetReach(GetReach m) => dumpFields([
+  if (m.account.isNotEmpty) 'account=${dumpString(m.account)}',
+  if (m.id.isNotEmpty) 'id=${dumpString(m.id)}',
+  if (m.users.isNotEmpty) 'users=${dumpList(m.users, (v) => dumpString(v))}',
+]);
+
+String _dumpReach(Reach m) => dumpFields([
+  if (m.received != 0) 'received=${dumpUint64(m.received)}',
+  if (m.read != 0) 'read=${dumpUint64(m.read)}',
+  if (m.readers.isNotEmpty) 'readers=${dumpList(m.readers, (v) => dumpString(v))}',
+  if (m.skipped.isNotEmpty) 'skipped=${dumpList(m.skipped, (v) => _dumpSkipped(v))}',
+]);
+
+String _dumpOpenAccountChat(OpenAccountChat m) => dumpFields([
+  if (m.account.isNotEmpty) 'account=${dumpString(m.account)}',
 ]);
 
 String _dumpKickUser(KickUser m) => dumpFields([

@@ -10,15 +10,13 @@ import (
 // Each maker gets the sound of one message in its own form, and none gets that of a template.
 func TestMakersPlaySoundFile(t *testing.T) {
 	for want, shown := range map[string]func(*Notice) any{
-		`"sound":"/raw/bell"`: func(n *Notice) any { return (&huawei{}).notification(n) },
+		`"sound":"/raw/bell"`: func(n *Notice) any { return (&huawei{huaweiCredentials: &huaweiCredentials{}}).notification(n) },
 		`"sound":"bell.wav"`: func(n *Notice) any {
-			h := &harmony{}
-			h.wall = time.Now
-			message, _ := h.message(n)
+			message, _ := (&harmony{harmonyCredentials: &harmonyCredentials{}, caller: &caller{wall: time.Now}}).message(n)
 			return message
 		},
 		`"extra.sound_uri":["android.resource://com.example/raw/bell"]`: func(n *Notice) any {
-			x, form := &xiaomi{}, map[string][]string{}
+			x, form := &xiaomi{xiaomiCredentials: &xiaomiCredentials{}}, map[string][]string{}
 			x.Package = "com.example"
 			x.show(form, n)
 			return form

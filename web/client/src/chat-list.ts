@@ -1,6 +1,11 @@
 import type { Client } from "./client.js";
 import { DueTimer, isDue, nextDue } from "./disappearing.js";
-import type { Chat, ChatsChanged, Totals } from "./gen/quorate_pb.js";
+import {
+  ArchiveFilter,
+  type Chat,
+  type ChatsChanged,
+  type Totals,
+} from "./gen/quorate_pb.js";
 import type { CallOptions } from "./link.js";
 import { Live } from "./live.js";
 import { ownedStore } from "./owned-store.js";
@@ -35,6 +40,7 @@ export class ChatList extends Live {
 
   readonly #store?: Store;
   readonly #limit: number;
+  readonly #archive?: ArchiveFilter;
   readonly #disappearing = new DueTimer(this.client, this.signal, () =>
     this.#dropDisappeared(),
   );
@@ -49,13 +55,20 @@ export class ChatList extends Live {
   /** While the pages from before a reset are loaded again, `chats` stays as it was. */
   #refilling = false;
 
-  /** `pageSize` is at most 100; default: 50. */
+  /** `pageSize` is at most 100; default: 50. `archive` leaves out the archived chats, or selects them. */
   constructor(
     client: Client,
-    { store, pageSize = 50 }: { store?: Store; pageSize?: number } = {},
+    {
+      store,
+      pageSize = 50,
+      archive,
+    }: { store?: Store; pageSize?: number; archive?: ArchiveFilter } = {},
   ) {
     super(client);
-    this.#store = store && ownedStore(client, store);
+    // The store has one list, which is the main one.
+    if (store && archive !== ArchiveFilter.ONLY)
+      this.#store = ownedStore(client, store);
+    this.#archive = archive;
     this.#limit = pageSize;
     this.listen("chats", (event) => this.#take(event));
     for (const event of ["disconnected", "ended"] as const)
@@ -65,10 +78,11 @@ export class ChatList extends Live {
       });
     void this.attempt(this.#restore());
     if (store) this.forward(storedTimelinesOf(client, store), "error");
-    // Every list receives the reset that follows, so its page must fill the longest.
+    // Every list receives the reset that follows, so it must suit them all.
     const lists = [...listsOf(client).add(this)];
     const limit = Math.max(...lists.map((list) => list.#limit));
-    void this.attempt(client.call("watchChats", { limit }));
+    if (lists.some((list) => list.#archive !== archive)) archive = undefined;
+    void this.attempt(client.call("watchChats", { limit, archive }));
   }
 
   /** Whether `loadMore` has anything to load. */
@@ -88,7 +102,7 @@ export class ChatList extends Live {
     this.#mostPages = Math.max(this.#mostPages, this.#pages + 1);
     const page = await this.client.call(
       "listChats",
-      { after: edge.next, limit: this.#limit },
+      { after: edge.next, limit: this.#limit, archive: this.#archive },
       options,
     );
     if (this.#edge !== edge) return; // a reset came meanwhile, or this page
@@ -115,12 +129,18 @@ export class ChatList extends Live {
     const saved = await this.#store?.get("chats", "list");
     if (!saved || this.#told) return;
     this.#known = new Map(saved.chats.map((chat) => [chat.conversation, chat]));
-    this.chats = saved.chats;
+    this.chats = saved.chats.filter((chat) => this.#wants(chat));
     this.totals = saved.totals;
     if (saved.chats.some(({ last }) => isDue(last, this.client)))
       return this.#dropDisappeared();
     this.#watchPreviews();
     this.emit("change", undefined);
+  }
+
+  #wants({ archived }: Chat): boolean {
+    return (
+      this.#archive !== (archived ? ArchiveFilter.WITHOUT : ArchiveFilter.ONLY)
+    );
   }
 
   #watchPreviews(): void {
@@ -182,6 +202,7 @@ export class ChatList extends Live {
     const last = this.#edge?.last;
     // A chat beyond the loaded pages waits for those before it.
     this.chats = [...this.#known.values()]
+      .filter((chat) => this.#wants(chat))
       .filter((chat) => !last || compareChats(chat, last) <= 0)
       .sort(compareChats);
     this.#watchPreviews();

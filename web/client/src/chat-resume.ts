@@ -35,13 +35,13 @@ export class ChatResume {
   }
 
   /** Returns the watch for a new session. It resumes if there is a cursor and all fits into a frame. */
-  request({ limit }: Params<"watchChats">): Params<"watchChats"> {
-    if (!this.#peers || !this.#cursor) return { limit };
+  request(watch: Params<"watchChats">): Params<"watchChats"> {
+    if (!this.#peers || !this.#cursor) return watch;
     const peers = Object.fromEntries(
       [...this.#peers.values()].filter((peer) => peer !== null),
     );
-    const value = { limit, resume: this.#cursor, peers };
+    const value = { ...watch, resume: this.#cursor, peers };
     const { length } = encodeRequest({ op: { case: "watchChats", value } });
-    return length > maxPayloadBytes ? { limit } : value;
+    return length > maxPayloadBytes ? watch : value;
   }
 }

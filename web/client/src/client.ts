@@ -385,6 +385,7 @@ export class Client extends Emitter<ClientEvents> {
     this.#monotonicOffset = this.serverMillis - monotonicMillis();
     this.#user = stay.welcome.user;
     this.#device = stay.welcome.device;
+    link.deliveries.welcome = stay.welcome;
     link.begin(stay.session);
     this.#refreshDuring(stay);
     this.#following.begin();
@@ -454,6 +455,10 @@ export class Client extends Emitter<ClientEvents> {
   }
 
   #take(events: Events): void {
+    const { deliveries } = this.#link;
+    for (const batch of events.logs) deliveries.noteBatch(batch);
+    for (const one of events.messages?.messages ?? []) deliveries.note(one);
+    deliveries.noteChats(events.chats?.chats ?? []);
     for (const batch of events.logs) this.#following.push(batch);
     for (const cursor of events.cursors) this.emit("cursor", cursor);
     for (const message of events.transients) this.emit("transient", message);

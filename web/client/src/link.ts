@@ -1,5 +1,6 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { reasonOf, throwIfAborted } from "./abort.js";
+import { Deliveries } from "./deliveries.js";
 import { QuorateError, asError, errorOf, retryable } from "./errors.js";
 import { encodeRequest, maxPayloadBytes, requestFrame } from "./frames.js";
 import type { RequestSchema, Response } from "./gen/quorate_pb.js";
@@ -44,6 +45,7 @@ function behindLimit(lane: Lane): QuorateError {
 /** Carries calls over one session after another, until each has its answer. */
 export class Link {
   readonly seen = new Seen();
+  readonly deliveries: Deliveries = new Deliveries(this);
   readonly #lanes = new Lanes();
   /** All calls without an answer. */
   readonly #open = new Set<Call>();
@@ -86,10 +88,14 @@ export class Link {
     this.seen.noteAnswer(op, result);
     // A page leaves the conversation out of its messages, as a log's batch does.
     if (result.case === "messages")
-      for (const message of result.value.messages)
+      for (const message of result.value.messages) {
         message.conversation ||= (
           params as { conversation: string }
         ).conversation;
+        if (name === "history") this.deliveries.note(message);
+      }
+    if (result.case === "log") this.deliveries.noteBatch(result.value);
+    if (result.case === "chats") this.deliveries.noteChats(result.value.chats);
     return result.value as Answer<N>;
   }
 
@@ -181,6 +187,7 @@ export class Link {
   /** Fails all calls, and those to come. */
   end(error: Error): void {
     this.ended = error;
+    this.deliveries.end();
     this.#session = undefined;
     for (const call of this.#open) this.#finish(call, error);
   }

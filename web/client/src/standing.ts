@@ -27,7 +27,9 @@ export class Standing {
         if (this.#room === params.conversation) this.#room = undefined;
         break;
       case "watchChats":
-        this.#chats = params.stop ? undefined : { limit: params.limit };
+        this.#chats = params.stop
+          ? undefined
+          : { limit: params.limit, archive: params.archive };
         break;
       case "watchPeople":
         if (params.clear) this.#users.clear();

@@ -34,10 +34,12 @@ internal class ChatResume {
     }
 
     /** Returns the watch for a new session. It resumes if there is a cursor and all fits into a frame. */
-    fun operation(pageSize: Int): Operation {
-        val fresh = Requests.watchChats.operation { limit = pageSize }
+    fun operation(pageSize: Int, filter: Int = 0): Operation {
+        val fresh = Requests.watchChats.operation { setLimit(pageSize).setArchiveValue(filter) }
         val known = peers?.takeIf { cursor.isNotEmpty() } ?: return fresh
-        val resumed = Requests.watchChats.operation { setLimit(pageSize).setResume(cursor).putAllPeers(known.values.filterNotNull().toMap()) }
+        val resumed = Requests.watchChats.operation {
+            setLimit(pageSize).setArchiveValue(filter).setResume(cursor).putAllPeers(known.values.filterNotNull().toMap())
+        }
         return if (resumed.request.serializedSize > MAX_REQUEST_BYTES) fresh else resumed
     }
 }

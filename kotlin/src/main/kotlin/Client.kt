@@ -64,6 +64,7 @@ public class Client(private val options: Options) {
     private val subscriptions = Subscriptions(link)
     private val messageWatch = MessageWatch(link)
     private val watches = Watches()
+    private val deliveries: Deliveries = Deliveries(link, loop.scope)
     private val connection = MutableStateFlow<ConnectionState>(ConnectionState.Disconnected(null))
     private var closing = false
 
@@ -233,6 +234,7 @@ public class Client(private val options: Options) {
     }
 
     private fun keepForNextSession(request: Request, response: Response) {
+        deliveries.note(request, response)
         watches.note(request)
         watches.resume.add(response.chats.chatsList)
         if (response.hasRefreshed()) connector.sessionToken = response.refreshed.sessionToken
@@ -260,6 +262,7 @@ public class Client(private val options: Options) {
         httpBase = httpBaseOf(session.server)
         clockOffset = welcome.serverMillis - now()
         monotonicOffset = welcome.serverMillis - monotonicMillis()
+        deliveries.welcome = session.welcome
         link.begin(session)
         subscriptions.begin(session)
         messageWatch.begin()
@@ -289,6 +292,7 @@ public class Client(private val options: Options) {
     }
 
     private fun take(events: Events) {
+        deliveries.note(events)
         for (batch in events.logsList) subscriptions.push(batch)
         for (cursor in events.cursorsList) loop.emit(Event.Cursor(cursor))
         for (message in events.transientsList) loop.emit(Event.Transient(message))

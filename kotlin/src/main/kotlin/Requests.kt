@@ -350,6 +350,107 @@ public object Requests {
         }
 
     /**
+     * SearchDirectory finds the app's conversations whose policy is "listed", as non-members see
+     * them. It leaves out those that have banned the caller. Each page reads all listed
+     * conversations, and fails with "limit" if one shard has more than 50,000 of the app's. One
+     * that is renamed or changes its size between two pages may be missed or repeated.
+     */
+    public val searchDirectory: RequestType<quorate.v1.SearchDirectory.Builder, quorate.v1.FoundGroups>
+        get() = RequestType(OpCase.SEARCH_DIRECTORY, Order.FREE, quorate.v1.SearchDirectory.newBuilder()) {
+            foundGroups
+        }
+
+    /**
+     * CreateInviteLink makes a code with which any user can join, without approval. The caller
+     * needs the permission "invite" or, where users can join or ask to, "approve". A conversation
+     * has up to 1,000 links. The code has 128 random bits and the conversation's id. So revoking it
+     * keeps nobody out of an open conversation.
+     */
+    public val createInviteLink: ConversationRequest<quorate.v1.CreateInviteLink.Builder, quorate.v1.InviteLink>
+        get() = ConversationRequest(OpCase.CREATE_INVITE_LINK, Order.CONVERSATION, quorate.v1.CreateInviteLink.newBuilder()) {
+            inviteLink
+        }
+
+    /**
+     * ListInviteLinks pages through a conversation's links. The app, owners, managers and roles
+     * with "approve" get all of them, and other members their own.
+     */
+    public val listInviteLinks: ConversationRequest<quorate.v1.ListInviteLinks.Builder, quorate.v1.InviteLinkPage>
+        get() = ConversationRequest(OpCase.LIST_INVITE_LINKS, Order.FREE, quorate.v1.ListInviteLinks.newBuilder()) {
+            inviteLinks
+        }
+
+    /**
+     * RevokeInviteLink deletes a link that the caller can list. Those who have joined by it stay.
+     */
+    public val revokeInviteLink: ConversationRequest<quorate.v1.RevokeInviteLink.Builder, quorate.v1.Done>
+        get() = ConversationRequest(OpCase.REVOKE_INVITE_LINK, Order.CONVERSATION, quorate.v1.RevokeInviteLink.newBuilder()) {
+            done
+        }
+
+    /**
+     * PreviewInviteLink shows where a link leads, without joining. It fails with "not_found" if the
+     * link is unknown, expired, revoked, used up or suspended, or its creator has blocked the
+     * caller, and with "forbidden" for a banned user.
+     */
+    public val previewInviteLink: RequestType<quorate.v1.PreviewInviteLink.Builder, quorate.v1.InviteLink>
+        get() = RequestType(OpCase.PREVIEW_INVITE_LINK, Order.FREE, quorate.v1.PreviewInviteLink.newBuilder()) {
+            inviteLink
+        }
+
+    /**
+     * JoinByLink joins the conversation of a link. It fails as PreviewInviteLink does, and with
+     * "limit" if the conversation is full. A user who was removed can return by a link: use Ban to
+     * keep them out.
+     */
+    public val joinByLink: RequestType<quorate.v1.JoinByLink.Builder, quorate.v1.JoinedByLink>
+        get() = RequestType(OpCase.JOIN_BY_LINK, Order.USER, quorate.v1.JoinByLink.newBuilder()) {
+            joinedByLink
+        }
+
+    /**
+     * InviteUsers asks users to join. It needs the same permission as CreateInviteLink. Members,
+     * banned users and those who have blocked the conversation are listed in "skipped". A user who
+     * has blocked the caller appears to be invited, but does not see the invitation. A user has one
+     * invitation to a conversation. A new one replaces a declined one or another member's, and the
+     * caller's own pending one stays as it is. A conversation has up to 1,000, including declined
+     * ones that have not expired.
+     */
+    public val inviteUsers: ConversationRequest<quorate.v1.InviteUsers.Builder, quorate.v1.Done>
+        get() = ConversationRequest(OpCase.INVITE_USERS, Order.CONVERSATION, quorate.v1.InviteUsers.newBuilder()) {
+            done
+        }
+
+    /**
+     * ListInvitations pages through the invitations that the caller can accept, in the order of the
+     * conversations' ids. A page may be short or empty and still have a "next". With a
+     * conversation, members get the invitations to it, by the rule of ListInviteLinks, and an
+     * invitee gets their own.
+     */
+    public val listInvitations: ConversationRequest<quorate.v1.ListInvitations.Builder, quorate.v1.InvitationPage>
+        get() = ConversationRequest(OpCase.LIST_INVITATIONS, Order.FREE, quorate.v1.ListInvitations.newBuilder()) {
+            invitations
+        }
+
+    /**
+     * AnswerInvitation accepts or declines the caller's invitation. Accepting needs no approval. If
+     * the conversation is full it fails with "limit", and the invitation stays.
+     */
+    public val answerInvitation: ConversationRequest<quorate.v1.AnswerInvitation.Builder, quorate.v1.Done>
+        get() = ConversationRequest(OpCase.ANSWER_INVITATION, Order.CONVERSATION, quorate.v1.AnswerInvitation.newBuilder()) {
+            done
+        }
+
+    /**
+     * RevokeInvitations deletes invitations that the caller can list. Users who have none are
+     * listed in "skipped".
+     */
+    public val revokeInvitations: ConversationRequest<quorate.v1.RevokeInvitations.Builder, quorate.v1.Done>
+        get() = ConversationRequest(OpCase.REVOKE_INVITATIONS, Order.CONVERSATION, quorate.v1.RevokeInvitations.newBuilder()) {
+            done
+        }
+
+    /**
      * GetMessages returns messages by id. Those that the caller cannot read are left out. If "more"
      * is set, they did not fit into one response: request the rest again.
      */
@@ -555,6 +656,30 @@ public object Requests {
         }
 
     /**
+     * ArchiveChats moves chats into the user's archive, or out of it. An archived chat keeps its
+     * unread counts but leaves the totals, and pushes at most what NOTIFY_MENTIONS does, also in
+     * its topics. New messages do not end that; deleting the chat or leaving does.
+     */
+    public val archiveChats: RequestType<quorate.v1.ArchiveChats.Builder, quorate.v1.Done>
+        get() = RequestType(OpCase.ARCHIVE_CHATS, Order.USER, quorate.v1.ArchiveChats.newBuilder()) {
+            done
+        }
+
+    /**
+     * MarkDelivered says that the user has received messages. Clients send it by themselves. It
+     * responds at once, and the delivery cursors move in a batch within about two seconds. If that
+     * batch is lost, the next receipt makes up for it. Receipts are kept where members see each
+     * other's cursors: by default in direct chats and groups of up to 50, and never in topics or
+     * rooms. Official accounts and "~broadcast" keep them for GetReach. "skipped" has the
+     * conversations that are known to keep none, for which a client can stop sending. One that the
+     * user is not in is ignored.
+     */
+    public val markDelivered: RequestType<quorate.v1.MarkDelivered.Builder, quorate.v1.Done>
+        get() = RequestType(OpCase.MARK_DELIVERED, Order.FREE, quorate.v1.MarkDelivered.newBuilder()) {
+            done
+        }
+
+    /**
      * HideMessages deletes up to 100 messages for the user alone, while they stay a member. A
      * member can hide 1,000 in a conversation. Subscriptions still get changes to them.
      */
@@ -636,7 +761,8 @@ public object Requests {
 
     /**
      * OpenPair returns the user's direct chat with another user, and creates it if needed. Two
-     * users always get the same one, and nobody can join or leave it.
+     * users always get the same one, and nobody can join or leave it. If the other user was erased,
+     * this and add_friend are forbidden until somebody signs in with the id or gives it a profile.
      */
     public val openPair: RequestType<quorate.v1.OpenPair.Builder, quorate.v1.Conversation>
         get() = RequestType(OpCase.OPEN_PAIR, Order.FREE, quorate.v1.OpenPair.newBuilder()) {
@@ -713,6 +839,38 @@ public object Requests {
     public val report: ConversationRequest<quorate.v1.Report.Builder, quorate.v1.Done>
         get() = ConversationRequest(OpCase.REPORT, Order.FREE, quorate.v1.Report.newBuilder()) {
             done
+        }
+
+    /**
+     * Announce sends a message of an official account to all users of the app, or to chosen ones.
+     * Neither need be subscribed. To write to the subscribers, call SendMessage with the account's
+     * id.
+     */
+    public val announce: RequestType<quorate.v1.Announce.Builder, quorate.v1.Announced>
+        get() = RequestType(OpCase.ANNOUNCE, Order.USER, quorate.v1.Announce.newBuilder()) {
+            announced
+        }
+
+    /**
+     * GetReach counts the users who have received and read a message of an official account: to
+     * everyone, to its subscribers or to chosen users. A user counts when their delivery or read
+     * cursor passes the message, unless that move passes 100 newer ones too. They stay counted
+     * after they unsubscribe.
+     */
+    public val getReach: RequestType<quorate.v1.GetReach.Builder, quorate.v1.Reach>
+        get() = RequestType(OpCase.GET_REACH, Order.FREE, quorate.v1.GetReach.newBuilder()) {
+            reach
+        }
+
+    /**
+     * OpenAccountChat finds or creates the user's private chat with an official account. Only they
+     * and the app can read it. Its id is the account's, "~", and 20 hex digits. Creating it needs a
+     * subscription only if the account is closed to joining. To stop a user who has one, mute them
+     * in it.
+     */
+    public val openAccountChat: RequestType<quorate.v1.OpenAccountChat.Builder, quorate.v1.Conversation>
+        get() = RequestType(OpCase.OPEN_ACCOUNT_CHAT, Order.FREE, quorate.v1.OpenAccountChat.newBuilder()) {
+            conversation
         }
 
     /**

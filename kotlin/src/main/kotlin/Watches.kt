@@ -31,7 +31,7 @@ internal class Watches {
 
     fun operations(): List<Operation> = buildList {
         room?.let { add(Requests.enterRoom.operation { conversation = it }) }
-        chats?.let { add(resume.operation(it.limit)) }
+        chats?.let { add(resume.operation(it.limit, it.archiveValue)) }
         val flags = people?.build() ?: return@buildList
         for (some in users.chunked(USERS_AT_ONCE).ifEmpty { listOf(emptyList()) }) {
             add(Requests.watchPeople.operation { mergeFrom(flags).addAllAdd(some) })

@@ -12,6 +12,7 @@ import '../waiting.dart';
 import '../wire/message.dart';
 import 'client_state.dart';
 import 'connector.dart';
+import 'deliveries.dart';
 import 'identity.dart';
 import 'link.dart';
 import 'message_watch.dart';
@@ -72,6 +73,7 @@ final class Core {
 
   late final _identity = Identity(options.app, options.user, _end);
   late final Connector _connector;
+  late final Deliveries _deliveries = Deliveries(link, lifetime);
   final _watches = Watches();
   final _sinceWelcome = Stopwatch()..start();
   int _welcomeMillis = nowMillis();
@@ -179,6 +181,7 @@ final class Core {
     if (welcome.serverMillis != 0) _clockOffset = welcome.serverMillis - session.beganMillis;
     _welcomeMillis = serverMillis;
     _sinceWelcome.reset();
+    _deliveries.welcome = welcome;
     link.begin(session);
     subscriptions.begin(scope);
     messageWatch.begin();
@@ -219,6 +222,7 @@ final class Core {
   }
 
   void _keepForNextSession(Operation<WireMessage> operation, Response response) {
+    _deliveries.noteResponse(operation, response);
     _watches.note(operation);
     if (response.chats case final page?) _watches.resume.add(page.chats);
     if (response.refreshed case final refreshed?) _connector.sessionToken = refreshed.sessionToken;
@@ -228,6 +232,7 @@ final class Core {
     if (frame.response case final response?) return link.take(response);
     final events = frame.events;
     if (events == null) return;
+    _deliveries.noteEvents(events);
     events.logs.forEach(subscriptions.push);
     events.cursors.forEach(cursors.emit);
     events.transients.forEach(transients.emit);

@@ -46,7 +46,7 @@ final class Watches {
 
   List<Operation<Done>> get operations => [
     if (_room case final room?) EnterRoom(conversation: room),
-    if (_chats case final chats?) resume.watch(chats.limit),
+    if (_chats case final chats?) resume.watch(chats),
     if (_people case final flags?) ...[
       if (_users.isEmpty) flags,
       for (final users in _users.chunks(usersAtOnce)) flags.copyWith(add: users),
@@ -91,8 +91,8 @@ final class ChatResume {
   /// Returns the watch for a new session.
   ///
   /// It resumes if there is a cursor and all fits into a frame.
-  WatchChats watch(int limit) {
-    final (fresh, peers) = (WatchChats(limit: limit), _peers);
+  WatchChats watch(WatchChats first) {
+    final (fresh, peers) = (WatchChats(limit: first.limit, archive: first.archive), _peers);
     if (peers == null || _cursor.isEmpty) return fresh;
     final resumed = fresh.copyWith(resume: _cursor, peers: Map.fromEntries(peers.values.nonNulls));
     return resumed.toBytes().length + _fieldBytes > maxRequestBytes ? fresh : resumed;

@@ -268,6 +268,8 @@ extension type const Notify(int number) implements Object {
   static const quiet = Notify(2);
   /// No push notifications, and new messages do not change the chat list. History still has them.
   static const nothing = Notify(3);
+  /// Like NOTIFY_QUIET, but calls and messages that mention the user or all members are pushed.
+  static const mentions = Notify(4);
 
   /// The name in the schema without its prefix, or the number if this version does not know it.
   String get protoName => switch (number) {
@@ -275,6 +277,25 @@ extension type const Notify(int number) implements Object {
     1 => 'all',
     2 => 'quiet',
     3 => 'nothing',
+    4 => 'mentions',
+    _ => '$number',
+  };
+}
+
+/// ArchiveFilter selects chats by whether they are archived.
+extension type const ArchiveFilter(int number) implements Object {
+  /// All.
+  static const unspecified = ArchiveFilter(0);
+  /// None of the archived chats.
+  static const without = ArchiveFilter(1);
+  /// Only the archived chats.
+  static const only = ArchiveFilter(2);
+
+  /// The name in the schema without its prefix, or the number if this version does not know it.
+  String get protoName => switch (number) {
+    0 => 'unspecified',
+    1 => 'without',
+    2 => 'only',
     _ => '$number',
   };
 }
@@ -1170,6 +1191,7 @@ final class Welcome extends WireMessage {
     this.device = '',
     this.login = 0,
     this.expiresMillis = 0,
+    this.receiptDelayMillis = 0,
     super.unknownFields,
   });
 
@@ -1191,6 +1213,7 @@ final class Welcome extends WireMessage {
     var device = '';
     var login = 0;
     var expiresMillis = 0;
+    var receiptDelayMillis = 0;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: session = $r.string();
@@ -1207,6 +1230,7 @@ final class Welcome extends WireMessage {
         case 98: device = $r.string();
         case 104: login = $r.int64();
         case 112: expiresMillis = $r.int64();
+        case 160: receiptDelayMillis = $r.uint32();
         default: $r.keepUnknown();
       }
     }
@@ -1225,6 +1249,7 @@ final class Welcome extends WireMessage {
       device: device,
       login: login,
       expiresMillis: expiresMillis,
+      receiptDelayMillis: receiptDelayMillis,
       unknownFields: $r.unknownFields,
     );
   }
@@ -1273,6 +1298,9 @@ final class Welcome extends WireMessage {
   /// Send refresh_token before this time, by the clock of server_millis. 0: an older node.
   final int expiresMillis;
 
+  /// Gather delivery receipts for this long, and then send MarkDelivered. 0: send none.
+  final int receiptDelayMillis;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   Welcome copyWith({
     String? session,
@@ -1289,6 +1317,7 @@ final class Welcome extends WireMessage {
     String? device,
     int? login,
     int? expiresMillis,
+    int? receiptDelayMillis,
   }) => Welcome(
     session: session ?? this.session,
     node: node ?? this.node,
@@ -1304,6 +1333,7 @@ final class Welcome extends WireMessage {
     device: device ?? this.device,
     login: login ?? this.login,
     expiresMillis: expiresMillis ?? this.expiresMillis,
+    receiptDelayMillis: receiptDelayMillis ?? this.receiptDelayMillis,
     unknownFields: unknownFields,
   );
 
@@ -1323,6 +1353,7 @@ final class Welcome extends WireMessage {
     if (device.isNotEmpty) $w.tag(98).string(device);
     if (login != 0) $w.tag(104).int64(login);
     if (expiresMillis != 0) $w.tag(112).int64(expiresMillis);
+    if (receiptDelayMillis != 0) $w.tag(160).uint32(receiptDelayMillis);
   }
 
   @override
@@ -1341,6 +1372,7 @@ final class Welcome extends WireMessage {
     if (device.isNotEmpty) 'device': device,
     if (login != 0) 'login': login,
     if (expiresMillis != 0) 'expiresMillis': expiresMillis,
+    if (receiptDelayMillis != 0) 'receiptDelayMillis': receiptDelayMillis,
   });
 }
 
@@ -1453,6 +1485,16 @@ final class Request extends WireMessage {
     this.listBans,
     this.setMember,
     this.getMembers,
+    this.searchDirectory,
+    this.createInviteLink,
+    this.listInviteLinks,
+    this.revokeInviteLink,
+    this.previewInviteLink,
+    this.joinByLink,
+    this.inviteUsers,
+    this.listInvitations,
+    this.answerInvitation,
+    this.revokeInvitations,
     this.getMessages,
     this.react,
     this.listReactors,
@@ -1475,6 +1517,8 @@ final class Request extends WireMessage {
     this.watchMessages,
     this.setChats,
     this.setNotify,
+    this.archiveChats,
+    this.markDelivered,
     this.hideMessages,
     this.clearHistory,
     this.markAllRead,
@@ -1493,6 +1537,9 @@ final class Request extends WireMessage {
     this.listContacts,
     this.kickUser,
     this.report,
+    this.announce,
+    this.getReach,
+    this.openAccountChat,
     this.startCall,
     this.acceptCall,
     this.rejectCall,
@@ -1662,6 +1709,21 @@ final class Request extends WireMessage {
         case 1290: $opCase = (161, GetMerged._read($r.nested()));
         case 1362: $opCase = (170, WatchMessages._read($r.nested()));
         case 1370: $opCase = (171, Report._read($r.nested()));
+        case 1442: $opCase = (180, Announce._read($r.nested()));
+        case 1450: $opCase = (181, GetReach._read($r.nested()));
+        case 1458: $opCase = (182, OpenAccountChat._read($r.nested()));
+        case 1562: $opCase = (195, SearchDirectory._read($r.nested()));
+        case 1570: $opCase = (196, CreateInviteLink._read($r.nested()));
+        case 1578: $opCase = (197, ListInviteLinks._read($r.nested()));
+        case 1586: $opCase = (198, RevokeInviteLink._read($r.nested()));
+        case 1594: $opCase = (199, PreviewInviteLink._read($r.nested()));
+        case 1602: $opCase = (200, JoinByLink._read($r.nested()));
+        case 1610: $opCase = (201, InviteUsers._read($r.nested()));
+        case 1618: $opCase = (202, ListInvitations._read($r.nested()));
+        case 1626: $opCase = (203, AnswerInvitation._read($r.nested()));
+        case 1634: $opCase = (204, RevokeInvitations._read($r.nested()));
+        case 1682: $opCase = (210, ArchiveChats._read($r.nested()));
+        case 1690: $opCase = (211, MarkDelivered._read($r.nested()));
         default: $r.keepUnknown();
       }
     }
@@ -1706,6 +1768,16 @@ final class Request extends WireMessage {
       listBans: _member($opCase, 44),
       setMember: _member($opCase, 45),
       getMembers: _member($opCase, 46),
+      searchDirectory: _member($opCase, 195),
+      createInviteLink: _member($opCase, 196),
+      listInviteLinks: _member($opCase, 197),
+      revokeInviteLink: _member($opCase, 198),
+      previewInviteLink: _member($opCase, 199),
+      joinByLink: _member($opCase, 200),
+      inviteUsers: _member($opCase, 201),
+      listInvitations: _member($opCase, 202),
+      answerInvitation: _member($opCase, 203),
+      revokeInvitations: _member($opCase, 204),
       getMessages: _member($opCase, 47),
       react: _member($opCase, 48),
       listReactors: _member($opCase, 49),
@@ -1728,6 +1800,8 @@ final class Request extends WireMessage {
       watchMessages: _member($opCase, 170),
       setChats: _member($opCase, 59),
       setNotify: _member($opCase, 60),
+      archiveChats: _member($opCase, 210),
+      markDelivered: _member($opCase, 211),
       hideMessages: _member($opCase, 61),
       clearHistory: _member($opCase, 62),
       markAllRead: _member($opCase, 63),
@@ -1746,6 +1820,9 @@ final class Request extends WireMessage {
       listContacts: _member($opCase, 76),
       kickUser: _member($opCase, 77),
       report: _member($opCase, 171),
+      announce: _member($opCase, 180),
+      getReach: _member($opCase, 181),
+      openAccountChat: _member($opCase, 182),
       startCall: _member($opCase, 120),
       acceptCall: _member($opCase, 121),
       rejectCall: _member($opCase, 122),
@@ -1873,6 +1950,27 @@ final class Request extends WireMessage {
 
   final GetMembers? getMembers;
 
+  /// The directory, invite links and invitations.
+  final SearchDirectory? searchDirectory;
+
+  final CreateInviteLink? createInviteLink;
+
+  final ListInviteLinks? listInviteLinks;
+
+  final RevokeInviteLink? revokeInviteLink;
+
+  final PreviewInviteLink? previewInviteLink;
+
+  final JoinByLink? joinByLink;
+
+  final InviteUsers? inviteUsers;
+
+  final ListInvitations? listInvitations;
+
+  final AnswerInvitation? answerInvitation;
+
+  final RevokeInvitations? revokeInvitations;
+
   /// What messages carry.
   final GetMessages? getMessages;
 
@@ -1920,6 +2018,10 @@ final class Request extends WireMessage {
 
   final SetNotify? setNotify;
 
+  final ArchiveChats? archiveChats;
+
+  final MarkDelivered? markDelivered;
+
   final HideMessages? hideMessages;
 
   final ClearHistory? clearHistory;
@@ -1956,6 +2058,13 @@ final class Request extends WireMessage {
   final KickUser? kickUser;
 
   final Report? report;
+
+  /// Announcements and official accounts.
+  final Announce? announce;
+
+  final GetReach? getReach;
+
+  final OpenAccountChat? openAccountChat;
 
   /// Calls.
   final StartCall? startCall;
@@ -2043,7 +2152,7 @@ final class Request extends WireMessage {
 
   @override
   void _write(Writer $w) {
-    _checkOneof([createConversation, getConversation, listConversations, updateConversation, destroyConversation, addMembers, removeMembers, listMembers, setRole, sendMessage, editMessage, recallMessage, history, readLog, moveCursor, getCursors, getUnread, subscribe, unsubscribe, blockConversation, enterRoom, leaveRoom, mute, closeSession, setDevice, removeDevice, setQuiet, getConversations, setPolicy, requestJoin, decideJoin, listJoinRequests, markRequestsRead, ban, listBans, setMember, getMembers, getMessages, react, listReactors, setExtensions, getExtensions, sendReceipts, getReceipts, listReaders, pinMessage, listPinned, vote, closePoll, listVoters, scheduleMessage, cancelScheduled, listScheduled, setDisappearing, listChats, watchChats, watchMessages, setChats, setNotify, hideMessages, clearHistory, markAllRead, changeLabel, listLabels, setProfile, getPeople, watchPeople, setStatus, openPair, addFriend, decideFriend, removeFriends, blockUsers, setFriend, listContacts, kickUser, report, startCall, acceptCall, rejectCall, cancelCall, getCall, listCalls, getCallToken, listThreads, followThread, markThreadRead, listThreadFollowers, createTopic, deleteTopics, listTopics, listFollowedThreads, listMentions, configureRoom, getRoom, setAttributes, changeCounters, listViewers, markViewers, prepareForward, getMerged, searchMessages, searchFriends, searchGroups, searchMembers, listDevices, signOut, refreshToken, setForeground, beginUpload, finishUpload, getFileLinks, appendMessage, stopMessage, getStream]);
+    _checkOneof([createConversation, getConversation, listConversations, updateConversation, destroyConversation, addMembers, removeMembers, listMembers, setRole, sendMessage, editMessage, recallMessage, history, readLog, moveCursor, getCursors, getUnread, subscribe, unsubscribe, blockConversation, enterRoom, leaveRoom, mute, closeSession, setDevice, removeDevice, setQuiet, getConversations, setPolicy, requestJoin, decideJoin, listJoinRequests, markRequestsRead, ban, listBans, setMember, getMembers, searchDirectory, createInviteLink, listInviteLinks, revokeInviteLink, previewInviteLink, joinByLink, inviteUsers, listInvitations, answerInvitation, revokeInvitations, getMessages, react, listReactors, setExtensions, getExtensions, sendReceipts, getReceipts, listReaders, pinMessage, listPinned, vote, closePoll, listVoters, scheduleMessage, cancelScheduled, listScheduled, setDisappearing, listChats, watchChats, watchMessages, setChats, setNotify, archiveChats, markDelivered, hideMessages, clearHistory, markAllRead, changeLabel, listLabels, setProfile, getPeople, watchPeople, setStatus, openPair, addFriend, decideFriend, removeFriends, blockUsers, setFriend, listContacts, kickUser, report, announce, getReach, openAccountChat, startCall, acceptCall, rejectCall, cancelCall, getCall, listCalls, getCallToken, listThreads, followThread, markThreadRead, listThreadFollowers, createTopic, deleteTopics, listTopics, listFollowedThreads, listMentions, configureRoom, getRoom, setAttributes, changeCounters, listViewers, markViewers, prepareForward, getMerged, searchMessages, searchFriends, searchGroups, searchMembers, listDevices, signOut, refreshToken, setForeground, beginUpload, finishUpload, getFileLinks, appendMessage, stopMessage, getStream]);
     if (id != 0) $w.tag(8).int64(id);
     if (n != 0) $w.tag(16).int64(n);
     if (ageMillis != 0) $w.tag(24).uint32(ageMillis);
@@ -2162,6 +2271,21 @@ final class Request extends WireMessage {
     if (getMerged case final $v?) $w.tag(1290).bytes($v.toBytes());
     if (watchMessages case final $v?) $w.tag(1362).bytes($v.toBytes());
     if (report case final $v?) $w.tag(1370).bytes($v.toBytes());
+    if (announce case final $v?) $w.tag(1442).bytes($v.toBytes());
+    if (getReach case final $v?) $w.tag(1450).bytes($v.toBytes());
+    if (openAccountChat case final $v?) $w.tag(1458).bytes($v.toBytes());
+    if (searchDirectory case final $v?) $w.tag(1562).bytes($v.toBytes());
+    if (createInviteLink case final $v?) $w.tag(1570).bytes($v.toBytes());
+    if (listInviteLinks case final $v?) $w.tag(1578).bytes($v.toBytes());
+    if (revokeInviteLink case final $v?) $w.tag(1586).bytes($v.toBytes());
+    if (previewInviteLink case final $v?) $w.tag(1594).bytes($v.toBytes());
+    if (joinByLink case final $v?) $w.tag(1602).bytes($v.toBytes());
+    if (inviteUsers case final $v?) $w.tag(1610).bytes($v.toBytes());
+    if (listInvitations case final $v?) $w.tag(1618).bytes($v.toBytes());
+    if (answerInvitation case final $v?) $w.tag(1626).bytes($v.toBytes());
+    if (revokeInvitations case final $v?) $w.tag(1634).bytes($v.toBytes());
+    if (archiveChats case final $v?) $w.tag(1682).bytes($v.toBytes());
+    if (markDelivered case final $v?) $w.tag(1690).bytes($v.toBytes());
   }
 
   @override
@@ -2206,6 +2330,16 @@ final class Request extends WireMessage {
     if (listBans != null) 'listBans': listBans,
     if (setMember != null) 'setMember': setMember,
     if (getMembers != null) 'getMembers': getMembers,
+    if (searchDirectory != null) 'searchDirectory': searchDirectory,
+    if (createInviteLink != null) 'createInviteLink': createInviteLink,
+    if (listInviteLinks != null) 'listInviteLinks': listInviteLinks,
+    if (revokeInviteLink != null) 'revokeInviteLink': revokeInviteLink,
+    if (previewInviteLink != null) 'previewInviteLink': previewInviteLink,
+    if (joinByLink != null) 'joinByLink': joinByLink,
+    if (inviteUsers != null) 'inviteUsers': inviteUsers,
+    if (listInvitations != null) 'listInvitations': listInvitations,
+    if (answerInvitation != null) 'answerInvitation': answerInvitation,
+    if (revokeInvitations != null) 'revokeInvitations': revokeInvitations,
     if (getMessages != null) 'getMessages': getMessages,
     if (react != null) 'react': react,
     if (listReactors != null) 'listReactors': listReactors,
@@ -2228,6 +2362,8 @@ final class Request extends WireMessage {
     if (watchMessages != null) 'watchMessages': watchMessages,
     if (setChats != null) 'setChats': setChats,
     if (setNotify != null) 'setNotify': setNotify,
+    if (archiveChats != null) 'archiveChats': archiveChats,
+    if (markDelivered != null) 'markDelivered': markDelivered,
     if (hideMessages != null) 'hideMessages': hideMessages,
     if (clearHistory != null) 'clearHistory': clearHistory,
     if (markAllRead != null) 'markAllRead': markAllRead,
@@ -2246,6 +2382,9 @@ final class Request extends WireMessage {
     if (listContacts != null) 'listContacts': listContacts,
     if (kickUser != null) 'kickUser': kickUser,
     if (report != null) 'report': report,
+    if (announce != null) 'announce': announce,
+    if (getReach != null) 'getReach': getReach,
+    if (openAccountChat != null) 'openAccountChat': openAccountChat,
     if (startCall != null) 'startCall': startCall,
     if (acceptCall != null) 'acceptCall': acceptCall,
     if (rejectCall != null) 'rejectCall': rejectCall,
@@ -2307,12 +2446,18 @@ final class Response extends WireMessage {
     this.conversationList,
     this.asked,
     this.joinRequests,
+    this.inviteLink,
+    this.inviteLinks,
+    this.joinedByLink,
+    this.invitations,
     this.bans,
     this.users,
     this.extensions,
     this.receipts,
     this.scheduled,
     this.scheduledPage,
+    this.announced,
+    this.reach,
     this.chats,
     this.labels,
     this.people,
@@ -2391,6 +2536,12 @@ final class Response extends WireMessage {
         case 562: $resultCase = (70, Scheduled._read($r.nested()));
         case 570: $resultCase = (71, ScheduledPage._read($r.nested()));
         case 610: $resultCase = (76, PreparedForward._read($r.nested()));
+        case 642: $resultCase = (80, Announced._read($r.nested()));
+        case 650: $resultCase = (81, Reach._read($r.nested()));
+        case 706: $resultCase = (88, InviteLink._read($r.nested()));
+        case 714: $resultCase = (89, InviteLinkPage._read($r.nested()));
+        case 722: $resultCase = (90, JoinedByLink._read($r.nested()));
+        case 730: $resultCase = (91, InvitationPage._read($r.nested()));
         default: $r.keepUnknown();
       }
     }
@@ -2412,12 +2563,18 @@ final class Response extends WireMessage {
       conversationList: _member($resultCase, 20),
       asked: _member($resultCase, 21),
       joinRequests: _member($resultCase, 22),
+      inviteLink: _member($resultCase, 88),
+      inviteLinks: _member($resultCase, 89),
+      joinedByLink: _member($resultCase, 90),
+      invitations: _member($resultCase, 91),
       bans: _member($resultCase, 23),
       users: _member($resultCase, 24),
       extensions: _member($resultCase, 25),
       receipts: _member($resultCase, 26),
       scheduled: _member($resultCase, 70),
       scheduledPage: _member($resultCase, 71),
+      announced: _member($resultCase, 80),
+      reach: _member($resultCase, 81),
       chats: _member($resultCase, 27),
       labels: _member($resultCase, 28),
       people: _member($resultCase, 29),
@@ -2479,6 +2636,14 @@ final class Response extends WireMessage {
 
   final JoinRequestPage? joinRequests;
 
+  final InviteLink? inviteLink;
+
+  final InviteLinkPage? inviteLinks;
+
+  final JoinedByLink? joinedByLink;
+
+  final InvitationPage? invitations;
+
   final BanPage? bans;
 
   final UserPage? users;
@@ -2490,6 +2655,10 @@ final class Response extends WireMessage {
   final Scheduled? scheduled;
 
   final ScheduledPage? scheduledPage;
+
+  final Announced? announced;
+
+  final Reach? reach;
 
   final ChatPage? chats;
 
@@ -2537,7 +2706,7 @@ final class Response extends WireMessage {
 
   @override
   void _write(Writer $w) {
-    _checkOneof([error, done, conversation, conversations, members, sent, appended, stream, messages, log, cursors, unreads, subscribed, conversationList, asked, joinRequests, bans, users, extensions, receipts, scheduled, scheduledPage, chats, labels, people, callStarted, call, calls, callToken, threads, topics, mentions, room, counters, viewers, preparedForward, foundMessages, foundGroups, foundMembers, devices, refreshed, upload, uploaded, fileLinks]);
+    _checkOneof([error, done, conversation, conversations, members, sent, appended, stream, messages, log, cursors, unreads, subscribed, conversationList, asked, joinRequests, inviteLink, inviteLinks, joinedByLink, invitations, bans, users, extensions, receipts, scheduled, scheduledPage, announced, reach, chats, labels, people, callStarted, call, calls, callToken, threads, topics, mentions, room, counters, viewers, preparedForward, foundMessages, foundGroups, foundMembers, devices, refreshed, upload, uploaded, fileLinks]);
     if (id != 0) $w.tag(8).int64(id);
     if (error case final $v?) $w.tag(18).bytes($v.toBytes());
     if (done case final $v?) $w.tag(82).bytes($v.toBytes());
@@ -2583,6 +2752,12 @@ final class Response extends WireMessage {
     if (scheduled case final $v?) $w.tag(562).bytes($v.toBytes());
     if (scheduledPage case final $v?) $w.tag(570).bytes($v.toBytes());
     if (preparedForward case final $v?) $w.tag(610).bytes($v.toBytes());
+    if (announced case final $v?) $w.tag(642).bytes($v.toBytes());
+    if (reach case final $v?) $w.tag(650).bytes($v.toBytes());
+    if (inviteLink case final $v?) $w.tag(706).bytes($v.toBytes());
+    if (inviteLinks case final $v?) $w.tag(714).bytes($v.toBytes());
+    if (joinedByLink case final $v?) $w.tag(722).bytes($v.toBytes());
+    if (invitations case final $v?) $w.tag(730).bytes($v.toBytes());
   }
 
   @override
@@ -2604,12 +2779,18 @@ final class Response extends WireMessage {
     if (conversationList != null) 'conversationList': conversationList,
     if (asked != null) 'asked': asked,
     if (joinRequests != null) 'joinRequests': joinRequests,
+    if (inviteLink != null) 'inviteLink': inviteLink,
+    if (inviteLinks != null) 'inviteLinks': inviteLinks,
+    if (joinedByLink != null) 'joinedByLink': joinedByLink,
+    if (invitations != null) 'invitations': invitations,
     if (bans != null) 'bans': bans,
     if (users != null) 'users': users,
     if (extensions != null) 'extensions': extensions,
     if (receipts != null) 'receipts': receipts,
     if (scheduled != null) 'scheduled': scheduled,
     if (scheduledPage != null) 'scheduledPage': scheduledPage,
+    if (announced != null) 'announced': announced,
+    if (reach != null) 'reach': reach,
     if (chats != null) 'chats': chats,
     if (labels != null) 'labels': labels,
     if (people != null) 'people': people,
@@ -2848,7 +3029,7 @@ final class CreateConversation extends Operation<ConversationInfo> {
   /// never are.
   final Join join;
 
-  /// The initial policy, instead of a kind.
+  /// The initial policy, instead of a kind. The app settings "conversation.defaults.*" change it.
   final Preset preset;
 
   /// Overrides parts of the kind's or the preset's policy.
@@ -3117,8 +3298,8 @@ final class ConversationInfo extends WireMessage {
   /// The display name.
   final String name;
 
-  /// The type of conversation; the number 5 or 6 for the service chats and broadcasts of
-  /// LeanMessage.
+  /// The type of conversation; the number 5 for a private chat with an official account, 6 for
+  /// "~broadcast".
   final Kind kind;
 
   /// The user who created it, or the owner that the app named; empty: the app.
@@ -4934,6 +5115,7 @@ final class PushOptions extends WireMessage {
     this.description = '',
     this.data = '',
     this.keepBadge = false,
+    this.sound = '',
     super.unknownFields,
   });
 
@@ -4946,6 +5128,7 @@ final class PushOptions extends WireMessage {
     var description = '';
     var data = '';
     var keepBadge = false;
+    var sound = '';
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 8: disabled = $r.boolean();
@@ -4953,6 +5136,7 @@ final class PushOptions extends WireMessage {
         case 26: description = $r.string();
         case 34: data = $r.string();
         case 40: keepBadge = $r.boolean();
+        case 50: sound = $r.string();
         default: $r.keepUnknown();
       }
     }
@@ -4962,6 +5146,7 @@ final class PushOptions extends WireMessage {
       description: description,
       data: data,
       keepBadge: keepBadge,
+      sound: sound,
       unknownFields: $r.unknownFields,
     );
   }
@@ -4983,6 +5168,12 @@ final class PushOptions extends WireMessage {
   /// The notification leaves the badge as it is. The message still counts in later totals.
   final bool keepBadge;
 
+  /// Replaces the template's sound: "default", or the name of a file in the app, such as
+  /// "bell.wav". It has up to 64 letters, digits, dots, dashes and underscores. Android's services
+  /// get it without the extension, and since Android 8 the notification's channel may override it.
+  /// Honor, OPPO, vivo and Meizu cannot name a sound, and ignore it.
+  final String sound;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   PushOptions copyWith({
     bool? disabled,
@@ -4990,12 +5181,14 @@ final class PushOptions extends WireMessage {
     String? description,
     String? data,
     bool? keepBadge,
+    String? sound,
   }) => PushOptions(
     disabled: disabled ?? this.disabled,
     title: title ?? this.title,
     description: description ?? this.description,
     data: data ?? this.data,
     keepBadge: keepBadge ?? this.keepBadge,
+    sound: sound ?? this.sound,
     unknownFields: unknownFields,
   );
 
@@ -5006,6 +5199,7 @@ final class PushOptions extends WireMessage {
     if (description.isNotEmpty) $w.tag(26).string(description);
     if (data.isNotEmpty) $w.tag(34).string(data);
     if (keepBadge) $w.tag(40).boolean(keepBadge);
+    if (sound.isNotEmpty) $w.tag(50).string(sound);
   }
 
   @override
@@ -5015,6 +5209,7 @@ final class PushOptions extends WireMessage {
     if (description.isNotEmpty) 'description': description,
     if (data.isNotEmpty) 'data': data,
     if (keepBadge) 'keepBadge': keepBadge,
+    if (sound.isNotEmpty) 'sound': sound,
   });
 }
 
@@ -5596,6 +5791,7 @@ final class Message extends WireMessage {
     this.pollResults,
     this.disappearsMillis = 0,
     this.disappeared = false,
+    this.account = '',
     this.platform = '',
     this.sender,
     this.call,
@@ -5642,6 +5838,7 @@ final class Message extends WireMessage {
     PollResults? pollResults;
     var disappearsMillis = 0;
     var disappeared = false;
+    var account = '';
     var platform = '';
     Sender? sender;
     Call? call;
@@ -5692,6 +5889,7 @@ final class Message extends WireMessage {
         case 714: pollResults = PollResults._read($r.nested());
         case 720: disappearsMillis = $r.int64();
         case 728: disappeared = $r.boolean();
+        case 802: account = $r.string();
         default: $r.keepUnknown();
       }
     }
@@ -5726,6 +5924,7 @@ final class Message extends WireMessage {
       pollResults: pollResults,
       disappearsMillis: disappearsMillis,
       disappeared: disappeared,
+      account: account,
       platform: platform,
       sender: sender,
       call: call,
@@ -5829,6 +6028,9 @@ final class Message extends WireMessage {
   /// In the entry "recalled": its time is over, so drop it. History does not have it.
   final bool disappeared;
 
+  /// In "~broadcast": the official account that has announced it.
+  final String account;
+
   /// The platform that the sender named.
   final String platform;
 
@@ -5890,6 +6092,7 @@ final class Message extends WireMessage {
     PollResults? Function()? pollResults,
     int? disappearsMillis,
     bool? disappeared,
+    String? account,
     String? platform,
     Sender? Function()? sender,
     Call? Function()? call,
@@ -5930,6 +6133,7 @@ final class Message extends WireMessage {
     pollResults: pollResults == null ? this.pollResults : pollResults(),
     disappearsMillis: disappearsMillis ?? this.disappearsMillis,
     disappeared: disappeared ?? this.disappeared,
+    account: account ?? this.account,
     platform: platform ?? this.platform,
     sender: sender == null ? this.sender : sender(),
     call: call == null ? this.call : call(),
@@ -5983,6 +6187,7 @@ final class Message extends WireMessage {
     if (pollResults case final $v?) $w.tag(714).bytes($v.toBytes());
     if (disappearsMillis != 0) $w.tag(720).int64(disappearsMillis);
     if (disappeared) $w.tag(728).boolean(disappeared);
+    if (account.isNotEmpty) $w.tag(802).string(account);
   }
 
   @override
@@ -6017,6 +6222,7 @@ final class Message extends WireMessage {
     if (pollResults != null) 'pollResults': pollResults,
     if (disappearsMillis != 0) 'disappearsMillis': disappearsMillis,
     if (disappeared) 'disappeared': disappeared,
+    if (account.isNotEmpty) 'account': account,
     if (platform.isNotEmpty) 'platform': platform,
     if (sender != null) 'sender': sender,
     if (call != null) 'call': call,
@@ -6319,6 +6525,7 @@ final class LogEntry extends WireMessage {
     this.blocked,
     this.joinRequested,
     this.joinDecided,
+    this.invitationChanged,
     this.contactChanged,
     this.profileChanged,
     this.callChanged,
@@ -6384,6 +6591,7 @@ final class LogEntry extends WireMessage {
         case 722: $whatCase = (90, DisappearingSet._read($r.nested()));
         case 730: $whatCase = (91, Scheduled._read($r.nested()));
         case 738: $whatCase = (92, ScheduleChanged._read($r.nested()));
+        case 1562: $whatCase = (195, InvitationChanged._read($r.nested()));
         default: $r.keepUnknown();
       }
     }
@@ -6430,6 +6638,7 @@ final class LogEntry extends WireMessage {
       blocked: _member($whatCase, 34),
       joinRequested: _member($whatCase, 35),
       joinDecided: _member($whatCase, 36),
+      invitationChanged: _member($whatCase, 195),
       contactChanged: _member($whatCase, 37),
       profileChanged: _member($whatCase, 38),
       callChanged: _member($whatCase, 76),
@@ -6566,6 +6775,9 @@ final class LogEntry extends WireMessage {
   /// In a user's log: their request to join was decided.
   final JoinRequest? joinDecided;
 
+  /// In a user's log: they were invited, or their invitation has ended.
+  final InvitationChanged? invitationChanged;
+
   /// In a user's log: a friendship, request or block has changed. Read the details with get_people.
   final Contact? contactChanged;
 
@@ -6583,7 +6795,7 @@ final class LogEntry extends WireMessage {
 
   @override
   void _write(Writer $w) {
-    _checkOneof([message, edited, recalled, membersAdded, membersRemoved, roleChanged, created, updated, destroyed, muted, unmuted, banned, unbanned, policyChanged, membersChanged, reacted, extended, pinned, callStep, threadChanged, threadCursor, topicChanged, attributesChanged, countersChanged, voted, pollClosed, disappearingSet, scheduleFailed, hidden, cleared, trimmed, rewritten, joined, left, tagTaken, kicked, blocked, joinRequested, joinDecided, contactChanged, profileChanged, callChanged, scheduleChanged, ownChanged]);
+    _checkOneof([message, edited, recalled, membersAdded, membersRemoved, roleChanged, created, updated, destroyed, muted, unmuted, banned, unbanned, policyChanged, membersChanged, reacted, extended, pinned, callStep, threadChanged, threadCursor, topicChanged, attributesChanged, countersChanged, voted, pollClosed, disappearingSet, scheduleFailed, hidden, cleared, trimmed, rewritten, joined, left, tagTaken, kicked, blocked, joinRequested, joinDecided, invitationChanged, contactChanged, profileChanged, callChanged, scheduleChanged, ownChanged]);
     if (offset != 0) $w.tag(8).int64(offset);
     if (timestampMillis != 0) $w.tag(16).int64(timestampMillis);
     if (actor.isNotEmpty) $w.tag(26).string(actor);
@@ -6631,6 +6843,7 @@ final class LogEntry extends WireMessage {
     if (disappearingSet case final $v?) $w.tag(722).bytes($v.toBytes());
     if (scheduleFailed case final $v?) $w.tag(730).bytes($v.toBytes());
     if (scheduleChanged case final $v?) $w.tag(738).bytes($v.toBytes());
+    if (invitationChanged case final $v?) $w.tag(1562).bytes($v.toBytes());
   }
 
   @override
@@ -6677,6 +6890,7 @@ final class LogEntry extends WireMessage {
     if (blocked != null) 'blocked': blocked,
     if (joinRequested != null) 'joinRequested': joinRequested,
     if (joinDecided != null) 'joinDecided': joinDecided,
+    if (invitationChanged != null) 'invitationChanged': invitationChanged,
     if (contactChanged != null) 'contactChanged': contactChanged,
     if (profileChanged != null) 'profileChanged': profileChanged,
     if (callChanged != null) 'callChanged': callChanged,
@@ -7654,6 +7868,64 @@ final class MoveCursor extends ConversationOperation<Done> {
 
   @override
   MoveCursor _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// MarkDelivered says that the user has received messages. Clients send it by themselves. It
+/// responds at once, and the delivery cursors move in a batch within about two seconds. If that
+/// batch is lost, the next receipt makes up for it. Receipts are kept where members see each
+/// other's cursors: by default in direct chats and groups of up to 50, and never in topics or
+/// rooms. Official accounts and "~broadcast" keep them for GetReach. "skipped" has the
+/// conversations that are known to keep none, for which a client can stop sending. One that the
+/// user is not in is ignored.
+final class MarkDelivered extends Operation<Done> {
+  const MarkDelivered({
+    this.seqs = const {},
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory MarkDelivered.fromBytes(List<int> bytes) => MarkDelivered._read(Reader(bytes));
+
+  factory MarkDelivered._read(Reader $r) {
+    final seqs = <String, int>{};
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: $r.entry(seqs, 16, 0, ($r) => $r.int64());
+        default: $r.keepUnknown();
+      }
+    }
+    return MarkDelivered(
+      seqs: seqs,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// For 1 to 100 conversations, the sequence number of the last message received.
+  final Map<String, int> seqs;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  MarkDelivered copyWith({
+    Map<String, int>? seqs,
+  }) => MarkDelivered(
+    seqs: seqs ?? this.seqs,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    $w.entries(10, seqs, ($w, $v) => $w.tag(16).int64($v));
+  }
+
+  @override
+  _Description get _description => ('MarkDelivered', {
+    if (seqs.isNotEmpty) 'seqs': seqs,
+  });
+
+  @override
+  Rules get _rules => const (name: 'mark_delivered', field: 211, order: Order.free);
+
+  @override
+  Done? _result(Response response) => response.done;
 }
 
 /// GetCursors returns how far members have read. If the conversation does not share read cursors, a
@@ -9546,6 +9818,7 @@ final class Policy extends WireMessage {
     this.managers,
     this.ownerLeaves,
     this.hideMemberChanges,
+    this.listed,
     this.memberLimit,
     this.recallSeconds,
     this.retentionSeconds,
@@ -9583,6 +9856,7 @@ final class Policy extends WireMessage {
     bool? managers;
     bool? ownerLeaves;
     bool? hideMemberChanges;
+    bool? listed;
     int? memberLimit;
     int? recallSeconds;
     int? retentionSeconds;
@@ -9620,6 +9894,7 @@ final class Policy extends WireMessage {
         case 226: $r.entry(roles, 18, const Permissions(), ($r) => Permissions._read($r.nested()));
         case 232: slowSeconds = $r.uint32();
         case 768: hideMemberChanges = $r.boolean();
+        case 1560: listed = $r.boolean();
         default: $r.keepUnknown();
       }
     }
@@ -9649,6 +9924,7 @@ final class Policy extends WireMessage {
       managers: managers,
       ownerLeaves: ownerLeaves,
       hideMemberChanges: hideMemberChanges,
+      listed: listed,
       memberLimit: memberLimit,
       recallSeconds: recallSeconds,
       retentionSeconds: retentionSeconds,
@@ -9734,6 +10010,11 @@ final class Policy extends WireMessage {
   /// The member list stays readable, and turning this off reveals earlier entries.
   final bool? hideMemberChanges;
 
+  /// It is in the app's directory, see SearchDirectory, and findable whatever "findable" says.
+  /// Direct chats, topics and unique conversations cannot be listed. The app setting
+  /// "conversation.listers" can reserve listing for the app.
+  final bool? listed;
+
   /// The maximum number of members.
   final int? memberLimit;
 
@@ -9777,6 +10058,7 @@ final class Policy extends WireMessage {
     bool? Function()? managers,
     bool? Function()? ownerLeaves,
     bool? Function()? hideMemberChanges,
+    bool? Function()? listed,
     int? Function()? memberLimit,
     int? Function()? recallSeconds,
     int? Function()? retentionSeconds,
@@ -9808,6 +10090,7 @@ final class Policy extends WireMessage {
     managers: managers == null ? this.managers : managers(),
     ownerLeaves: ownerLeaves == null ? this.ownerLeaves : ownerLeaves(),
     hideMemberChanges: hideMemberChanges == null ? this.hideMemberChanges : hideMemberChanges(),
+    listed: listed == null ? this.listed : listed(),
     memberLimit: memberLimit == null ? this.memberLimit : memberLimit(),
     recallSeconds: recallSeconds == null ? this.recallSeconds : recallSeconds(),
     retentionSeconds: retentionSeconds == null ? this.retentionSeconds : retentionSeconds(),
@@ -9848,6 +10131,7 @@ final class Policy extends WireMessage {
     $w.entries(226, roles, ($w, $v) => $w.tag(18).bytes($v.toBytes()));
     if (slowSeconds case final $v?) $w.tag(232).uint32($v);
     if (hideMemberChanges case final $v?) $w.tag(768).boolean($v);
+    if (listed case final $v?) $w.tag(1560).boolean($v);
   }
 
   @override
@@ -9877,6 +10161,7 @@ final class Policy extends WireMessage {
     if (managers != null) 'managers': managers,
     if (ownerLeaves != null) 'ownerLeaves': ownerLeaves,
     if (hideMemberChanges != null) 'hideMemberChanges': hideMemberChanges,
+    if (listed != null) 'listed': listed,
     if (memberLimit != null) 'memberLimit': memberLimit,
     if (recallSeconds != null) 'recallSeconds': recallSeconds,
     if (retentionSeconds != null) 'retentionSeconds': retentionSeconds,
@@ -11197,6 +11482,1278 @@ final class GetMembers extends ConversationOperation<MemberPage> {
 
   @override
   GetMembers _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them.
+/// It leaves out those that have banned the caller. Each page reads all listed conversations, and
+/// fails with "limit" if one shard has more than 50,000 of the app's. One that is renamed or
+/// changes its size between two pages may be missed or repeated.
+final class SearchDirectory extends Operation<FoundGroups> {
+  const SearchDirectory({
+    this.query = '',
+    this.properties = const {},
+    this.largestFirst = false,
+    this.after = '',
+    this.limit = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory SearchDirectory.fromBytes(List<int> bytes) => SearchDirectory._read(Reader(bytes));
+
+  factory SearchDirectory._read(Reader $r) {
+    var query = '';
+    final properties = <String, List<int>>{};
+    var largestFirst = false;
+    var after = '';
+    var limit = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: query = $r.string();
+        case 18: $r.entry(properties, 18, const <int>[], ($r) => $r.bytes());
+        case 24: largestFirst = $r.boolean();
+        case 34: after = $r.string();
+        case 40: limit = $r.uint32();
+        default: $r.keepUnknown();
+      }
+    }
+    return SearchDirectory(
+      query: query,
+      properties: properties,
+      largestFirst: largestFirst,
+      after: after,
+      limit: limit,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// Up to 10 words or "quoted phrases" that must all occur in the name, in at most 256 bytes;
+  /// empty: any name.
+  final String query;
+
+  /// Properties that it must have, with JSON values. A property that is an array also matches each
+  /// of its elements.
+  final Map<String, List<int>> properties;
+
+  /// Order by the number of members; otherwise by name, ignoring case and accents.
+  final bool largestFirst;
+
+  /// The "next" of the previous page; empty: the first page.
+  final String after;
+
+  /// The page size, at most 100; 0: 20.
+  final int limit;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  SearchDirectory copyWith({
+    String? query,
+    Map<String, List<int>>? properties,
+    bool? largestFirst,
+    String? after,
+    int? limit,
+  }) => SearchDirectory(
+    query: query ?? this.query,
+    properties: properties ?? this.properties,
+    largestFirst: largestFirst ?? this.largestFirst,
+    after: after ?? this.after,
+    limit: limit ?? this.limit,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (query.isNotEmpty) $w.tag(10).string(query);
+    $w.entries(18, properties, ($w, $v) => $w.tag(18).bytes($v));
+    if (largestFirst) $w.tag(24).boolean(largestFirst);
+    if (after.isNotEmpty) $w.tag(34).string(after);
+    if (limit != 0) $w.tag(40).uint32(limit);
+  }
+
+  @override
+  _Description get _description => ('SearchDirectory', {
+    if (query.isNotEmpty) 'query': query,
+    if (properties.isNotEmpty) 'properties': properties,
+    if (largestFirst) 'largestFirst': largestFirst,
+    if (after.isNotEmpty) 'after': after,
+    if (limit != 0) 'limit': limit,
+  });
+
+  @override
+  Rules get _rules => const (name: 'search_directory', field: 195, order: Order.free);
+
+  @override
+  FoundGroups? _result(Response response) => response.foundGroups;
+}
+
+/// CreateInviteLink makes a code with which any user can join, without approval. The caller needs
+/// the permission "invite" or, where users can join or ask to, "approve". A conversation has up to
+/// 1,000 links. The code has 128 random bits and the conversation's id. So revoking it keeps nobody
+/// out of an open conversation.
+final class CreateInviteLink extends ConversationOperation<InviteLink> {
+  const CreateInviteLink({
+    this.conversation = '',
+    this.ttlSeconds = 0,
+    this.maxUses = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory CreateInviteLink.fromBytes(List<int> bytes) => CreateInviteLink._read(Reader(bytes));
+
+  factory CreateInviteLink._read(Reader $r) {
+    var conversation = '';
+    var ttlSeconds = 0;
+    var maxUses = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 16: ttlSeconds = $r.uint32();
+        case 24: maxUses = $r.uint32();
+        default: $r.keepUnknown();
+      }
+    }
+    return CreateInviteLink(
+      conversation: conversation,
+      ttlSeconds: ttlSeconds,
+      maxUses: maxUses,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// How long it lasts, at most 366 days; 0: until it is revoked.
+  final int ttlSeconds;
+
+  /// How many users can join by it; 0: no limit.
+  final int maxUses;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  CreateInviteLink copyWith({
+    String? conversation,
+    int? ttlSeconds,
+    int? maxUses,
+  }) => CreateInviteLink(
+    conversation: conversation ?? this.conversation,
+    ttlSeconds: ttlSeconds ?? this.ttlSeconds,
+    maxUses: maxUses ?? this.maxUses,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (ttlSeconds != 0) $w.tag(16).uint32(ttlSeconds);
+    if (maxUses != 0) $w.tag(24).uint32(maxUses);
+  }
+
+  @override
+  _Description get _description => ('CreateInviteLink', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (ttlSeconds != 0) 'ttlSeconds': ttlSeconds,
+    if (maxUses != 0) 'maxUses': maxUses,
+  });
+
+  @override
+  Rules get _rules => const (name: 'create_invite_link', field: 196, order: Order.conversation);
+
+  @override
+  InviteLink? _result(Response response) => response.inviteLink;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  CreateInviteLink _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// InviteLink lets those who know its code join a conversation. It is deleted when it expires or is
+/// used up, and when its creator is erased.
+final class InviteLink extends WireMessage {
+  const InviteLink({
+    this.code = '',
+    this.conversation = '',
+    this.by = '',
+    this.createdMillis = 0,
+    this.expiresMillis = 0,
+    this.maxUses = 0,
+    this.uses = 0,
+    this.suspended = false,
+    this.group,
+    this.member = false,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory InviteLink.fromBytes(List<int> bytes) => InviteLink._read(Reader(bytes));
+
+  factory InviteLink._read(Reader $r) {
+    var code = '';
+    var conversation = '';
+    var by = '';
+    var createdMillis = 0;
+    var expiresMillis = 0;
+    var maxUses = 0;
+    var uses = 0;
+    var suspended = false;
+    ConversationInfo? group;
+    var member = false;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: code = $r.string();
+        case 18: conversation = $r.string();
+        case 26: by = $r.string();
+        case 32: createdMillis = $r.int64();
+        case 40: expiresMillis = $r.int64();
+        case 48: maxUses = $r.uint32();
+        case 56: uses = $r.uint32();
+        case 64: suspended = $r.boolean();
+        case 74: group = ConversationInfo._read($r.nested());
+        case 80: member = $r.boolean();
+        default: $r.keepUnknown();
+      }
+    }
+    return InviteLink(
+      code: code,
+      conversation: conversation,
+      by: by,
+      createdMillis: createdMillis,
+      expiresMillis: expiresMillis,
+      maxUses: maxUses,
+      uses: uses,
+      suspended: suspended,
+      group: group,
+      member: member,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The secret, at most 112 characters that are safe in a URL.
+  final String code;
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// Who created it; empty: the app. Not in the response to a creation.
+  final String by;
+
+  /// When it was created.
+  final int createdMillis;
+
+  /// When it expires; 0: never.
+  final int expiresMillis;
+
+  /// How many users can join by it; 0: no limit.
+  final int maxUses;
+
+  /// How many have.
+  final int uses;
+
+  /// It does not work, because its creator has left or may no longer invite.
+  final bool suspended;
+
+  /// In a preview: the conversation, without its members and activity.
+  final ConversationInfo? group;
+
+  /// In a preview: the caller is a member already.
+  final bool member;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  InviteLink copyWith({
+    String? code,
+    String? conversation,
+    String? by,
+    int? createdMillis,
+    int? expiresMillis,
+    int? maxUses,
+    int? uses,
+    bool? suspended,
+    ConversationInfo? Function()? group,
+    bool? member,
+  }) => InviteLink(
+    code: code ?? this.code,
+    conversation: conversation ?? this.conversation,
+    by: by ?? this.by,
+    createdMillis: createdMillis ?? this.createdMillis,
+    expiresMillis: expiresMillis ?? this.expiresMillis,
+    maxUses: maxUses ?? this.maxUses,
+    uses: uses ?? this.uses,
+    suspended: suspended ?? this.suspended,
+    group: group == null ? this.group : group(),
+    member: member ?? this.member,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (code.isNotEmpty) $w.tag(10).string(code);
+    if (conversation.isNotEmpty) $w.tag(18).string(conversation);
+    if (by.isNotEmpty) $w.tag(26).string(by);
+    if (createdMillis != 0) $w.tag(32).int64(createdMillis);
+    if (expiresMillis != 0) $w.tag(40).int64(expiresMillis);
+    if (maxUses != 0) $w.tag(48).uint32(maxUses);
+    if (uses != 0) $w.tag(56).uint32(uses);
+    if (suspended) $w.tag(64).boolean(suspended);
+    if (group case final $v?) $w.tag(74).bytes($v.toBytes());
+    if (member) $w.tag(80).boolean(member);
+  }
+
+  @override
+  _Description get _description => ('InviteLink', {
+    if (code.isNotEmpty) 'code': code,
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (by.isNotEmpty) 'by': by,
+    if (createdMillis != 0) 'createdMillis': createdMillis,
+    if (expiresMillis != 0) 'expiresMillis': expiresMillis,
+    if (maxUses != 0) 'maxUses': maxUses,
+    if (uses != 0) 'uses': uses,
+    if (suspended) 'suspended': suspended,
+    if (group != null) 'group': group,
+    if (member) 'member': member,
+  });
+}
+
+/// ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with
+/// "approve" get all of them, and other members their own.
+final class ListInviteLinks extends ConversationOperation<InviteLinkPage> {
+  const ListInviteLinks({
+    this.conversation = '',
+    this.after = '',
+    this.limit = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory ListInviteLinks.fromBytes(List<int> bytes) => ListInviteLinks._read(Reader(bytes));
+
+  factory ListInviteLinks._read(Reader $r) {
+    var conversation = '';
+    var after = '';
+    var limit = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 18: after = $r.string();
+        case 24: limit = $r.uint32();
+        default: $r.keepUnknown();
+      }
+    }
+    return ListInviteLinks(
+      conversation: conversation,
+      after: after,
+      limit: limit,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// The "next" of the previous page; empty: the first page.
+  final String after;
+
+  /// The page size, at most 200; 0: 100.
+  final int limit;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  ListInviteLinks copyWith({
+    String? conversation,
+    String? after,
+    int? limit,
+  }) => ListInviteLinks(
+    conversation: conversation ?? this.conversation,
+    after: after ?? this.after,
+    limit: limit ?? this.limit,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (after.isNotEmpty) $w.tag(18).string(after);
+    if (limit != 0) $w.tag(24).uint32(limit);
+  }
+
+  @override
+  _Description get _description => ('ListInviteLinks', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (after.isNotEmpty) 'after': after,
+    if (limit != 0) 'limit': limit,
+  });
+
+  @override
+  Rules get _rules => const (name: 'list_invite_links', field: 197, order: Order.free);
+
+  @override
+  InviteLinkPage? _result(Response response) => response.inviteLinks;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  ListInviteLinks _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// InviteLinkPage is a page of a conversation's invite links.
+final class InviteLinkPage extends WireMessage {
+  const InviteLinkPage({
+    this.links = const [],
+    this.next = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory InviteLinkPage.fromBytes(List<int> bytes) => InviteLinkPage._read(Reader(bytes));
+
+  factory InviteLinkPage._read(Reader $r) {
+    final links = <InviteLink>[];
+    var next = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: links.add(InviteLink._read($r.nested()));
+        case 18: next = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return InviteLinkPage(
+      links: links,
+      next: next,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The links.
+  final List<InviteLink> links;
+
+  /// Pass it as "after" for the next page; empty: this is the last.
+  final String next;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  InviteLinkPage copyWith({
+    List<InviteLink>? links,
+    String? next,
+  }) => InviteLinkPage(
+    links: links ?? this.links,
+    next: next ?? this.next,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    for (final $v in links) $w.tag(10).bytes($v.toBytes());
+    if (next.isNotEmpty) $w.tag(18).string(next);
+  }
+
+  @override
+  _Description get _description => ('InviteLinkPage', {
+    if (links.isNotEmpty) 'links': links,
+    if (next.isNotEmpty) 'next': next,
+  });
+}
+
+/// RevokeInviteLink deletes a link that the caller can list. Those who have joined by it stay.
+final class RevokeInviteLink extends ConversationOperation<Done> {
+  const RevokeInviteLink({
+    this.conversation = '',
+    this.code = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory RevokeInviteLink.fromBytes(List<int> bytes) => RevokeInviteLink._read(Reader(bytes));
+
+  factory RevokeInviteLink._read(Reader $r) {
+    var conversation = '';
+    var code = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 18: code = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return RevokeInviteLink(
+      conversation: conversation,
+      code: code,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// The link's code.
+  final String code;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  RevokeInviteLink copyWith({
+    String? conversation,
+    String? code,
+  }) => RevokeInviteLink(
+    conversation: conversation ?? this.conversation,
+    code: code ?? this.code,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (code.isNotEmpty) $w.tag(18).string(code);
+  }
+
+  @override
+  _Description get _description => ('RevokeInviteLink', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (code.isNotEmpty) 'code': code,
+  });
+
+  @override
+  Rules get _rules => const (name: 'revoke_invite_link', field: 198, order: Order.conversation);
+
+  @override
+  Done? _result(Response response) => response.done;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  RevokeInviteLink _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// PreviewInviteLink shows where a link leads, without joining. It fails with "not_found" if the
+/// link is unknown, expired, revoked, used up or suspended, or its creator has blocked the caller,
+/// and with "forbidden" for a banned user.
+final class PreviewInviteLink extends Operation<InviteLink> {
+  const PreviewInviteLink({
+    this.code = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory PreviewInviteLink.fromBytes(List<int> bytes) => PreviewInviteLink._read(Reader(bytes));
+
+  factory PreviewInviteLink._read(Reader $r) {
+    var code = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: code = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return PreviewInviteLink(
+      code: code,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The link's code.
+  final String code;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  PreviewInviteLink copyWith({
+    String? code,
+  }) => PreviewInviteLink(
+    code: code ?? this.code,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (code.isNotEmpty) $w.tag(10).string(code);
+  }
+
+  @override
+  _Description get _description => ('PreviewInviteLink', {
+    if (code.isNotEmpty) 'code': code,
+  });
+
+  @override
+  Rules get _rules => const (name: 'preview_invite_link', field: 199, order: Order.free);
+
+  @override
+  InviteLink? _result(Response response) => response.inviteLink;
+}
+
+/// JoinByLink joins the conversation of a link. It fails as PreviewInviteLink does, and with
+/// "limit" if the conversation is full. A user who was removed can return by a link: use Ban to
+/// keep them out.
+final class JoinByLink extends Operation<JoinedByLink> {
+  const JoinByLink({
+    this.code = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory JoinByLink.fromBytes(List<int> bytes) => JoinByLink._read(Reader(bytes));
+
+  factory JoinByLink._read(Reader $r) {
+    var code = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: code = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return JoinByLink(
+      code: code,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The link's code.
+  final String code;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  JoinByLink copyWith({
+    String? code,
+  }) => JoinByLink(
+    code: code ?? this.code,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (code.isNotEmpty) $w.tag(10).string(code);
+  }
+
+  @override
+  _Description get _description => ('JoinByLink', {
+    if (code.isNotEmpty) 'code': code,
+  });
+
+  @override
+  Rules get _rules => const (name: 'join_by_link', field: 200, order: Order.user);
+
+  @override
+  JoinedByLink? _result(Response response) => response.joinedByLink;
+}
+
+/// JoinedByLink is the result of joining by a link.
+final class JoinedByLink extends WireMessage {
+  const JoinedByLink({
+    this.conversation = '',
+    this.existed = false,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory JoinedByLink.fromBytes(List<int> bytes) => JoinedByLink._read(Reader(bytes));
+
+  factory JoinedByLink._read(Reader $r) {
+    var conversation = '';
+    var existed = false;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 16: existed = $r.boolean();
+        default: $r.keepUnknown();
+      }
+    }
+    return JoinedByLink(
+      conversation: conversation,
+      existed: existed,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// The user was a member already, and has not used the link up.
+  final bool existed;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  JoinedByLink copyWith({
+    String? conversation,
+    bool? existed,
+  }) => JoinedByLink(
+    conversation: conversation ?? this.conversation,
+    existed: existed ?? this.existed,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (existed) $w.tag(16).boolean(existed);
+  }
+
+  @override
+  _Description get _description => ('JoinedByLink', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (existed) 'existed': existed,
+  });
+}
+
+/// InviteUsers asks users to join. It needs the same permission as CreateInviteLink. Members,
+/// banned users and those who have blocked the conversation are listed in "skipped". A user who has
+/// blocked the caller appears to be invited, but does not see the invitation. A user has one
+/// invitation to a conversation. A new one replaces a declined one or another member's, and the
+/// caller's own pending one stays as it is. A conversation has up to 1,000, including declined ones
+/// that have not expired.
+final class InviteUsers extends ConversationOperation<Done> {
+  const InviteUsers({
+    this.conversation = '',
+    this.users = const [],
+    this.text = '',
+    this.ttlSeconds = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory InviteUsers.fromBytes(List<int> bytes) => InviteUsers._read(Reader(bytes));
+
+  factory InviteUsers._read(Reader $r) {
+    var conversation = '';
+    final users = <String>[];
+    var text = '';
+    var ttlSeconds = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 18: users.add($r.string());
+        case 26: text = $r.string();
+        case 32: ttlSeconds = $r.uint32();
+        default: $r.keepUnknown();
+      }
+    }
+    return InviteUsers(
+      conversation: conversation,
+      users: users,
+      text: text,
+      ttlSeconds: ttlSeconds,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// The ids of up to 500 users.
+  final List<String> users;
+
+  /// A note for them, at most 1 KiB.
+  final String text;
+
+  /// How long they can answer, at most 90 days; 0: 7 days.
+  final int ttlSeconds;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  InviteUsers copyWith({
+    String? conversation,
+    List<String>? users,
+    String? text,
+    int? ttlSeconds,
+  }) => InviteUsers(
+    conversation: conversation ?? this.conversation,
+    users: users ?? this.users,
+    text: text ?? this.text,
+    ttlSeconds: ttlSeconds ?? this.ttlSeconds,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    for (final $v in users) $w.tag(18).string($v);
+    if (text.isNotEmpty) $w.tag(26).string(text);
+    if (ttlSeconds != 0) $w.tag(32).uint32(ttlSeconds);
+  }
+
+  @override
+  _Description get _description => ('InviteUsers', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (users.isNotEmpty) 'users': users,
+    if (text.isNotEmpty) 'text': text,
+    if (ttlSeconds != 0) 'ttlSeconds': ttlSeconds,
+  });
+
+  @override
+  Rules get _rules => const (name: 'invite_users', field: 201, order: Order.conversation);
+
+  @override
+  Done? _result(Response response) => response.done;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  InviteUsers _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// Invitation asks one user to join a conversation. It is deleted when it expires, when they join
+/// in any way or are banned, and when either user is erased.
+final class Invitation extends WireMessage {
+  const Invitation({
+    this.conversation = '',
+    this.user = '',
+    this.by = '',
+    this.text = '',
+    this.createdMillis = 0,
+    this.expiresMillis = 0,
+    this.declined = false,
+    this.suspended = false,
+    this.group,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory Invitation.fromBytes(List<int> bytes) => Invitation._read(Reader(bytes));
+
+  factory Invitation._read(Reader $r) {
+    var conversation = '';
+    var user = '';
+    var by = '';
+    var text = '';
+    var createdMillis = 0;
+    var expiresMillis = 0;
+    var declined = false;
+    var suspended = false;
+    ConversationInfo? group;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 18: user = $r.string();
+        case 26: by = $r.string();
+        case 34: text = $r.string();
+        case 40: createdMillis = $r.int64();
+        case 48: expiresMillis = $r.int64();
+        case 56: declined = $r.boolean();
+        case 64: suspended = $r.boolean();
+        case 74: group = ConversationInfo._read($r.nested());
+        default: $r.keepUnknown();
+      }
+    }
+    return Invitation(
+      conversation: conversation,
+      user: user,
+      by: by,
+      text: text,
+      createdMillis: createdMillis,
+      expiresMillis: expiresMillis,
+      declined: declined,
+      suspended: suspended,
+      group: group,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// Who is invited.
+  final String user;
+
+  /// Who has invited them; empty: the app.
+  final String by;
+
+  /// The inviter's note.
+  final String text;
+
+  /// When they were invited.
+  final int createdMillis;
+
+  /// When it expires.
+  final int expiresMillis;
+
+  /// They have declined it.
+  final bool declined;
+
+  /// It cannot be accepted, because the inviter has left or may no longer invite.
+  final bool suspended;
+
+  /// For the invitee: the conversation, without its members and activity.
+  final ConversationInfo? group;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  Invitation copyWith({
+    String? conversation,
+    String? user,
+    String? by,
+    String? text,
+    int? createdMillis,
+    int? expiresMillis,
+    bool? declined,
+    bool? suspended,
+    ConversationInfo? Function()? group,
+  }) => Invitation(
+    conversation: conversation ?? this.conversation,
+    user: user ?? this.user,
+    by: by ?? this.by,
+    text: text ?? this.text,
+    createdMillis: createdMillis ?? this.createdMillis,
+    expiresMillis: expiresMillis ?? this.expiresMillis,
+    declined: declined ?? this.declined,
+    suspended: suspended ?? this.suspended,
+    group: group == null ? this.group : group(),
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (user.isNotEmpty) $w.tag(18).string(user);
+    if (by.isNotEmpty) $w.tag(26).string(by);
+    if (text.isNotEmpty) $w.tag(34).string(text);
+    if (createdMillis != 0) $w.tag(40).int64(createdMillis);
+    if (expiresMillis != 0) $w.tag(48).int64(expiresMillis);
+    if (declined) $w.tag(56).boolean(declined);
+    if (suspended) $w.tag(64).boolean(suspended);
+    if (group case final $v?) $w.tag(74).bytes($v.toBytes());
+  }
+
+  @override
+  _Description get _description => ('Invitation', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (user.isNotEmpty) 'user': user,
+    if (by.isNotEmpty) 'by': by,
+    if (text.isNotEmpty) 'text': text,
+    if (createdMillis != 0) 'createdMillis': createdMillis,
+    if (expiresMillis != 0) 'expiresMillis': expiresMillis,
+    if (declined) 'declined': declined,
+    if (suspended) 'suspended': suspended,
+    if (group != null) 'group': group,
+  });
+}
+
+/// ListInvitations pages through the invitations that the caller can accept, in the order of the
+/// conversations' ids. A page may be short or empty and still have a "next". With a conversation,
+/// members get the invitations to it, by the rule of ListInviteLinks, and an invitee gets their
+/// own.
+final class ListInvitations extends ConversationOperation<InvitationPage> {
+  const ListInvitations({
+    this.conversation = '',
+    this.after = '',
+    this.limit = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory ListInvitations.fromBytes(List<int> bytes) => ListInvitations._read(Reader(bytes));
+
+  factory ListInvitations._read(Reader $r) {
+    var conversation = '';
+    var after = '';
+    var limit = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 18: after = $r.string();
+        case 24: limit = $r.uint32();
+        default: $r.keepUnknown();
+      }
+    }
+    return ListInvitations(
+      conversation: conversation,
+      after: after,
+      limit: limit,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id; empty: all that have invited the caller.
+  final String conversation;
+
+  /// The "next" of the previous page; empty: the first page.
+  final String after;
+
+  /// The page size, at most 100; 0: 20.
+  final int limit;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  ListInvitations copyWith({
+    String? conversation,
+    String? after,
+    int? limit,
+  }) => ListInvitations(
+    conversation: conversation ?? this.conversation,
+    after: after ?? this.after,
+    limit: limit ?? this.limit,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (after.isNotEmpty) $w.tag(18).string(after);
+    if (limit != 0) $w.tag(24).uint32(limit);
+  }
+
+  @override
+  _Description get _description => ('ListInvitations', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (after.isNotEmpty) 'after': after,
+    if (limit != 0) 'limit': limit,
+  });
+
+  @override
+  Rules get _rules => const (name: 'list_invitations', field: 202, order: Order.free);
+
+  @override
+  InvitationPage? _result(Response response) => response.invitations;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  ListInvitations _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// InvitationPage is a page of invitations.
+final class InvitationPage extends WireMessage {
+  const InvitationPage({
+    this.invitations = const [],
+    this.next = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory InvitationPage.fromBytes(List<int> bytes) => InvitationPage._read(Reader(bytes));
+
+  factory InvitationPage._read(Reader $r) {
+    final invitations = <Invitation>[];
+    var next = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: invitations.add(Invitation._read($r.nested()));
+        case 18: next = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return InvitationPage(
+      invitations: invitations,
+      next: next,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The invitations.
+  final List<Invitation> invitations;
+
+  /// Pass it as "after" for the next page; empty: this is the last.
+  final String next;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  InvitationPage copyWith({
+    List<Invitation>? invitations,
+    String? next,
+  }) => InvitationPage(
+    invitations: invitations ?? this.invitations,
+    next: next ?? this.next,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    for (final $v in invitations) $w.tag(10).bytes($v.toBytes());
+    if (next.isNotEmpty) $w.tag(18).string(next);
+  }
+
+  @override
+  _Description get _description => ('InvitationPage', {
+    if (invitations.isNotEmpty) 'invitations': invitations,
+    if (next.isNotEmpty) 'next': next,
+  });
+}
+
+/// AnswerInvitation accepts or declines the caller's invitation. Accepting needs no approval. If
+/// the conversation is full it fails with "limit", and the invitation stays.
+final class AnswerInvitation extends ConversationOperation<Done> {
+  const AnswerInvitation({
+    this.conversation = '',
+    this.accept = false,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory AnswerInvitation.fromBytes(List<int> bytes) => AnswerInvitation._read(Reader(bytes));
+
+  factory AnswerInvitation._read(Reader $r) {
+    var conversation = '';
+    var accept = false;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 16: accept = $r.boolean();
+        default: $r.keepUnknown();
+      }
+    }
+    return AnswerInvitation(
+      conversation: conversation,
+      accept: accept,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// True joins, and false declines.
+  final bool accept;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  AnswerInvitation copyWith({
+    String? conversation,
+    bool? accept,
+  }) => AnswerInvitation(
+    conversation: conversation ?? this.conversation,
+    accept: accept ?? this.accept,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (accept) $w.tag(16).boolean(accept);
+  }
+
+  @override
+  _Description get _description => ('AnswerInvitation', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (accept) 'accept': accept,
+  });
+
+  @override
+  Rules get _rules => const (name: 'answer_invitation', field: 203, order: Order.conversation);
+
+  @override
+  Done? _result(Response response) => response.done;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  AnswerInvitation _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// RevokeInvitations deletes invitations that the caller can list. Users who have none are listed
+/// in "skipped".
+final class RevokeInvitations extends ConversationOperation<Done> {
+  const RevokeInvitations({
+    this.conversation = '',
+    this.users = const [],
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory RevokeInvitations.fromBytes(List<int> bytes) => RevokeInvitations._read(Reader(bytes));
+
+  factory RevokeInvitations._read(Reader $r) {
+    var conversation = '';
+    final users = <String>[];
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 18: users.add($r.string());
+        default: $r.keepUnknown();
+      }
+    }
+    return RevokeInvitations(
+      conversation: conversation,
+      users: users,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// The ids of up to 500 invitees.
+  final List<String> users;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  RevokeInvitations copyWith({
+    String? conversation,
+    List<String>? users,
+  }) => RevokeInvitations(
+    conversation: conversation ?? this.conversation,
+    users: users ?? this.users,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    for (final $v in users) $w.tag(18).string($v);
+  }
+
+  @override
+  _Description get _description => ('RevokeInvitations', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (users.isNotEmpty) 'users': users,
+  });
+
+  @override
+  Rules get _rules => const (name: 'revoke_invitations', field: 204, order: Order.conversation);
+
+  @override
+  Done? _result(Response response) => response.done;
+
+  @override
+  String get _conversation => conversation;
+
+  @override
+  RevokeInvitations _inConversation(String id) => copyWith(conversation: id);
+}
+
+/// InvitationChanged says that the user was invited by the entry's actor: read the invitation with
+/// ListInvitations. No entry reports that one has expired or is suspended, or that its conversation
+/// is gone.
+final class InvitationChanged extends WireMessage {
+  const InvitationChanged({
+    this.conversation = '',
+    this.expiresMillis = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory InvitationChanged.fromBytes(List<int> bytes) => InvitationChanged._read(Reader(bytes));
+
+  factory InvitationChanged._read(Reader $r) {
+    var conversation = '';
+    var expiresMillis = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversation = $r.string();
+        case 16: expiresMillis = $r.int64();
+        default: $r.keepUnknown();
+      }
+    }
+    return InvitationChanged(
+      conversation: conversation,
+      expiresMillis: expiresMillis,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The conversation's id.
+  final String conversation;
+
+  /// When it expires; 0: it has ended, because they have joined or declined, or it was revoked.
+  final int expiresMillis;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  InvitationChanged copyWith({
+    String? conversation,
+    int? expiresMillis,
+  }) => InvitationChanged(
+    conversation: conversation ?? this.conversation,
+    expiresMillis: expiresMillis ?? this.expiresMillis,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (conversation.isNotEmpty) $w.tag(10).string(conversation);
+    if (expiresMillis != 0) $w.tag(16).int64(expiresMillis);
+  }
+
+  @override
+  _Description get _description => ('InvitationChanged', {
+    if (conversation.isNotEmpty) 'conversation': conversation,
+    if (expiresMillis != 0) 'expiresMillis': expiresMillis,
+  });
 }
 
 /// Element is one part of a message. With several texts, elements keep their order. Otherwise they
@@ -15344,6 +16901,7 @@ final class Topic extends WireMessage {
     this.mentioned = false,
     this.readSeq = 0,
     this.notify = const Notify(0),
+    this.quietUntilMillis = 0,
     this.unreadThreads = 0,
     this.mentionedThreads = 0,
     super.unknownFields,
@@ -15359,6 +16917,7 @@ final class Topic extends WireMessage {
     var mentioned = false;
     var readSeq = 0;
     var notify = const Notify(0);
+    var quietUntilMillis = 0;
     var unreadThreads = 0;
     var mentionedThreads = 0;
     while ($r.hasMore) {
@@ -15371,6 +16930,7 @@ final class Topic extends WireMessage {
         case 48: notify = Notify($r.int32());
         case 56: unreadThreads = $r.uint32();
         case 64: mentionedThreads = $r.uint32();
+        case 120: quietUntilMillis = $r.int64();
         default: $r.keepUnknown();
       }
     }
@@ -15381,6 +16941,7 @@ final class Topic extends WireMessage {
       mentioned: mentioned,
       readSeq: readSeq,
       notify: notify,
+      quietUntilMillis: quietUntilMillis,
       unreadThreads: unreadThreads,
       mentionedThreads: mentionedThreads,
       unknownFields: $r.unknownFields,
@@ -15407,6 +16968,9 @@ final class Topic extends WireMessage {
   /// time count as unread.
   final Notify notify;
 
+  /// When NOTIFY_QUIET ends; 0: never.
+  final int quietUntilMillis;
+
   /// How many followed threads have unread replies, up to 100.
   final int unreadThreads;
 
@@ -15421,6 +16985,7 @@ final class Topic extends WireMessage {
     bool? mentioned,
     int? readSeq,
     Notify? notify,
+    int? quietUntilMillis,
     int? unreadThreads,
     int? mentionedThreads,
   }) => Topic(
@@ -15430,6 +16995,7 @@ final class Topic extends WireMessage {
     mentioned: mentioned ?? this.mentioned,
     readSeq: readSeq ?? this.readSeq,
     notify: notify ?? this.notify,
+    quietUntilMillis: quietUntilMillis ?? this.quietUntilMillis,
     unreadThreads: unreadThreads ?? this.unreadThreads,
     mentionedThreads: mentionedThreads ?? this.mentionedThreads,
     unknownFields: unknownFields,
@@ -15445,6 +17011,7 @@ final class Topic extends WireMessage {
     if (notify.number != 0) $w.tag(48).int64(notify.number);
     if (unreadThreads != 0) $w.tag(56).uint32(unreadThreads);
     if (mentionedThreads != 0) $w.tag(64).uint32(mentionedThreads);
+    if (quietUntilMillis != 0) $w.tag(120).int64(quietUntilMillis);
   }
 
   @override
@@ -15455,6 +17022,7 @@ final class Topic extends WireMessage {
     if (mentioned) 'mentioned': mentioned,
     if (readSeq != 0) 'readSeq': readSeq,
     if (notify.number != 0) 'notify': notify.protoName,
+    if (quietUntilMillis != 0) 'quietUntilMillis': quietUntilMillis,
     if (unreadThreads != 0) 'unreadThreads': unreadThreads,
     if (mentionedThreads != 0) 'mentionedThreads': mentionedThreads,
   });
@@ -17051,6 +18619,8 @@ final class Chat extends WireMessage {
     this.title = '',
     this.avatar = '',
     this.peer = '',
+    this.peerErased = false,
+    this.account = '',
     this.memberCount = 0,
     this.last,
     this.unread = 0,
@@ -17059,6 +18629,8 @@ final class Chat extends WireMessage {
     this.lastOffset = 0,
     this.activeMillis = 0,
     this.notify = const Notify(0),
+    this.quietUntilMillis = 0,
+    this.archived = false,
     this.pinned = false,
     this.marks = 0,
     this.draft = '',
@@ -17083,6 +18655,8 @@ final class Chat extends WireMessage {
     var title = '';
     var avatar = '';
     var peer = '';
+    var peerErased = false;
+    var account = '';
     var memberCount = 0;
     Message? last;
     var unread = 0;
@@ -17091,6 +18665,8 @@ final class Chat extends WireMessage {
     var lastOffset = 0;
     var activeMillis = 0;
     var notify = const Notify(0);
+    var quietUntilMillis = 0;
+    var archived = false;
     var pinned = false;
     var marks = 0;
     var draft = '';
@@ -17129,6 +18705,10 @@ final class Chat extends WireMessage {
         case 184: mentionedThreads = $r.uint32();
         case 192: unreadTopics = $r.uint32();
         case 200: mentionedTopics = $r.uint32();
+        case 240: quietUntilMillis = $r.int64();
+        case 248: archived = $r.boolean();
+        case 320: peerErased = $r.boolean();
+        case 402: account = $r.string();
         default: $r.keepUnknown();
       }
     }
@@ -17139,6 +18719,8 @@ final class Chat extends WireMessage {
       title: title,
       avatar: avatar,
       peer: peer,
+      peerErased: peerErased,
+      account: account,
       memberCount: memberCount,
       last: last,
       unread: unread,
@@ -17147,6 +18729,8 @@ final class Chat extends WireMessage {
       lastOffset: lastOffset,
       activeMillis: activeMillis,
       notify: notify,
+      quietUntilMillis: quietUntilMillis,
+      archived: archived,
       pinned: pinned,
       marks: marks,
       draft: draft,
@@ -17165,8 +18749,8 @@ final class Chat extends WireMessage {
   /// The conversation's id.
   final String conversation;
 
-  /// The type of conversation; the number 5 or 6 for the service chats and broadcasts of
-  /// LeanMessage.
+  /// The type of conversation; the number 5 for a private chat with an official account, 6 for
+  /// "~broadcast".
   final Kind kind;
 
   /// The conversation's preset; PRESET_PAIR for a direct chat.
@@ -17181,6 +18765,14 @@ final class Chat extends WireMessage {
 
   /// The other user of a direct chat.
   final String peer;
+
+  /// The other user of a direct chat was erased. Peer is then empty, the title is "Deleted user",
+  /// and sends are forbidden. That ends when the id is in use again, and one of the two calls
+  /// open_pair.
+  final bool peerErased;
+
+  /// The official account, if this is one or the user's private chat with one.
+  final String account;
 
   /// The number of members.
   final int memberCount;
@@ -17208,6 +18800,12 @@ final class Chat extends WireMessage {
   /// The user's notification setting.
   final Notify notify;
 
+  /// When NOTIFY_QUIET ends; 0: never.
+  final int quietUntilMillis;
+
+  /// The user has archived it.
+  final bool archived;
+
   /// The user has pinned it to the top.
   final bool pinned;
 
@@ -17223,7 +18821,8 @@ final class Chat extends WireMessage {
   /// The user's folders that contain it.
   final List<String> folders;
 
-  /// The user has deleted it, or it is a direct chat without messages; only with with_deleted.
+  /// The user has deleted it, or it is a direct chat without messages or a draft; only with
+  /// with_deleted.
   final bool deleted;
 
   /// Identifies the title and avatar of a direct chat, for resuming a watch.
@@ -17249,6 +18848,8 @@ final class Chat extends WireMessage {
     String? title,
     String? avatar,
     String? peer,
+    bool? peerErased,
+    String? account,
     int? memberCount,
     Message? Function()? last,
     int? unread,
@@ -17257,6 +18858,8 @@ final class Chat extends WireMessage {
     int? lastOffset,
     int? activeMillis,
     Notify? notify,
+    int? quietUntilMillis,
+    bool? archived,
     bool? pinned,
     int? marks,
     String? draft,
@@ -17275,6 +18878,8 @@ final class Chat extends WireMessage {
     title: title ?? this.title,
     avatar: avatar ?? this.avatar,
     peer: peer ?? this.peer,
+    peerErased: peerErased ?? this.peerErased,
+    account: account ?? this.account,
     memberCount: memberCount ?? this.memberCount,
     last: last == null ? this.last : last(),
     unread: unread ?? this.unread,
@@ -17283,6 +18888,8 @@ final class Chat extends WireMessage {
     lastOffset: lastOffset ?? this.lastOffset,
     activeMillis: activeMillis ?? this.activeMillis,
     notify: notify ?? this.notify,
+    quietUntilMillis: quietUntilMillis ?? this.quietUntilMillis,
+    archived: archived ?? this.archived,
     pinned: pinned ?? this.pinned,
     marks: marks ?? this.marks,
     draft: draft ?? this.draft,
@@ -17324,6 +18931,10 @@ final class Chat extends WireMessage {
     if (mentionedThreads != 0) $w.tag(184).uint32(mentionedThreads);
     if (unreadTopics != 0) $w.tag(192).uint32(unreadTopics);
     if (mentionedTopics != 0) $w.tag(200).uint32(mentionedTopics);
+    if (quietUntilMillis != 0) $w.tag(240).int64(quietUntilMillis);
+    if (archived) $w.tag(248).boolean(archived);
+    if (peerErased) $w.tag(320).boolean(peerErased);
+    if (account.isNotEmpty) $w.tag(402).string(account);
   }
 
   @override
@@ -17334,6 +18945,8 @@ final class Chat extends WireMessage {
     if (title.isNotEmpty) 'title': title,
     if (avatar.isNotEmpty) 'avatar': avatar,
     if (peer.isNotEmpty) 'peer': peer,
+    if (peerErased) 'peerErased': peerErased,
+    if (account.isNotEmpty) 'account': account,
     if (memberCount != 0) 'memberCount': memberCount,
     if (last != null) 'last': last,
     if (unread != 0) 'unread': unread,
@@ -17342,6 +18955,8 @@ final class Chat extends WireMessage {
     if (lastOffset != 0) 'lastOffset': lastOffset,
     if (activeMillis != 0) 'activeMillis': activeMillis,
     if (notify.number != 0) 'notify': notify.protoName,
+    if (quietUntilMillis != 0) 'quietUntilMillis': quietUntilMillis,
+    if (archived) 'archived': archived,
     if (pinned) 'pinned': pinned,
     if (marks != 0) 'marks': marks,
     if (draft.isNotEmpty) 'draft': draft,
@@ -17424,7 +19039,7 @@ final class Mention extends WireMessage {
   });
 }
 
-/// Totals are the unread counts of all of a user's chats.
+/// Totals are the unread counts of all of a user's chats, except the archived ones.
 final class Totals extends WireMessage {
   const Totals({
     this.unread = 0,
@@ -17463,7 +19078,7 @@ final class Totals extends WireMessage {
   /// All unread messages, without those of threads and topics.
   final int unread;
 
-  /// The unread messages outside quiet chats.
+  /// The unread messages of chats with NOTIFY_ALL.
   final int loud;
 
   /// The sum of the chats' unread_threads.
@@ -17513,6 +19128,7 @@ final class ListChats extends Operation<ChatPage> {
     this.folder = '',
     this.withDeleted = false,
     this.conversations = const [],
+    this.archive = const ArchiveFilter(0),
     super.unknownFields,
   });
 
@@ -17527,6 +19143,7 @@ final class ListChats extends Operation<ChatPage> {
     var folder = '';
     var withDeleted = false;
     final conversations = <String>[];
+    var archive = const ArchiveFilter(0);
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: after = $r.string();
@@ -17536,6 +19153,7 @@ final class ListChats extends Operation<ChatPage> {
         case 42: folder = $r.string();
         case 48: withDeleted = $r.boolean();
         case 58: conversations.add($r.string());
+        case 80: archive = ArchiveFilter($r.int32());
         default: $r.keepUnknown();
       }
     }
@@ -17547,6 +19165,7 @@ final class ListChats extends Operation<ChatPage> {
       folder: folder,
       withDeleted: withDeleted,
       conversations: conversations,
+      archive: archive,
       unknownFields: $r.unknownFields,
     );
   }
@@ -17572,6 +19191,9 @@ final class ListChats extends Operation<ChatPage> {
   /// Return the chats with these ids, up to 100, instead of a filtered page.
   final List<String> conversations;
 
+  /// Leave out the archived chats, or list only those.
+  final ArchiveFilter archive;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   ListChats copyWith({
     String? after,
@@ -17581,6 +19203,7 @@ final class ListChats extends Operation<ChatPage> {
     String? folder,
     bool? withDeleted,
     List<String>? conversations,
+    ArchiveFilter? archive,
   }) => ListChats(
     after: after ?? this.after,
     limit: limit ?? this.limit,
@@ -17589,6 +19212,7 @@ final class ListChats extends Operation<ChatPage> {
     folder: folder ?? this.folder,
     withDeleted: withDeleted ?? this.withDeleted,
     conversations: conversations ?? this.conversations,
+    archive: archive ?? this.archive,
     unknownFields: unknownFields,
   );
 
@@ -17601,6 +19225,7 @@ final class ListChats extends Operation<ChatPage> {
     if (folder.isNotEmpty) $w.tag(42).string(folder);
     if (withDeleted) $w.tag(48).boolean(withDeleted);
     for (final $v in conversations) $w.tag(58).string($v);
+    if (archive.number != 0) $w.tag(80).int64(archive.number);
   }
 
   @override
@@ -17612,6 +19237,7 @@ final class ListChats extends Operation<ChatPage> {
     if (folder.isNotEmpty) 'folder': folder,
     if (withDeleted) 'withDeleted': withDeleted,
     if (conversations.isNotEmpty) 'conversations': conversations,
+    if (archive.number != 0) 'archive': archive.protoName,
   });
 
   @override
@@ -17701,6 +19327,7 @@ final class WatchChats extends Operation<Done> {
     this.stop = false,
     this.resume = '',
     this.peers = const {},
+    this.archive = const ArchiveFilter(0),
     super.unknownFields,
   });
 
@@ -17712,12 +19339,14 @@ final class WatchChats extends Operation<Done> {
     var stop = false;
     var resume = '';
     final peers = <String, int>{};
+    var archive = const ArchiveFilter(0);
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 8: limit = $r.uint32();
         case 16: stop = $r.boolean();
         case 26: resume = $r.string();
         case 34: $r.entry(peers, 16, 0, ($r) => $r.uint32());
+        case 80: archive = ArchiveFilter($r.int32());
         default: $r.keepUnknown();
       }
     }
@@ -17726,6 +19355,7 @@ final class WatchChats extends Operation<Done> {
       stop: stop,
       resume: resume,
       peers: peers,
+      archive: archive,
       unknownFields: $r.unknownFields,
     );
   }
@@ -17743,17 +19373,22 @@ final class WatchChats extends Operation<Done> {
   /// With resume: the peer and peer_version of each direct chat that the client holds, up to 1,000.
   final Map<String, int> peers;
 
+  /// A chat that it leaves out is reported as gone. A cursor resumes only with the same filter.
+  final ArchiveFilter archive;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   WatchChats copyWith({
     int? limit,
     bool? stop,
     String? resume,
     Map<String, int>? peers,
+    ArchiveFilter? archive,
   }) => WatchChats(
     limit: limit ?? this.limit,
     stop: stop ?? this.stop,
     resume: resume ?? this.resume,
     peers: peers ?? this.peers,
+    archive: archive ?? this.archive,
     unknownFields: unknownFields,
   );
 
@@ -17763,6 +19398,7 @@ final class WatchChats extends Operation<Done> {
     if (stop) $w.tag(16).boolean(stop);
     if (resume.isNotEmpty) $w.tag(26).string(resume);
     $w.entries(34, peers, ($w, $v) => $w.tag(16).uint32($v));
+    if (archive.number != 0) $w.tag(80).int64(archive.number);
   }
 
   @override
@@ -17771,6 +19407,7 @@ final class WatchChats extends Operation<Done> {
     if (stop) 'stop': stop,
     if (resume.isNotEmpty) 'resume': resume,
     if (peers.isNotEmpty) 'peers': peers,
+    if (archive.number != 0) 'archive': archive.protoName,
   });
 
   @override
@@ -17988,7 +19625,7 @@ final class ChatsChanged extends WireMessage {
 
   final List<Chat> chats;
 
-  /// Left, destroyed or deleted.
+  /// Left, destroyed, deleted, or left out by the watch's filter.
   final List<String> gone;
 
   final Totals? totals;
@@ -18142,6 +19779,7 @@ final class SetNotify extends Operation<Done> {
   const SetNotify({
     this.conversations = const [],
     this.notify = const Notify(0),
+    this.untilMillis = 0,
     super.unknownFields,
   });
 
@@ -18151,16 +19789,19 @@ final class SetNotify extends Operation<Done> {
   factory SetNotify._read(Reader $r) {
     final conversations = <String>[];
     var notify = const Notify(0);
+    var untilMillis = 0;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: conversations.add($r.string());
         case 16: notify = Notify($r.int32());
+        case 24: untilMillis = $r.int64();
         default: $r.keepUnknown();
       }
     }
     return SetNotify(
       conversations: conversations,
       notify: notify,
+      untilMillis: untilMillis,
       unknownFields: $r.unknownFields,
     );
   }
@@ -18171,13 +19812,21 @@ final class SetNotify extends Operation<Done> {
   /// The new setting.
   final Notify notify;
 
+  /// With NOTIFY_QUIET: when it ends, at most 366 days ahead; 0: never. The setting then returns to
+  /// NOTIFY_MENTIONS if it was that before, in a topic without a setting of its own to the
+  /// community's, and otherwise to NOTIFY_ALL. A time within the last day ends it at once. An
+  /// earlier one is refused, since it is probably in seconds.
+  final int untilMillis;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   SetNotify copyWith({
     List<String>? conversations,
     Notify? notify,
+    int? untilMillis,
   }) => SetNotify(
     conversations: conversations ?? this.conversations,
     notify: notify ?? this.notify,
+    untilMillis: untilMillis ?? this.untilMillis,
     unknownFields: unknownFields,
   );
 
@@ -18185,16 +19834,83 @@ final class SetNotify extends Operation<Done> {
   void _write(Writer $w) {
     for (final $v in conversations) $w.tag(10).string($v);
     if (notify.number != 0) $w.tag(16).int64(notify.number);
+    if (untilMillis != 0) $w.tag(24).int64(untilMillis);
   }
 
   @override
   _Description get _description => ('SetNotify', {
     if (conversations.isNotEmpty) 'conversations': conversations,
     if (notify.number != 0) 'notify': notify.protoName,
+    if (untilMillis != 0) 'untilMillis': untilMillis,
   });
 
   @override
   Rules get _rules => const (name: 'set_notify', field: 60, order: Order.user);
+
+  @override
+  Done? _result(Response response) => response.done;
+}
+
+/// ArchiveChats moves chats into the user's archive, or out of it. An archived chat keeps its
+/// unread counts but leaves the totals, and pushes at most what NOTIFY_MENTIONS does, also in its
+/// topics. New messages do not end that; deleting the chat or leaving does.
+final class ArchiveChats extends Operation<Done> {
+  const ArchiveChats({
+    this.conversations = const [],
+    this.unarchive = false,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory ArchiveChats.fromBytes(List<int> bytes) => ArchiveChats._read(Reader(bytes));
+
+  factory ArchiveChats._read(Reader $r) {
+    final conversations = <String>[];
+    var unarchive = false;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: conversations.add($r.string());
+        case 16: unarchive = $r.boolean();
+        default: $r.keepUnknown();
+      }
+    }
+    return ArchiveChats(
+      conversations: conversations,
+      unarchive: unarchive,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The ids of 1 to 100 conversations.
+  final List<String> conversations;
+
+  /// Move them out of the archive.
+  final bool unarchive;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  ArchiveChats copyWith({
+    List<String>? conversations,
+    bool? unarchive,
+  }) => ArchiveChats(
+    conversations: conversations ?? this.conversations,
+    unarchive: unarchive ?? this.unarchive,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    for (final $v in conversations) $w.tag(10).string($v);
+    if (unarchive) $w.tag(16).boolean(unarchive);
+  }
+
+  @override
+  _Description get _description => ('ArchiveChats', {
+    if (conversations.isNotEmpty) 'conversations': conversations,
+    if (unarchive) 'unarchive': unarchive,
+  });
+
+  @override
+  Rules get _rules => const (name: 'archive_chats', field: 210, order: Order.user);
 
   @override
   Done? _result(Response response) => response.done;
@@ -18348,7 +20064,8 @@ final class ClearHistory extends ConversationOperation<Done> {
   /// The conversation's id.
   final String conversation;
 
-  /// Also remove the chat from the user's list, until the next message.
+  /// Also remove the chat from the list until the next message, with its draft, pin and unread
+  /// mark.
   final bool deleteChat;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
@@ -19693,7 +21410,8 @@ final class WatchPeople extends Operation<Done> {
 }
 
 /// OpenPair returns the user's direct chat with another user, and creates it if needed. Two users
-/// always get the same one, and nobody can join or leave it.
+/// always get the same one, and nobody can join or leave it. If the other user was erased, this and
+/// add_friend are forbidden until somebody signs in with the id or gives it a profile.
 final class OpenPair extends Operation<ConversationInfo> {
   const OpenPair({
     this.user = '',
@@ -21005,6 +22723,390 @@ final class FoundMember extends WireMessage {
     if (member != null) 'member': member,
     if (person != null) 'person': person,
   });
+}
+
+/// Announce sends a message of an official account to all users of the app, or to chosen ones.
+/// Neither need be subscribed. To write to the subscribers, call SendMessage with the account's id.
+final class Announce extends Operation<Announced> {
+  const Announce({
+    this.account = '',
+    this.message,
+    this.everyone = false,
+    this.users = const [],
+    this.expiresMillis = 0,
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory Announce.fromBytes(List<int> bytes) => Announce._read(Reader(bytes));
+
+  factory Announce._read(Reader $r) {
+    var account = '';
+    SendMessage? message;
+    var everyone = false;
+    final users = <String>[];
+    var expiresMillis = 0;
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: account = $r.string();
+        case 18: message = SendMessage._read($r.nested());
+        case 24: everyone = $r.boolean();
+        case 34: users.add($r.string());
+        case 40: expiresMillis = $r.int64();
+        default: $r.keepUnknown();
+      }
+    }
+    return Announce(
+      account: account,
+      message: message,
+      everyone: everyone,
+      users: users,
+      expiresMillis: expiresMillis,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The id of a conversation of KIND_SYSTEM. Its name and avatar become the message's "sender".
+  final String account;
+
+  /// It may have body, content_type, elements, custom, client_id, push and push_options, but no
+  /// uploads. Up to 200 bytes of the limit for its body are taken for an announcement to everyone.
+  final SendMessage? message;
+
+  /// Send it to all users, in the conversation "~broadcast". That is in every chat list from the
+  /// app's first such message on, and has up to 100 unread messages. Users can pin and mark it, but
+  /// not mute, archive, clear or leave it. It is not in message streams or event webhooks. The push
+  /// notification goes to all devices of the app that are not in use, without a badge total, and is
+  /// not withdrawn.
+  final bool everyone;
+
+  /// Send it to these users instead, at most 500, in each one's private chat with the account. See
+  /// OpenAccountChat.
+  final List<String> users;
+
+  /// With everyone: from this time on it is no longer unread, pushed or counted, but stays in the
+  /// history. An open chat list may count it until its next read. At most 366 days ahead; 0: in 31
+  /// days.
+  final int expiresMillis;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  Announce copyWith({
+    String? account,
+    SendMessage? Function()? message,
+    bool? everyone,
+    List<String>? users,
+    int? expiresMillis,
+  }) => Announce(
+    account: account ?? this.account,
+    message: message == null ? this.message : message(),
+    everyone: everyone ?? this.everyone,
+    users: users ?? this.users,
+    expiresMillis: expiresMillis ?? this.expiresMillis,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (account.isNotEmpty) $w.tag(10).string(account);
+    if (message case final $v?) $w.tag(18).bytes($v.toBytes());
+    if (everyone) $w.tag(24).boolean(everyone);
+    for (final $v in users) $w.tag(34).string($v);
+    if (expiresMillis != 0) $w.tag(40).int64(expiresMillis);
+  }
+
+  @override
+  _Description get _description => ('Announce', {
+    if (account.isNotEmpty) 'account': account,
+    if (message != null) 'message': message,
+    if (everyone) 'everyone': everyone,
+    if (users.isNotEmpty) 'users': users,
+    if (expiresMillis != 0) 'expiresMillis': expiresMillis,
+  });
+
+  @override
+  Rules get _rules => const (name: 'announce', field: 180, order: Order.user);
+
+  @override
+  Announced? _result(Response response) => response.announced;
+}
+
+/// Announced is the result of Announce.
+final class Announced extends WireMessage {
+  const Announced({
+    this.id = '',
+    this.timestampMillis = 0,
+    this.skipped = const [],
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory Announced.fromBytes(List<int> bytes) => Announced._read(Reader(bytes));
+
+  factory Announced._read(Reader $r) {
+    var id = '';
+    var timestampMillis = 0;
+    final skipped = <Skipped>[];
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: id = $r.string();
+        case 16: timestampMillis = $r.int64();
+        case 26: skipped.add(Skipped._read($r.nested()));
+        default: $r.keepUnknown();
+      }
+    }
+    return Announced(
+      id: id,
+      timestampMillis: timestampMillis,
+      skipped: skipped,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The message's id, which is the same for all users; empty if all were erased.
+  final String id;
+
+  /// When the cluster accepted it.
+  final int timestampMillis;
+
+  /// The chosen users who do not get it, such as erased ones. The others have it.
+  final List<Skipped> skipped;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  Announced copyWith({
+    String? id,
+    int? timestampMillis,
+    List<Skipped>? skipped,
+  }) => Announced(
+    id: id ?? this.id,
+    timestampMillis: timestampMillis ?? this.timestampMillis,
+    skipped: skipped ?? this.skipped,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (id.isNotEmpty) $w.tag(10).string(id);
+    if (timestampMillis != 0) $w.tag(16).int64(timestampMillis);
+    for (final $v in skipped) $w.tag(26).bytes($v.toBytes());
+  }
+
+  @override
+  _Description get _description => ('Announced', {
+    if (id.isNotEmpty) 'id': id,
+    if (timestampMillis != 0) 'timestampMillis': timestampMillis,
+    if (skipped.isNotEmpty) 'skipped': skipped,
+  });
+}
+
+/// GetReach counts the users who have received and read a message of an official account: to
+/// everyone, to its subscribers or to chosen users. A user counts when their delivery or read
+/// cursor passes the message, unless that move passes 100 newer ones too. They stay counted after
+/// they unsubscribe.
+final class GetReach extends Operation<Reach> {
+  const GetReach({
+    this.account = '',
+    this.id = '',
+    this.users = const [],
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory GetReach.fromBytes(List<int> bytes) => GetReach._read(Reader(bytes));
+
+  factory GetReach._read(Reader $r) {
+    var account = '';
+    var id = '';
+    final users = <String>[];
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: account = $r.string();
+        case 18: id = $r.string();
+        case 26: users.add($r.string());
+        default: $r.keepUnknown();
+      }
+    }
+    return GetReach(
+      account: account,
+      id: id,
+      users: users,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The account's id.
+  final String account;
+
+  /// The message's id.
+  final String id;
+
+  /// Only for a message to chosen users: those to count, at most 500.
+  final List<String> users;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  GetReach copyWith({
+    String? account,
+    String? id,
+    List<String>? users,
+  }) => GetReach(
+    account: account ?? this.account,
+    id: id ?? this.id,
+    users: users ?? this.users,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (account.isNotEmpty) $w.tag(10).string(account);
+    if (id.isNotEmpty) $w.tag(18).string(id);
+    for (final $v in users) $w.tag(26).string($v);
+  }
+
+  @override
+  _Description get _description => ('GetReach', {
+    if (account.isNotEmpty) 'account': account,
+    if (id.isNotEmpty) 'id': id,
+    if (users.isNotEmpty) 'users': users,
+  });
+
+  @override
+  Rules get _rules => const (name: 'get_reach', field: 181, order: Order.free);
+
+  @override
+  Reach? _result(Response response) => response.reach;
+}
+
+/// Reach is the result of GetReach.
+final class Reach extends WireMessage {
+  const Reach({
+    this.received = 0,
+    this.read = 0,
+    this.readers = const [],
+    this.skipped = const [],
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory Reach.fromBytes(List<int> bytes) => Reach._read(Reader(bytes));
+
+  factory Reach._read(Reader $r) {
+    var received = 0;
+    var read = 0;
+    final readers = <String>[];
+    final skipped = <Skipped>[];
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 8: received = $r.int64();
+        case 16: read = $r.int64();
+        case 26: readers.add($r.string());
+        case 34: skipped.add(Skipped._read($r.nested()));
+        default: $r.keepUnknown();
+      }
+    }
+    return Reach(
+      received: received,
+      read: read,
+      readers: readers,
+      skipped: skipped,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// How many users have received it, including those who have read it.
+  final int received;
+
+  /// How many have read it.
+  final int read;
+
+  /// Those of the request's users who have read it.
+  final List<String> readers;
+
+  /// Those of them who do not have the message.
+  final List<Skipped> skipped;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  Reach copyWith({
+    int? received,
+    int? read,
+    List<String>? readers,
+    List<Skipped>? skipped,
+  }) => Reach(
+    received: received ?? this.received,
+    read: read ?? this.read,
+    readers: readers ?? this.readers,
+    skipped: skipped ?? this.skipped,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (received != 0) $w.tag(8).int64(received);
+    if (read != 0) $w.tag(16).int64(read);
+    for (final $v in readers) $w.tag(26).string($v);
+    for (final $v in skipped) $w.tag(34).bytes($v.toBytes());
+  }
+
+  @override
+  _Description get _description => ('Reach', {
+    if (received != 0) 'received': received,
+    if (read != 0) 'read': read,
+    if (readers.isNotEmpty) 'readers': readers,
+    if (skipped.isNotEmpty) 'skipped': skipped,
+  });
+}
+
+/// OpenAccountChat finds or creates the user's private chat with an official account. Only they and
+/// the app can read it. Its id is the account's, "~", and 20 hex digits. Creating it needs a
+/// subscription only if the account is closed to joining. To stop a user who has one, mute them in
+/// it.
+final class OpenAccountChat extends Operation<ConversationInfo> {
+  const OpenAccountChat({
+    this.account = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory OpenAccountChat.fromBytes(List<int> bytes) => OpenAccountChat._read(Reader(bytes));
+
+  factory OpenAccountChat._read(Reader $r) {
+    var account = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: account = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return OpenAccountChat(
+      account: account,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The id of a conversation of KIND_SYSTEM, at most 43 bytes.
+  final String account;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  OpenAccountChat copyWith({
+    String? account,
+  }) => OpenAccountChat(
+    account: account ?? this.account,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (account.isNotEmpty) $w.tag(10).string(account);
+  }
+
+  @override
+  _Description get _description => ('OpenAccountChat', {
+    if (account.isNotEmpty) 'account': account,
+  });
+
+  @override
+  Rules get _rules => const (name: 'open_account_chat', field: 182, order: Order.free);
+
+  @override
+  ConversationInfo? _result(Response response) => response.conversation;
 }
 
 /// KickUser signs a user out on one device or on all. Their access tokens from before that second

@@ -13,6 +13,7 @@ final class Engine {
   let outbox: OutboxModel
 
   private let connector: Connector
+  private let deliveries: Deliveries
   private let state: Observed<ConnectionState>
   private let silenceMillis: Int64
   private let changed = Signal()
@@ -30,6 +31,7 @@ final class Engine {
     silenceMillis = options.silenceMillis
     connector = Connector(
       options: options, servers: servers, identity: context.identity, transport: transport, scope: context.scope)
+    deliveries = Deliveries(link: context.link, scope: context.scope)
     messageWatch = MessageWatch(link: context.link)
     chatWatch = ChatWatch(link: context.link)
     peopleWatch = PeopleWatch(context: context)
@@ -115,6 +117,7 @@ final class Engine {
       user: welcome.user, device: welcome.device, httpBase: session.server.httpBase,
       wallOffset: welcome.serverMillis &- wallMillis(), monotonicOffset: welcome.serverMillis &- monotonicMillis())
     context.facts.update { $0 = facts }
+    deliveries.welcome = welcome
     link.begin(session)
     context.subscriptions.begin(session)
     messageWatch.begin()
@@ -170,6 +173,7 @@ final class Engine {
   }
 
   private func noteSuccess(of op: Request.Op, _ response: Response) {
+    deliveries.note(response, to: op)
     watches.note(op)
     if let page = response.chats { watches.resume.add(page.chats) }
     if let refreshed = response.refreshed { connector.sessionToken = refreshed.sessionToken }
@@ -177,6 +181,7 @@ final class Engine {
 
   private func take(_ events: Events) {
     let hub = context.events
+    deliveries.note(events)
     for batch in events.logs { context.subscriptions.push(batch) }
     for cursor in events.cursors { hub.emit(.cursor(cursor)) }
     for message in events.transients { hub.emit(.transient(message)) }

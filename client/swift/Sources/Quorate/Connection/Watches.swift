@@ -5,7 +5,7 @@ struct Watches {
 
   var resume = ChatResume()
   private var room: String?
-  private var chatsLimit: UInt32?
+  private var chats: WatchChats?
   private var people: WatchPeople?
   private var users: Set<String> = []
 
@@ -17,7 +17,7 @@ struct Watches {
     case .leaveRoom(let request):
       forget(room: request.conversation)
     case .watchChats(let request):
-      chatsLimit = request.stop ? nil : request.limit
+      chats = request.stop ? nil : WatchChats(limit: request.limit, archive: request.archive)
     case .watchPeople(let request):
       if request.clear { users = [] }
       users.subtract(request.remove)
@@ -36,7 +36,7 @@ struct Watches {
   var requests: [any WireRequest] {
     var all: [any WireRequest] = []
     if let room { all.append(EnterRoom(conversation: room)) }
-    if let chatsLimit { all.append(resume.request(limit: chatsLimit)) }
+    if let chats { all.append(resume.request(continuing: chats)) }
     guard let people else { return all }
     for some in users.isEmpty ? [[]] : users.sorted().chunks(of: Self.usersAtOnce) {
       all.append(WatchPeople(add: some, friends: people.friends, reportUnwatched: people.reportUnwatched))
@@ -77,10 +77,11 @@ struct ChatResume {
   }
 
   /// Returns the watch for a new session. It resumes if there is a cursor and all fits into a frame.
-  func request(limit: UInt32) -> WatchChats {
-    var resumed = WatchChats(limit: limit, resume: cursor)
+  func request(continuing watch: WatchChats) -> WatchChats {
+    var resumed = watch
+    resumed.resume = cursor
     for peer in peers.values where !peer.user.isEmpty { resumed.peers[peer.user] = peer.version }
     let fits = Request(op: resumed.requestOp).encoded().count <= Link.maxRequestBytes
-    return isResumable && !cursor.isEmpty && fits ? resumed : WatchChats(limit: limit)
+    return isResumable && !cursor.isEmpty && fits ? resumed : watch
   }
 }

@@ -155,6 +155,20 @@ public struct Notify: WireEnum {
   public static let quiet = Self(rawValue: 2)
   /// No push notifications, and new messages do not change the chat list. History still has them.
   public static let nothing = Self(rawValue: 3)
+  /// Like NOTIFY_QUIET, but calls and messages that mention the user or all members are pushed.
+  public static let mentions = Self(rawValue: 4)
+}
+
+/// ArchiveFilter selects chats by whether they are archived.
+public struct ArchiveFilter: WireEnum {
+  public let rawValue: Int32
+  public init(rawValue: Int32) { self.rawValue = rawValue }
+  /// All.
+  public static let unspecified = Self(rawValue: 0)
+  /// None of the archived chats.
+  public static let without = Self(rawValue: 1)
+  /// Only the archived chats.
+  public static let only = Self(rawValue: 2)
 }
 
 /// Scope says which chats are meant.

@@ -379,9 +379,11 @@ public struct Welcome: WireMessage {
   public var login: Int64
   /// Send refresh_token before this time, by the clock of server_millis. 0: an older node.
   public var expiresMillis: Int64
+  /// Gather delivery receipts for this long, and then send MarkDelivered. 0: send none.
+  public var receiptDelayMillis: UInt32
 
   public init() { self.init(session: "") }
-  public init(session: String = "", node: String = "", user: String = "", sessionToken: String = "", nodes: [NodeInfo] = [], maxInFlight: UInt32 = 0, maxFrameBytes: UInt32 = 0, heartbeatMillis: UInt32 = 0, serverMillis: Int64 = 0, cluster: String = "", chats: Bool = false, device: String = "", login: Int64 = 0, expiresMillis: Int64 = 0) {
+  public init(session: String = "", node: String = "", user: String = "", sessionToken: String = "", nodes: [NodeInfo] = [], maxInFlight: UInt32 = 0, maxFrameBytes: UInt32 = 0, heartbeatMillis: UInt32 = 0, serverMillis: Int64 = 0, cluster: String = "", chats: Bool = false, device: String = "", login: Int64 = 0, expiresMillis: Int64 = 0, receiptDelayMillis: UInt32 = 0) {
     self.session = session
     self.node = node
     self.user = user
@@ -396,6 +398,7 @@ public struct Welcome: WireMessage {
     self.device = device
     self.login = login
     self.expiresMillis = expiresMillis
+    self.receiptDelayMillis = receiptDelayMillis
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -414,6 +417,7 @@ public struct Welcome: WireMessage {
     case 12: try reader.read(&self.device)
     case 13: try reader.read(&self.login)
     case 14: try reader.read(&self.expiresMillis)
+    case 20: try reader.read(&self.receiptDelayMillis)
     default: try reader.skip()
     }
   }
@@ -433,6 +437,7 @@ public struct Welcome: WireMessage {
     writer.write(12, self.device)
     writer.write(13, self.login)
     writer.write(14, self.expiresMillis)
+    writer.write(20, self.receiptDelayMillis)
   }
 }
 
@@ -517,6 +522,17 @@ public struct Request: WireMessage {
     case listBans(ListBans)
     case setMember(SetMember)
     case getMembers(GetMembers)
+    /// The directory, invite links and invitations.
+    case searchDirectory(SearchDirectory)
+    case createInviteLink(CreateInviteLink)
+    case listInviteLinks(ListInviteLinks)
+    case revokeInviteLink(RevokeInviteLink)
+    case previewInviteLink(PreviewInviteLink)
+    case joinByLink(JoinByLink)
+    case inviteUsers(InviteUsers)
+    case listInvitations(ListInvitations)
+    case answerInvitation(AnswerInvitation)
+    case revokeInvitations(RevokeInvitations)
     /// What messages carry.
     case getMessages(GetMessages)
     case react(React)
@@ -542,6 +558,8 @@ public struct Request: WireMessage {
     case watchMessages(WatchMessages)
     case setChats(SetChats)
     case setNotify(SetNotify)
+    case archiveChats(ArchiveChats)
+    case markDelivered(MarkDelivered)
     case hideMessages(HideMessages)
     case clearHistory(ClearHistory)
     case markAllRead(MarkAllRead)
@@ -561,6 +579,10 @@ public struct Request: WireMessage {
     case listContacts(ListContacts)
     case kickUser(KickUser)
     case report(Report)
+    /// Announcements and official accounts.
+    case announce(Announce)
+    case getReach(GetReach)
+    case openAccountChat(OpenAccountChat)
     /// Calls.
     case startCall(StartCall)
     case acceptCall(AcceptCall)
@@ -737,6 +759,21 @@ public struct Request: WireMessage {
     case 161: if let value = try reader.value(GetMerged.self) { self.op = .getMerged(value) }
     case 170: if let value = try reader.value(WatchMessages.self) { self.op = .watchMessages(value) }
     case 171: if let value = try reader.value(Report.self) { self.op = .report(value) }
+    case 180: if let value = try reader.value(Announce.self) { self.op = .announce(value) }
+    case 181: if let value = try reader.value(GetReach.self) { self.op = .getReach(value) }
+    case 182: if let value = try reader.value(OpenAccountChat.self) { self.op = .openAccountChat(value) }
+    case 195: if let value = try reader.value(SearchDirectory.self) { self.op = .searchDirectory(value) }
+    case 196: if let value = try reader.value(CreateInviteLink.self) { self.op = .createInviteLink(value) }
+    case 197: if let value = try reader.value(ListInviteLinks.self) { self.op = .listInviteLinks(value) }
+    case 198: if let value = try reader.value(RevokeInviteLink.self) { self.op = .revokeInviteLink(value) }
+    case 199: if let value = try reader.value(PreviewInviteLink.self) { self.op = .previewInviteLink(value) }
+    case 200: if let value = try reader.value(JoinByLink.self) { self.op = .joinByLink(value) }
+    case 201: if let value = try reader.value(InviteUsers.self) { self.op = .inviteUsers(value) }
+    case 202: if let value = try reader.value(ListInvitations.self) { self.op = .listInvitations(value) }
+    case 203: if let value = try reader.value(AnswerInvitation.self) { self.op = .answerInvitation(value) }
+    case 204: if let value = try reader.value(RevokeInvitations.self) { self.op = .revokeInvitations(value) }
+    case 210: if let value = try reader.value(ArchiveChats.self) { self.op = .archiveChats(value) }
+    case 211: if let value = try reader.value(MarkDelivered.self) { self.op = .markDelivered(value) }
     default: try reader.skip()
     }
   }
@@ -783,6 +820,16 @@ public struct Request: WireMessage {
     case .listBans(let value): writer.writePresent(44, value)
     case .setMember(let value): writer.writePresent(45, value)
     case .getMembers(let value): writer.writePresent(46, value)
+    case .searchDirectory(let value): writer.writePresent(195, value)
+    case .createInviteLink(let value): writer.writePresent(196, value)
+    case .listInviteLinks(let value): writer.writePresent(197, value)
+    case .revokeInviteLink(let value): writer.writePresent(198, value)
+    case .previewInviteLink(let value): writer.writePresent(199, value)
+    case .joinByLink(let value): writer.writePresent(200, value)
+    case .inviteUsers(let value): writer.writePresent(201, value)
+    case .listInvitations(let value): writer.writePresent(202, value)
+    case .answerInvitation(let value): writer.writePresent(203, value)
+    case .revokeInvitations(let value): writer.writePresent(204, value)
     case .getMessages(let value): writer.writePresent(47, value)
     case .react(let value): writer.writePresent(48, value)
     case .listReactors(let value): writer.writePresent(49, value)
@@ -805,6 +852,8 @@ public struct Request: WireMessage {
     case .watchMessages(let value): writer.writePresent(170, value)
     case .setChats(let value): writer.writePresent(59, value)
     case .setNotify(let value): writer.writePresent(60, value)
+    case .archiveChats(let value): writer.writePresent(210, value)
+    case .markDelivered(let value): writer.writePresent(211, value)
     case .hideMessages(let value): writer.writePresent(61, value)
     case .clearHistory(let value): writer.writePresent(62, value)
     case .markAllRead(let value): writer.writePresent(63, value)
@@ -823,6 +872,9 @@ public struct Request: WireMessage {
     case .listContacts(let value): writer.writePresent(76, value)
     case .kickUser(let value): writer.writePresent(77, value)
     case .report(let value): writer.writePresent(171, value)
+    case .announce(let value): writer.writePresent(180, value)
+    case .getReach(let value): writer.writePresent(181, value)
+    case .openAccountChat(let value): writer.writePresent(182, value)
     case .startCall(let value): writer.writePresent(120, value)
     case .acceptCall(let value): writer.writePresent(121, value)
     case .rejectCall(let value): writer.writePresent(122, value)
@@ -890,12 +942,18 @@ public struct Response: WireMessage {
     case conversationList(ConversationList)
     case asked(Asked)
     case joinRequests(JoinRequestPage)
+    case inviteLink(InviteLink)
+    case inviteLinks(InviteLinkPage)
+    case joinedByLink(JoinedByLink)
+    case invitations(InvitationPage)
     case bans(BanPage)
     case users(UserPage)
     case extensions(Extensions)
     case receipts(Receipts)
     case scheduled(Scheduled)
     case scheduledPage(ScheduledPage)
+    case announced(Announced)
+    case reach(Reach)
     case chats(ChatPage)
     case labels(Labels)
     case people(PeoplePage)
@@ -937,12 +995,18 @@ public struct Response: WireMessage {
   public var conversationList: ConversationList? { if case .conversationList(let value) = result { value } else { nil } }
   public var asked: Asked? { if case .asked(let value) = result { value } else { nil } }
   public var joinRequests: JoinRequestPage? { if case .joinRequests(let value) = result { value } else { nil } }
+  public var inviteLink: InviteLink? { if case .inviteLink(let value) = result { value } else { nil } }
+  public var inviteLinks: InviteLinkPage? { if case .inviteLinks(let value) = result { value } else { nil } }
+  public var joinedByLink: JoinedByLink? { if case .joinedByLink(let value) = result { value } else { nil } }
+  public var invitations: InvitationPage? { if case .invitations(let value) = result { value } else { nil } }
   public var bans: BanPage? { if case .bans(let value) = result { value } else { nil } }
   public var users: UserPage? { if case .users(let value) = result { value } else { nil } }
   public var extensions: Extensions? { if case .extensions(let value) = result { value } else { nil } }
   public var receipts: Receipts? { if case .receipts(let value) = result { value } else { nil } }
   public var scheduled: Scheduled? { if case .scheduled(let value) = result { value } else { nil } }
   public var scheduledPage: ScheduledPage? { if case .scheduledPage(let value) = result { value } else { nil } }
+  public var announced: Announced? { if case .announced(let value) = result { value } else { nil } }
+  public var reach: Reach? { if case .reach(let value) = result { value } else { nil } }
   public var chats: ChatPage? { if case .chats(let value) = result { value } else { nil } }
   public var labels: Labels? { if case .labels(let value) = result { value } else { nil } }
   public var people: PeoplePage? { if case .people(let value) = result { value } else { nil } }
@@ -1019,6 +1083,12 @@ public struct Response: WireMessage {
     case 70: if let value = try reader.value(Scheduled.self) { self.result = .scheduled(value) }
     case 71: if let value = try reader.value(ScheduledPage.self) { self.result = .scheduledPage(value) }
     case 76: if let value = try reader.value(PreparedForward.self) { self.result = .preparedForward(value) }
+    case 80: if let value = try reader.value(Announced.self) { self.result = .announced(value) }
+    case 81: if let value = try reader.value(Reach.self) { self.result = .reach(value) }
+    case 88: if let value = try reader.value(InviteLink.self) { self.result = .inviteLink(value) }
+    case 89: if let value = try reader.value(InviteLinkPage.self) { self.result = .inviteLinks(value) }
+    case 90: if let value = try reader.value(JoinedByLink.self) { self.result = .joinedByLink(value) }
+    case 91: if let value = try reader.value(InvitationPage.self) { self.result = .invitations(value) }
     default: try reader.skip()
     }
   }
@@ -1042,12 +1112,18 @@ public struct Response: WireMessage {
     case .conversationList(let value): writer.writePresent(20, value)
     case .asked(let value): writer.writePresent(21, value)
     case .joinRequests(let value): writer.writePresent(22, value)
+    case .inviteLink(let value): writer.writePresent(88, value)
+    case .inviteLinks(let value): writer.writePresent(89, value)
+    case .joinedByLink(let value): writer.writePresent(90, value)
+    case .invitations(let value): writer.writePresent(91, value)
     case .bans(let value): writer.writePresent(23, value)
     case .users(let value): writer.writePresent(24, value)
     case .extensions(let value): writer.writePresent(25, value)
     case .receipts(let value): writer.writePresent(26, value)
     case .scheduled(let value): writer.writePresent(70, value)
     case .scheduledPage(let value): writer.writePresent(71, value)
+    case .announced(let value): writer.writePresent(80, value)
+    case .reach(let value): writer.writePresent(81, value)
     case .chats(let value): writer.writePresent(27, value)
     case .labels(let value): writer.writePresent(28, value)
     case .people(let value): writer.writePresent(29, value)
@@ -1154,7 +1230,7 @@ public struct CreateConversation: WireMessage {
   /// JOIN_ANYONE or JOIN_INVITED. Chat rooms are always open; unique and temporary conversations
   /// never are.
   public var join: Join
-  /// The initial policy, instead of a kind.
+  /// The initial policy, instead of a kind. The app settings "conversation.defaults.*" change it.
   public var preset: Preset
   /// Overrides parts of the kind's or the preset's policy.
   public var policy: Policy?
@@ -1248,8 +1324,8 @@ public struct ConversationInfo: WireMessage {
   public var id: String
   /// The display name.
   public var name: String
-  /// The type of conversation; the number 5 or 6 for the service chats and broadcasts of
-  /// LeanMessage.
+  /// The type of conversation; the number 5 for a private chat with an official account, 6 for
+  /// "~broadcast".
   public var kind: Kind
   /// The user who created it, or the owner that the app named; empty: the app.
   public var creator: String
@@ -2105,14 +2181,20 @@ public struct PushOptions: WireMessage {
   public var data: String
   /// The notification leaves the badge as it is. The message still counts in later totals.
   public var keepBadge: Bool
+  /// Replaces the template's sound: "default", or the name of a file in the app, such as
+  /// "bell.wav". It has up to 64 letters, digits, dots, dashes and underscores. Android's services
+  /// get it without the extension, and since Android 8 the notification's channel may override it.
+  /// Honor, OPPO, vivo and Meizu cannot name a sound, and ignore it.
+  public var sound: String
 
   public init() { self.init(disabled: false) }
-  public init(disabled: Bool = false, title: String = "", description: String = "", data: String = "", keepBadge: Bool = false) {
+  public init(disabled: Bool = false, title: String = "", description: String = "", data: String = "", keepBadge: Bool = false, sound: String = "") {
     self.disabled = disabled
     self.title = title
     self.description = description
     self.data = data
     self.keepBadge = keepBadge
+    self.sound = sound
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -2122,6 +2204,7 @@ public struct PushOptions: WireMessage {
     case 3: try reader.read(&self.description)
     case 4: try reader.read(&self.data)
     case 5: try reader.read(&self.keepBadge)
+    case 6: try reader.read(&self.sound)
     default: try reader.skip()
     }
   }
@@ -2132,6 +2215,7 @@ public struct PushOptions: WireMessage {
     writer.write(3, self.description)
     writer.write(4, self.data)
     writer.write(5, self.keepBadge)
+    writer.write(6, self.sound)
   }
 }
 
@@ -2436,6 +2520,8 @@ public struct Message: WireMessage {
   public var disappearsMillis: Int64
   /// In the entry "recalled": its time is over, so drop it. History does not have it.
   public var disappeared: Bool
+  /// In "~broadcast": the official account that has announced it.
+  public var account: String
   /// The platform that the sender named.
   public var platform: String
   /// The sender's name, avatar and rank when it was sent.
@@ -2458,7 +2544,7 @@ public struct Message: WireMessage {
   public var truncated: Bool
 
   public init() { self.init(id: "") }
-  public init(id: String = "", seq: UInt64 = 0, offset: UInt64 = 0, conversation: String = "", from: String = "", timestampMillis: Int64 = 0, body: Data = Data(), contentType: String = "", mentions: [String] = [], mentionAll: Bool = false, targets: [String] = [], editedMillis: Int64 = 0, recalled: Bool = false, transient: Bool = false, elements: [MessageElement] = [], clientID: String = "", custom: Data = Data(), reply: Reply? = nil, thread: String = "", threadSummary: ThreadSummary? = nil, asksReceipts: Bool = false, uncounted: Bool = false, unlisted: Bool = false, extensible: Bool = false, forwarded: Bool = false, priority: Priority = .normal, poll: Poll? = nil, pollResults: PollResults? = nil, disappearsMillis: Int64 = 0, disappeared: Bool = false, platform: String = "", sender: Sender? = nil, call: Call? = nil, editor: String = "", reactions: [Reaction] = [], pinned: Bool = false, streaming: Bool = false, streamEnd: StreamEnd = .unspecified, truncated: Bool = false) {
+  public init(id: String = "", seq: UInt64 = 0, offset: UInt64 = 0, conversation: String = "", from: String = "", timestampMillis: Int64 = 0, body: Data = Data(), contentType: String = "", mentions: [String] = [], mentionAll: Bool = false, targets: [String] = [], editedMillis: Int64 = 0, recalled: Bool = false, transient: Bool = false, elements: [MessageElement] = [], clientID: String = "", custom: Data = Data(), reply: Reply? = nil, thread: String = "", threadSummary: ThreadSummary? = nil, asksReceipts: Bool = false, uncounted: Bool = false, unlisted: Bool = false, extensible: Bool = false, forwarded: Bool = false, priority: Priority = .normal, poll: Poll? = nil, pollResults: PollResults? = nil, disappearsMillis: Int64 = 0, disappeared: Bool = false, account: String = "", platform: String = "", sender: Sender? = nil, call: Call? = nil, editor: String = "", reactions: [Reaction] = [], pinned: Bool = false, streaming: Bool = false, streamEnd: StreamEnd = .unspecified, truncated: Bool = false) {
     self.id = id
     self.seq = seq
     self.offset = offset
@@ -2489,6 +2575,7 @@ public struct Message: WireMessage {
     self.pollResults = pollResults
     self.disappearsMillis = disappearsMillis
     self.disappeared = disappeared
+    self.account = account
     self.platform = platform
     self.sender = sender
     self.call = call
@@ -2541,6 +2628,7 @@ public struct Message: WireMessage {
     case 89: try reader.readOptional(&self.pollResults)
     case 90: try reader.read(&self.disappearsMillis)
     case 91: try reader.read(&self.disappeared)
+    case 100: try reader.read(&self.account)
     default: try reader.skip()
     }
   }
@@ -2585,6 +2673,7 @@ public struct Message: WireMessage {
     writer.writeOptional(89, self.pollResults)
     writer.write(90, self.disappearsMillis)
     writer.write(91, self.disappeared)
+    writer.write(100, self.account)
   }
 }
 
@@ -2792,6 +2881,8 @@ public struct LogEntry: WireMessage {
     case joinRequested(JoinRequest)
     /// In a user's log: their request to join was decided.
     case joinDecided(JoinRequest)
+    /// In a user's log: they were invited, or their invitation has ended.
+    case invitationChanged(InvitationChanged)
     /// In a user's log: a friendship, request or block has changed. Read the details with
     /// get_people.
     case contactChanged(Contact)
@@ -2884,6 +2975,8 @@ public struct LogEntry: WireMessage {
   public var joinRequested: JoinRequest? { if case .joinRequested(let value) = what { value } else { nil } }
   /// In a user's log: their request to join was decided.
   public var joinDecided: JoinRequest? { if case .joinDecided(let value) = what { value } else { nil } }
+  /// In a user's log: they were invited, or their invitation has ended.
+  public var invitationChanged: InvitationChanged? { if case .invitationChanged(let value) = what { value } else { nil } }
   /// In a user's log: a friendship, request or block has changed. Read the details with get_people.
   public var contactChanged: Contact? { if case .contactChanged(let value) = what { value } else { nil } }
   /// In a user's log: their profile has changed.
@@ -2952,6 +3045,7 @@ public struct LogEntry: WireMessage {
     case 90: if let value = try reader.value(DisappearingSet.self) { self.what = .disappearingSet(value) }
     case 91: if let value = try reader.value(Scheduled.self) { self.what = .scheduleFailed(value) }
     case 92: if let value = try reader.value(ScheduleChanged.self) { self.what = .scheduleChanged(value) }
+    case 195: if let value = try reader.value(InvitationChanged.self) { self.what = .invitationChanged(value) }
     default: try reader.skip()
     }
   }
@@ -3000,6 +3094,7 @@ public struct LogEntry: WireMessage {
     case .blocked(let value): writer.writePresent(34, value)
     case .joinRequested(let value): writer.writePresent(35, value)
     case .joinDecided(let value): writer.writePresent(36, value)
+    case .invitationChanged(let value): writer.writePresent(195, value)
     case .contactChanged(let value): writer.writePresent(37, value)
     case .profileChanged(let value): writer.writePresent(38, value)
     case .callChanged(let value): writer.writePresent(76, value)
@@ -3456,6 +3551,34 @@ public struct MoveCursor: WireMessage {
     writer.write(2, self.readSeq)
     writer.write(3, self.deliveredSeq)
     writer.write(4, self.lazy)
+  }
+}
+
+/// MarkDelivered says that the user has received messages. Clients send it by themselves. It
+/// responds at once, and the delivery cursors move in a batch within about two seconds. If that
+/// batch is lost, the next receipt makes up for it. Receipts are kept where members see each
+/// other's cursors: by default in direct chats and groups of up to 50, and never in topics or
+/// rooms. Official accounts and "~broadcast" keep them for GetReach. "skipped" has the
+/// conversations that are known to keep none, for which a client can stop sending. One that the
+/// user is not in is ignored.
+public struct MarkDelivered: WireMessage {
+  /// For 1 to 100 conversations, the sequence number of the last message received.
+  public var seqs: [String: UInt64]
+
+  public init() { self.init(seqs: [:]) }
+  public init(seqs: [String: UInt64] = [:]) {
+    self.seqs = seqs
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.readMap(&self.seqs)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.writeMap(1, self.seqs)
   }
 }
 
@@ -4332,6 +4455,10 @@ public struct Policy: WireMessage {
   /// Entries about joins, removals and bans reach only the users involved. The app sees them too.
   /// The member list stays readable, and turning this off reveals earlier entries.
   public var hideMemberChanges: Bool?
+  /// It is in the app's directory, see SearchDirectory, and findable whatever "findable" says.
+  /// Direct chats, topics and unique conversations cannot be listed. The app setting
+  /// "conversation.listers" can reserve listing for the app.
+  public var listed: Bool?
   /// The maximum number of members.
   public var memberLimit: UInt32?
   /// How long senders can recall; 0: always.
@@ -4345,7 +4472,7 @@ public struct Policy: WireMessage {
   public var slowSeconds: UInt32?
 
   public init() { self.init(preset: .unspecified) }
-  public init(preset: Preset = .unspecified, join: Join = .unspecified, invite: Who = .unspecified, remove: Who = .unspecified, speak: Who = .unspecified, change: Who = .unspecified, mute: Who = .unspecified, ban: Who = .unspecified, recall: Who = .unspecified, edit: Who = .unspecified, pin: Who = .unspecified, approve: Who = .unspecified, mentionAll: Who = .unspecified, destroy: Who = .unspecified, configure: Who = .unspecified, appoint: Who = .unspecified, past: Bool? = nil, unread: Bool? = nil, findable: Bool? = nil, receipts: Bool? = nil, extensions: Bool? = nil, targets: Bool? = nil, managers: Bool? = nil, ownerLeaves: Bool? = nil, hideMemberChanges: Bool? = nil, memberLimit: UInt32? = nil, recallSeconds: UInt32? = nil, retentionSeconds: UInt32? = nil, roles: [String: Permissions] = [:], slowSeconds: UInt32? = nil) {
+  public init(preset: Preset = .unspecified, join: Join = .unspecified, invite: Who = .unspecified, remove: Who = .unspecified, speak: Who = .unspecified, change: Who = .unspecified, mute: Who = .unspecified, ban: Who = .unspecified, recall: Who = .unspecified, edit: Who = .unspecified, pin: Who = .unspecified, approve: Who = .unspecified, mentionAll: Who = .unspecified, destroy: Who = .unspecified, configure: Who = .unspecified, appoint: Who = .unspecified, past: Bool? = nil, unread: Bool? = nil, findable: Bool? = nil, receipts: Bool? = nil, extensions: Bool? = nil, targets: Bool? = nil, managers: Bool? = nil, ownerLeaves: Bool? = nil, hideMemberChanges: Bool? = nil, listed: Bool? = nil, memberLimit: UInt32? = nil, recallSeconds: UInt32? = nil, retentionSeconds: UInt32? = nil, roles: [String: Permissions] = [:], slowSeconds: UInt32? = nil) {
     self.preset = preset
     self.join = join
     self.invite = invite
@@ -4371,6 +4498,7 @@ public struct Policy: WireMessage {
     self.managers = managers
     self.ownerLeaves = ownerLeaves
     self.hideMemberChanges = hideMemberChanges
+    self.listed = listed
     self.memberLimit = memberLimit
     self.recallSeconds = recallSeconds
     self.retentionSeconds = retentionSeconds
@@ -4410,6 +4538,7 @@ public struct Policy: WireMessage {
     case 28: try reader.readMap(&self.roles)
     case 29: try reader.readOptional(&self.slowSeconds)
     case 96: try reader.readOptional(&self.hideMemberChanges)
+    case 195: try reader.readOptional(&self.listed)
     default: try reader.skip()
     }
   }
@@ -4445,6 +4574,7 @@ public struct Policy: WireMessage {
     writer.writeMap(28, self.roles)
     writer.writeOptional(29, self.slowSeconds)
     writer.writeOptional(96, self.hideMemberChanges)
+    writer.writeOptional(195, self.listed)
   }
 }
 
@@ -5015,6 +5145,570 @@ public struct GetMembers: WireMessage {
   public func encodeFields(to writer: inout WireWriter) {
     writer.write(1, self.conversation)
     writer.writeList(2, self.users)
+  }
+}
+
+/// SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them.
+/// It leaves out those that have banned the caller. Each page reads all listed conversations, and
+/// fails with "limit" if one shard has more than 50,000 of the app's. One that is renamed or
+/// changes its size between two pages may be missed or repeated.
+public struct SearchDirectory: WireMessage {
+  /// Up to 10 words or "quoted phrases" that must all occur in the name, in at most 256 bytes;
+  /// empty: any name.
+  public var query: String
+  /// Properties that it must have, with JSON values. A property that is an array also matches each
+  /// of its elements.
+  public var properties: [String: Data]
+  /// Order by the number of members; otherwise by name, ignoring case and accents.
+  public var largestFirst: Bool
+  /// The "next" of the previous page; empty: the first page.
+  public var after: String
+  /// The page size, at most 100; 0: 20.
+  public var limit: UInt32
+
+  public init() { self.init(query: "") }
+  public init(query: String = "", properties: [String: Data] = [:], largestFirst: Bool = false, after: String = "", limit: UInt32 = 0) {
+    self.query = query
+    self.properties = properties
+    self.largestFirst = largestFirst
+    self.after = after
+    self.limit = limit
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.query)
+    case 2: try reader.readMap(&self.properties)
+    case 3: try reader.read(&self.largestFirst)
+    case 4: try reader.read(&self.after)
+    case 5: try reader.read(&self.limit)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.query)
+    writer.writeMap(2, self.properties)
+    writer.write(3, self.largestFirst)
+    writer.write(4, self.after)
+    writer.write(5, self.limit)
+  }
+}
+
+/// CreateInviteLink makes a code with which any user can join, without approval. The caller needs
+/// the permission "invite" or, where users can join or ask to, "approve". A conversation has up to
+/// 1,000 links. The code has 128 random bits and the conversation's id. So revoking it keeps nobody
+/// out of an open conversation.
+public struct CreateInviteLink: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// How long it lasts, at most 366 days; 0: until it is revoked.
+  public var ttlSeconds: UInt32
+  /// How many users can join by it; 0: no limit.
+  public var maxUses: UInt32
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", ttlSeconds: UInt32 = 0, maxUses: UInt32 = 0) {
+    self.conversation = conversation
+    self.ttlSeconds = ttlSeconds
+    self.maxUses = maxUses
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.ttlSeconds)
+    case 3: try reader.read(&self.maxUses)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.ttlSeconds)
+    writer.write(3, self.maxUses)
+  }
+}
+
+/// InviteLink lets those who know its code join a conversation. It is deleted when it expires or is
+/// used up, and when its creator is erased.
+public struct InviteLink: WireMessage {
+  /// The secret, at most 112 characters that are safe in a URL.
+  public var code: String
+  /// The conversation's id.
+  public var conversation: String
+  /// Who created it; empty: the app. Not in the response to a creation.
+  public var by: String
+  /// When it was created.
+  public var createdMillis: Int64
+  /// When it expires; 0: never.
+  public var expiresMillis: Int64
+  /// How many users can join by it; 0: no limit.
+  public var maxUses: UInt32
+  /// How many have.
+  public var uses: UInt32
+  /// It does not work, because its creator has left or may no longer invite.
+  public var suspended: Bool
+  /// In a preview: the conversation, without its members and activity.
+  public var group: ConversationInfo?
+  /// In a preview: the caller is a member already.
+  public var member: Bool
+
+  public init() { self.init(code: "") }
+  public init(code: String = "", conversation: String = "", by: String = "", createdMillis: Int64 = 0, expiresMillis: Int64 = 0, maxUses: UInt32 = 0, uses: UInt32 = 0, suspended: Bool = false, group: ConversationInfo? = nil, member: Bool = false) {
+    self.code = code
+    self.conversation = conversation
+    self.by = by
+    self.createdMillis = createdMillis
+    self.expiresMillis = expiresMillis
+    self.maxUses = maxUses
+    self.uses = uses
+    self.suspended = suspended
+    self.group = group
+    self.member = member
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.code)
+    case 2: try reader.read(&self.conversation)
+    case 3: try reader.read(&self.by)
+    case 4: try reader.read(&self.createdMillis)
+    case 5: try reader.read(&self.expiresMillis)
+    case 6: try reader.read(&self.maxUses)
+    case 7: try reader.read(&self.uses)
+    case 8: try reader.read(&self.suspended)
+    case 9: try reader.readOptional(&self.group)
+    case 10: try reader.read(&self.member)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.code)
+    writer.write(2, self.conversation)
+    writer.write(3, self.by)
+    writer.write(4, self.createdMillis)
+    writer.write(5, self.expiresMillis)
+    writer.write(6, self.maxUses)
+    writer.write(7, self.uses)
+    writer.write(8, self.suspended)
+    writer.writeOptional(9, self.group)
+    writer.write(10, self.member)
+  }
+}
+
+/// ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with
+/// "approve" get all of them, and other members their own.
+public struct ListInviteLinks: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// The "next" of the previous page; empty: the first page.
+  public var after: String
+  /// The page size, at most 200; 0: 100.
+  public var limit: UInt32
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", after: String = "", limit: UInt32 = 0) {
+    self.conversation = conversation
+    self.after = after
+    self.limit = limit
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.after)
+    case 3: try reader.read(&self.limit)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.after)
+    writer.write(3, self.limit)
+  }
+}
+
+/// InviteLinkPage is a page of a conversation's invite links.
+public struct InviteLinkPage: WireMessage {
+  /// The links.
+  public var links: [InviteLink]
+  /// Pass it as "after" for the next page; empty: this is the last.
+  public var next: String
+
+  public init() { self.init(links: []) }
+  public init(links: [InviteLink] = [], next: String = "") {
+    self.links = links
+    self.next = next
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.readList(&self.links)
+    case 2: try reader.read(&self.next)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.writeList(1, self.links)
+    writer.write(2, self.next)
+  }
+}
+
+/// RevokeInviteLink deletes a link that the caller can list. Those who have joined by it stay.
+public struct RevokeInviteLink: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// The link's code.
+  public var code: String
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", code: String = "") {
+    self.conversation = conversation
+    self.code = code
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.code)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.code)
+  }
+}
+
+/// PreviewInviteLink shows where a link leads, without joining. It fails with "not_found" if the
+/// link is unknown, expired, revoked, used up or suspended, or its creator has blocked the caller,
+/// and with "forbidden" for a banned user.
+public struct PreviewInviteLink: WireMessage {
+  /// The link's code.
+  public var code: String
+
+  public init() { self.init(code: "") }
+  public init(code: String = "") {
+    self.code = code
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.code)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.code)
+  }
+}
+
+/// JoinByLink joins the conversation of a link. It fails as PreviewInviteLink does, and with
+/// "limit" if the conversation is full. A user who was removed can return by a link: use Ban to
+/// keep them out.
+public struct JoinByLink: WireMessage {
+  /// The link's code.
+  public var code: String
+
+  public init() { self.init(code: "") }
+  public init(code: String = "") {
+    self.code = code
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.code)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.code)
+  }
+}
+
+/// JoinedByLink is the result of joining by a link.
+public struct JoinedByLink: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// The user was a member already, and has not used the link up.
+  public var existed: Bool
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", existed: Bool = false) {
+    self.conversation = conversation
+    self.existed = existed
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.existed)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.existed)
+  }
+}
+
+/// InviteUsers asks users to join. It needs the same permission as CreateInviteLink. Members,
+/// banned users and those who have blocked the conversation are listed in "skipped". A user who has
+/// blocked the caller appears to be invited, but does not see the invitation. A user has one
+/// invitation to a conversation. A new one replaces a declined one or another member's, and the
+/// caller's own pending one stays as it is. A conversation has up to 1,000, including declined ones
+/// that have not expired.
+public struct InviteUsers: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// The ids of up to 500 users.
+  public var users: [String]
+  /// A note for them, at most 1 KiB.
+  public var text: String
+  /// How long they can answer, at most 90 days; 0: 7 days.
+  public var ttlSeconds: UInt32
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", users: [String] = [], text: String = "", ttlSeconds: UInt32 = 0) {
+    self.conversation = conversation
+    self.users = users
+    self.text = text
+    self.ttlSeconds = ttlSeconds
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.readList(&self.users)
+    case 3: try reader.read(&self.text)
+    case 4: try reader.read(&self.ttlSeconds)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.writeList(2, self.users)
+    writer.write(3, self.text)
+    writer.write(4, self.ttlSeconds)
+  }
+}
+
+/// Invitation asks one user to join a conversation. It is deleted when it expires, when they join
+/// in any way or are banned, and when either user is erased.
+public struct Invitation: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// Who is invited.
+  public var user: String
+  /// Who has invited them; empty: the app.
+  public var by: String
+  /// The inviter's note.
+  public var text: String
+  /// When they were invited.
+  public var createdMillis: Int64
+  /// When it expires.
+  public var expiresMillis: Int64
+  /// They have declined it.
+  public var declined: Bool
+  /// It cannot be accepted, because the inviter has left or may no longer invite.
+  public var suspended: Bool
+  /// For the invitee: the conversation, without its members and activity.
+  public var group: ConversationInfo?
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", user: String = "", by: String = "", text: String = "", createdMillis: Int64 = 0, expiresMillis: Int64 = 0, declined: Bool = false, suspended: Bool = false, group: ConversationInfo? = nil) {
+    self.conversation = conversation
+    self.user = user
+    self.by = by
+    self.text = text
+    self.createdMillis = createdMillis
+    self.expiresMillis = expiresMillis
+    self.declined = declined
+    self.suspended = suspended
+    self.group = group
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.user)
+    case 3: try reader.read(&self.by)
+    case 4: try reader.read(&self.text)
+    case 5: try reader.read(&self.createdMillis)
+    case 6: try reader.read(&self.expiresMillis)
+    case 7: try reader.read(&self.declined)
+    case 8: try reader.read(&self.suspended)
+    case 9: try reader.readOptional(&self.group)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.user)
+    writer.write(3, self.by)
+    writer.write(4, self.text)
+    writer.write(5, self.createdMillis)
+    writer.write(6, self.expiresMillis)
+    writer.write(7, self.declined)
+    writer.write(8, self.suspended)
+    writer.writeOptional(9, self.group)
+  }
+}
+
+/// ListInvitations pages through the invitations that the caller can accept, in the order of the
+/// conversations' ids. A page may be short or empty and still have a "next". With a conversation,
+/// members get the invitations to it, by the rule of ListInviteLinks, and an invitee gets their
+/// own.
+public struct ListInvitations: WireMessage {
+  /// The conversation's id; empty: all that have invited the caller.
+  public var conversation: String
+  /// The "next" of the previous page; empty: the first page.
+  public var after: String
+  /// The page size, at most 100; 0: 20.
+  public var limit: UInt32
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", after: String = "", limit: UInt32 = 0) {
+    self.conversation = conversation
+    self.after = after
+    self.limit = limit
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.after)
+    case 3: try reader.read(&self.limit)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.after)
+    writer.write(3, self.limit)
+  }
+}
+
+/// InvitationPage is a page of invitations.
+public struct InvitationPage: WireMessage {
+  /// The invitations.
+  public var invitations: [Invitation]
+  /// Pass it as "after" for the next page; empty: this is the last.
+  public var next: String
+
+  public init() { self.init(invitations: []) }
+  public init(invitations: [Invitation] = [], next: String = "") {
+    self.invitations = invitations
+    self.next = next
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.readList(&self.invitations)
+    case 2: try reader.read(&self.next)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.writeList(1, self.invitations)
+    writer.write(2, self.next)
+  }
+}
+
+/// AnswerInvitation accepts or declines the caller's invitation. Accepting needs no approval. If
+/// the conversation is full it fails with "limit", and the invitation stays.
+public struct AnswerInvitation: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// True joins, and false declines.
+  public var accept: Bool
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", accept: Bool = false) {
+    self.conversation = conversation
+    self.accept = accept
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.accept)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.accept)
+  }
+}
+
+/// RevokeInvitations deletes invitations that the caller can list. Users who have none are listed
+/// in "skipped".
+public struct RevokeInvitations: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// The ids of up to 500 invitees.
+  public var users: [String]
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", users: [String] = []) {
+    self.conversation = conversation
+    self.users = users
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.readList(&self.users)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.writeList(2, self.users)
+  }
+}
+
+/// InvitationChanged says that the user was invited by the entry's actor: read the invitation with
+/// ListInvitations. No entry reports that one has expired or is suspended, or that its conversation
+/// is gone.
+public struct InvitationChanged: WireMessage {
+  /// The conversation's id.
+  public var conversation: String
+  /// When it expires; 0: it has ended, because they have joined or declined, or it was revoked.
+  public var expiresMillis: Int64
+
+  public init() { self.init(conversation: "") }
+  public init(conversation: String = "", expiresMillis: Int64 = 0) {
+    self.conversation = conversation
+    self.expiresMillis = expiresMillis
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.conversation)
+    case 2: try reader.read(&self.expiresMillis)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.conversation)
+    writer.write(2, self.expiresMillis)
   }
 }
 
@@ -6906,19 +7600,22 @@ public struct Topic: WireMessage {
   /// the community's, unless that is NOTIFY_NOTHING. When that ends, the topic's messages from that
   /// time count as unread.
   public var notify: Notify
+  /// When NOTIFY_QUIET ends; 0: never.
+  public var quietUntilMillis: Int64
   /// How many followed threads have unread replies, up to 100.
   public var unreadThreads: UInt32
   /// How many of those have an unread reply that mentions the user.
   public var mentionedThreads: UInt32
 
   public init() { self.init(conversation: nil) }
-  public init(conversation: ConversationInfo? = nil, last: Message? = nil, unread: UInt64 = 0, mentioned: Bool = false, readSeq: UInt64 = 0, notify: Notify = .unspecified, unreadThreads: UInt32 = 0, mentionedThreads: UInt32 = 0) {
+  public init(conversation: ConversationInfo? = nil, last: Message? = nil, unread: UInt64 = 0, mentioned: Bool = false, readSeq: UInt64 = 0, notify: Notify = .unspecified, quietUntilMillis: Int64 = 0, unreadThreads: UInt32 = 0, mentionedThreads: UInt32 = 0) {
     self.conversation = conversation
     self.last = last
     self.unread = unread
     self.mentioned = mentioned
     self.readSeq = readSeq
     self.notify = notify
+    self.quietUntilMillis = quietUntilMillis
     self.unreadThreads = unreadThreads
     self.mentionedThreads = mentionedThreads
   }
@@ -6933,6 +7630,7 @@ public struct Topic: WireMessage {
     case 6: try reader.read(&self.notify)
     case 7: try reader.read(&self.unreadThreads)
     case 8: try reader.read(&self.mentionedThreads)
+    case 15: try reader.read(&self.quietUntilMillis)
     default: try reader.skip()
     }
   }
@@ -6946,6 +7644,7 @@ public struct Topic: WireMessage {
     writer.write(6, self.notify)
     writer.write(7, self.unreadThreads)
     writer.write(8, self.mentionedThreads)
+    writer.write(15, self.quietUntilMillis)
   }
 }
 
@@ -7655,8 +8354,8 @@ public struct DisappearingSet: WireMessage {
 public struct Chat: WireMessage {
   /// The conversation's id.
   public var conversation: String
-  /// The type of conversation; the number 5 or 6 for the service chats and broadcasts of
-  /// LeanMessage.
+  /// The type of conversation; the number 5 for a private chat with an official account, 6 for
+  /// "~broadcast".
   public var kind: Kind
   /// The conversation's preset; PRESET_PAIR for a direct chat.
   public var preset: Preset
@@ -7667,6 +8366,12 @@ public struct Chat: WireMessage {
   public var avatar: String
   /// The other user of a direct chat.
   public var peer: String
+  /// The other user of a direct chat was erased. Peer is then empty, the title is "Deleted user",
+  /// and sends are forbidden. That ends when the id is in use again, and one of the two calls
+  /// open_pair.
+  public var peerErased: Bool
+  /// The official account, if this is one or the user's private chat with one.
+  public var account: String
   /// The number of members.
   public var memberCount: UInt32
   /// The last message, for a preview. It is looked for among the newest 2,000, and moves the chat
@@ -7685,6 +8390,10 @@ public struct Chat: WireMessage {
   public var activeMillis: Int64
   /// The user's notification setting.
   public var notify: Notify
+  /// When NOTIFY_QUIET ends; 0: never.
+  public var quietUntilMillis: Int64
+  /// The user has archived it.
+  public var archived: Bool
   /// The user has pinned it to the top.
   public var pinned: Bool
   /// Bits: 1 star, 2 unread, 4 folded, 8 hidden; bits 32 to 63 are the app's.
@@ -7695,7 +8404,8 @@ public struct Chat: WireMessage {
   public var draftMillis: Int64
   /// The user's folders that contain it.
   public var folders: [String]
-  /// The user has deleted it, or it is a direct chat without messages; only with with_deleted.
+  /// The user has deleted it, or it is a direct chat without messages or a draft; only with
+  /// with_deleted.
   public var deleted: Bool
   /// Identifies the title and avatar of a direct chat, for resuming a watch.
   public var peerVersion: UInt32
@@ -7709,13 +8419,15 @@ public struct Chat: WireMessage {
   public var mentionedTopics: UInt32
 
   public init() { self.init(conversation: "") }
-  public init(conversation: String = "", kind: Kind = .unspecified, preset: Preset = .unspecified, title: String = "", avatar: String = "", peer: String = "", memberCount: UInt32 = 0, last: Message? = nil, unread: UInt64 = 0, mentions: [Mention] = [], readSeq: UInt64 = 0, lastOffset: UInt64 = 0, activeMillis: Int64 = 0, notify: Notify = .unspecified, pinned: Bool = false, marks: UInt64 = 0, draft: String = "", draftMillis: Int64 = 0, folders: [String] = [], deleted: Bool = false, peerVersion: UInt32 = 0, unreadThreads: UInt32 = 0, mentionedThreads: UInt32 = 0, unreadTopics: UInt32 = 0, mentionedTopics: UInt32 = 0) {
+  public init(conversation: String = "", kind: Kind = .unspecified, preset: Preset = .unspecified, title: String = "", avatar: String = "", peer: String = "", peerErased: Bool = false, account: String = "", memberCount: UInt32 = 0, last: Message? = nil, unread: UInt64 = 0, mentions: [Mention] = [], readSeq: UInt64 = 0, lastOffset: UInt64 = 0, activeMillis: Int64 = 0, notify: Notify = .unspecified, quietUntilMillis: Int64 = 0, archived: Bool = false, pinned: Bool = false, marks: UInt64 = 0, draft: String = "", draftMillis: Int64 = 0, folders: [String] = [], deleted: Bool = false, peerVersion: UInt32 = 0, unreadThreads: UInt32 = 0, mentionedThreads: UInt32 = 0, unreadTopics: UInt32 = 0, mentionedTopics: UInt32 = 0) {
     self.conversation = conversation
     self.kind = kind
     self.preset = preset
     self.title = title
     self.avatar = avatar
     self.peer = peer
+    self.peerErased = peerErased
+    self.account = account
     self.memberCount = memberCount
     self.last = last
     self.unread = unread
@@ -7724,6 +8436,8 @@ public struct Chat: WireMessage {
     self.lastOffset = lastOffset
     self.activeMillis = activeMillis
     self.notify = notify
+    self.quietUntilMillis = quietUntilMillis
+    self.archived = archived
     self.pinned = pinned
     self.marks = marks
     self.draft = draft
@@ -7764,6 +8478,10 @@ public struct Chat: WireMessage {
     case 23: try reader.read(&self.mentionedThreads)
     case 24: try reader.read(&self.unreadTopics)
     case 25: try reader.read(&self.mentionedTopics)
+    case 30: try reader.read(&self.quietUntilMillis)
+    case 31: try reader.read(&self.archived)
+    case 40: try reader.read(&self.peerErased)
+    case 50: try reader.read(&self.account)
     default: try reader.skip()
     }
   }
@@ -7794,6 +8512,10 @@ public struct Chat: WireMessage {
     writer.write(23, self.mentionedThreads)
     writer.write(24, self.unreadTopics)
     writer.write(25, self.mentionedTopics)
+    writer.write(30, self.quietUntilMillis)
+    writer.write(31, self.archived)
+    writer.write(40, self.peerErased)
+    writer.write(50, self.account)
   }
 }
 
@@ -7829,11 +8551,11 @@ public struct Mention: WireMessage {
   }
 }
 
-/// Totals are the unread counts of all of a user's chats.
+/// Totals are the unread counts of all of a user's chats, except the archived ones.
 public struct Totals: WireMessage {
   /// All unread messages, without those of threads and topics.
   public var unread: UInt64
-  /// The unread messages outside quiet chats.
+  /// The unread messages of chats with NOTIFY_ALL.
   public var loud: UInt64
   /// The sum of the chats' unread_threads.
   public var unreadThreads: UInt64
@@ -7882,9 +8604,11 @@ public struct ListChats: WireMessage {
   public var withDeleted: Bool
   /// Return the chats with these ids, up to 100, instead of a filtered page.
   public var conversations: [String]
+  /// Leave out the archived chats, or list only those.
+  public var archive: ArchiveFilter
 
   public init() { self.init(after: "") }
-  public init(after: String = "", limit: UInt32 = 0, scope: Scope = .unspecified, marks: UInt64 = 0, folder: String = "", withDeleted: Bool = false, conversations: [String] = []) {
+  public init(after: String = "", limit: UInt32 = 0, scope: Scope = .unspecified, marks: UInt64 = 0, folder: String = "", withDeleted: Bool = false, conversations: [String] = [], archive: ArchiveFilter = .unspecified) {
     self.after = after
     self.limit = limit
     self.scope = scope
@@ -7892,6 +8616,7 @@ public struct ListChats: WireMessage {
     self.folder = folder
     self.withDeleted = withDeleted
     self.conversations = conversations
+    self.archive = archive
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -7903,6 +8628,7 @@ public struct ListChats: WireMessage {
     case 5: try reader.read(&self.folder)
     case 6: try reader.read(&self.withDeleted)
     case 7: try reader.readList(&self.conversations)
+    case 10: try reader.read(&self.archive)
     default: try reader.skip()
     }
   }
@@ -7915,6 +8641,7 @@ public struct ListChats: WireMessage {
     writer.write(5, self.folder)
     writer.write(6, self.withDeleted)
     writer.writeList(7, self.conversations)
+    writer.write(10, self.archive)
   }
 }
 
@@ -7966,13 +8693,16 @@ public struct WatchChats: WireMessage {
   public var resume: String
   /// With resume: the peer and peer_version of each direct chat that the client holds, up to 1,000.
   public var peers: [String: UInt32]
+  /// A chat that it leaves out is reported as gone. A cursor resumes only with the same filter.
+  public var archive: ArchiveFilter
 
   public init() { self.init(limit: 0) }
-  public init(limit: UInt32 = 0, stop: Bool = false, resume: String = "", peers: [String: UInt32] = [:]) {
+  public init(limit: UInt32 = 0, stop: Bool = false, resume: String = "", peers: [String: UInt32] = [:], archive: ArchiveFilter = .unspecified) {
     self.limit = limit
     self.stop = stop
     self.resume = resume
     self.peers = peers
+    self.archive = archive
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -7981,6 +8711,7 @@ public struct WatchChats: WireMessage {
     case 2: try reader.read(&self.stop)
     case 3: try reader.read(&self.resume)
     case 4: try reader.readMap(&self.peers)
+    case 10: try reader.read(&self.archive)
     default: try reader.skip()
     }
   }
@@ -7990,6 +8721,7 @@ public struct WatchChats: WireMessage {
     writer.write(2, self.stop)
     writer.write(3, self.resume)
     writer.writeMap(4, self.peers)
+    writer.write(10, self.archive)
   }
 }
 
@@ -8074,7 +8806,7 @@ public struct NewMessages: WireMessage {
 /// long: so keep what it has said since the last reset over what pages say.
 public struct ChatsChanged: WireMessage {
   public var chats: [Chat]
-  /// Left, destroyed or deleted.
+  /// Left, destroyed, deleted, or left out by the watch's filter.
   public var gone: [String]
   public var totals: Totals?
   /// Forget all: the chats are the first page.
@@ -8164,17 +8896,24 @@ public struct SetNotify: WireMessage {
   public var conversations: [String]
   /// The new setting.
   public var notify: Notify
+  /// With NOTIFY_QUIET: when it ends, at most 366 days ahead; 0: never. The setting then returns to
+  /// NOTIFY_MENTIONS if it was that before, in a topic without a setting of its own to the
+  /// community's, and otherwise to NOTIFY_ALL. A time within the last day ends it at once. An
+  /// earlier one is refused, since it is probably in seconds.
+  public var untilMillis: Int64
 
   public init() { self.init(conversations: []) }
-  public init(conversations: [String] = [], notify: Notify = .unspecified) {
+  public init(conversations: [String] = [], notify: Notify = .unspecified, untilMillis: Int64 = 0) {
     self.conversations = conversations
     self.notify = notify
+    self.untilMillis = untilMillis
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
     case 1: try reader.readList(&self.conversations)
     case 2: try reader.read(&self.notify)
+    case 3: try reader.read(&self.untilMillis)
     default: try reader.skip()
     }
   }
@@ -8182,6 +8921,36 @@ public struct SetNotify: WireMessage {
   public func encodeFields(to writer: inout WireWriter) {
     writer.writeList(1, self.conversations)
     writer.write(2, self.notify)
+    writer.write(3, self.untilMillis)
+  }
+}
+
+/// ArchiveChats moves chats into the user's archive, or out of it. An archived chat keeps its
+/// unread counts but leaves the totals, and pushes at most what NOTIFY_MENTIONS does, also in its
+/// topics. New messages do not end that; deleting the chat or leaving does.
+public struct ArchiveChats: WireMessage {
+  /// The ids of 1 to 100 conversations.
+  public var conversations: [String]
+  /// Move them out of the archive.
+  public var unarchive: Bool
+
+  public init() { self.init(conversations: []) }
+  public init(conversations: [String] = [], unarchive: Bool = false) {
+    self.conversations = conversations
+    self.unarchive = unarchive
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.readList(&self.conversations)
+    case 2: try reader.read(&self.unarchive)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.writeList(1, self.conversations)
+    writer.write(2, self.unarchive)
   }
 }
 
@@ -8239,7 +9008,8 @@ public struct Hidden: WireMessage {
 public struct ClearHistory: WireMessage {
   /// The conversation's id.
   public var conversation: String
-  /// Also remove the chat from the user's list, until the next message.
+  /// Also remove the chat from the list until the next message, with its draft, pin and unread
+  /// mark.
   public var deleteChat: Bool
 
   public init() { self.init(conversation: "") }
@@ -8859,7 +9629,8 @@ public struct WatchPeople: WireMessage {
 }
 
 /// OpenPair returns the user's direct chat with another user, and creates it if needed. Two users
-/// always get the same one, and nobody can join or leave it.
+/// always get the same one, and nobody can join or leave it. If the other user was erased, this and
+/// add_friend are forbidden until somebody signs in with the id or gives it a profile.
 public struct OpenPair: WireMessage {
   /// The other user's id.
   public var user: String
@@ -9446,6 +10217,186 @@ public struct FoundMember: WireMessage {
     writer.write(1, self.conversation)
     writer.writeOptional(2, self.member)
     writer.writeOptional(3, self.person)
+  }
+}
+
+/// Announce sends a message of an official account to all users of the app, or to chosen ones.
+/// Neither need be subscribed. To write to the subscribers, call SendMessage with the account's id.
+public struct Announce: WireMessage {
+  /// The id of a conversation of KIND_SYSTEM. Its name and avatar become the message's "sender".
+  public var account: String
+  /// It may have body, content_type, elements, custom, client_id, push and push_options, but no
+  /// uploads. Up to 200 bytes of the limit for its body are taken for an announcement to everyone.
+  public var message: SendMessage?
+  /// Send it to all users, in the conversation "~broadcast". That is in every chat list from the
+  /// app's first such message on, and has up to 100 unread messages. Users can pin and mark it, but
+  /// not mute, archive, clear or leave it. It is not in message streams or event webhooks. The push
+  /// notification goes to all devices of the app that are not in use, without a badge total, and is
+  /// not withdrawn.
+  public var everyone: Bool
+  /// Send it to these users instead, at most 500, in each one's private chat with the account. See
+  /// OpenAccountChat.
+  public var users: [String]
+  /// With everyone: from this time on it is no longer unread, pushed or counted, but stays in the
+  /// history. An open chat list may count it until its next read. At most 366 days ahead; 0: in 31
+  /// days.
+  public var expiresMillis: Int64
+
+  public init() { self.init(account: "") }
+  public init(account: String = "", message: SendMessage? = nil, everyone: Bool = false, users: [String] = [], expiresMillis: Int64 = 0) {
+    self.account = account
+    self.message = message
+    self.everyone = everyone
+    self.users = users
+    self.expiresMillis = expiresMillis
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.account)
+    case 2: try reader.readOptional(&self.message)
+    case 3: try reader.read(&self.everyone)
+    case 4: try reader.readList(&self.users)
+    case 5: try reader.read(&self.expiresMillis)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.account)
+    writer.writeOptional(2, self.message)
+    writer.write(3, self.everyone)
+    writer.writeList(4, self.users)
+    writer.write(5, self.expiresMillis)
+  }
+}
+
+/// Announced is the result of Announce.
+public struct Announced: WireMessage {
+  /// The message's id, which is the same for all users; empty if all were erased.
+  public var id: String
+  /// When the cluster accepted it.
+  public var timestampMillis: Int64
+  /// The chosen users who do not get it, such as erased ones. The others have it.
+  public var skipped: [Skipped]
+
+  public init() { self.init(id: "") }
+  public init(id: String = "", timestampMillis: Int64 = 0, skipped: [Skipped] = []) {
+    self.id = id
+    self.timestampMillis = timestampMillis
+    self.skipped = skipped
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.id)
+    case 2: try reader.read(&self.timestampMillis)
+    case 3: try reader.readList(&self.skipped)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.id)
+    writer.write(2, self.timestampMillis)
+    writer.writeList(3, self.skipped)
+  }
+}
+
+/// GetReach counts the users who have received and read a message of an official account: to
+/// everyone, to its subscribers or to chosen users. A user counts when their delivery or read
+/// cursor passes the message, unless that move passes 100 newer ones too. They stay counted after
+/// they unsubscribe.
+public struct GetReach: WireMessage {
+  /// The account's id.
+  public var account: String
+  /// The message's id.
+  public var id: String
+  /// Only for a message to chosen users: those to count, at most 500.
+  public var users: [String]
+
+  public init() { self.init(account: "") }
+  public init(account: String = "", id: String = "", users: [String] = []) {
+    self.account = account
+    self.id = id
+    self.users = users
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.account)
+    case 2: try reader.read(&self.id)
+    case 3: try reader.readList(&self.users)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.account)
+    writer.write(2, self.id)
+    writer.writeList(3, self.users)
+  }
+}
+
+/// Reach is the result of GetReach.
+public struct Reach: WireMessage {
+  /// How many users have received it, including those who have read it.
+  public var received: UInt64
+  /// How many have read it.
+  public var read: UInt64
+  /// Those of the request's users who have read it.
+  public var readers: [String]
+  /// Those of them who do not have the message.
+  public var skipped: [Skipped]
+
+  public init() { self.init(received: 0) }
+  public init(received: UInt64 = 0, read: UInt64 = 0, readers: [String] = [], skipped: [Skipped] = []) {
+    self.received = received
+    self.read = read
+    self.readers = readers
+    self.skipped = skipped
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.received)
+    case 2: try reader.read(&self.read)
+    case 3: try reader.readList(&self.readers)
+    case 4: try reader.readList(&self.skipped)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.received)
+    writer.write(2, self.read)
+    writer.writeList(3, self.readers)
+    writer.writeList(4, self.skipped)
+  }
+}
+
+/// OpenAccountChat finds or creates the user's private chat with an official account. Only they and
+/// the app can read it. Its id is the account's, "~", and 20 hex digits. Creating it needs a
+/// subscription only if the account is closed to joining. To stop a user who has one, mute them in
+/// it.
+public struct OpenAccountChat: WireMessage {
+  /// The id of a conversation of KIND_SYSTEM, at most 43 bytes.
+  public var account: String
+
+  public init() { self.init(account: "") }
+  public init(account: String = "") {
+    self.account = account
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.account)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.account)
   }
 }
 

@@ -260,6 +260,76 @@ extension GetMembers: ConversationRequest {
   public static func output(of response: Response) -> MemberPage? { response.members }
 }
 
+extension SearchDirectory: ClientRequest {
+  public static var requestName: String { "search_directory" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .searchDirectory(self) }
+  public static func output(of response: Response) -> FoundGroups? { response.foundGroups }
+}
+
+extension CreateInviteLink: ConversationRequest {
+  public static var requestName: String { "create_invite_link" }
+  public var requestOrder: RequestOrder { .conversation(conversation) }
+  public var requestOp: Request.Op { .createInviteLink(self) }
+  public static func output(of response: Response) -> InviteLink? { response.inviteLink }
+}
+
+extension ListInviteLinks: ConversationRequest {
+  public static var requestName: String { "list_invite_links" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .listInviteLinks(self) }
+  public static func output(of response: Response) -> InviteLinkPage? { response.inviteLinks }
+}
+
+extension RevokeInviteLink: ConversationRequest {
+  public static var requestName: String { "revoke_invite_link" }
+  public var requestOrder: RequestOrder { .conversation(conversation) }
+  public var requestOp: Request.Op { .revokeInviteLink(self) }
+  public static func output(of response: Response) -> Done? { response.done }
+}
+
+extension PreviewInviteLink: ClientRequest {
+  public static var requestName: String { "preview_invite_link" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .previewInviteLink(self) }
+  public static func output(of response: Response) -> InviteLink? { response.inviteLink }
+}
+
+extension JoinByLink: ClientRequest {
+  public static var requestName: String { "join_by_link" }
+  public var requestOrder: RequestOrder { .user }
+  public var requestOp: Request.Op { .joinByLink(self) }
+  public static func output(of response: Response) -> JoinedByLink? { response.joinedByLink }
+}
+
+extension InviteUsers: ConversationRequest {
+  public static var requestName: String { "invite_users" }
+  public var requestOrder: RequestOrder { .conversation(conversation) }
+  public var requestOp: Request.Op { .inviteUsers(self) }
+  public static func output(of response: Response) -> Done? { response.done }
+}
+
+extension ListInvitations: ConversationRequest {
+  public static var requestName: String { "list_invitations" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .listInvitations(self) }
+  public static func output(of response: Response) -> InvitationPage? { response.invitations }
+}
+
+extension AnswerInvitation: ConversationRequest {
+  public static var requestName: String { "answer_invitation" }
+  public var requestOrder: RequestOrder { .conversation(conversation) }
+  public var requestOp: Request.Op { .answerInvitation(self) }
+  public static func output(of response: Response) -> Done? { response.done }
+}
+
+extension RevokeInvitations: ConversationRequest {
+  public static var requestName: String { "revoke_invitations" }
+  public var requestOrder: RequestOrder { .conversation(conversation) }
+  public var requestOp: Request.Op { .revokeInvitations(self) }
+  public static func output(of response: Response) -> Done? { response.done }
+}
+
 extension GetMessages: ConversationRequest {
   public static var requestName: String { "get_messages" }
   public var requestOrder: RequestOrder { .free }
@@ -414,6 +484,20 @@ extension SetNotify: ClientRequest {
   public static func output(of response: Response) -> Done? { response.done }
 }
 
+extension ArchiveChats: ClientRequest {
+  public static var requestName: String { "archive_chats" }
+  public var requestOrder: RequestOrder { .user }
+  public var requestOp: Request.Op { .archiveChats(self) }
+  public static func output(of response: Response) -> Done? { response.done }
+}
+
+extension MarkDelivered: ClientRequest {
+  public static var requestName: String { "mark_delivered" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .markDelivered(self) }
+  public static func output(of response: Response) -> Done? { response.done }
+}
+
 extension HideMessages: ConversationRequest {
   public static var requestName: String { "hide_messages" }
   public var requestOrder: RequestOrder { .conversation(conversation) }
@@ -538,6 +622,27 @@ extension Report: ConversationRequest {
   public var requestOrder: RequestOrder { .free }
   public var requestOp: Request.Op { .report(self) }
   public static func output(of response: Response) -> Done? { response.done }
+}
+
+extension Announce: ClientRequest {
+  public static var requestName: String { "announce" }
+  public var requestOrder: RequestOrder { .user }
+  public var requestOp: Request.Op { .announce(self) }
+  public static func output(of response: Response) -> Announced? { response.announced }
+}
+
+extension GetReach: ClientRequest {
+  public static var requestName: String { "get_reach" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .getReach(self) }
+  public static func output(of response: Response) -> Reach? { response.reach }
+}
+
+extension OpenAccountChat: ClientRequest {
+  public static var requestName: String { "open_account_chat" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .openAccountChat(self) }
+  public static func output(of response: Response) -> ConversationInfo? { response.conversation }
 }
 
 extension StartCall: ConversationRequest {
