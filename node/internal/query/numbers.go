@@ -15,7 +15,7 @@ const (
 	Directory         byte = 56 // the listed conversations that match; from format level 22
 	Audit             byte = 16 // a page of the audit log
 	SignIn            byte = 48 // as UserDevices, and the end of the user's log; from format level 20
-	Announced         byte = 56 // the app's first message to all users; from format level 22
+	Announced         byte = 57 // the app's first message to all users; from format level 22
 
 	// The binary formats of 3, 9 and 5.
 	Ask           byte = 20
