@@ -15,7 +15,7 @@ import (
 // goroutine; queries, Record and Settle by any.
 //
 // The rows that Apply writes are gathered in memory and go to the store when
-// they are many, or when somebody wants to read: many small batches cost several
+// they are many, or when somebody opens a [View]: many small batches cost several
 // times what one large batch does, in which a row that changed often is written
 // once. Nothing is less durable for it: the store has no log of its own, and
 // after a crash the entries since its last flush are applied again either way.
@@ -148,7 +148,7 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 	c.subjects = subjects(c.txn)
 	c.deferrer, _ = c.subjects.(Deferrer)
 	c.decoder = NewDecoder(c.subjects.New)
-	c.settle = c.settled
+	c.settle, c.peek = c.settled, c.peekGathered
 	if err := c.open(parent); err != nil {
 		return nil, err
 	}

@@ -260,6 +260,26 @@ func (a *arena) next(size int) {
 	a.used++
 }
 
+// arenaEnd is how far an arena is filled.
+type arenaEnd struct{ chunks, lastBytes int }
+
+func (a *arena) end() arenaEnd {
+	if a.used == 0 {
+		return arenaEnd{}
+	}
+	return arenaEnd{a.used, len(a.chunks[a.used-1])}
+}
+
+// truncate drops what was kept after an earlier end.
+func (a *arena) truncate(e arenaEnd) {
+	for ; a.used > e.chunks; a.used-- {
+		a.chunks[a.used-1] = a.chunks[a.used-1][:0]
+	}
+	if a.used > 0 {
+		a.chunks[a.used-1] = a.chunks[a.used-1][:e.lastBytes]
+	}
+}
+
 func (a *arena) clear() {
 	if len(a.chunks) > keptChunks {
 		clear(a.chunks[keptChunks:])

@@ -36,12 +36,7 @@ func memoryOptions(filterBytes int64) Options {
 // commitRows commits what write does as one entry, and then lets the filter load a step.
 func (p *play) commitRows(t *testing.T, write func(*Txn)) {
 	t.Helper()
-	p.index++
-	p.mu.Lock()
-	write(p.txn)
-	p.record.Applied = p.index
-	p.unsettled.Store(true)
-	p.mu.Unlock()
+	p.gather(write)
 	if err := p.Settle(); err != nil {
 		t.Fatal(err)
 	}

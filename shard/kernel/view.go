@@ -42,6 +42,7 @@ type Source struct {
 	start, end []byte
 	recordKey  []byte
 	settle     func() (applied uint64, err error) // hands the store what was applied
+	peek       func(func(Reader)) (bool, error)   // see [Core.peekGathered]; nil: the shard is not open
 	shared     atomic.Pointer[rowMemory]          // of the last commit; nil: the shard is not open
 
 	rowsRead, rowsWritten atomic.Uint64

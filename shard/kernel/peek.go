@@ -1,0 +1,77 @@
+package kernel
+
+import "errors"
+
+// Peek calls read with the rows of the last applied entry, and returns the reader's error.
+//
+// It is for the few rows that a leader reads after each entry. A [View] would have every entry committed to
+// the store by itself, and then search the store for what apply has just written. Peek reads the gathered
+// rows instead, as apply does. Apply waits meanwhile, so read must be brief, and must not call the shard.
+//
+// Values are valid only until read returns. Each scan must stay within one slot and table.
+func (s *Source) Peek(read func(Reader)) error {
+	if s.peek != nil {
+		if done, err := s.peek(read); done {
+			return err
+		}
+	}
+	v, err := s.View()
+	if err != nil {
+		return err
+	}
+	read(v)
+	return v.Close()
+}
+
+// peekGathered reports false if a view has to be used. The store is replaced only while nothing is gathered,
+// and the heirs of a sealed shard write its rows.
+func (c *Core) peekGathered(read func(Reader)) (done bool, _ error) {
+	if !c.unsettled.Load() {
+		return false, nil
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.unsettled.Load() || c.record.Sealed > 0 {
+		return false, nil
+	}
+	b := &c.txn.batch
+	end := b.own.arena.end()
+	read(peeker{c})
+	b.own.arena.truncate(end)
+	err := errors.Join(b.err, b.pause())
+	b.err = nil // a failed query does not stop apply
+	return true, err
+}
+
+// peeker reads a core's batch between two calls of Apply.
+type peeker struct{ c *Core }
+
+func (p peeker) Fail(err error) { p.c.txn.Fail(err) }
+func (p peeker) Failed() error  { return p.c.txn.Failed() }
+func (p peeker) Now() int64     { return p.c.record.Stamp }
+
+func (p peeker) mayRead(key []byte) bool {
+	if !p.c.slots.Contains(KeySlot(key)) {
+		p.Fail(ErrNotHere)
+	}
+	return p.Failed() == nil
+}
+
+func (p peeker) Get(key []byte) []byte {
+	if !p.mayRead(key) {
+		return nil
+	}
+	return p.c.txn.Get(key)
+}
+
+func (p peeker) Scan(lo, hi []byte, f func(key, value []byte) bool) {
+	if p.mayRead(lo) {
+		p.c.txn.Scan(lo, hi, f)
+	}
+}
+
+func (p peeker) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
+	if p.mayRead(lo) {
+		p.c.txn.ScanBack(lo, hi, f)
+	}
+}
