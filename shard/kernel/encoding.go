@@ -98,9 +98,14 @@ func ReadSlot(in *bin.Reader) wire.Slot {
 const maxPacked = 1000
 
 // ReadMany reads the rows of a packed command, at most maxPacked.
-func ReadMany[T any](in *bin.Reader, one func(*bin.Reader) T) []T {
+func ReadMany[T any](in *bin.Reader, one func(*bin.Reader) T) []T { return readManyInto(nil, in, one) }
+
+// readManyInto is ReadMany with memory to overwrite, which may be nil.
+func readManyInto[T any](rows []T, in *bin.Reader, one func(*bin.Reader) T) []T {
 	n := in.Count(maxPacked)
-	rows := make([]T, 0, min(n, 64)) // the count is only a claim as yet
+	if rows = rows[:0]; cap(rows) == 0 {
+		rows = make([]T, 0, min(n, 64)) // the count is only a claim as yet
+	}
 	for i := 0; i < n && in.Err() == nil; i++ {
 		rows = append(rows, one(in))
 	}

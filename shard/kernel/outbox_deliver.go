@@ -1,6 +1,8 @@
 package kernel
 
 import (
+	"slices"
+
 	"github.com/quorate/quorate/wire/bin"
 )
 
@@ -20,15 +22,23 @@ func (c *DeliverOutbox) Subject() Subject {
 }
 
 func (c *DeliverOutbox) Append(b []byte) []byte {
-	b = bin.AppendUvarint(b, uint64(len(c.Rows)))
+	const numbers = 12 // the bytes of a row's lengths and numbers, usually
+	size := 0
+	for i := range c.Rows {
+		r := &c.Rows[i]
+		size += numbers + len(r.App) + len(r.Conversation) + len(r.User) + len(r.Body)
+	}
+	b = bin.AppendUvarint(slices.Grow(b, size), uint64(len(c.Rows)))
 	for i := range c.Rows {
 		b = c.Rows[i].encode(b)
 	}
 	return b
 }
 
+// Decode uses the memory of the rows again.
 func (c *DeliverOutbox) Decode(in *bin.Reader) {
-	*c = DeliverOutbox{Rows: ReadMany(in, readOutboxRow)}
+	clear(c.Rows)
+	c.Rows = readManyInto(c.Rows, in, readOutboxRow)
 }
 
 func (c *DeliverOutbox) apply(t *Txn) Result {

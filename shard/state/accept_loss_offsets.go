@@ -126,7 +126,8 @@ func (t *txn) rowsUnder(slot wire.Slot, table byte) (rows []row) {
 
 // beginOf returns the offset behind which new logs begin under a slot.
 func beginOf(r kernel.Reader, slot wire.Slot) wire.Offset {
-	b := r.Get(kernel.AppendTable(nil, slot, tableBegin))
+	var k keyBuffer
+	b := getRow(r, kernel.AppendTable(k[:0], slot, tableBegin))
 	if b == nil {
 		return 0
 	}

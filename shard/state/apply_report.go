@@ -27,7 +27,10 @@ type report struct {
 	Applied
 
 	sent  []sentMessage
+	more  []MessageMore
 	noted []listEntry
+
+	deliver kernel.DeliverOutbox // is here for its memory, which an idle replica should not keep
 }
 
 // listEntry is an entry of a chat list's feed, with its change.
@@ -60,10 +63,12 @@ func newReport(pool *sync.Pool, index uint64, stamp int64) *report {
 // release ends the report and the messages in it.
 func (r *report) release(pool *sync.Pool) {
 	clear(r.sent)
+	clear(r.more)
 	clear(r.noted)
 	clear(r.Appended)
 	clear(r.Dirty)
-	*r = report{Applied: Applied{Appended: r.Appended[:0], Dirty: r.Dirty[:0]}, sent: r.sent[:0], noted: r.noted[:0]}
+	r.Applied = Applied{Appended: r.Appended[:0], Dirty: r.Dirty[:0]}
+	r.sent, r.more, r.noted = r.sent[:0], r.more[:0], r.noted[:0]
 	pool.Put(r)
 }
 
@@ -80,6 +85,15 @@ func (t *txn) newMessage() *Message {
 		t.sent.message = Message{}
 	}
 	return &t.sent.message
+}
+
+// newMessageMore returns the empty optional part of a message to send, which lives as long as that.
+func (t *txn) newMessageMore() *MessageMore {
+	if t.told == nil {
+		return new(MessageMore)
+	}
+	t.told.more = append(t.told.more, MessageMore{}) // earlier ones stay where they are if this moves
+	return &t.told.more[len(t.told.more)-1]
 }
 
 // Applied is what one entry of the raft log changed that edges and sweepers

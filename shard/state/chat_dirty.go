@@ -49,7 +49,7 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 	if c.marked != t.Index {
 		c.marked = t.Index
 		t.KeyBuf = c.scope.Key(t.KeyBuf[:0], tableDirty)
-		t.Put(t.KeyBuf, encodeRow(&dirtyRow{nonce}))
+		dirtyPool.store(t, t.KeyBuf, &dirtyRow{nonce})
 	}
 	if t.told != nil {
 		t.told.Dirty = append(t.told.Dirty, DirtyChat{DirtyMark{c.scope.App, c.id(), nonce}, users, after, afterSeq})

@@ -24,7 +24,10 @@ const (
 
 func listKey[S ~string](s kernel.Scope, what byte, rest S) []byte {
 	const fixedBytes = 6
-	b := make([]byte, 0, fixedBytes+len(s.App)+len(s.Root)+len(rest))
+	return appendListKey(make([]byte, 0, fixedBytes+len(s.App)+len(s.Root)+len(rest)), s, what, rest)
+}
+
+func appendListKey[S ~string](b []byte, s kernel.Scope, what byte, rest S) []byte {
 	return append(append(s.Key(b, tableLists), what), rest...)
 }
 
@@ -71,14 +74,17 @@ func (c *ChatRow) IsAbsent() bool { return c.Absent && !c.Drafting }
 
 // Place returns the chat's place in the list: the higher text comes first.
 func (c *ChatRow) Place() string {
+	return string(c.appendPlace(make([]byte, 0, placeHead+wire.MaxIDBytes)))
+}
+
+func (c *ChatRow) appendPlace(b []byte) []byte {
 	class := byte(1)
 	if c.IsAbsent() {
 		class = 0
 	} else if c.Pinned {
 		class = 2
 	}
-	b := append(make([]byte, 0, placeHead+wire.MaxIDBytes), class)
-	return string(append(binary.BigEndian.AppendUint64(b, uint64(max(c.Active, c.Drafted))), c.Conversation...))
+	return append(binary.BigEndian.AppendUint64(append(b, class), uint64(max(c.Active, c.Drafted))), c.Conversation...)
 }
 
 // placeHead is how much of a place stands before the conversation.
@@ -151,7 +157,12 @@ func (d *chatList) fields(f *form) {
 
 func loadChatList(r kernel.Reader, s kernel.Scope) (*chatList, bool) {
 	d := &chatList{scope: s}
-	return d, loadRow(r, listKey(s, listHead, ""), d)
+	return d, d.load(r)
+}
+
+func (d *chatList) load(r kernel.Reader) bool {
+	var k keyBuffer
+	return chatListPool.load(r, appendListKey(k[:0], d.scope, listHead, ""), d)
 }
 
 // openChatList returns a user's list, which is made if there is none. The caller closes it.
@@ -185,7 +196,8 @@ func (d *chatList) close(t *txn, changed ...wire.ConversationID) {
 			d.change(t, id, func(c *ChatRow) { c.Edited = d.Changes })
 		}
 	}
-	t.Put(listKey(d.scope, listHead, ""), encodeRow(d))
+	var k keyBuffer
+	chatListPool.store(t, appendListKey(k[:0], d.scope, listHead, ""), d)
 }
 
 // filledAtOnce is how many memberships get their chats in one command.
@@ -214,8 +226,9 @@ func (d *chatList) fill(t *txn) {
 }
 
 func loadChat(r kernel.Reader, s kernel.Scope, id wire.ConversationID) ChatRow {
+	var k keyBuffer
 	c := ChatRow{Conversation: id}
-	loadRow(r, listKey(s, listChat, id), &c)
+	chatPool.load(r, appendListKey(k[:0], s, listChat, id), &c)
 	return c
 }
 
@@ -226,11 +239,19 @@ func (d *chatList) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 }
 
 func (d *chatList) changeLoaded(t *txn, c *ChatRow, how func(*ChatRow)) {
-	id, was, wasWarm := c.Conversation, d.count(c, false), c.warm()
-	if how(c); c.warm() != wasWarm {
+	old := *c
+	how(c)
+	d.replace(t, &old, c)
+}
+
+// replace writes a chat in place of its old row.
+func (d *chatList) replace(t *txn, old, c *ChatRow) {
+	var oldKey, k keyBuffer
+	id, was := old.Conversation, d.count(oldKey[:0], old, false)
+	if c.warm() != old.warm() {
 		d.setWarm(t, id, c.warm())
 	}
-	if now := d.count(c, true); !slices.Equal(was, now) {
+	if now := d.count(k[:0], c, true); !slices.Equal(was, now) {
 		if was != nil {
 			t.Delete(was)
 		}
@@ -238,10 +259,10 @@ func (d *chatList) changeLoaded(t *txn, c *ChatRow, how func(*ChatRow)) {
 			t.Put(now, marker())
 		}
 	}
-	if key := listKey(d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.stray() {
+	if key := appendListKey(k[:0], d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.stray() {
 		t.Delete(key) // else ids that a client makes up would fill the disk
 	} else {
-		t.Put(key, encodeRow(c))
+		chatPool.store(t, key, c)
 	}
 }
 
@@ -272,8 +293,8 @@ func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 	return ids
 }
 
-// count counts a chat in or out, and returns its key in the order; nil: none.
-func (d *chatList) count(c *ChatRow, in bool) []byte {
+// count counts a chat in or out, and appends its key in the order to b; nil: it has none.
+func (d *chatList) count(b []byte, c *ChatRow, in bool) []byte {
 	step := uint64(1)
 	if !in {
 		step = -step
@@ -281,7 +302,7 @@ func (d *chatList) count(c *ChatRow, in bool) []byte {
 	switch {
 	case c.Settled():
 		d.Totals.Add(Standing{Unread: step * c.Unread, Quiet: c.Quiet, Archived: c.Archived, Nested: NestedUnread{Threads: step * c.Nested.Threads, Topics: step * c.Nested.Topics}})
-		return listKey(d.scope, listOrder, c.Place())
+		return c.appendPlace(appendListKey(b, d.scope, listOrder, ""))
 	case c.stray():
 		d.Strays += uint32(step)
 	}

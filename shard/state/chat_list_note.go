@@ -45,12 +45,17 @@ func (c *ListChange) fields(f *form) {
 func takeChat(t *txn, o *kernel.OutboxRow) bool {
 	var n chatNote
 	s := userScope(o.App, o.User)
-	if decodeRow(o.Body, &n) != nil {
+	if chatNotePool.decode(o.Body, &n) != nil {
 		return false
 	}
 	if n.Revision != 0 {
 		return n.takeRevision(t, s, o)
 	}
+	return n.takeVersion(t, s, o)
+}
+
+// takeVersion stores a note from before format level 17.
+func (n *chatNote) takeVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	if had := loadChat(t, s, o.Conversation); o.Version <= had.Version || had.Revision != 0 {
 		return false
 	}
@@ -64,8 +69,8 @@ func takeChat(t *txn, o *kernel.OutboxRow) bool {
 }
 
 func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
-	d, ok := loadChatList(t, s)
-	if !ok {
+	d := &chatList{scope: s}
+	if !d.load(t) {
 		// A note that was never in an outbox may follow the erasure of its user or app. If it has only
 		// overtaken the membership, the chat counts as warm, and its first reader asks for another note.
 		if o.Version == 0 && t.Get(s.Name(nil, tableMembership, string(o.Conversation))) == nil {
@@ -73,16 +78,16 @@ func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) boo
 		}
 		d = openChatList(t, s)
 	}
-	c := loadChat(t, s, o.Conversation)
-	if n.Revision <= c.Revision {
+	old := loadChat(t, s, o.Conversation)
+	if n.Revision <= old.Revision {
 		return false
 	}
 	d.track(t)
+	c := old
 	added := d.advanceInbox(t, &c, n.Offset)
-	d.changeLoaded(t, &c, func(c *ChatRow) {
-		c.Revision, c.Noted = n.Revision, nextChange(t, d.Changes)
-		n.copyTo(t, c, o.On)
-	})
+	c.Revision, c.Noted = n.Revision, nextChange(t, d.Changes)
+	n.copyTo(t, &c, o.On)
+	d.replace(t, &old, &c)
 	change := ListChange{Standing: c.Standing, Cold: c.Cold, Revision: c.Revision, Offset: c.Offset, Totals: d.Totals, Inbox: d.Inbox, Added: added}
 	notifyFeed(t, s, FeedChats, &d.Changes, t.newListEntry(o.Conversation, change))
 	d.close(t)

@@ -38,41 +38,52 @@ func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
 func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) Standing {
 	more := m.more()
 	s := Standing{Active: m.Joined, Unread: unreadOf(r, c, m, read), Quiet: m.Quiet, Absent: more.Dismissed, Archived: more.Archived}
-	looked := 0
-	listedBack(r, c, m, m.JoinedSeq, func(one *Message) bool {
-		if looked++; one == nil {
-			return looked < activeLook
-		}
+	if one := lastListed(r, c, m, m.JoinedSeq, listedSearch{limit: activeLook}); one != nil {
 		s.Active, s.Absent = max(s.Active, one.Arrived()), s.Absent && one.Seq <= more.ClearedSeq
-		return false
-	})
+	}
 	if s.Absent = s.Absent && s.Unread == 0; c.head.nested != 0 {
 		s.addNested(&recipient{r, c, *m})
 	}
 	return s
 }
 
-// listedBack calls f with the messages after one, the newest first: with nil for those that
-// cannot be the last one of the member's chat.
-func listedBack(r kernel.Reader, c *conversation, m *Member, after wire.Seq, f func(*Message) bool) {
+// listedSearch is a search for the last message of a member's chat.
+type listedSearch struct {
+	limit  int               // of the messages that it looks at
+	shown  bool              // it skips those that have disappeared
+	hidden map[wire.Seq]bool // and these
+
+	user  wire.UserID
+	found *Message
+}
+
+// visit looks at the next older message, and reports whether the search goes on.
+func (s *listedSearch) visit(one *Message) bool {
+	listed := one.asRecalled().visibleTo(s.user) && !one.Is(TraitUnlisted) // a chat keeps its position when messages disappear
+	if listed && (!s.shown || !one.Deleted) && !s.hidden[one.Seq] {
+		s.found = one
+	}
+	s.limit--
+	return s.found == nil && s.limit > 0
+}
+
+// lastListed returns the newest message after one that a search finds, or nil.
+func lastListed(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s listedSearch) *Message {
 	last := c.head.seq
 	if more := m.more(); more.Ignores {
 		last = more.IgnoredSeq
 	}
 	if after >= last {
-		return
+		return nil
 	}
-	visit := func(one *Message) bool {
-		if !one.asRecalled().visibleTo(m.User) || one.Is(TraitUnlisted) { // a chat keeps its position when messages disappear
-			return f(nil)
-		}
-		return f(one)
-	}
+	s.user = m.User
 	// Nearly always the newest is enough, and a point read costs a fraction of a scan.
-	if newest := loadMessage(r, c.scope, last); newest != nil && !visit(newest) || after+1 == last {
-		return
+	if newest := loadMessage(r, c.scope, last); newest != nil && !s.visit(newest) || after+1 == last {
+		return s.found
 	}
-	scanMessagesBack(r, c, SeqRange{after + 1, last - 1}, visit)
+	rest := s // only this copy escapes
+	scanMessagesBack(r, c, SeqRange{after + 1, last - 1}, rest.visit)
+	return rest.found
 }
 
 func scanMessagesBack(r kernel.Reader, c *conversation, within SeqRange, visit func(*Message) bool) {
@@ -241,14 +252,8 @@ func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 		_, other := b.sides(m.User)
 		g.Peer = other.User
 	}
-	hidden, looked := loadHidden(v, c.scope, m, c.head.floorSeq), 0
-	listedBack(v, c, m, m.after(p), func(one *Message) bool {
-		if one != nil && !one.Deleted && !hidden[one.Seq] {
-			g.Last = one.Preview()
-		}
-		looked++
-		return g.Last == nil && looked < lastLook
-	})
+	hidden := loadHidden(v, c.scope, m, c.head.floorSeq)
+	g.Last = lastListed(v, c, m, m.after(p), listedSearch{limit: lastLook, shown: true, hidden: hidden}).Preview()
 	if g.Unread > 0 {
 		g.Mentions = unreadMentions(v, c, m.User, max(g.Read, c.head.floorSeq), hidden)
 	}
@@ -256,9 +261,10 @@ func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 
 // unreadMentions returns the first messages after one that mention a user.
 func unreadMentions(r kernel.Reader, c *conversation, user wire.UserID, after wire.Seq, hidden map[wire.Seq]bool) (found []Mention) {
-	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(nil, tableMention), user), c.scope.Key(nil, tableMentionAll)} {
+	var named, all keyBuffer
+	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(named[:0], tableMention), user), c.scope.Key(all[:0], tableMentionAll)} {
 		n := 0
-		r.Scan(appendSeq(prefix, after+1), kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+		scanFrom(r, prefix, uint64(after)+1, func(key, value []byte) bool {
 			row, err := decodeMentionRow(value)
 			if seq := wire.Seq(kernel.LastNumber(key)); err == nil && row.From != user && !hidden[seq] {
 				found, n = append(found, Mention{Seq: seq}), n+1

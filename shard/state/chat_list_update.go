@@ -164,7 +164,8 @@ func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 	if IsPair(c.id()) && c.head.members == 2 {
 		b := loadBond(r, c.scope)
 		one, other := b.Sides[0].User, b.Sides[1].User
-		if one < other && r.Get(c.scope.Name(nil, tableMember, string(one))) != nil && r.Get(c.scope.Name(nil, tableMember, string(other))) != nil {
+		var k keyBuffer
+		if one < other && getRow(r, c.scope.Name(k[:0], tableMember, string(one))) != nil && getRow(r, c.scope.Name(k[:0], tableMember, string(other))) != nil {
 			return []wire.UserID{one, other}
 		}
 	}

@@ -21,19 +21,23 @@ const peerVersion, nestedPeerVersion = 1, 2
 
 // AppendPeerValue appends | version, 1 | fields |.
 func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
-	f := form{out: append(b, peerVersion), extended: true, nested: v.hasNested()}
+	f := newRowForm()
+	defer f.release()
+	f.out, f.extended, f.nested = append(b, peerVersion), true, v.hasNested()
 	if f.nested {
 		f.out[len(b)] = nestedPeerVersion
 	}
-	v.fields(&f)
+	v.fields(&f.form)
 	return f.out
 }
 
 // DecodePeerValue reads what AppendPeerValue wrote. The result shares nothing with b.
 func DecodePeerValue[T PeerValue](b []byte, v T) error {
-	f := form{in: bin.NewReader(b), extended: true}
+	f := newRowForm()
+	defer f.release()
+	f.reader, f.in, f.extended = *bin.NewReader(b), &f.reader, true
 	f.nested = kernel.ReadVersion(f.in, nestedPeerVersion) == nestedPeerVersion
-	v.fields(&f)
+	v.fields(&f.form)
 	if err := f.in.Close(); err != nil {
 		return fmt.Errorf("decode a %T: %w", v, err)
 	}
@@ -70,7 +74,7 @@ func (u *ChatUpdate) fields(f *form) {
 	}
 	hasLast := p.Last != nil
 	repeated := hasLast && newest != nil && p.Last.Seq == newest.Seq
-	switch f.of(&hasLast, &repeated); {
+	switch hasLast, repeated = f.flag(hasLast), f.flag(repeated); {
 	case hasLast && !repeated:
 		f.message(p.Conversation, &p.Last)
 	case repeated && f.in != nil:

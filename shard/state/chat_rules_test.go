@@ -163,7 +163,7 @@ func TestAllApproversAreTold(t *testing.T) {
 }
 
 func TestCursorStopsBeforeDroppedMessages(t *testing.T) {
-	atBothLevels(t, "3 3 4", "1 1 4", func(w *world) string {
+	scenario := func(w *world) string {
 		id := w.done("ann", &OpenPair{User: "ann", Other: "bob"}).Conversation
 		read := func() Cursor {
 			w.done("ann", &MoveCursors{Moves: []CursorMove{{Conversation: id, User: "ann", Read: 99, Delivered: 99}}})
@@ -179,7 +179,13 @@ func TestCursorStopsBeforeDroppedMessages(t *testing.T) {
 		w.done("ann", &Relate{User: "ann", Other: "bob", Deed: DeedUnblock})
 		w.sayIn(id, "bob")
 		return fmt.Sprint(blocked.Read, blocked.Delivered, read().Read)
-	})
+	}
+	atBothLevels(t, "3 3 4", "1 1 4", scenario)
+	w := newWorld(t, 1)
+	w.level = journalLevel
+	if got := scenario(w); got != "1 1 4" {
+		t.Errorf("with a journal: got %s, want 1 1 4", got)
+	}
 }
 
 func TestBanHoldsInRoomsWithoutAPolicy(t *testing.T) {

@@ -38,12 +38,20 @@ var _ = []nestable{(*ChatRow)(nil), (*Totals)(nil), (*chatList)(nil), (*chatNote
 type formed interface{ fields(f *form) }
 
 func appendForm(b []byte, v formed) []byte {
-	f := form{out: b}
-	v.fields(&f)
+	f := newRowForm()
+	defer f.release()
+	f.out = b
+	v.fields(&f.form)
 	return f.out
 }
 
-func readForm(in *bin.Reader, v formed) { v.fields(&form{in: in}) }
+func readForm(in *bin.Reader, v formed) {
+	f := newRowForm()
+	defer f.release()
+	f.reader, f.in = *in, &f.reader
+	v.fields(&f.form)
+	*in = f.reader
+}
 
 // rowForm is a form with its reader. It escapes through [formed], and a message takes dozens, so they are reused.
 type rowForm struct {
@@ -64,14 +72,18 @@ func (f *rowForm) release() {
 // encodeRow returns | version, 1 | fields |.
 func encodeRow(v formed) []byte {
 	const usualBytes = 64
+	return appendRow(make([]byte, 0, usualBytes), v)
+}
+
+func appendRow(b []byte, v formed) []byte {
 	f := newRowForm()
 	defer f.release()
-	f.out = append(make([]byte, 0, usualBytes), 1)
+	f.out = append(b, 1)
 	if e, ok := v.(extendable); ok && e.isExtended() {
-		f.out[0], f.extended = 2, true
+		f.out[len(b)], f.extended = 2, true
 	}
 	if n, ok := v.(nestable); ok && n.hasNested() {
-		f.out[0], f.extended, f.nested = 3, true, true
+		f.out[len(b)], f.extended, f.nested = 3, true, true
 	}
 	v.fields(&f.form)
 	return f.out
@@ -108,7 +120,7 @@ func readRow(r kernel.Reader, b []byte, v formed) bool {
 
 // loadRow reads a row, and tells whether there is one.
 func loadRow(r kernel.Reader, key []byte, v formed) bool {
-	b := r.Get(key)
+	b := getRow(r, key)
 	return b != nil && readRow(r, b, v)
 }
 
@@ -218,10 +230,18 @@ func (f *form) hasTail(set bool) bool {
 	return set
 }
 
+// flag writes a boolean that is no field and returns it, or reads one.
+func (f *form) flag(set bool) bool {
+	if f.in != nil {
+		return f.in.Bool()
+	}
+	f.out = bin.AppendBool(f.out, set)
+	return set
+}
+
 // maybe is | whether it is there, 1 | it |.
 func maybe[T any](f *form, v **T) {
-	there := *v != nil
-	if f.of(&there); !there {
+	if !f.flag(*v != nil) {
 		return
 	}
 	if f.in != nil {

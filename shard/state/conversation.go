@@ -324,12 +324,8 @@ func readProperties(in *bin.Reader) []Property {
 
 // loadConversation reads a conversation, gone or not; nil when there was none.
 func loadConversation(r kernel.Reader, s kernel.Scope) *conversation {
-	return loadConversationAt(r, s, s.Key(nil, tableHead))
-}
-
-// loadConversationAt is loadConversation with the head's key, which it overwrites.
-func loadConversationAt(r kernel.Reader, s kernel.Scope, key []byte) *conversation {
-	b := r.Get(key)
+	var k keyBuffer
+	b := getRow(r, s.Key(k[:0], tableHead))
 	if b == nil {
 		return nil
 	}
@@ -339,7 +335,7 @@ func loadConversationAt(r kernel.Reader, s kernel.Scope, key []byte) *conversati
 		r.Fail(err)
 		return nil
 	}
-	if b = r.Get(s.Key(key[:0], tableInfo)); b == nil {
+	if b = getRow(r, s.Key(k[:0], tableInfo)); b == nil {
 		return c // a tombstone
 	}
 	if c.info, err = decodeInfo(b); err != nil {
@@ -359,7 +355,7 @@ func (t *txn) conversation(s kernel.Scope) *conversation {
 	if c := t.conversations.Get(t.KeyBuf); c != nil {
 		return c
 	}
-	c := loadConversationAt(t, s, t.KeyBuf)
+	c := loadConversation(t, s)
 	if c != nil {
 		t.conversations.Put(s.Key(t.KeyBuf[:0], tableHead), c)
 	}

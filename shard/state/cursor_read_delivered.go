@@ -209,7 +209,8 @@ func clampTime(at, stamp int64) int64 {
 // loadCursor reads a member's cursors. They are before the first message until
 // they are moved.
 func loadCursor(r kernel.Reader, s kernel.Scope, user wire.UserID) cursorRow {
-	b := r.Get(s.Name(nil, tableCursor, string(user)))
+	var k keyBuffer
+	b := getRow(r, s.Name(k[:0], tableCursor, string(user)))
 	if b == nil {
 		return cursorRow{}
 	}

@@ -54,7 +54,7 @@ const maxDroppedLook = 1000
 func (c *conversation) beforeDropped(t *txn, user wire.UserID, from, to wire.Seq) wire.Seq {
 	seq := min(to, c.head.seq)
 	for range maxDroppedLook {
-		if seq <= from {
+		if seq <= from || c.head.journal.has(seq) { // a dropped message is targeted
 			return seq
 		}
 		if m := loadMessage(t, c.scope, seq); m == nil || !m.Is(TraitDropped) || m.From == user {

@@ -89,8 +89,13 @@ type command interface {
 
 // New implements [kernel.Subjects].
 func (s *subjects) New(k kernel.Kind) kernel.Command {
-	if k == kindSendMessage {
+	switch k {
+	case kindSendMessage:
 		return &s.send
+	case kernel.KindDeliverOutbox:
+		if s.told != nil {
+			return &s.told.deliver
+		}
 	}
 	return newCommand(k)
 }

@@ -50,9 +50,7 @@ func DecodeLogEntry(b []byte, conversation wire.ConversationID) (*Entry, error) 
 		}
 	}
 	if e.Kind == EntryPulse && in.Len() > 0 {
-		rest := *in // so that only this case allocates a reader
-		readForm(&rest, feedData{e})
-		*in = rest
+		readForm(in, feedData{e})
 	}
 	if err := in.Close(); err != nil {
 		return nil, fmt.Errorf("decode log entry %d: %w", offset, err)

@@ -123,8 +123,9 @@ func decodeMember(user wire.UserID, b []byte) (Member, error) {
 
 // loadMember reads a member, and false when the user is none.
 func loadMember(r kernel.Reader, s kernel.Scope, user wire.UserID) (Member, bool) {
+	var k keyBuffer
 	stored := memberScope(s)
-	b := r.Get(stored.Name(nil, tableMember, string(user)))
+	b := getRow(r, stored.Name(k[:0], tableMember, string(user)))
 	if b == nil {
 		return Member{}, false
 	}

@@ -249,7 +249,8 @@ func loadMessage(r kernel.Reader, s kernel.Scope, seq wire.Seq) *Message {
 	if cache, ok := r.(*messageCache); ok {
 		return cache.load(s, seq)
 	}
-	b := r.Get(s.Number(nil, tableMessage, uint64(seq)))
+	var k keyBuffer
+	b := getRow(r, s.Number(k[:0], tableMessage, uint64(seq)))
 	if b == nil {
 		return nil
 	}

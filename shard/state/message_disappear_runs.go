@@ -17,7 +17,8 @@ func disappearedKey(s kernel.Scope, upto wire.Seq) []byte {
 
 // disappearedRuns returns up to limit runs that end at or after a message.
 func disappearedRuns(r kernel.Reader, s kernel.Scope, seq wire.Seq, limit int) (all []SeqRange) {
-	r.Scan(disappearedKey(s, seq), kernel.PrefixEnd(s.Key(nil, tableDisappeared)), func(_, value []byte) bool {
+	var k keyBuffer
+	scanFrom(r, s.Key(k[:0], tableDisappeared), uint64(seq), func(_, value []byte) bool {
 		var one SeqRange
 		if !readRow(r, value, &one) {
 			return false

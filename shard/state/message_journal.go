@@ -175,6 +175,17 @@ func (j journal) countAfter(user wire.UserID, p wire.Seq) (n int64, ok bool) {
 	return n, len(j) > 0
 }
 
+// has reports whether a message has a record. Such a message is for all members.
+func (j journal) has(seq wire.Seq) bool {
+	r := j.reader()
+	for r.next() {
+		if r.seq == seq {
+			return true
+		}
+	}
+	return false
+}
+
 // exceptions returns how many of the messages in (after, upto] are a user's exceptions.
 func (j journal) exceptions(user wire.UserID, after, upto wire.Seq) (n int64) {
 	r := j.reader()

@@ -147,7 +147,8 @@ func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID, sche
 	if c.More == nil && p.Charter == nil && sender.Nickname == "" {
 		return nil, kernel.Result{}
 	}
-	more, rules := &MessageMore{Nickname: sender.Nickname, Role: sender.Role}, PairRules(0)
+	more, rules := t.newMessageMore(), PairRules(0)
+	more.Nickname, more.Role = sender.Nickname, sender.Role
 	if c.More != nil {
 		more.Carried, rules = c.More.Carried, c.More.Rules
 	}

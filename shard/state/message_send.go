@@ -113,10 +113,8 @@ func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 		c.Push = in.Bytes()
 	}
 	if in.Len() > 0 {
-		rest := *in // else every send's reader would lie on the heap
 		c.More = new(SendMore)
-		readForm(&rest, c.More)
-		*in = rest
+		readForm(in, c.More)
 	}
 	c.Files = readFileIDs(in)
 }

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"cmp"
+
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -40,23 +42,81 @@ func (n *MemberNote) Row(app wire.AppID, id wire.ConversationID) kernel.OutboxRo
 // Updates passes the members' updates for each dirty chat to emit, which must not keep the list. There are
 // none if the conversation is gone or has grown. One that is still being restored is skipped.
 func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) error {
+	b := updateBatches.get()
+	defer b.release()
+	if len(dirty) <= maxPeeked/2 {
+		err := s.Peek(func(r kernel.Reader) { dirty = b.addFew(r, dirty) })
+		if b.flush(emit); err != nil || len(dirty) == 0 {
+			return err
+		}
+	}
 	v, err := s.View()
 	if err != nil {
 		return err
 	}
-	r := &messageCache{Reader: v}
-	var updates []ChatUpdate
+	b.cache = messageCache{Reader: v}
+	for i := range dirty {
+		b.add(loadConversation(v, conversationScope(dirty[i].App, dirty[i].Conversation)), &dirty[i])
+		b.flush(emit)
+	}
+	return v.Close()
+}
+
+// maxPeeked is for how many members [kernel.Source.Peek] may hold up apply. More are worth a view.
+const maxPeeked = 64
+
+// updateBatch holds updates until they are emitted, which must not happen while apply waits.
+type updateBatch struct {
+	cache   messageCache
+	chats   []updatedChat
+	updates []ChatUpdate
+}
+
+type updatedChat struct {
+	DirtyMark
+	from, to int // among the updates
+}
+
+//nolint:gochecknoglobals // a pool of empty batches
+var updateBatches pool[updateBatch]
+
+// addFew adds chats until one would take too long, and returns those that are left.
+func (b *updateBatch) addFew(r kernel.Reader, dirty []DirtyChat) []DirtyChat {
+	b.cache = messageCache{Reader: r}
 	for i := range dirty {
 		d := &dirty[i]
 		c := loadConversation(r, conversationScope(d.App, d.Conversation))
-		if updates = updates[:0]; c.live(v.Now()) == kernel.None && c.head.isPushed() {
-			updates = c.appendUpdates(updates, r, d)
+		if c != nil && (c.head.nested != 0 || len(b.updates)+cmp.Or(len(d.Users), int(c.head.members)) > maxPeeked) {
+			return dirty[i:]
 		}
-		if c != nil && v.Failed() == nil {
-			emit(d.DirtyMark, updates)
-		}
+		b.add(c, d)
 	}
-	return v.Close()
+	return nil
+}
+
+// add takes a dirty chat's conversation, which may be nil.
+func (b *updateBatch) add(c *conversation, d *DirtyChat) {
+	r, from := &b.cache, len(b.updates)
+	if c.live(r.Now()) == kernel.None && c.head.isPushed() {
+		b.updates = c.appendUpdates(b.updates, r, d)
+	}
+	if c != nil && r.Failed() == nil {
+		b.chats = append(b.chats, updatedChat{d.DirtyMark, from, len(b.updates)})
+	}
+}
+
+func (b *updateBatch) flush(emit func(DirtyMark, []ChatUpdate)) {
+	for _, c := range b.chats {
+		emit(c.DirtyMark, b.updates[c.from:c.to])
+	}
+	clear(b.chats)
+	clear(b.updates)
+	b.chats, b.updates = b.chats[:0], b.updates[:0]
+}
+
+func (b *updateBatch) release() {
+	b.cache = messageCache{}
+	updateBatches.free.Put(b)
 }
 
 func (c *conversation) appendUpdates(updates []ChatUpdate, r kernel.Reader, d *DirtyChat) []ChatUpdate {
@@ -124,17 +184,29 @@ type StoredChat struct {
 
 // Stored reads chats of the shard's users.
 func (s Chats) Stored(refs []ChatRef) ([]StoredChat, error) {
+	all := make([]StoredChat, len(refs))
+	read := func(r kernel.Reader) {
+		for i := range refs {
+			all[i] = loadStoredChat(r, &refs[i])
+		}
+	}
+	if len(refs) <= maxPeeked {
+		return all, s.Peek(read)
+	}
 	v, err := s.View()
 	if err != nil {
 		return nil, err
 	}
-	all := make([]StoredChat, len(refs))
-	for i, ref := range refs {
-		d, _ := loadChatList(v, userScope(ref.App, ref.User))
-		all[i] = StoredChat{Row: loadChat(v, d.scope, ref.Conversation), Version: d.version(v), Inbox: d.Inbox}
-		if ref.Peer != "" {
-			all[i].Remark = loadContact(v, d.scope, ref.Peer).Remark
-		}
-	}
+	read(v)
 	return all, v.Close()
+}
+
+func loadStoredChat(r kernel.Reader, ref *ChatRef) StoredChat {
+	d := chatList{scope: userScope(ref.App, ref.User)}
+	d.load(r)
+	c := StoredChat{Row: loadChat(r, d.scope, ref.Conversation), Version: d.version(r), Inbox: d.Inbox}
+	if ref.Peer != "" {
+		c.Remark = loadContact(r, d.scope, ref.Peer).Remark
+	}
+	return c
 }

@@ -195,8 +195,8 @@ func (r recallRow) countedFor(user wire.UserID) bool {
 // counted for the user: R(p).
 func loadRecalled(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq) uint64 {
 	var n uint64
-	lo := s.Number(nil, tableRecalled, uint64(p)+1)
-	r.Scan(lo, kernel.PrefixEnd(s.Key(nil, tableRecalled)), func(_, v []byte) bool {
+	var k keyBuffer
+	scanFrom(r, s.Key(k[:0], tableRecalled), uint64(p)+1, func(_, v []byte) bool {
 		row, err := decodeRecalled(bytes.Clone(v))
 		if err != nil {
 			r.Fail(err)

@@ -23,8 +23,7 @@ type feedData struct{ *Entry }
 
 func (d feedData) fields(f *form) {
 	maybe(f, &d.List)
-	hasFace := d.Face != nil
-	if f.of(&hasFace); hasFace {
+	if f.flag(d.Face != nil) {
 		if f.in != nil {
 			d.Face = new(Face)
 		}

@@ -34,8 +34,9 @@ func (c *Contact) fields(f *form) {
 }
 
 func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
+	var k keyBuffer
 	c := Contact{User: other}
-	loadRow(r, listKey(s, listContact, other), &c)
+	contactPool.load(r, appendListKey(k[:0], s, listContact, other), &c)
 	return c
 }
 

@@ -46,7 +46,8 @@ func (b *bond) fields(f *form) {
 }
 
 func loadBond(r kernel.Reader, s kernel.Scope) (b bond) {
-	loadRow(r, s.Key(nil, tableBond), &b)
+	var k keyBuffer
+	bondPool.load(r, s.Key(k[:0], tableBond), &b)
 	return b
 }
 

@@ -36,7 +36,7 @@ func (d *chatList) appendToInbox(t *txn, r LogRange) bool {
 	if d.Inbox == 0 {
 		return false
 	}
-	if t.Put(d.inboxKey(d.Inbox), encodeRow(&r)); d.Inbox > maxInboxEntries {
+	if t.Put(d.inboxKey(d.Inbox), encodeRow(new(r))); d.Inbox > maxInboxEntries {
 		t.Delete(d.inboxKey(d.Inbox - maxInboxEntries))
 	}
 	d.Inbox++
