@@ -150,7 +150,7 @@ func (w *chatWatch) cursorKind() byte { return listCursor | byte(w.filter.Archiv
 
 // addTitles adds the names and avatars that the chats' updates lack.
 func (w *chatWatch) addTitles(ctx context.Context, chats []*chat) error {
-	if err := addFaces(ctx, chats, w.peers.faces); err != nil || !slices.ContainsFunc(chats, (*chat).isWithAccount) {
+	if err := w.peers.addFaces(ctx, chats); err != nil || !slices.ContainsFunc(chats, (*chat).isWithAccount) {
 		return err
 	}
 	return w.query(ctx, func(ctx context.Context) error { return addAccounts(ctx, w.Client, chats) })

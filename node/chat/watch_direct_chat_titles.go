@@ -133,6 +133,21 @@ func (p *peerWatch) faces(ctx context.Context, users []wire.UserID) (map[wire.Us
 	})
 }
 
+// addFaces gives direct chats their peers' names and avatars. Usually the node has them all.
+func (p *peerWatch) addFaces(ctx context.Context, chats []*chat) error {
+	for _, one := range chats {
+		if one.preview.Peer == "" {
+			continue
+		}
+		face, ok := p.cache.get(p.key(one.preview.Peer))
+		if !ok {
+			return addFaces(ctx, chats, p.faces)
+		}
+		one.face = face
+	}
+	return nil
+}
+
 // sent takes a chat that the watch has sent.
 func (p *peerWatch) sent(one *chat) error {
 	if user := one.preview.Peer; user != "" {

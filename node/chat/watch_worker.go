@@ -67,6 +67,7 @@ func (w *worker) hasEnded() bool {
 }
 
 func (w *worker) run(ctx context.Context) {
+	tasks.GrowSmallStack()
 	for ctx.Err() == nil {
 		w.mu.Lock()
 		again, ended := w.again || w.failed, w.ended

@@ -129,7 +129,7 @@ func (x *Index) Applied(a state.Applied) {
 	}
 	x.changes.Lock()
 	defer x.changes.Unlock()
-	x.rows.changed(&a, x.note)
+	x.rows.changed(new(a), x.note) // &a would move it to the heap in every call
 }
 
 // note notes a change. The caller holds the lock.

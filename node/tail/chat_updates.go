@@ -1,7 +1,9 @@
 package tail
 
 import (
+	"encoding/binary"
 	"errors"
+	"slices"
 
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire/bin"
@@ -51,9 +53,14 @@ func (h *Hub) SendChatUpdates(updates []EncodedChatUpdate) {
 }
 
 func appendChatUpdate(b []byte, u *EncodedChatUpdate) []byte {
-	const usualBytes = 160
 	b = bin.AppendString(appendLog(append(b, recordChat), u.Log), u.Update)
-	return bin.AppendString(b, state.AppendPeerValue(make([]byte, 0, usualBytes), u.Stored))
+	return prefixLength(state.AppendPeerValue(b, u.Stored), len(b))
+}
+
+// prefixLength turns the bytes from a position on into a string, as [bin.AppendString] writes it.
+func prefixLength(b []byte, from int) []byte {
+	var length [binary.MaxVarintLen64]byte
+	return slices.Insert(b, from, bin.AppendUvarint(length[:0], uint64(len(b)-from))...)
 }
 
 func readChatUpdate(r *bin.Reader, to receiver) {

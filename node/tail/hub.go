@@ -136,7 +136,7 @@ func (h *Hub) Applied(a state.Applied) {
 			next++
 		}
 		if feeds := h.feedsLocked(log); len(feeds) > 0 {
-			tellAppended(feeds, log, a.Appended[first:next])
+			h.tellAppendedLocked(feeds, log, a.Appended[first:next])
 		}
 		first = next
 	}
@@ -172,22 +172,27 @@ func (h *Hub) markOf(user wire.UserID) uint32 { return uint32(maphash.String(h.s
 // client, with what the translation adds.
 const maxPushBytes = 64 << 10
 
-// tellAppended encodes a run of one log's entries once, in as many pushes as
+// tellAppendedLocked encodes a run of one log's entries once, in as many pushes as
 // their size wants, and queues them for each edge.
-func tellAppended(feeds []*feed, log state.LogKey, run []state.Appended) {
-	var entries []encodedEntry
-	size, after := 0, run[0].Offset-1
+func (h *Hub) tellAppendedLocked(feeds []*feed, log state.LogKey, run []state.Appended) {
+	entries, b := make([]encodedEntry, 0, 1), h.mu.scratch[:0] // b has the entries, and then their record
+	after := run[0].Offset - 1
 	for i := range run {
-		entry := state.EncodeLogEntry(nil, log.Conversation, run[i].Entry)
-		entries = append(entries, encodedEntry{run[i].Origin, entry})
-		if size += len(entry); size < maxPushBytes && i < len(run)-1 {
+		begin := len(b)
+		b = state.EncodeLogEntry(b, log.Conversation, run[i].Entry)
+		entries = append(entries, encodedEntry{run[i].Origin, b[begin:]})
+		if len(b) < maxPushBytes && i < len(run)-1 {
 			continue
 		}
-		record := appendPush(nil, log, after, entries)
+		begin = len(b)
+		b = appendPush(b, log, after, entries)
 		for _, f := range feeds {
-			f.add(record)
+			f.add(b[begin:])
 		}
-		entries, size, after = entries[:0], 0, run[i].Offset
+		entries, b, after = entries[:0], b[:0], run[i].Offset
+	}
+	if cap(b) <= maxIdleBytes {
+		h.mu.scratch = b
 	}
 }
 

@@ -3,7 +3,6 @@ package fanout
 import (
 	"context"
 	"log/slog"
-	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/node/internal/peer"
@@ -116,20 +115,13 @@ func (s *Service) send(records []record) { s.route(records, false) }
 
 // route takes records to the leaders of their users' slots. A node that is no longer the leader forwards them, once.
 func (s *Service) route(records []record, received bool) {
-	type delivery struct {
-		shard   wire.ShardID
-		records []record
-	}
-	var local []delivery
+	local := newDeliveries()
+	defer local.release()
 	var idle []*queue
 	for _, r := range records {
 		switch shard, node, ok := s.cluster.Leader(r.slot()); {
 		case ok && node == s.self:
-			at := slices.IndexFunc(local, func(d delivery) bool { return d.shard == shard })
-			if at < 0 {
-				at, local = len(local), append(local, delivery{shard: shard})
-			}
-			local[at].records = append(local[at].records, r)
+			local.add(shard, &r)
 		case ok && !r.forwarded:
 			r.forwarded = received
 			idle = s.enqueue(idle, node, &r)
@@ -138,9 +130,9 @@ func (s *Service) route(records []record, received bool) {
 	for _, q := range idle {
 		s.flush(q)
 	}
-	for _, d := range local {
-		if sh := s.cluster.Local(d.shard); sh != nil {
-			s.logLoss(sh.deliver(d.records))
+	for i := range local.all {
+		if sh := s.cluster.Local(local.all[i].shard); sh != nil {
+			s.logLoss(sh.deliver(&local.all[i]))
 		}
 	}
 }

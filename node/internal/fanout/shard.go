@@ -106,31 +106,29 @@ func (s *Shard) Backlog() int {
 }
 
 // deliver passes updates for the shard's users to their sessions.
-func (s *Shard) deliver(records []record) error {
+func (s *Shard) deliver(d *delivery) error {
 	t := s.currentTerm()
 	if t == nil {
 		return nil // the next leader asks for them
 	}
-	t.recent.add(records) // first, so that a new watch either gets an update or reads its chat
-	var refs []state.ChatRef
-	var updates []tail.EncodedChatUpdate
+	t.recent.add(d.records) // first, so that a new watch either gets an update or reads its chat
 	keeps := s.hub.KeepsChatUpdates()
-	for i := range records {
-		r := &records[i]
+	for i := range d.records {
+		r := &d.records[i]
 		if log := (state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}); keeps || s.hub.HasSubscribers(log) {
-			refs, updates = append(refs, r.ChatRef), append(updates, tail.EncodedChatUpdate{Log: log, Update: r.update})
+			d.refs, d.updates = append(d.refs, r.ChatRef), append(d.updates, tail.EncodedChatUpdate{Log: log, Update: r.update})
 		}
 	}
-	if len(refs) == 0 {
+	if len(d.refs) == 0 {
 		return nil
 	}
-	stored, err := s.chats.Stored(refs)
+	stored, err := s.chats.Stored(d.refs)
 	if err != nil {
 		return err
 	}
-	for i := range updates {
-		updates[i].Stored = &stored[i]
+	for i := range d.updates {
+		d.updates[i].Stored = &stored[i]
 	}
-	s.hub.SendChatUpdates(updates)
+	s.hub.SendChatUpdates(d.updates)
 	return nil
 }
