@@ -64,6 +64,7 @@ var layers = map[string]int{
 	"internal/optional":               0,
 	"internal/record":                 1,
 	"internal/release":                1,
+	"internal/sessionname": 0,
 	"internal/testsize":               0,
 	"internal/throttle":               1,
 	"internal/tracing":                6,

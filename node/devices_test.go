@@ -192,3 +192,17 @@ func TestSessionEndsWithItsToken(t *testing.T) {
 		s.says("<nil> <nil> <nil> 1", lenient.Err(), byHand.Err(), sourced.Err(), sessions.Load())
 	})
 }
+
+// A node that stops leaves the tags of its sessions held, and the client has no device to be recognised by.
+func TestTaggedClientOutlivesItsNode(t *testing.T) {
+	play(t, func(s *stage) {
+		var sessions atomic.Int32
+		tom := s.user("tom", func(o *client.Options) {
+			o.Tag, o.Handlers.Connected = "mobile", func(wire.NodeID) { sessions.Add(1) }
+		})
+		s.after(time.Second)
+		s.stop(s.nodes[0])
+		s.after(15 * time.Second)
+		s.says("<nil> true", tom.Err(), sessions.Load() > 1)
+	})
+}

@@ -199,3 +199,19 @@ func TestPageLoadsEndNoPushTokens(t *testing.T) {
 		t.Error("an unlisted phone is no longer pushed")
 	}
 }
+
+func TestReconnectTakesTheTagOnlyFromItsOwnClient(t *testing.T) {
+	const first, again, other = "0123456789ab-1", "0123456789ab-2", "ba9876543210-1"
+	for _, c := range []struct {
+		level   uint32
+		session string
+		want    kernel.Refusal
+	}{{22, again, kernel.None}, {22, other, kernel.Conflict}, {21, again, kernel.Conflict}} {
+		w := newDeviceWorld(t)
+		w.level = c.level
+		w.done("ann", &Login{User: "ann", Tag: "mobile", Session: first, Node: "n1"})
+		if got := w.do("ann", &Login{User: "ann", Tag: "mobile", Session: c.session, Node: "n2", Reconnect: true}).Refusal; got != c.want {
+			t.Errorf("session %s at level %d: %v, want %v", c.session, c.level, got, c.want)
+		}
+	}
+}

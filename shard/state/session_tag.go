@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/sessionname"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -58,6 +59,12 @@ func loadTag(r kernel.Reader, s kernel.Scope, tag string) *tagRow {
 	return &row
 }
 
+// continues reports whether the holder of the tag is an earlier session of the same device or, from
+// format level 22, of the same run of a client. A node that stops leaves its sessions' tags held.
+func (c *Login) continues(t *txn, holder *tagRow) bool {
+	return c.Device != "" && holder.Device == c.Device || t.AtLevel(22) && sessionname.SameClient(holder.Session, c.Session)
+}
+
 func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Tag == "" || c.Session == "" {
 		return kernel.Refuse(kernel.Invalid, "a login that takes a tag names the tag and the session")
@@ -74,7 +81,7 @@ func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 	case holder == nil:
 	case holder.Session == c.Session:
 		return kernel.Result{Login: holder.Login, Existed: true}
-	case c.Reconnect && (c.Device == "" || holder.Device != c.Device):
+	case c.Reconnect && !c.continues(t, holder):
 		return kernel.Refuse(kernel.Conflict, "another device holds the tag")
 	}
 	if u.tracksLogins(t) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/sessionname"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
@@ -131,7 +132,7 @@ func (m *Manager) Refresh(s *session.Session) {
 		case s.Tag == "" || user.session == s.Name:
 		case user.session == "":
 			s.Close(transport.CloseOverloaded, errLeaseExpired)
-		case sameClient(user.session, s.Name):
+		case sessionname.SameClient(user.session, s.Name):
 			s.Close(transport.CloseOverloaded, errOwnSignIn)
 		default:
 			s.Close(transport.CloseReplaced, errReplaced)

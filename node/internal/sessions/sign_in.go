@@ -7,6 +7,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/internal/sessionname"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/edgescope"
@@ -34,7 +35,7 @@ func (m *Manager) SignIn(ctx context.Context, hello *pb.Hello) (session.Grant, e
 	if err != nil {
 		return session.Grant{}, err
 	}
-	name := nativeName(hello.GetInstance(), id.Device)
+	name := sessionname.OfClient(newName(), hello.GetInstance(), id.Device)
 	var user userState
 	if id.User != "" { // the app itself has no such state, and leaves nothing behind
 		if user, err = m.signInUser(ctx, &id, hello, name); err != nil {
