@@ -28,6 +28,10 @@ func SignToken(app wire.AppID, user wire.UserID, key string, now time.Time, life
 type TokenDevice struct {
 	Name     string `json:"dev,omitempty"`
 	Platform string `json:"platform,omitempty"`
+
+	// LoginMillis is when the user logged in to your back end, in Unix milliseconds. Keep it in their session.
+	// Once the device is signed out or the user is kicked, all tokens of that login are refused, also new ones.
+	LoginMillis int64 `json:"login_ms,omitempty"`
 }
 
 type deviceClaims struct {

@@ -206,3 +206,45 @@ func TestTaggedClientOutlivesItsNode(t *testing.T) {
 		s.says("<nil> true", tom.Err(), sessions.Load() > 1)
 	})
 }
+
+// The back end signs a fresh token whenever it is asked, as for a cookie that has survived the sign-out.
+func TestEndedLoginStaysEnded(t *testing.T) {
+	play(t, func(s *stage) {
+		logIn := func(device string, ahead time.Duration) func(*client.Options) {
+			login := client.TokenDevice{Name: device, LoginMillis: time.Now().Add(ahead).UnixMilli()}
+			return func(o *client.Options) {
+				o.Key, o.TokenFunc = "", func(context.Context) (string, error) {
+					return client.SignDeviceToken(testApp, "tom", login, testKey, time.Now(), time.Hour)
+				}
+			}
+		}
+		reload := func(logins ...func(*client.Options)) []wire.EndReason {
+			s.after(2 * time.Second)
+			return pick(logins, func(login func(*client.Options)) wire.EndReason {
+				q, err := s.tryDial("tom", s.nodes[1], login)
+				if err == nil {
+					s.shut(q)
+				} else {
+					s.refused(err, wire.CodeUnauthenticated)
+				}
+				return client.EndReason(err)
+			})
+		}
+		const in, out, kicked = wire.NotEnded, wire.EndSignedOut, wire.EndKicked
+		desk, phone, early, unused := logIn("desk", 0), logIn("phone", 0), logIn("early", 50*time.Second), logIn("unused", 0)
+		logins := s.user("tom", desk).Logins()
+		s.same(reload(phone, early), []wire.EndReason{in, in})
+		s.ok(logins.SignOut(s.ctx, "phone"))
+		s.ok(logins.SignOut(s.ctx, "early"))
+		s.same(reload(desk, phone, early), []wire.EndReason{in, out, out})
+
+		again := logIn("phone", 0)
+		s.same(reload(again, phone), []wire.EndReason{in, out})
+		s.ok(logins.SignOutOthers(s.ctx, ""))
+		s.same(reload(desk, again, unused), []wire.EndReason{in, out, out})
+
+		s.ok(s.user("").People().Kick(s.ctx, "tom", "", ""))
+		s.same(reload(desk), []wire.EndReason{kicked})
+		s.same(reload(logIn("desk", 0), withDeviceToken(deviceToken("phone", time.Hour))), []wire.EndReason{in, in})
+	})
+}

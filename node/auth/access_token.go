@@ -46,12 +46,13 @@ type Identity struct {
 	Expires     time.Time // when the app's token expires; a session token outlives that
 	Login       int64     // of a session token: the login that it belongs to; 0 in older ones
 	Fingerprint uint64    // of an app's token; 0 for a session token
+	LoggedIn    int64     // of an app's token: when the user logged in to the back end, in milliseconds; 0: it does not say
 }
 
 // Credential returns what decides whether the token is revoked. Tokens carry seconds, so one from
 // the second of a sign-out counts as newer, unless its login or fingerprint is known.
 func (id *Identity) Credential() state.Credential {
-	return state.Credential{Device: id.Device, Login: id.Login, IssuedAt: id.Issued.Unix()*1000 + 999, Token: id.Fingerprint}
+	return state.Credential{Device: id.Device, Login: id.Login, IssuedAt: id.Issued.Unix()*1000 + 999, Token: id.Fingerprint, LoggedIn: id.LoggedIn}
 }
 
 type claims struct {
@@ -65,6 +66,8 @@ type claims struct {
 	Platform  any   `json:"platform,omitempty"` // counts if it is a string: back ends have had claims of that name
 	Login     int64 `json:"lgn,omitempty"`      // of a session
 	AppExpiry int64 `json:"aex,omitempty"`      // of a session: when the app's token expires, in seconds
+
+	LoggedIn *float64 `json:"login_ms,omitempty"` // of an app's token, see [Identity.LoggedIn]
 
 	fingerprint uint64
 }
@@ -89,7 +92,7 @@ func Verify(app wire.AppID, keys Keys, token string, now time.Time) (Identity, e
 		}
 		if way.use == "" {
 			c.Signer, c.Through = cluster.Secret(way.secret).ID(), nil
-			c.Login, c.AppExpiry, c.fingerprint = 0, 0, fingerprint(token)
+			c.Login, c.AppExpiry, c.fingerprint = 0, 0, c.fingerprintOf(token)
 		} else if c.cameThrough(way.by); !keys.Has(c.Signer, c.Through...) {
 			return Identity{}, errWithdrawn
 		}
@@ -101,9 +104,15 @@ func Verify(app wire.AppID, keys Keys, token string, now time.Time) (Identity, e
 	return Identity{}, fmt.Errorf("%w: %w", ErrRefused, causes)
 }
 
-// fingerprint identifies a verified token. It leaves out the signature, which has several valid spellings.
-func fingerprint(token string) uint64 {
-	sum := sha256.Sum256([]byte(token[:strings.LastIndexByte(token, '.')]))
+// fingerprintOf identifies a verified token. It leaves out the signature, which has several valid spellings.
+// All tokens of one login at the back end share a fingerprint, so a sign-out also revokes those that
+// are signed later, even if the back end's clock is ahead.
+func (c *claims) fingerprintOf(token string) uint64 {
+	text := token[:strings.LastIndexByte(token, '.')]
+	if c.LoggedIn != nil {
+		text = fmt.Sprint(c.loggedIn(), " ", c.Device)
+	}
+	sum := sha256.Sum256([]byte(text))
 	return binary.BigEndian.Uint64(sum[:]) | 1
 }
 
@@ -159,12 +168,15 @@ func (c *claims) identity(app wire.AppID, master bool) (Identity, error) {
 	if life := c.ExpiresAt.Sub(c.IssuedAt.Time); life > MaxLife {
 		return Identity{}, fmt.Errorf("%w: valid for %v, expected at most %v", ErrRefused, life, MaxLife)
 	}
+	if flaw := c.loginFlaw(); flaw != "" {
+		return Identity{}, fmt.Errorf("%w: %s", ErrRefused, flaw)
+	}
 	expires := c.ExpiresAt.Time
 	if c.AppExpiry != 0 {
 		expires = time.Unix(c.AppExpiry, 0)
 	}
 	return Identity{
-		Platform: c.platform(), Expires: expires, Login: c.Login, Fingerprint: c.fingerprint,
+		Platform: c.platform(), Expires: expires, Login: c.Login, Fingerprint: c.fingerprint, LoggedIn: c.loggedIn(),
 		App: app, User: wire.UserID(c.Subject), Device: c.Device, Issued: c.IssuedAt.Time, Signer: c.Signer, Through: c.Through,
 	}, nil
 }
@@ -202,6 +214,13 @@ func Issue(id Identity, keys Keys) (string, error) {
 func SameSecret(a, b string) bool {
 	x, y := sha256.Sum256([]byte(a)), sha256.Sum256([]byte(b))
 	return hmac.Equal(x[:], y[:])
+}
+
+func (c *claims) loggedIn() int64 {
+	if c.LoggedIn == nil {
+		return 0
+	}
+	return int64(*c.LoggedIn)
 }
 
 func (c *claims) platform() string {

@@ -20,6 +20,7 @@ var claimTypes = []struct { //nolint:gochecknoglobals // a constant table
 }{
 	{[]string{"sub", "aud", "dev", "jti", "iss"}, "must be a string"},
 	{[]string{"iat", "exp", "nbf"}, "must be a number of seconds since 1970"},
+	{[]string{"login_ms"}, "must be a number of milliseconds since 1970"},
 	{[]string{"use", "key", "via", "lgn", "aex"}, "is reserved: rename it"},
 }
 
@@ -34,7 +35,7 @@ func Explain(app wire.AppID, token string, now time.Time) string {
 	if flaw != "" {
 		return flaw
 	}
-	return cmp.Or(c.audienceFlaw(app), c.timeFlaw(now), c.subjectFlaw(),
+	return cmp.Or(c.audienceFlaw(app), c.timeFlaw(now), c.loginFlaw(), c.subjectFlaw(),
 		"the token is signed with the wrong key, or the app is not known: "+
 			"check the app's id, and sign with the text of a current key, without decoding it")
 }
@@ -104,6 +105,18 @@ func (c *claims) timeFlaw(now time.Time) string {
 		return `the token is from the future: its "iat" is ` + against(c.IssuedAt) + ". Check the signer's clock and time zone"
 	case c.NotBefore != nil && c.NotBefore.After(now.Add(leeway)):
 		return `the token is not valid yet: its "nbf" is ` + against(c.NotBefore)
+	}
+	return ""
+}
+
+// loginFlaw refuses a time of login in the wrong unit. One in the future would outlive every kick.
+func (c *claims) loginFlaw() string {
+	switch {
+	case c.LoggedIn == nil || c.IssuedAt == nil:
+	case *c.LoggedIn < maxSeconds:
+		return `the token's "login_ms" must be milliseconds since 1970, not seconds`
+	case *c.LoggedIn > float64(c.IssuedAt.Add(leeway).UnixMilli()):
+		return `the token's "login_ms" is later than its "iat": set it to the time of the user's login, in milliseconds since 1970`
 	}
 	return ""
 }

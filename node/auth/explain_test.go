@@ -50,6 +50,10 @@ func TestExplain(t *testing.T) {
 		{with("exp", now.Unix()+7*86400), "valid for 168h"},
 		{with("exp", now.Unix()-60), "expired at 2027-01-15T07:59:00Z"},
 		{with("nbf", now.Unix()+61), "not valid yet"},
+		{with("login_ms", "today"), `"login_ms" must be a number`},
+		{with("login_ms", 0), "not seconds"},
+		{with("login_ms", now.Unix()), "not seconds"},
+		{with("login_ms", now.UnixMicro()), `later than its "iat"`},
 		{with("use", "access"), `"use" is reserved`},
 		{with("via", "google"), `"via" is reserved`},
 	} {

@@ -76,7 +76,8 @@ type Devices struct {
 	// ActiveAt is when the user was last counted among a day's active users, in milliseconds.
 	ActiveAt int64 `json:",omitempty"`
 	// Forgotten is the latest end of a login whose device was dropped from All, in milliseconds. An
-	// unlisted device may be that one, so it is not notified with a push token from before that.
+	// unlisted device may be that one, so it is not notified with a push token from before that, nor
+	// signed in by a login at the back end from before that.
 	Forgotten int64 `json:",omitempty"`
 
 	// These are stored in the user's head.

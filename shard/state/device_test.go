@@ -215,3 +215,23 @@ func TestReconnectTakesTheTagOnlyFromItsOwnClient(t *testing.T) {
 		}
 	}
 }
+
+func TestEndedLoginOutlivesItsDevicesRecord(t *testing.T) {
+	w := newDeviceWorld(t)
+	cookie := Credential{Device: "lost", LoggedIn: w.stamp}
+	w.signIn(deviceNamed("lost"))
+	w.stamp++
+	w.done("ann", &SignOutDevice{User: "ann", Device: "lost"})
+	w.stamp += 2 * dayMillis
+	for i := range MaxDevices {
+		w.signIn(deviceNamed(fmt.Sprint(i)))
+		w.done("ann", &SignOutDevice{User: "ann", Device: fmt.Sprint(i)})
+	}
+	d := w.devices()
+	if d.Find("lost") != nil || d.Revokes(cookie) != wire.EndSignedOut {
+		t.Errorf("the device has the record %v, and its login ends with %v", d.Find("lost"), d.Revokes(cookie))
+	}
+	if got := d.Revokes(Credential{Device: "lost", LoggedIn: w.stamp}); got != wire.NotEnded {
+		t.Errorf("a new login ends with %v", got)
+	}
+}

@@ -8,17 +8,22 @@ type Credential struct {
 	Login    int64
 	IssuedAt int64  // of the app's token or signature, in milliseconds
 	Token    uint64 // the fingerprint of the app's token
+	LoggedIn int64  // when the user logged in to the app's back end, in milliseconds
 }
 
 // Revokes returns why a credential no longer signs in, or [wire.NotEnded].
 func (d *Devices) Revokes(c Credential) wire.EndReason {
+	before := func(at, limit int64) bool { return at != 0 && at < limit }
+	own := d.Find(c.Device)
 	switch end := d.lastEnd(c.Device); {
-	case c.Login != 0 && c.Login <= end.At:
+	case before(c.Login, end.At+1):
 		return end.Reason
-	case c.IssuedAt != 0 && c.IssuedAt < end.ValidAfter:
+	case before(c.IssuedAt, end.ValidAfter), before(c.LoggedIn, end.ValidAfter):
 		return end.revokedFor()
+	case own == nil && before(c.LoggedIn, d.Forgotten): // a login at the back end can outlive the record of its end
+		return wire.EndSignedOut
 	}
-	if own := d.Find(c.Device); c.Token == 0 || own != nil && own.SignedIn && own.Token == c.Token {
+	if c.Token == 0 || own != nil && own.SignedIn && own.Token == c.Token {
 		return wire.NotEnded // a token that several devices share stays valid for those that are signed in
 	}
 	for i := range d.All {

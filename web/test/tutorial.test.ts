@@ -310,6 +310,29 @@ describe.runIf(runs)("the tutorial", () => {
     expect(await senders()).toEqual(["ann", ...before]);
   });
 
+  test("a browser that was signed out from another stays so after a reload", async () => {
+    const lost = await createAccount("cat");
+    await lost.getByRole("button", { name: "New chat", exact: true }).waitFor();
+    const devices = async () =>
+      (
+        await post<{ devices?: { name: string }[] }>(cluster, "list_devices", {
+          user: "cat",
+        })
+      ).body.devices ?? [];
+    await expect.poll(devices).toHaveLength(1);
+    await post(cluster, "sign_out", { device: "other", others: true }, "cat");
+    const again = lost.getByRole("button", { name: "Sign in again" });
+    await again.waitFor();
+    await lost.reload();
+    await again.waitFor();
+    expect(await devices()).toEqual([]);
+
+    await again.click();
+    await logIn(lost, "cat", "Sign in");
+    await expect.poll(devices).toHaveLength(1);
+    await lost.context().close();
+  });
+
   test("the page builds without the keys", async () => {
     const built = await reader.type(
       "npx vite build; cat dist/sw.js dist/assets/*.js",

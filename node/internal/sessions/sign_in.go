@@ -153,7 +153,11 @@ func (m *Manager) checkUser(ctx context.Context, id *auth.Identity, resumed int6
 		err = wire.Errorf(wire.CodeForbidden, signInOp, "the app does not let the user sign in")
 	case ended != wire.NotEnded:
 		refusal := loginEnded(ended)
-		if refusal.Op = signInOp; refusal.Code == wire.CodeUnauthenticated {
+		switch refusal.Op = signInOp; {
+		case refusal.Code != wire.CodeUnauthenticated:
+		case id.LoggedIn != 0:
+			refusal.Text += ", and must log in again"
+		default:
 			refusal.Text += " after this token was issued"
 		}
 		err = refusal

@@ -12,6 +12,11 @@ export interface TokenRequest {
   device?: string;
   /** The device's platform. It overrides what the client says. */
   platform?: string;
+  /**
+   * When the user logged in to your server, as from `Date.now()`. Keep it in their session. Once the device
+   * is signed out or the user is kicked, all tokens of that login are refused, also new ones.
+   */
+  loginMillis?: number;
   /** At most a day. Default: an hour. */
   lifeSeconds?: number;
 }
@@ -23,6 +28,7 @@ export async function signToken({
   key,
   device,
   platform,
+  loginMillis,
   lifeSeconds = 3600,
 }: TokenRequest): Promise<string> {
   if (!globalThis.crypto?.subtle)
@@ -39,6 +45,7 @@ export async function signToken({
       jti: randomHex(12),
       dev: device,
       platform,
+      login_ms: loginMillis,
     },
   ]
     .map((part) => base64url(utf8(JSON.stringify(part))))
