@@ -111,6 +111,11 @@ func (p People) SetStatus(ctx context.Context, status string) error {
 	return onlyError(write(ctx, p.link, "", &pb.SetStatus{Status: status}))
 }
 
+// SetStatusOf sets a user's status as the app. It stays until it is replaced, also while they are offline.
+func (p People) SetStatusOf(ctx context.Context, user wire.UserID, status string) error {
+	return onlyError(write(ctx, p.link, "", &pb.SetStatus{User: string(user), Status: status}))
+}
+
 // Pair returns the chat of the user and another. It is the same one for ever.
 func (p People) Pair(ctx context.Context, other wire.UserID) (wire.ConversationID, error) {
 	resp, err := read(ctx, p.link, &pb.OpenPair{User: string(other)})

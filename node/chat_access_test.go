@@ -116,6 +116,7 @@ var accessRows = [][2]string{
 	{"change_label", `{"shelf":"SHELF_FOLDERS","name":"G","create":true}`},
 	{"list_labels", `{}`},
 	{"set_profile", `{"user":"ann","name":"x"}`},
+	{"set_status", `{"user":"ann","status":"x"}`},
 	{"get_people", `{"users":["ann"]}`},
 	{"open_pair", `{"user":"ann"}`},
 	{"add_friend", `{"user":"ann"}`},
@@ -153,7 +154,7 @@ var accessRows = [][2]string{
 //
 // G is a group with the preset "public", and M is a message of its member ann. "stranger" and "blocked"
 // are not members, and ann has blocked the latter. "other app" has the owner's id in another app.
-// "reads" is a success whose response has ann's message, receipts, status, link or invitation. Watches and set_status have
+// "reads" is a success whose response has ann's message, receipts, status, link or invitation. Watches have
 // no row: they concern only the caller, and a watch shows what list_chats and get_people show.
 func TestChatAccess(t *testing.T) {
 	testsize.Large(t)

@@ -2,10 +2,12 @@ package node
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -118,5 +120,40 @@ func TestPrivatePresence_TXG67(t *testing.T) {
 		s.after(10 * time.Second)
 		s.settings(`{"presence":""}`)
 		s.says("true", tom.person("joe").Presence.Seen.IsZero())
+	})
+}
+
+func TestStatusFromTheBackEnd(t *testing.T) {
+	play(t, func(s *stage) {
+		app, bob := s.user(""), s.user("bob")
+		status := func() string {
+			s.after(5 * time.Second)
+			p := bob.person("ann").Presence
+			return fmt.Sprint(p.Status, "/", p.Seen.IsZero())
+		}
+		s.ok(app.People().SetStatusOf(s.ctx, "ann", "holiday"))
+		s.same(status(), "holiday/true")
+		s.refused(app.People().SetStatus(s.ctx, "whose?"), wire.CodeInvalid)
+		s.refused(bob.People().SetStatusOf(s.ctx, "ann", "fired"), wire.CodeForbidden)
+		ann := s.user("ann")
+		s.same(status(), "holiday/false")
+		s.all(ann.People().Block(s.ctx, "bob"))
+		s.same(status(), "/true")
+		s.all(ann.People().Unblock(s.ctx, "bob"))
+		s.ok(ann.Close())
+		s.same(status(), "holiday/false")
+
+		s.same(s.outcomeFor("ann", "set_status", `{"status":"meeting"}`), "ok")
+		s.same(status(), "meeting/false")
+		ann = s.user("ann")
+		s.ok(ann.People().SetStatus(s.ctx, "back"))
+		s.same(status(), "back/false")
+		s.ok(ann.Close())
+		s.same(status(), "/false")
+
+		s.ok(app.People().SetStatusOf(s.ctx, "ann", "holiday"))
+		s.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: "ann"}, nil)
+		s.refused(app.People().SetStatusOf(s.ctx, "ann", "gone"), wire.CodeNotFound)
+		s.same(status(), "/true")
 	})
 }

@@ -136,6 +136,7 @@ var sections = []section{
 	}},
 	{"People", "Profiles, presence, friends and blocks.", []entry{
 		{"set_profile", "Update a profile", ""},
+		{"set_status", "Set a status", ""},
 		{"get_people", "Get profiles and presence", "users"},
 		{"add_friend", "Send a friend request", "user"},
 		{"decide_friend", "Decide a friend request", "user"},

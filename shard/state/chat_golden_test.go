@@ -15,7 +15,7 @@ import (
 )
 
 // inKeys are the fields that are not stored in values, or that have a golden file of their own.
-var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
+var inKeys = []string{"MergeConversation.Import", "MergeConversation.Undo", "MergeUsers.Import", "MergeBlock.Import", "BaseColumn.Restored", "blockMarker.Import", "blockMarker.Until", "blockMarker.Version", "replacedRow.Undone", "Info.Grace", "Retain.GraceMillis", "SetPolicy.GraceMillis", "AppendAudit.Trusted", "Message.Truncated", "Message.Accepted", "Message.Redated", "MessageMore.StreamEnd", "SendMore.Stream", "File.Copy", "MergedMessage.Editor", "MergedMessage.Forwarded", "Carried.Poll", "Carried.Lifetime", "Poll.Own", "Limits.DisappearMillis", "Charter.SlowMillis", "Founding.Defaults", "Invite.ID", "Invite.Suspended", "PolicyChange.SlowMillis", "React.Rules", "Pin.Rules", "SetMember.Rules", "MessageMore.Call", "Reaction.Own", "Application.User", "Contact.User", "ChatRow.Conversation", "chatList.scope", "chatList.Epoch", "chatList.Tracked", "chatList.Inbox", "ChatRow.Revision", "ChatRow.Offset", "ChatRow.Noted", "ChatRow.Edited", "chatNote.Revision", "chatNote.Offset", "Carried.Thread", "MessageMore.ThreadSeq", "MessageMore.Summary", "MessageMore.Missed", "Invitee.Blocked", "Call.Face", "StartCall.Face", "StartCall.Blockers", "SendScheduled.Face", "ThreadCursor.ReadAt", "Stream.Ended", "Stream.Barred", "Card.StatusLasts", "SetStatus.Lasting", "Standing.Archived", "ChatSettings.Drafting", "MemberMore.Muting", "MemberMore.Archived", "Notify.Muting", "topicSettings.Muting", "ChatPreview.Muting", "Standing.Nested", "Totals.Threads", "Totals.Topics", "unreadThreadRow.Root"}
 
 // full gives each field of a value something of its own: one that its form leaves out shows.
 func full[T any](v *T) *T {
@@ -63,6 +63,7 @@ func chatCommands() []kernel.Command {
 		full(&SetPolicy{}), full(&Apply{}), full(&Decide{}), full(&SetMember{}), full(&React{}), full(&Pin{}), full(&Extend{}), full(&Acknowledge{}),
 		full(&Hide{}), full(&Clear{}), full(&Notify{}), full(&Enlist{}), full(&OpenPair{}), full(&Relate{}), full(&OpenChats{}), full(&SetChats{}),
 		full(&ChangeLabel{}), full(&ReadRequests{}), full(&SetProfile{}), full(&SetStatus{}), full(&MovePresence{}), full(&SetFriend{}),
+		&SetStatus{User: "ann", Status: "away", Lasting: true},
 		full(&CreateConversation{}), send, edit, full(&BlockMembers{}),
 		full(&StartCall{}), full(&AnswerCall{}),
 		full(&ConfigureRoom{}), full(&SetAttributes{}), full(&ChangeCounters{}),
@@ -93,6 +94,7 @@ func chatRows() []formed {
 		full(&roomSettings{}), full(&countersRow{}),
 		full(&Invite{}),
 		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
+		&Card{Status: "away", StatusLasts: true},
 		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),
 		full(&replyRow{}), full(&threadRow{}), full(&ThreadCursor{}), &topicRow{Marked: 7}, &topicRow{Marked: 7, Unlogged: 9}, full(&TopicEvent{}), full(&topicSettings{}), full(&joinMark{}),
 		&MessageMore{Carried: Carried{Traits: TraitThreadReply | TraitThreadRoot, Thread: "root"}, ThreadSeq: 7, Summary: ThreadSummary{1, 2, 3}},

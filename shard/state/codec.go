@@ -25,7 +25,7 @@ type form struct {
 type extendable interface{ isExtended() bool }
 
 var _ = []extendable{
-	(*Call)(nil), (*ChatRow)(nil), (*chatList)(nil), (*chatNote)(nil), (*MergedMessage)(nil),
+	(*Call)(nil), (*Card)(nil), (*ChatRow)(nil), (*chatList)(nil), (*chatNote)(nil), (*MergedMessage)(nil),
 	(*blockMarker)(nil), (*replacedRow)(nil), (*Stream)(nil), (*ThreadCursor)(nil), (*topicRow)(nil),
 }
 

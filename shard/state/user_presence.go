@@ -69,10 +69,16 @@ func (m Move) apply(t *txn, s kernel.Scope) {
 	switch online := t.Get(key) != nil; {
 	case m == MoveCame && !online:
 		t.Put(key, marker())
-		changeCard(t, s, func(c *Card) { c.Seen, c.Away, c.Goodbye, c.Status = t.Stamp, true, 0, "" })
+		changeCard(t, s, func(c *Card) {
+			c.Seen, c.Away, c.Goodbye = t.Stamp, true, 0
+			c.endStatus()
+		})
 	case m == MoveWent && online:
 		t.Delete(key)
-		changeCard(t, s, func(c *Card) { c.Seen, c.Away, c.Status = t.Stamp, t.Stamp-c.Goodbye > goodbyeMillis, "" })
+		changeCard(t, s, func(c *Card) {
+			c.Seen, c.Away = t.Stamp, t.Stamp-c.Goodbye > goodbyeMillis
+			c.endStatus()
+		})
 	case m == MoveGoodbye && (online || t.Stamp-loadCard(t, s).Seen <= goodbyeMillis):
 		changeCard(t, s, func(c *Card) { c.Goodbye, c.Away = t.Stamp, online })
 	}

@@ -32,10 +32,10 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 			p.Audience, p.Barred = 0, false
 		}
 		if p.Private = p.Private || widest == AudienceNobody; p.Private {
-			p.Online, p.Seen, p.Away = false, 0, false
+			p.Online, p.Seen, p.Away, p.StatusLasts = false, 0, false, false
 		}
 		if !p.Online {
-			p.Status = ""
+			p.endStatus()
 		}
 		all[i] = p
 	}

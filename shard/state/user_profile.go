@@ -44,12 +44,19 @@ type Card struct {
 	Away    bool   `json:",omitempty"` // they went without signing out
 	Goodbye int64  `json:"-"`          // when they signed out of a session last
 	Status  string `json:",omitempty"`
+
+	StatusLasts bool `json:",omitempty"` // see [SetStatus.Lasting]
 }
+
+func (c *Card) isExtended() bool { return c.StatusLasts }
 
 func (c *Card) fields(f *form) {
 	f.of(&c.Pulse, &c.Name, &c.Avatar, &c.Properties, &c.Barred, &c.Updated, &c.Seen, &c.Away, &c.Goodbye, &c.Status)
 	below(f, &c.Befriend, befriendEnd)
 	below(f, &c.Audience, audienceEnd)
+	if f.extended {
+		f.of(&c.StatusLasts)
+	}
 }
 
 func loadCard(r kernel.Reader, s kernel.Scope) (c Card) {

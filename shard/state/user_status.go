@@ -10,6 +10,9 @@ import (
 type SetStatus struct {
 	User   wire.UserID
 	Status string
+
+	// Lasting keeps the status until it is replaced, and does not mark the user as online. It needs format level 22.
+	Lasting bool `json:",omitempty"`
 }
 
 func (*SetStatus) Kind() kernel.Kind { return kindSetStatus }
@@ -20,13 +23,28 @@ func (c *SetStatus) Append(b []byte) []byte { return appendForm(b, c) }
 
 func (c *SetStatus) Decode(in *bin.Reader) { readForm(in, c) }
 
-func (c *SetStatus) fields(f *form) { f.of(&c.User, &c.Status) }
+func (c *SetStatus) fields(f *form) {
+	if f.of(&c.User, &c.Status); f.hasTail(c.Lasting) {
+		f.of(&c.Lasting)
+	}
+}
 
 func (c *SetStatus) apply(t *txn, _ *kernel.Header) kernel.Result {
-	if len(c.Status) > MaxPersonName {
+	switch {
+	case len(c.Status) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the status is too long")
+	case !c.Lasting:
+		MoveCame.apply(t, t.Scope) // the leader may not have said it yet, and takes it back if it is wrong
+	case isErased(t, t.Scope): // a card would bring the id back into use
+		return kernel.Refuse(kernel.NotFound, "the user was erased")
 	}
-	MoveCame.apply(t, t.Scope) // the leader may not have said it yet, and takes it back if it is wrong
-	changeCard(t, t.Scope, func(card *Card) { card.Status = c.Status })
+	changeCard(t, t.Scope, func(card *Card) { card.Status, card.StatusLasts = c.Status, c.Lasting && c.Status != "" })
 	return kernel.Result{Timestamp: t.Stamp}
+}
+
+// endStatus removes a status that belongs to the user's sessions.
+func (c *Card) endStatus() {
+	if !c.StatusLasts {
+		c.Status = ""
+	}
 }

@@ -1791,8 +1791,8 @@ type Hello struct {
 	// Signing in with a tag closes the user's other session with that tag: with "conflict", or with "unavailable" if that
 	// session has the same instance and device.
 	Tag string `protobuf:"bytes,7,opt,name=tag,proto3" json:"tag,omitempty"`
-	// With a tag: fail with "conflict" instead of taking it from another device. Without a device, the client's own lost
-	// session counts as another device.
+	// With a tag: fail with "conflict" instead of taking it from another device. Without a device, only a session with
+	// the same instance counts as the client's own.
 	Reconnect     bool   `protobuf:"varint,8,opt,name=reconnect,proto3" json:"reconnect,omitempty"`
 	Will          *Will  `protobuf:"bytes,9,opt,name=will,proto3" json:"will,omitempty"`               // sent by the cluster when the user's last session is lost
 	Platform      string `protobuf:"bytes,10,opt,name=platform,proto3" json:"platform,omitempty"`      // of the device: android, ios, ipad, web, windows, mac or linux; any other counts as "other"
@@ -20636,10 +20636,12 @@ func (x *Presence) GetStatus() string {
 	return ""
 }
 
-// SetStatus says what the user is doing, in at most 256 bytes, until they are gone from all devices.
+// SetStatus says what a user is doing. A status that their own client sets ends when they are gone from all devices.
+// One that the app sets, also as the user over the server API, stays until it is replaced, and shows while they are offline.
 type SetStatus struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Status        string                 `protobuf:"bytes,1,opt,name=status,proto3" json:"status,omitempty"`
+	Status        string                 `protobuf:"bytes,1,opt,name=status,proto3" json:"status,omitempty"` // at most 256 bytes; empty: none
+	User          string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"`     // the user's id, which the app must give; empty: the caller
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -20677,6 +20679,13 @@ func (*SetStatus) Descriptor() ([]byte, []int) {
 func (x *SetStatus) GetStatus() string {
 	if x != nil {
 		return x.Status
+	}
+	return ""
+}
+
+func (x *SetStatus) GetUser() string {
+	if x != nil {
+		return x.User
 	}
 	return ""
 }
@@ -25554,9 +25563,10 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x06online\x18\x01 \x01(\x0e2\x12.quorate.v1.OnlineR\x06online\x12\x1f\n" +
 	"\vseen_millis\x18\x02 \x01(\x03R\n" +
 	"seenMillis\x12\x16\n" +
-	"\x06status\x18\x03 \x01(\tR\x06status\"#\n" +
+	"\x06status\x18\x03 \x01(\tR\x06status\"7\n" +
 	"\tSetStatus\x12\x16\n" +
-	"\x06status\x18\x01 \x01(\tR\x06status\"\xbc\x03\n" +
+	"\x06status\x18\x01 \x01(\tR\x06status\x12\x12\n" +
+	"\x04user\x18\x02 \x01(\tR\x04user\"\xbc\x03\n" +
 	"\aContact\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
 	"\x06friend\x18\x02 \x01(\bR\x06friend\x12\x18\n" +

@@ -63,7 +63,7 @@ func TestNoRouteInServerAPI(t *testing.T) {
 		status       int
 		body         string
 	}{
-		{"POST", "/v1/set_status", 404, `{"code":"not_found","error":"there is no POST /v1/set_status here"}`},
+		{"POST", "/v1/set_foreground", 404, `{"code":"not_found","error":"there is no POST /v1/set_foreground here"}`},
 		{"GET", "/v1/history", 405, `{"code":"invalid","error":"there is no GET /v1/history here"}`},
 	} {
 		rw := httptest.NewRecorder()

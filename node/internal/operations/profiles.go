@@ -3,9 +3,11 @@ package operations
 import (
 	"context"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"
 )
 
@@ -41,9 +43,23 @@ func setProfile(c *call) kernel.Command {
 	}
 }
 
+// lastingStatusLevel is the format level from which the app sets statuses.
+const lastingStatusLevel = 22
+
+// setsLastingStatus reports whether the caller has no session of a user, with which the status could end.
+func (c *call) setsLastingStatus() bool { return c.caller.User == "" || c.caller.Key != "" }
+
+func handleSetStatus(c *call) {
+	if c.setsLastingStatus() && !cluster.Knows(c.Table(), lastingStatusLevel) {
+		c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "%v", cluster.ErrOldNodes))
+		return
+	}
+	c.runCommand()
+}
+
 func setStatus(c *call) kernel.Command {
 	r := c.req.GetSetStatus()
-	return &state.SetStatus{User: c.caller.User, Status: r.GetStatus()}
+	return &state.SetStatus{User: c.userOrCaller(r.GetUser()), Status: r.GetStatus(), Lasting: c.setsLastingStatus()}
 }
 
 func setFriend(c *call) kernel.Command {

@@ -214,7 +214,7 @@ var table = []*Operation{
 
 	// Profiles, presence and friends.
 	{Name: "set_profile", Level: 8, Callers: Anyone, Names: names("name"), Rate: Writes, Command: setProfile, Handle: handleSetProfile},
-	{Name: "set_status", Level: 8, Callers: UsersOnly, SessionOnly: true, Names: names("status"), Rate: Writes, Command: setStatus},
+	{Name: "set_status", Level: 8, Callers: Anyone, Names: names("status"), Rate: Writes, Command: setStatus, Handle: handleSetStatus},
 	{Name: "get_people", Response: "people", Level: 8, Callers: Anyone, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.GetPeople)},
 	{Name: "watch_people", Level: 8, Callers: UsersOnly, SessionOnly: true, Rate: Housekeeping, Effect: audit.Reads, Order: "people", Handle: watch},
 	{Name: "list_contacts", Response: "people", Level: 8, Callers: UsersOnly, AllowsBanned: true, Rate: Reads, Effect: audit.Reads, Handle: viaChat(chat.Client.ListContacts)},
