@@ -17,6 +17,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/sstable"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/shard/kernel"
@@ -71,6 +72,7 @@ func TestErasureLeavesNoMarker(t *testing.T) {
 		s.phones()
 		r := &markerRun{stage: s}
 		r.breakHooks()
+		s.receivePeopleEvents(peopleevent.Recorded).failWith(context.DeadlineExceeded)
 		r.signUp()
 		r.session = s.rawDial(s.nodes[0], r.hello())
 		r.session.welcome()

@@ -37,7 +37,7 @@ func (l *life) outlets(wire.AppID) []telling.Outlet {
 	if l.mouth == nil {
 		l.mouth = &mouth{l}
 	}
-	return []telling.Outlet{l.mouth}
+	return []telling.Outlet{l.mouth, peopleSink{l.mouth}}
 }
 
 // mouth is a life's way to the ear.
@@ -57,11 +57,15 @@ func (m *mouth) Sift(ctx context.Context, ids []wire.ConversationID, _ int64) ma
 	return wanted
 }
 
-// Tell takes its time, and now and then fails before the ear hears anything, or after that.
 func (m *mouth) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
+	return m.send(ctx, app, len(entries), func() { m.l.m.w.hear(id, entries) })
+}
+
+// send delivers n entries. It takes its time, and now and then fails before they arrive, or after that.
+func (m *mouth) send(ctx context.Context, app wire.AppID, n int, arrive func()) (int, error) {
 	w := m.l.m.w
 	if app != theApp {
-		return len(entries), nil
+		return n, nil
 	}
 	if err := clock.Sleep(ctx, w.chance.duration(time.Millisecond, 50*time.Millisecond)); err != nil {
 		return 0, err
@@ -70,11 +74,11 @@ func (m *mouth) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID
 	if m.l.died.Load() || trouble < 3 && !w.over.Load() {
 		return 0, errors.New("nobody is there")
 	}
-	w.hear(id, entries)
+	arrive()
 	if trouble < 6 && !w.over.Load() {
 		return 0, errors.New("the answer is lost")
 	}
-	return len(entries), nil
+	return n, nil
 }
 
 func (w *world) hear(id wire.ConversationID, entries []*state.Entry) {
@@ -137,7 +141,7 @@ func (w *world) untold() string {
 			}
 		}
 	}
-	return ""
+	return w.missingPeopleEvent()
 }
 
 // missing returns the first entry that was not told; 0: there is none.

@@ -222,6 +222,7 @@ func (w *world) live(ctx context.Context, seed uint64, saved *saved) *load.Crew 
 	}
 	around.Go(func() { w.countUp(working, seed) })
 	around.Go(func() { w.reimport(working, seed) })
+	around.Go(func() { w.endLogins(working, seed) })
 	crew, err := load.Run(working, w, w.plan.load, w.rec)
 	if err != nil {
 		w.problem("the clients did nothing: %v", err)

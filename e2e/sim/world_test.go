@@ -38,6 +38,7 @@ type world struct {
 	chance *dice // of what is drawn while things happen: delays, loss
 	links  *links
 	ear    *ear // outside
+	people *peopleReceiver
 	engine engine
 	behind sync.WaitGroup // restarts
 
@@ -105,6 +106,7 @@ func newWorld(ctx context.Context, p plan, seed uint64, rec *history.Recorder, l
 	w := &world{app: theApp, plan: p, ctx: ctx, rec: rec, chance: newDice(seed, 2), fine: os.Getenv(fineVariable) != ""}
 	w.logger = slog.New(forkWatch{logger.Handler(), w})
 	w.links = newLinks(w)
+	w.people = newPeopleReceiver()
 	w.ear = &ear{told: map[wire.ConversationID]map[wire.Offset]int{}, last: map[wire.ConversationID]wire.Offset{}}
 	w.mu.leaders, w.mu.watched = map[wire.ShardID]int{}, map[wire.ShardID]int64{}
 	for i := range p.nodes + p.edges {

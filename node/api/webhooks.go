@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/events"
+	"github.com/quorate/quorate/node/internal/peoplehook"
 	"github.com/quorate/quorate/node/internal/webhookdoc"
 	"github.com/quorate/quorate/node/push/service"
 )
@@ -21,7 +22,7 @@ type webhook struct {
 }
 
 func (m *manual) addWebhooks(examples jsonObject) {
-	for _, described := range append(events.Describe(), service.DescribeWebhook()) {
+	for _, described := range append(events.Describe(), peoplehook.Describe(), service.DescribeWebhook()) {
 		w := &webhook{Webhook: described, Request: m.requestOf(&described)}
 		w.Request.illustrate(examples[w.Request.Name])
 		if described.Response.Type != nil {

@@ -3,6 +3,7 @@ package events
 import (
 	"reflect"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/node/internal/webhookdoc"
 )
 
@@ -16,6 +17,9 @@ func Describe() []webhookdoc.Webhook {
 	}
 	for _, t := range types {
 		after.Types[t.name] = t.summary
+	}
+	for t := range (peopleevent.All &^ peopleevent.Recorded).Types() {
+		after.Types[t.String()] = t.Summary() + ", if `events.types` names this type or `people`"
 	}
 	before := webhookdoc.Webhook{
 		Title: "Hooks", Schema: "HookRequest", Types: map[string]string{}, Data: payload,

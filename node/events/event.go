@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -46,10 +47,26 @@ var types = map[state.EntryKind]struct{ name, summary string }{
 	state.EntryScheduleFailed:  {"message.schedule_failed", "A scheduled message could not be sent"},
 }
 
+// typeOf returns the type of an entry's event, or "", and whether it is sent only if it is turned on.
+func typeOf(e *state.Entry) (name string, optional bool) {
+	switch {
+	case e.CompletesMessage():
+		return types[state.EntryMessage].name, false
+	case e.Kind == state.EntryMessage, e.EndsStream():
+		return "", false
+	case e.Kind != state.EntryReacted:
+		return types[e.Kind].name, false
+	case e.Expired:
+		return peopleevent.ReactionRemoved.String(), true
+	default:
+		return peopleevent.ReactionAdded.String(), true
+	}
+}
+
 //nolint:gochecknoglobals // a table
 var roles = map[state.Role]string{state.RoleMember: "member", state.RoleManager: "manager", state.RoleOwner: "owner"}
 
-// Types returns the types of all events, sorted.
+// Types returns the types of the events that are on by default, sorted.
 func Types() []string {
 	all := make([]string, 0, len(types))
 	for _, t := range types {
@@ -83,7 +100,13 @@ type data struct {
 	Until        int64               `json:"until,omitempty" help:"when a mute or ban ends, in Unix milliseconds; absent: never"`
 	Expired      bool                `json:"expired,omitempty" help:"the conversation's lifetime has ended"`
 	Changed      json.RawMessage     `json:"changed,omitempty" help:"the name, properties or attributes that were set, with null for a removed one; or all counters"`
+	Reaction     *reaction           `json:"reaction,omitempty" schema:"WebhookReaction" help:"the reaction that was added or removed"`
 	Message      *message            `json:"message,omitempty" schema:"WebhookMessage" help:"the message concerned"`
+}
+
+type reaction struct {
+	Emoji string `json:"emoji" help:"the emoji, or the app's own key"`
+	Count uint32 `json:"count" help:"how many users had this reaction afterwards"`
 }
 
 // message has the names that the command line's JSON has.
@@ -110,8 +133,8 @@ type message struct {
 
 // encode returns the body for an entry; none: it is not told.
 func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, error) {
-	name := types[e.Kind].name
-	if name == "" || (e.Kind == state.EntryMessage || e.EndsStream()) && !e.CompletesMessage() {
+	name, _ := typeOf(e)
+	if name == "" {
 		return nil, nil
 	}
 	d := data{
@@ -127,8 +150,12 @@ func encode(app wire.AppID, id wire.ConversationID, e *state.Entry) ([]byte, err
 	if e.Kind == state.EntryRoleChanged {
 		d.Role = roles[e.Role]
 	}
+	if e.Kind == state.EntryReacted {
+		r := e.Reaction()
+		d.Reaction, d.Changed, d.Expired = &reaction{r.Emoji, r.Count}, nil, false
+	}
 	if e.CompletesMessage() {
-		name, d.By, d.Expired = types[state.EntryMessage].name, e.Message.From, false
+		d.By, d.Expired = e.Message.From, false
 	}
 	if e.EndsStream() {
 		d.Message.Edited = e.Message.Edited != e.Stamp

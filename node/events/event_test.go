@@ -36,3 +36,31 @@ func TestStreamIsAnnouncedAtItsEnd(t *testing.T) {
 		}
 	}
 }
+
+func TestChosenTypes(t *testing.T) {
+	streamed := &state.Message{More: &state.MessageMore{Carried: state.Carried{Traits: state.TraitStreamed}}}
+	entries := []*state.Entry{
+		{Kind: state.EntryCreated},
+		{Kind: state.EntryEdited, Expired: true, Message: streamed},
+		{Kind: state.EntryReacted},
+		{Kind: state.EntryReacted, Expired: true},
+	}
+	for list, want := range map[string]string{
+		"":                     "conversation.created message.sent",
+		"all user.online":      "conversation.created message.sent",
+		"message.sent":         "message.sent",
+		"message.edited":       "",
+		"people":               "reaction.added reaction.removed",
+		"all reaction.removed": "conversation.created message.sent reaction.removed",
+	} {
+		var got []string
+		for _, e := range entries {
+			if name, _ := typeOf(e); (&Webhook{types: strings.Fields(list)}).wants(e) {
+				got = append(got, name)
+			}
+		}
+		if err := CheckTypes(list); err != nil || strings.Join(got, " ") != want {
+			t.Errorf("%q chooses %q, want %q; %v", list, got, want, err)
+		}
+	}
+}

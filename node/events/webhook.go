@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/state"
@@ -25,7 +26,7 @@ const (
 type Settings struct {
 	URL    string
 	Secret string // as [CheckSecret] wants it; empty: nothing is signed
-	Types  string // of events, separated by spaces; empty: all
+	Types  string // of events, separated by spaces; empty: all of [Types]
 	Before BeforeSettings
 }
 
@@ -58,12 +59,28 @@ func CheckSecret(text string) error {
 
 // CheckTypes says which types of events there are not.
 func CheckTypes(text string) error {
+	known := append(Types(), defaultTypes, peopleevent.SinkName)
+	for t := range peopleevent.All.Types() {
+		known = append(known, t.String())
+	}
 	for t := range strings.FieldsSeq(text) {
-		if !slices.Contains(Types(), t) {
-			return fmt.Errorf("there is no event %q, but %s", t, strings.Join(Types(), ", "))
+		if !slices.Contains(known, t) {
+			return fmt.Errorf("there is no event %q, but %s", t, strings.Join(known, ", "))
 		}
 	}
 	return nil
+}
+
+// defaultTypes stands for all of [Types] in a list.
+const defaultTypes = "all"
+
+// wants reports whether the app has chosen the type of an entry's event.
+func (w *Webhook) wants(e *state.Entry) bool {
+	name, optional := typeOf(e)
+	if optional {
+		return slices.Contains(w.types, name) || slices.Contains(w.types, peopleevent.SinkName)
+	}
+	return len(w.types) == 0 || slices.Contains(w.types, name) || slices.Contains(w.types, defaultTypes)
 }
 
 // Name implements [telling.Outlet].
@@ -72,7 +89,7 @@ func (*Webhook) Name() string { return "events" }
 // Tell implements [telling.Outlet].
 func (w *Webhook) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
-		if len(w.types) > 0 && !slices.Contains(w.types, types[e.Kind].name) {
+		if !w.wants(e) {
 			continue
 		}
 		body, err := encode(app, id, e)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/state"
@@ -15,7 +16,7 @@ import (
 )
 
 // ReportClass is the class of objects that reports are.
-const ReportClass = "_Report"
+const ReportClass = peopleevent.ReportClass
 
 // MaxReasonBytes bounds what somebody says of a report.
 const MaxReasonBytes = 1 << 10
@@ -84,7 +85,7 @@ type Reports struct {
 const (
 	// ColumnReport has the report itself.
 	ColumnReport   = "report"
-	columnDecision = "decision"
+	columnDecision = peopleevent.DecisionColumn
 	columnOpen     = "open"
 )
 

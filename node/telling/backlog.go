@@ -38,7 +38,7 @@ func (b *backlog) add(a *state.Applied, e *state.Appended, reloads uint64) {
 	defer b.mu.Unlock()
 	b.followLocked(reloads, a.Index-1, a.Stamp)
 	had := event{index: a.Index, stamp: a.Stamp, id: e.Log.Conversation, before: e.After, offset: e.Offset}
-	if e.Entry.Kind == state.EntryDestroyed {
+	if e.Entry != nil && e.Entry.Kind == state.EntryDestroyed {
 		had.gone = e.Entry
 	}
 	b.events = append(b.events, had)

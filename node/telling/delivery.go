@@ -42,14 +42,14 @@ type task struct {
 func (t *teller) tellLog(ctx context.Context, k *task) error {
 	log := state.LogKey{App: t.key.app, Conversation: k.id}
 	if k.upto == 0 {
-		p, err := t.r.state.Last(log)
+		p, err := t.logs.Last(log)
 		if err != nil {
 			return err
 		}
 		k.upto = p.Last
 	}
 	for ; k.told < k.upto && k.pages > 0; k.pages-- {
-		p, err := t.r.state.ReadLog(state.LogQuery{Log: log, After: k.told, Limit: page, Onward: true})
+		p, err := t.logs.ReadLog(state.LogQuery{Log: log, After: k.told, Limit: page, Onward: true})
 		if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
 			err = t.passOver(ctx, k, refused)
 		} else if err == nil {

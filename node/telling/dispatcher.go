@@ -11,9 +11,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -41,6 +43,7 @@ type teller struct {
 	r       *Replica
 	key     key
 	outlet  Outlet
+	logs    logs
 	propose Propose
 	since   kernel.Record // what is older is not told, unless the shard has a place for the outlet
 	told    chan struct{} // there may be something
@@ -59,6 +62,13 @@ type teller struct {
 	done       []*task // of the background, not settled yet
 }
 
+// logs reads the logs of a [source].
+type logs interface {
+	Last(state.LogKey) (state.Position, error)
+	ReadLog(state.LogQuery) (state.LogPage, error)
+	Grown(app wire.AppID, after wire.ConversationID, since int64, f func(wire.ConversationID, wire.Offset) bool) error
+}
+
 // reached is how far a conversation was told, where that may be beyond the place.
 type reached struct {
 	offset wire.Offset
@@ -67,7 +77,11 @@ type reached struct {
 
 // newTeller is called with the lock of the replica.
 func newTeller(r *Replica, k key, o Outlet, propose Propose) *teller {
-	return &teller{r: r, key: k, outlet: o, propose: propose, since: r.since[k], told: make(chan struct{}, 1)}
+	t := &teller{r: r, key: k, outlet: o, logs: r.state, propose: propose, since: r.since[k], told: make(chan struct{}, 1)}
+	if k.source().people {
+		t.logs = r.state.PeopleEvents
+	}
+	return t
 }
 
 // wake has the teller look again.
@@ -107,13 +121,16 @@ func (t *teller) lead(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer t.running.Wait()
 	defer stop()
-	if b := (*t.r.heard.Load())[t.key.app]; b != nil && t.place.Moves == 0 { // it begins where this node learned of it
+	if b := t.r.backlog(t.key.source()); b != nil && t.place.Moves == 0 { // it begins where this node learned of it
 		upto, stamp := b.beginning()
 		if err := t.move(ctx, &outlet.Move{Upto: max(upto, t.since.Applied), Time: max(stamp, t.since.Stamp)}); err != nil {
 			return err
 		}
 	}
 	for ctx.Err() == nil {
+		if err := t.storeTypes(ctx); err != nil {
+			return err
+		}
 		more, err := t.work(ctx)
 		if err != nil {
 			return err
@@ -123,6 +140,20 @@ func (t *teller) lead(ctx context.Context) error {
 		}
 	}
 	return ctx.Err()
+}
+
+// storeTypes has the shard record what a [peopleevent.Sink] wants. It reads the stored cursor, because
+// without one no event would come whose delivery could notice that.
+func (t *teller) storeTypes(ctx context.Context) error {
+	sink, ok := t.outlet.(peopleevent.Sink)
+	if !ok {
+		return nil
+	}
+	stored, err := t.r.state.Outlets.Place(t.key.app, t.key.name)
+	if err != nil || stored.Types == sink.Types() {
+		return err
+	}
+	return t.move(ctx, &outlet.Move{Types: sink.Types()})
 }
 
 // wait returns when there may be something to do.
@@ -153,7 +184,7 @@ func (t *teller) work(ctx context.Context) (more bool, err error) {
 		return false, err
 	}
 	var tasks []*task
-	if b := (*t.r.heard.Load())[t.key.app]; b != nil && !t.full() {
+	if b := t.r.backlog(t.key.source()); b != nil && !t.full() {
 		events, wanted, ok := t.next(ctx, b)
 		if !ok {
 			if err := t.do(ctx, nil, m); err != nil {
@@ -264,11 +295,11 @@ func (t *teller) searchIn(ctx context.Context, part outlet.Part) error {
 	for last := wire.ConversationID(""); ; {
 		var tasks []*task
 		found := 0
-		err := t.r.state.Grown(t.key.app, last, part.Time, func(id wire.ConversationID, behind wire.Offset) bool {
+		err := t.logs.Grown(t.key.app, last, part.Time, func(id wire.ConversationID, behind wire.Offset) bool {
 			last = id
 			if l := t.late[id]; l != nil {
 				l.noteGrowth()
-			} else if isTold(id) && part.Slots.Contains(wire.SlotOf(t.key.app, string(id))) {
+			} else if isTold(id) && part.Slots.Contains(peopleevent.SlotOf(t.key.app, t.key.name, id)) {
 				tasks = append(tasks, &task{id: id, after: max(behind, t.reached[id].offset), pages: 1})
 			}
 			found++
@@ -298,7 +329,7 @@ func (t *teller) searchIn(ctx context.Context, part outlet.Part) error {
 // caughtUp reports whether a move only advances the cursor, to the newest event. The Raft entry of the
 // next event then takes the move along.
 func (t *teller) caughtUp(m *outlet.Move) bool {
-	b := (*t.r.heard.Load())[t.key.app]
+	b := t.r.backlog(t.key.source())
 	if b == nil || m.Upto == 0 || m.After == 0 || len(t.late)+len(m.Late)+len(m.Told)+len(m.Letters)+len(m.Arrived) > 0 {
 		return false
 	}

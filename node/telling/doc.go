@@ -12,6 +12,7 @@
 //     retries they become a dead letter, which an operator redelivers or drops.
 //   - When a conversation is destroyed, its undelivered entries are dropped and only the
 //     destruction is delivered. Imported entries are not delivered.
+//   - The sink of package peopleevent gets that package's logs in place of conversations.
 //
 // backlog.go tracks recently active conversations, in memory, on every replica. replica.go
 // starts and stops a dispatcher for each sink. dispatcher.go handles new entries,

@@ -1,16 +1,17 @@
 package telling
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"
@@ -56,7 +57,7 @@ type Replica struct {
 	state *state.State
 	opts  Options
 
-	heard atomic.Pointer[map[wire.AppID]*backlog] // of the apps that have outlets
+	heard atomic.Pointer[map[source]*backlog] // of the apps that have outlets
 
 	mu      sync.Mutex
 	outlets map[wire.AppID][]Outlet
@@ -76,6 +77,17 @@ type key struct {
 	name string
 }
 
+// source is the logs that some sinks of an app share: its conversations, or its events about people.
+type source struct {
+	app    wire.AppID
+	people bool
+}
+
+func (k key) source() source { return source{k.app, k.name == peopleevent.SinkName} }
+
+// backlog returns the backlog of a source, or nil if no sink reads it.
+func (r *Replica) backlog(s source) *backlog { return (*r.heard.Load())[s] }
+
 // running is a teller at work.
 type running struct {
 	*teller
@@ -91,7 +103,7 @@ func New(st *state.State, opts Options) *Replica {
 		opts.Counts = &Counts{}
 	}
 	r := &Replica{state: st, opts: opts, tellers: map[key]*running{}, ending: map[key]<-chan struct{}{}, places: map[key]uint64{}}
-	r.heard.Store(&map[wire.AppID]*backlog{})
+	r.heard.Store(&map[source]*backlog{})
 	return r
 }
 
@@ -101,13 +113,13 @@ func (r *Replica) Want(outlets map[wire.AppID][]Outlet) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.outlets = outlets
-	heard := maps.Clone(*r.heard.Load())
-	for app := range outlets {
-		if heard[app] == nil {
-			heard[app] = &backlog{}
+	heard := map[source]*backlog{}
+	for app, all := range outlets {
+		for _, o := range all {
+			s := key{app, o.Name()}.source()
+			heard[s] = cmp.Or(r.backlog(s), &backlog{})
 		}
 	}
-	maps.DeleteFunc(heard, func(app wire.AppID, _ *backlog) bool { return len(outlets[app]) == 0 })
 	r.heard.Store(&heard)
 	now := r.follow() // whatever is applied from here on finds the new ones
 	since := map[key]kernel.Record{}
@@ -135,23 +147,30 @@ func (r *Replica) follow() kernel.Record {
 
 // Applied notes what an entry has changed. It must be told of each one.
 func (r *Replica) Applied(a state.Applied) {
-	if heard := *r.heard.Load(); len(heard) > 0 {
-		last := wire.AppID("")
-		for i := range a.Appended {
-			e := &a.Appended[i]
-			b := heard[e.Log.App]
-			if b == nil || !isTold(e.Log.Conversation) {
-				continue
-			}
-			b.add(&a, e, r.state.Reloads())
-			if e.Log.App != last {
-				last = e.Log.App
-				r.wake(last)
-			}
-		}
+	if len(*r.heard.Load()) > 0 {
+		r.addToBacklogs(&a, a.Appended, false)
+		r.addToBacklogs(&a, a.PeopleEvents, true)
 	}
 	for _, m := range a.Outlets {
 		r.moved(m)
+	}
+}
+
+// addToBacklogs adds what a Raft entry has appended to the logs of one kind, and wakes their sinks.
+func (r *Replica) addToBacklogs(a *state.Applied, appended []state.Appended, people bool) {
+	var last source
+	for i := range appended {
+		e := &appended[i]
+		s := source{e.Log.App, people}
+		b := r.backlog(s)
+		if b == nil || !isTold(e.Log.Conversation) {
+			continue
+		}
+		b.add(a, e, r.state.Reloads())
+		if s != last {
+			last = s
+			r.wake(s)
+		}
 	}
 }
 
@@ -171,25 +190,28 @@ func (r *Replica) moved(m state.OutletMoved) {
 	if m.Upto == 0 {
 		return
 	}
-	r.places[key{m.App, m.Name}] = m.Upto
+	moved := key{m.App, m.Name}
+	r.places[moved] = m.Upto
 	least := m.Upto
 	for _, o := range r.outlets[m.App] {
-		least = min(least, r.places[key{m.App, o.Name()}])
+		if k := (key{m.App, o.Name()}); k.source() == moved.source() {
+			least = min(least, r.places[k])
+		}
 	}
-	if b := (*r.heard.Load())[m.App]; b != nil {
+	if b := r.backlog(moved.source()); b != nil {
 		b.told(least)
 	}
 }
 
-// wake has the tellers of an app look again.
-func (r *Replica) wake(app wire.AppID) {
+// wake has the tellers of a source look again.
+func (r *Replica) wake(s source) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !r.leads {
 		return
 	}
-	for _, o := range r.outlets[app] {
-		if t := r.tellers[key{app, o.Name()}]; t != nil {
+	for _, o := range r.outlets[s.app] {
+		if t := r.tellers[key{s.app, o.Name()}]; t != nil && t.key.source() == s {
 			t.wake()
 		}
 	}

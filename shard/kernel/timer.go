@@ -18,7 +18,7 @@ type TimerKind byte
 const (
 	timerTokenRing TimerKind = 6  // a client instance's native tokens: the key is the beginning of their rows; with sweepTokenRing
 	timerTokens    TimerKind = 8  // random tokens of half a day: the key is the beginning of their rows; with sweepTokens. 1 was one for each
-	timerKindEnd   TimerKind = 24 // is above all kinds, the subjects' too
+	timerKindEnd   TimerKind = 25 // is above all kinds, the subjects' too
 )
 
 const timerRowVersion = 1

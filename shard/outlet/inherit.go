@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -35,7 +36,7 @@ func Inherit(heir wire.SlotRange, parents []Parent, put func(key, value []byte))
 			}
 			scope, id, err := kernel.SplitKey(key) // its root is the outlet
 			parent.Rows.Fail(err)
-			if p := places[string(placeKey(heir.First, scope.App, scope.Root))]; p != nil && p.counts(kernel.KeyTable(key), scope.App, id, heir) {
+			if p := places[string(placeKey(heir.First, scope.App, scope.Root))]; p != nil && p.counts(kernel.KeyTable(key), scope, id, heir) {
 				put(moved, value)
 			}
 			return true
@@ -56,6 +57,7 @@ func (p *Place) with(parent *Place, slots, heir wire.SlotRange) *Place {
 	}
 	p.Upto, p.Time = min(p.Upto, parent.Upto), min(p.Time, parent.Time)
 	p.Moves = max(p.Moves, parent.Moves+1) // so that a parent's teller moves nothing any more
+	p.Types |= parent.Types
 	p.Edge = append(p.Edge, parent.Edge[:min(len(parent.Edge), MaxEdge-len(p.Edge))]...)
 	for _, part := range parent.Told(slots) {
 		if part.Slots.First <= heir.Last && part.Slots.Last >= heir.First {
@@ -66,12 +68,12 @@ func (p *Place) with(parent *Place, slots, heir wire.SlotRange) *Place {
 }
 
 // counts counts a late conversation or a letter, if it is in the slots.
-func (p *Place) counts(table byte, app wire.AppID, id []byte, slots wire.SlotRange) bool {
+func (p *Place) counts(table byte, sink kernel.Scope, id []byte, slots wire.SlotRange) bool {
 	count := &p.Late
 	if table == tableLetter {
 		count, id = &p.Letters, id[1:len(id)-8]
 	}
-	if !slots.Contains(wire.SlotOf(app, string(id))) {
+	if !slots.Contains(peopleevent.SlotOf(sink.App, sink.Root, wire.ConversationID(id))) {
 		return false
 	}
 	*count++

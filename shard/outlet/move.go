@@ -2,8 +2,10 @@ package outlet
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -39,6 +41,8 @@ type Move struct {
 	Arrived []LetterID            // letters that were told after all
 
 	End bool // forgets the outlet; Result.More: there is more to forget
+
+	Types peopleevent.Set `json:",omitempty"` // replaces [Place.Types] unless it is 0. It needs format level 22
 }
 
 // Kind implements kernel.Command.
@@ -62,7 +66,10 @@ func (c *Move) Append(b []byte) []byte {
 	for i := range c.Letters {
 		b = c.Letters[i].append(appendLetterID(b, c.Letters[i].LetterID))
 	}
-	return appendLetterIDs(b, c.Arrived)
+	if b = appendLetterIDs(b, c.Arrived); c.Types != 0 {
+		b = bin.AppendUvarint(b, uint64(c.Types))
+	}
+	return b
 }
 
 // Decode implements kernel.Command.
@@ -74,6 +81,9 @@ func (c *Move) Decode(in *bin.Reader) {
 		Told:    kernel.ReadIDs[wire.ConversationID](in, maxMoved),
 		Letters: kernel.ReadMany(in, func(in *bin.Reader) Letter { return readLetter(in, readLetterID(in)) }),
 		Arrived: kernel.ReadMany(in, readLetterID),
+	}
+	if in.Len() > 0 {
+		c.Types = peopleevent.Set(in.Uvarint())
 	}
 }
 
@@ -114,7 +124,7 @@ func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 	if c.Upto > p.Upto {
 		p.Upto, p.Time, p.Edge, p.Parts = c.Upto, c.Time, c.Edge, nil
 	}
-	p.Moves++
+	p.Moves, p.Types = p.Moves+1, cmp.Or(c.Types, p.Types)
 	t.Put(key, p.encode())
 	return kernel.Result{}
 }

@@ -26,6 +26,7 @@ func examples() []kernel.Command {
 			Letters: []Letter{{letter, 8, true, trouble}}, Arrived: []LetterID{letter},
 		},
 		&Decide{Shard: 515, Name: "hooks", Letters: []LetterID{letter}, Drop: true},
+		&Move{Shard: 515, Name: "people", Types: 300},
 	}
 }
 
@@ -42,13 +43,14 @@ func fresh(k kernel.Kind) kernel.Command {
 // the old one must still be read.
 func TestGolden(t *testing.T) {
 	var b strings.Builder
-	place, late := Place{300, 1e12, 301, 2, 3, []Reached{{"tea", 7}}, nil}, Late{"tea", 7, trouble}
+	place, late := Place{300, 1e12, 301, 2, 3, []Reached{{"tea", 7}}, nil, 0}, Late{"tea", 7, trouble}
 	letter := Letter{LetterID{"tea", 9}, 8, true, trouble}
 	for _, row := range []struct {
 		name string
 		row  []byte
 	}{
 		{"place", place.encode()},
+		{"place with types", Place{Moves: 1, Types: 300}.encode()},
 		{"late", late.append([]byte{1})},
 		{"letter", letter.append([]byte{1})},
 		{"key of a place", placeKey(515, "app", "hooks")},

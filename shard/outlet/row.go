@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -29,6 +30,9 @@ type Place struct {
 	Edge []Reached
 	// Parts has a Time for each parent of a merged shard, until the place has moved.
 	Parts []Part
+
+	// Types is what the shard records for the sink [peopleevent.SinkName]; 0 for other sinks.
+	Types peopleevent.Set `json:",omitempty"`
 }
 
 // Part is up to when the conversations of some slots were told.
@@ -102,18 +106,22 @@ func of(slot wire.Slot, table byte, app wire.AppID, name string) []byte {
 }
 
 // encode returns | version, 1 | upto | time | moves | late | letters | edge |. Version 2
-// goes on with | count | first slot | last slot | time | first slot | ...
+// goes on with | count | first slot | last slot | time | first slot | ..., and version 3 then with | types |.
 func (p Place) encode() []byte {
 	b := bin.AppendUvarint(bin.AppendUvarint([]byte{1}, p.Upto), uint64(p.Time))
 	b = bin.AppendUvarint(bin.AppendUvarint(bin.AppendUvarint(b, p.Moves), uint64(p.Late)), uint64(p.Letters))
 	b = appendEdge(b, p.Edge)
-	if len(p.Parts) == 0 {
+	if len(p.Parts) == 0 && p.Types == 0 {
 		return b
 	}
 	b[0] = 2
 	b = bin.AppendUvarint(b, uint64(len(p.Parts)))
 	for _, part := range p.Parts {
 		b = bin.AppendUvarint(bin.AppendUvarint(bin.AppendUvarint(b, uint64(part.Slots.First)), uint64(part.Slots.Last)), uint64(part.Time))
+	}
+	if p.Types != 0 {
+		b[0] = 3
+		b = bin.AppendUvarint(b, uint64(p.Types))
 	}
 	return b
 }
@@ -141,15 +149,18 @@ func readEdge(in *bin.Reader) []Reached {
 
 func decodePlace(b []byte) (Place, error) {
 	in := bin.NewReader(b)
-	version := kernel.ReadVersion(in, 2)
+	version := kernel.ReadVersion(in, 3)
 	p := Place{
 		Upto: in.Uvarint(), Time: int64(in.Uvarint()), Moves: in.Uvarint(),
 		Late: kernel.ReadUint32(in), Letters: kernel.ReadUint32(in), Edge: readEdge(in),
 	}
-	if version == 2 {
+	if version >= 2 {
 		for range in.Count(wire.Slots) {
 			p.Parts = append(p.Parts, Part{wire.SlotRange{First: kernel.ReadSlot(in), Last: kernel.ReadSlot(in)}, int64(in.Uvarint())})
 		}
+	}
+	if version == 3 {
+		p.Types = peopleevent.Set(in.Uvarint())
 	}
 	return p, kernel.CloseRow(in, "place of an outlet")
 }

@@ -3,8 +3,10 @@ package state
 import (
 	"encoding/binary"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/outlet"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )
@@ -49,6 +51,9 @@ func (c *DeleteApp) apply(t *txn, h *kernel.Header) kernel.Result {
 		if c.UnlessData && t.hasData(slot, h.App) {
 			return kernel.Refuse(kernel.Forbidden, "the app has data")
 		}
+	}
+	if t.told != nil && outlet.PeopleTypes(t.Txn, h.App) != 0 { // a restore keeps the sink, which must store its types again
+		t.told.Outlets = append(t.told.Outlets, OutletMoved{App: h.App, Name: peopleevent.SinkName, Decided: true})
 	}
 	t.DropCaches()
 	t.conversations.Clear()

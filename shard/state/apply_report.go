@@ -114,7 +114,8 @@ type Applied struct {
 	Events    []document.Key // that have got an event for an after-hook
 	Hurried   []wire.AppID   // whose events are to be retried at once
 
-	Outlets []OutletMoved
+	Outlets      []OutletMoved
+	PeopleEvents []Appended // without entries; the conversation is a peopleevent.LogID
 
 	Outbox bool // rows were added to the outbox
 	Timers bool // timers were set

@@ -94,7 +94,7 @@ func chatRows() []formed {
 		full(&roomSettings{}), full(&countersRow{}),
 		full(&Invite{}),
 		&Tally{Read: 7}, full(&chatNote{}), full(&ChatRow{}), full(&chatList{}), full(&Labels{}), full(&requestsRead{}), full(&Card{}), full(&bond{}),
-		&Card{Status: "away", StatusLasts: true},
+		&Card{Status: "away", StatusLasts: true}, full(&peopleLogHead{}), full(&peopleEventRow{}),
 		full(&Contact{}), full(&noteVersion{}), full(&extensionRow{}), full(&File{}),
 		full(&replyRow{}), full(&threadRow{}), full(&ThreadCursor{}), &topicRow{Marked: 7}, &topicRow{Marked: 7, Unlogged: 9}, full(&TopicEvent{}), full(&topicSettings{}), full(&joinMark{}),
 		&MessageMore{Carried: Carried{Traits: TraitThreadReply | TraitThreadRoot, Thread: "root"}, ThreadSeq: 7, Summary: ThreadSummary{1, 2, 3}},

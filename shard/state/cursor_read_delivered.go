@@ -3,6 +3,7 @@ package state
 import (
 	"slices"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -145,6 +146,7 @@ func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool,
 	}
 	if now.Read != old.Read {
 		listing{c, t}.read(m.User)
+		c.recordRead(t, m.User, now.Read)
 	}
 	if t.told != nil {
 		t.told.Cursors = append(t.told.Cursors, CursorMoved{
@@ -171,6 +173,13 @@ func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Ref
 		return kernel.NotMember
 	default:
 		return kernel.None
+	}
+}
+
+// recordRead records that a user has read further, unless it is in the cluster's own conversation.
+func (c *conversation) recordRead(t *txn, user wire.UserID, upto wire.Seq) {
+	if c.id() != BroadcastLog {
+		t.recordPeopleEvent(c.scope, &peopleevent.Event{Type: peopleevent.ConversationRead, User: user, Conversation: c.id(), Seq: upto})
 	}
 }
 

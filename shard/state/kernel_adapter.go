@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"
+	"github.com/quorate/quorate/wire"
 )
 
 // subjects is what the kernel calls: conversations and users, and documents.
@@ -37,6 +39,8 @@ type txn struct {
 	rewrites      []rewrite          // of the current command
 	onInvalidate  func(Invalidation) // may be nil
 
+	noPeopleEvents map[wire.AppID]bool // apps that are known to have turned none on
+
 	past     *runs // what was gathered of the past
 	pastGrew bool  // messages were added to it
 
@@ -61,6 +65,8 @@ func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {
 		conversations: kernel.NewCache[conversation](opts.Conversations),
 		members:       kernel.NewCache[member](opts.Members),
 		given:         givenIDs{round: 1},
+
+		noPeopleEvents: map[wire.AppID]bool{},
 	}}
 	s.documents = document.New(t, func(key document.Key) {
 		if s.told != nil {
@@ -108,8 +114,13 @@ func (s *subjects) Apply(c kernel.Command, h *kernel.Header) kernel.Result {
 		s.logRewrites()
 		return result
 	case document.Command:
-		return s.documents.Apply(c, h)
+		result := s.documents.Apply(c, h)
+		s.recordReport(c, &result)
+		return result
 	case outlet.Command:
+		if c.Of() == peopleevent.SinkName {
+			delete(s.noPeopleEvents, h.App)
+		}
 		result := c.Apply(s.Txn, h)
 		if s.told != nil && result.Refusal == kernel.None {
 			m := OutletMoved{App: h.App, Name: c.Of()}
@@ -165,6 +176,8 @@ func (s *subjects) Sweep(w kernel.Timer) kernel.Refusal {
 		sweepBanned(t, w.Row)
 	case timerQuiet:
 		sweepQuiet(t, w)
+	case timerPeopleLog:
+		sweepPeopleLog(t, w.Row)
 	case timerMuted:
 		sweepMuted(t, w.Row)
 	default:
@@ -252,6 +265,7 @@ func (s *subjects) Forget() {
 	s.conversations.Clear()
 	s.members.Clear()
 	s.given.forget()
+	clear(s.noPeopleEvents)
 	s.past.clear() // the rows of another replica may have more of it
 	s.told, s.sent, s.done = nil, nil, nil
 }

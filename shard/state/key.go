@@ -95,6 +95,9 @@ const (
 	tableUnique byte = 0x60 // | n, 1 | app, n | 32, 1 | SHA-256 of the member set, 32 |  candidates of a unique conversation
 	tableBegin  byte = 0x61 // behind which offset new logs begin; none: 0
 
+	tablePeopleLog   byte = 0x53 // | n, 1 | app, n |  the head of the slot's events about people: people_event_log.go
+	tablePeopleEvent byte = 0x54 // | n, 1 | app, n | offset, 8 |  one of them, until it is delivered
+
 	tableActiveUsers byte = 0x62 // | n, 1 | app, n |  how many of the slot's users signed in on each of the last days
 	tableAudit       byte = 0x65 // | 0xff | class, 1 | time, 8 | serial, 8 |  an entry of the audit log; without the last two, the head of a class
 )

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -72,6 +73,7 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	t.Put(key, encodeRow(&Application{Text: c.Text, Asked: t.Stamp}))
 	if !again { // who asks over and over wakes nobody
 		a.tell(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, approvers)
+		t.recordPeopleEvent(conv.scope, &peopleevent.Event{Type: peopleevent.JoinRequested, User: h.Actor, By: h.Actor, Conversation: c.Conversation})
 	}
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp, More: true}
 }
@@ -130,6 +132,11 @@ func (c applicants) decide(user wire.UserID, accept bool, reason string) {
 	a.Decided, a.Accepted, a.By, a.Reason = c.t.Stamp, accept, c.t.Header.Actor, reason
 	c.t.Delete(key)
 	c.t.Put(applicantKey(c.scope, true, user), encodeRow(&a))
+	event := peopleevent.Event{Type: peopleevent.JoinDeclined, User: user, By: a.By, Conversation: c.id()}
+	if accept {
+		event.Type = peopleevent.JoinAccepted
+	}
+	c.t.recordPeopleEvent(c.scope, &event)
 	note(c.t, c.scope, OutboxDecision, kernel.OutboxNote{On: accept, By: a.By, Body: []byte(reason)}, user)
 	c.tell(kernel.OutboxNote{On: c.waiting()}, roster(c).approvers())
 }

@@ -10,7 +10,7 @@ import (
 func (s *subjects) RepairTimer(w kernel.Timer) int64 {
 	t := &s.txn
 	switch w.Kind {
-	case timerListing, timerRemove, timerTopics:
+	case timerListing, timerRemove, timerTopics, timerPeopleLog:
 		return t.Stamp // the sweep decides what is due
 	case timerCounters:
 		return repairCounters(t, w)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -34,6 +35,9 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 		conversations: []wire.ConversationID{"tea", "club", "hall", "old", PairOf("ann", forgotten)},
 	}
 	s.level = level
+	if level >= peopleevent.Level {
+		s.done("", &outlet.Move{Name: peopleevent.SinkName, Types: peopleevent.Recorded})
+	}
 	s.writeMessages()
 	s.writeTimed()
 	s.writeGroups()
@@ -50,6 +54,9 @@ func newRowScenarioAt(t *testing.T, level uint32) *rowScenario {
 		Name: "hook", Upto: 1, Time: s.stamp, Late: []outlet.Late{{Conversation: "tea"}},
 		Letters: []outlet.Letter{{LetterID: outlet.LetterID{Conversation: "tea", Upto: 2}}},
 	})
+	if level >= peopleevent.Level {
+		s.done("", &outlet.Move{Name: peopleevent.SinkName, After: 1, Upto: s.shards[0].Record().Applied})
+	}
 	s.settle()
 	s.storeDirtyChats()
 	s.done(forgotten, &BlockConversation{User: forgotten, Conversation: "other"}) // stays in the outbox

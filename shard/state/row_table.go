@@ -500,6 +500,18 @@ var rowTable = [256]rowKind{
 		conversation: notOfConversation(),
 		retention:    kept("it is capped at ActiveDays instead"),
 	},
+	tablePeopleLog: {
+		name: "PeopleLog", owner: ownerApp, restore: restoreNever,
+		user:         namesNoUser("it holds an offset"),
+		conversation: notOfConversation(),
+		retention:    kept("offsets must not be used twice"),
+	},
+	tablePeopleEvent: {
+		name: "PeopleEvent", owner: ownerApp, restore: restoreNever,
+		user:         userRule{owns: peopleEventNamesUser},
+		conversation: kept("it holds only the id, until it is delivered"),
+		retention:    rule{expireByTimer, "a timer deletes it after its delivery"},
+	},
 	tableAudit: {
 		name: "Audit", owner: ownerShard, restore: restoreNoApp,
 		user:         userRule{mayRemain: true, note: "the node replaces the id with PseudonymizeAudit"},

@@ -3,6 +3,7 @@ package state
 import (
 	"bytes"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -61,6 +62,11 @@ func (c *Kick) apply(t *txn, h *kernel.Header) kernel.Result {
 func (u *user) closeSessions(t *txn, e *Entry) kernel.Result {
 	e.Kind = EntryKicked
 	offset := u.tell(t, e)
+	if t.Get(u.scope.Key(nil, tableDevices)) != nil { // else they have never signed in, and [KickRows] holds
+		t.recordPeopleEvent(u.scope, &peopleevent.Event{
+			Type: peopleevent.UserSignedOut, User: u.id, By: e.Actor, Device: e.Device, KeptDevice: e.KeptDevice(), Ended: e.EndReason(),
+		})
+	}
 	var held [][]byte
 	prefix := u.scope.Key(nil, tableTag)
 	t.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {

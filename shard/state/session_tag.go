@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/internal/sessionname"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -123,6 +124,7 @@ func (u *user) endTagLogins(t *txn, c *Login, holder *tagRow) {
 	for i := range d.All {
 		if one := &d.All[i]; one == held || one.SignedIn && one.Tag == c.Tag && one.Name != c.Device {
 			one.signOut(at, wire.EndTagTaken, false)
+			t.recordPeopleEvent(u.scope, &peopleevent.Event{Type: peopleevent.UserSignedOut, User: u.id, Device: one.Name, Ended: wire.EndTagTaken})
 			changed = true
 		}
 	}

@@ -18,6 +18,8 @@ type State struct {
 	Documents document.Queries
 	Outlets   outlet.Queries
 
+	PeopleEvents PeopleEvents
+
 	Groups Groups
 	Asides Asides
 	Calls  Calls
@@ -35,7 +37,7 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,
-		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention},
+		Answers: []kernel.Answers{conversationAnswers(), userAnswers(), document.Answers()}, Cleanups: []kernel.TimerKind{timerRetention, timerPeopleLog},
 	}, func(t *kernel.Txn) kernel.Subjects { return newSubjects(t, opts, past) })
 	if err != nil {
 		return nil, err
@@ -43,7 +45,7 @@ func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	q := newQueries(core.Source, past)
 	return &State{
 		Core: core, Queries: q, Documents: document.NewQueries(core.Source), Outlets: outlet.NewQueries(core.Source),
-		Calls:  Calls{q.source},
+		Calls: Calls{q.source}, PeopleEvents: PeopleEvents{core.Source},
 		Groups: Groups{q.source}, Asides: Asides{q.source}, Files: Files{q.source}, Chats: Chats{q.source}, People: People{q.source},
 	}, nil
 }

@@ -27,6 +27,7 @@ const (
 	timerScheduled kernel.TimerKind = 20 // a scheduled message: it is due, or has failed long ago
 	timerTopics    kernel.TimerKind = 17 // a community's head: changes of its topics are to be logged
 	timerQuiet     kernel.TimerKind = 21 // a member, or their settings in a topic: their mute of notifications ends
+	timerPeopleLog kernel.TimerKind = 24 // the head of a slot's events about people: those that were delivered are deleted
 	timerUndo      kernel.TimerKind = 13 // an undo row: the change becomes final
 )
 

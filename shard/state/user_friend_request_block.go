@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -123,12 +124,38 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 		return result
 	}
 	t.Put(t.Scope.Key(nil, tableBond), encodeRow(&b))
+	c.recordEvents(t, &was, &b)
 	result.Login = nextNote(t, t.Scope)
 	tellBond(t, result.RelationVersion(), own, other)
 	if c.Deed != DeedPart || !mutant.On(mutant.OneSidedParting) { // a planted bug, see package mutant
 		tellBond(t, result.RelationVersion(), other, own)
 	}
 	return result
+}
+
+// recordEvents records how each of the two has changed, beginning with the one who has acted.
+func (c *Relate) recordEvents(t *txn, before, after *bond) {
+	for _, user := range [...]wire.UserID{c.User, c.Other} {
+		was, _ := before.sides(user)
+		now, other := after.sides(user)
+		record := func(from, to bool, kind peopleevent.Type, text string) {
+			if !from && to {
+				t.recordPeopleEvent(t.Scope, &peopleevent.Event{Type: kind, User: user, Other: other.User, By: t.Header.Actor, Text: text})
+			}
+		}
+		record(was.Blocks, now.Blocks, peopleevent.UserBlocked, "")
+		record(now.Blocks, was.Blocks, peopleevent.UserUnblocked, "")
+		switch {
+		case c.Deed == DeedAsk || c.Deed == DeedAccept: // a request that ends here is granted
+			record(was.Asks != nil, now.Asks != nil, peopleevent.FriendRequested, c.Text)
+		case user == c.User:
+			record(now.Asks != nil, was.Asks != nil, peopleevent.FriendWithdrawn, "")
+		default:
+			record(now.Asks != nil, was.Asks != nil, peopleevent.FriendDeclined, "")
+		}
+		record(was.Friend, now.Friend, peopleevent.FriendAdded, "")
+		record(now.Friend, was.Friend, peopleevent.FriendRemoved, "")
+	}
 }
 
 func (c *Relate) do(own, other *Tie, stamp int64) kernel.Result {

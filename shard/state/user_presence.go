@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -69,12 +70,14 @@ func (m Move) apply(t *txn, s kernel.Scope) {
 	switch online := t.Get(key) != nil; {
 	case m == MoveCame && !online:
 		t.Put(key, marker())
+		t.recordPeopleEvent(s, &peopleevent.Event{Type: peopleevent.UserOnline, User: wire.UserID(s.Root)})
 		changeCard(t, s, func(c *Card) {
 			c.Seen, c.Away, c.Goodbye = t.Stamp, true, 0
 			c.endStatus()
 		})
 	case m == MoveWent && online:
 		t.Delete(key)
+		t.recordPeopleEvent(s, &peopleevent.Event{Type: peopleevent.UserOffline, User: wire.UserID(s.Root)})
 		changeCard(t, s, func(c *Card) {
 			c.Seen, c.Away = t.Stamp, t.Stamp-c.Goodbye > goodbyeMillis
 			c.endStatus()

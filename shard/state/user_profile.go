@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -118,5 +119,6 @@ func (c *SetProfile) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	card.Barred, card.Updated = c.Barred.of(card.Barred), max(t.Stamp, card.Updated+1)
 	changeCard(t, t.Scope, func(to *Card) { *to = card })
+	t.recordPeopleEvent(t.Scope, &peopleevent.Event{Type: peopleevent.UserUpdated, User: c.User, By: h.Actor})
 	return kernel.Result{Offset: t.user(h.App, c.User).tell(t, &Entry{Kind: EntryProfile, Actor: h.Actor}), Timestamp: card.Updated}
 }

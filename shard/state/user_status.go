@@ -1,6 +1,7 @@
 package state
 
 import (
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
@@ -29,7 +30,7 @@ func (c *SetStatus) fields(f *form) {
 	}
 }
 
-func (c *SetStatus) apply(t *txn, _ *kernel.Header) kernel.Result {
+func (c *SetStatus) apply(t *txn, h *kernel.Header) kernel.Result {
 	switch {
 	case len(c.Status) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the status is too long")
@@ -39,6 +40,7 @@ func (c *SetStatus) apply(t *txn, _ *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.NotFound, "the user was erased")
 	}
 	changeCard(t, t.Scope, func(card *Card) { card.Status, card.StatusLasts = c.Status, c.Lasting && c.Status != "" })
+	t.recordPeopleEvent(t.Scope, &peopleevent.Event{Type: peopleevent.UserStatus, User: c.User, By: h.Actor})
 	return kernel.Result{Timestamp: t.Stamp}
 }
 

@@ -3,10 +3,13 @@ import { once } from "node:events";
 import http from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
+import { connect, signToken } from "@quorate/client";
 import { expect, onTestFinished, test } from "vitest";
+import { WebSocket } from "ws";
 import { Cluster } from "./lib/cluster.js";
 import { schemaCheck } from "./lib/openapi.js";
 import { post, type Fields } from "./lib/server-api.js";
+import { until } from "./lib/until.js";
 
 interface Ref {
   $ref: string;
@@ -23,7 +26,7 @@ interface Document {
 }
 interface Delivery {
   headers: http.IncomingHttpHeaders;
-  body: { type: string };
+  body: { type: string; data: { report?: { id: string } } };
 }
 
 const cluster = Cluster.forTests({ args: ["--nodes=1"] });
@@ -61,6 +64,7 @@ async function receive(): Promise<Delivery[]> {
   await cluster.admin("PATCH", "app", {
     settings: {
       "events.webhook": url,
+      "events.types": "all people",
       "events.before": url,
       "events.secret": secret,
       "push.withdraw": "on",
@@ -69,6 +73,51 @@ async function receive(): Promise<Delivery[]> {
     },
   });
   return deliveries;
+}
+
+/** Causes each event about people. Their delivery has had time to start. */
+async function causePeopleEvents(deliveries: Delivery[]): Promise<void> {
+  await call("ann", "set_profile", { name: "Ann", set: { cups: 2 } });
+  const client = await connect({
+    servers: cluster.servers,
+    app: cluster.app.id,
+    token: await signToken({
+      app: cluster.app.id,
+      key: cluster.app.key,
+      user: "kim",
+      device: "phone",
+    }),
+    WebSocket,
+  });
+  await client.call("setStatus", { status: "Brewing" });
+  await client.signOut();
+  await client.close();
+
+  await call("ann", "add_friend", { user: "joe", text: "Hello" });
+  await call("joe", "decide_friend", { user: "ann" });
+  await call("ann", "add_friend", { user: "joe" });
+  await call("ann", "remove_friends", { users: ["joe"] });
+  await call("ann", "add_friend", { user: "joe" });
+  await call("joe", "decide_friend", { user: "ann", accept: true });
+  await call("joe", "block_users", { users: ["ann"] });
+  await call("joe", "block_users", { users: ["ann"], unblock: true });
+
+  const conversation = "tea";
+  await call("tom", "decide_join", { conversation, user: "joe", reason: "No" });
+  await call("joe", "request_join", { conversation, text: "Please" });
+  await call("tom", "decide_join", { conversation, user: "joe", accept: true });
+  const id = await call("tom", "send_message", { conversation, text: "Hi" });
+  await call("joe", "move_cursor", { conversation, read_seq: 1000 });
+  await call("joe", "react", { conversation, id, emoji: "👍" });
+  await call("joe", "react", { conversation, id, emoji: "👍", remove: true });
+  await call("joe", "report", { conversation, id });
+  const report = await until(
+    () => deliveries.find(({ body }) => body.data.report)?.body.data.report,
+  );
+  await cluster.admin("POST", `app/reports/${report.id}`, {
+    verdict: "keep",
+    by: "Spike",
+  });
 }
 
 test("the document describes each event, hook and push as it is delivered", async () => {
@@ -184,6 +233,8 @@ test("the document describes each event, hook and push as it is delivered", asyn
     conversation: "show",
     add: { likes: 5 },
   });
+
+  await causePeopleEvents(deliveries);
 
   const types = Object.keys(document.webhooks);
   await expect

@@ -21,7 +21,7 @@ import (
 const consoleLevel = 14
 
 // needLevel responds with 409 and returns false until all nodes have reached a format level.
-func needLevel(rw http.ResponseWriter, table *cluster.Table, level uint32) bool { //nolint:unparam // each route names its level
+func needLevel(rw http.ResponseWriter, table *cluster.Table, level uint32) bool {
 	reached := cluster.Knows(table, level)
 	if !reached {
 		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)

@@ -3,10 +3,13 @@ package admin
 import (
 	"context"
 	"net/http"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
@@ -65,6 +68,9 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return nil, nil, false
 	}
+	if !needEventTypes(rw, h.meta.Table(), change.Settings) {
+		return nil, nil, false
+	}
 	ctx, cancel := context.WithTimeout(r.Context(), countTimeout)
 	defer cancel()
 	if change.Settings[door.SettingRetention]+change.Settings[door.SettingIdle] != "" {
@@ -87,6 +93,14 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 		shortened = append(shortened, described)
 	}
 	return settings, shortened, true
+}
+
+// needEventTypes is [needLevel] for a list of event types. An older node would ignore a list that has
+// a word which it does not know, and deliver all events.
+func needEventTypes(rw http.ResponseWriter, table *cluster.Table, settings map[string]string) bool {
+	list := settings["events.types"]
+	isNew := peopleevent.Select(list) != 0 || list != "all" && slices.Contains(strings.Fields(list), "all")
+	return !isNew || needLevel(rw, table, peopleevent.Level)
 }
 
 // countTimeout bounds the counting, and leaves time for the change before a caller gives up.

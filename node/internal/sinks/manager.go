@@ -167,7 +167,7 @@ func (m *Manager) current() map[wire.AppID][]telling.Outlet {
 			all[app.ID] = append(all[app.ID], push...)
 		}
 		if w := m.webhook(webhookKey{app.ID, settings.Events}, inUse); w != nil {
-			all[app.ID] = append(all[app.ID], w)
+			all[app.ID] = append(all[app.ID], m.webhookSinks(table, w)...)
 		}
 		if w := m.webhook(webhookKey{app.ID, events.Settings{URL: settings.Hooks.Services, Secret: settings.Events.Secret}}, inUse); w != nil {
 			all[app.ID] = append(all[app.ID], hooks.Services{Server: w})

@@ -65,7 +65,11 @@ export function Webhooks() {
                         `${l.hook} of ${l.object}`
                       ) : (
                         <>
-                          <ConversationLink id={l.conversation} />
+                          {l.outlet === "people" ? (
+                            "Events about people"
+                          ) : (
+                            <ConversationLink id={l.conversation} />
+                          )}
                           <small>
                             offsets {l.after + 1}–{l.upto}
                           </small>
@@ -100,7 +104,7 @@ export function Webhooks() {
 }
 
 function Decide(scope: { outlet: string; conversation?: string }) {
-  const which = `All dead letters of ${scope.outlet}${scope.conversation ? ` in conversation ${scope.conversation}` : ""}`;
+  const which = `All dead letters of ${scope.outlet}${scope.conversation ? ` in ${scope.outlet === "people" ? "log" : "conversation"} ${scope.conversation}` : ""}`;
   return (
     <>
       <Action

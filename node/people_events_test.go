@@ -1,0 +1,181 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/node/internal/peoplehook"
+	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/node/telling"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// peopleReceiver is an app's webhook for events about people.
+type peopleReceiver struct {
+	mu     sync.Mutex
+	fail   error
+	bodies map[string]string // by the event's id
+	lines  []string          // one for each first delivery
+}
+
+func (r *peopleReceiver) Post(_ context.Context, id string, body []byte) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.fail != nil || r.bodies[id] == string(body) {
+		return r.fail
+	}
+	var event struct {
+		Type string
+		Data map[string]any
+	}
+	err := json.Unmarshal(body, &event)
+	delete(event.Data, "app")
+	if report, ok := event.Data["report"].(map[string]any); ok {
+		delete(report, "id")
+	}
+	r.bodies[id], r.lines = string(body), append(r.lines, event.Type+" "+strings.ReplaceAll(fmt.Sprint(event.Data), "map", ""))
+	return err
+}
+
+func (r *peopleReceiver) failWith(err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.fail = err
+}
+
+func (r *peopleReceiver) take() (lines []string) {
+	time.Sleep(10 * time.Second) // of the bubble's clock
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	lines, r.lines = r.lines, nil
+	return lines
+}
+
+type nodeReports struct{ n *testNode }
+
+func (r nodeReports) Report(ctx context.Context, app wire.AppID, id string) (*moderation.Report, error) {
+	return r.n.node.sinks.Report(ctx, app, id)
+}
+
+// receivePeopleEvents starts the nodes again, with a receiver for some types.
+func (s *stage) receivePeopleEvents(types peopleevent.Set) *peopleReceiver {
+	s.close()
+	r := &peopleReceiver{bodies: map[string]string{}}
+	for _, n := range s.nodes {
+		tune := n.tune
+		n.tune = func(e *Env) {
+			if tune != nil {
+				tune(e)
+			}
+			e.Outlets = func(wire.AppID) []telling.Outlet {
+				return []telling.Outlet{peoplehook.Sink{Webhook: r, Reports: nodeReports{n}, Chosen: types}}
+			}
+		}
+	}
+	s.startAll()
+	s.settle()
+	s.after(time.Second)
+	s.api = s.nodes[2].node.web().Plain
+	return r
+}
+
+func TestPeopleEvents(t *testing.T) {
+	play(t, func(s *stage) {
+		r := s.receivePeopleEvents(peopleevent.Recorded)
+		want := func(lines ...string) {
+			t.Helper()
+			s.same(r.take(), lines)
+		}
+		do := func(user, operation, body string) {
+			t.Helper()
+			s.same(s.outcomeFor(user, operation, body), "ok")
+		}
+		phone := s.user("ann", onDevice("phone", "ios"))
+		want("user.online [user:ann]")
+		do("ann", "set_profile", `{"name":"Ann","set":{"cups":2}}`)
+		do("", "set_status", `{"user":"ann","status":"away"}`)
+		s.ok(phone.SignOut(s.ctx))
+		want("user.updated [by:ann profile:[avatar: name:Ann properties:[cups:2]] user:ann]", "user.status [text:away user:ann]",
+			"user.signed_out [by:ann device:phone reason:signed_out user:ann]", "user.offline [user:ann]")
+		do("ann", "sign_out", `{"device":"desk","others":true}`)
+		do("", "kick_user", `{"user":"ann"}`)
+		do("", "kick_user", `{"user":"nobody"}`)
+		want("user.signed_out [by:ann kept_device:desk reason:signed_out user:ann]", "user.signed_out [reason:kicked user:ann]")
+
+		do("ann", "add_friend", `{"user":"bob","text":"hi"}`)
+		do("bob", "decide_friend", `{"user":"ann"}`)
+		do("ann", "add_friend", `{"user":"bob"}`)
+		do("ann", "remove_friends", `{"users":["bob"]}`)
+		want("friend.requested [by:ann other:bob text:hi user:ann]", "friend.declined [by:bob other:bob user:ann]",
+			"friend.requested [by:ann other:bob user:ann]", "friend.withdrawn [by:ann other:bob user:ann]")
+		do("ann", "add_friend", `{"user":"bob"}`)
+		do("bob", "decide_friend", `{"user":"ann","accept":true}`)
+		do("bob", "block_users", `{"users":["ann"]}`)
+		do("bob", "block_users", `{"users":["ann"]}`)
+		do("bob", "block_users", `{"users":["ann"],"unblock":true}`)
+		want("friend.requested [by:ann other:bob user:ann]", "friend.added [by:bob other:ann user:bob]", "friend.added [by:bob other:bob user:ann]",
+			"user.blocked [by:bob other:ann user:bob]", "friend.removed [by:bob other:ann user:bob]", "friend.removed [by:bob other:bob user:ann]",
+			"user.unblocked [by:bob other:ann user:bob]")
+
+		do("bob", "create_conversation", `{"id":"tea","preset":"PRESET_PUBLIC"}`)
+		do("ann", "request_join", `{"conversation":"tea","text":"please"}`)
+		do("bob", "decide_join", `{"conversation":"tea","user":"ann","reason":"full"}`)
+		want("join.requested [by:ann conversation:tea text:please user:ann]", "join.declined [by:bob conversation:tea text:full user:ann]")
+		do("ann", "request_join", `{"conversation":"tea"}`)
+		do("bob", "decide_join", `{"conversation":"tea","user":"ann","accept":true}`)
+		do("bob", "send_message", `{"conversation":"tea","text":"welcome"}`)
+		do("ann", "move_cursor", `{"conversation":"tea","read_seq":1}`)
+		do("ann", "move_cursor", `{"conversation":"tea","read_seq":1}`)
+		want("join.requested [by:ann conversation:tea user:ann]", "join.accepted [by:bob conversation:tea user:ann]", "conversation.read [conversation:tea seq:1 user:ann]")
+
+		do("ann", "report", `{"user":"bob","reason":"rude"}`)
+		want("report.created [by:ann report:[reason:rude] user:bob]")
+	})
+}
+
+func TestPeopleEventsOutliveOutages(t *testing.T) {
+	play(t, func(s *stage) {
+		r := s.receivePeopleEvents(peopleevent.Select("user.updated user.blocked"))
+		users := numbered("u", 20)
+		var want []string
+		change := func(users ...wire.UserID) {
+			app := s.dial("", s.nodes[0], func(o *client.Options) { o.Key, o.MasterKey = "", testMaster })
+			defer s.shut(app)
+			for _, user := range users {
+				s.ok(app.People().SetProfile(s.ctx, client.ProfileChange{User: user}))
+				s.ok(app.People().SetStatusOf(s.ctx, user, "this type is off"))
+				want = append(want, fmt.Sprintf("user.updated [profile:[avatar: name: properties:[]] user:%s]", user))
+			}
+		}
+		r.failWith(telling.ErrRefused)
+		change("dead")
+		s.after(time.Minute)
+		r.failWith(errors.New("connection refused"))
+		change(append(users, "erased")...)
+		want = want[:len(want)-1]
+		s.same(s.outcomeFor("ann", "block_users", `{"users":["erased"]}`), "ok")
+		s.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: "erased"}, nil)
+		change(users...)
+		s.crashAll()
+		s.startAll()
+		s.settle()
+		s.after(11 * time.Minute) // a sweep must keep them
+
+		r.failWith(nil)
+		if rw := s.web(s.nodes[0], http.MethodPost, "/v1/app/letters", `{"again":true}`, testMaster); !strings.Contains(rw.Body.String(), `"letters":1,`) {
+			t.Errorf("%d %s, want one dead letter", rw.Code, rw.Body)
+		}
+		s.same(slices.Sorted(slices.Values(r.take())), slices.Sorted(slices.Values(want)))
+	})
+}

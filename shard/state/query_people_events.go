@@ -1,0 +1,116 @@
+package state
+
+import (
+	"bytes"
+	"encoding/json"
+
+	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// PeopleEvents reads the logs of package peopleevent as if they were conversations, for event delivery.
+type PeopleEvents struct{ source *kernel.Source }
+
+func peopleLogOf(k LogKey) peopleLog {
+	return peopleLog{peopleevent.SlotOf(k.App, peopleevent.SinkName, k.Conversation), k.App}
+}
+
+// Last is [Queries.Last].
+func (s PeopleEvents) Last(k LogKey) (Position, error) {
+	v, err := s.source.View()
+	if err != nil {
+		return Position{}, err
+	}
+	var head peopleLogHead
+	loadRow(v, peopleLogOf(k).key(tablePeopleLog), &head)
+	return Position{Last: head.Last}, v.Close()
+}
+
+// ReadLog is [Queries.ReadLog]. An entry has an offset, a stamp, and in Changed what [peopleevent.Decode] reads.
+func (s PeopleEvents) ReadLog(q LogQuery) (LogPage, error) {
+	v, err := s.source.View()
+	if err != nil {
+		return LogPage{}, err
+	}
+	log, head := peopleLogOf(q.Log), peopleLogHead{}
+	loadRow(v, log.key(tablePeopleLog), &head)
+	// A reader is past the end only if the app's rows were deleted. It must still advance.
+	page := LogPage{After: q.After, Upto: max(head.Last, q.After+1), Position: Position{Last: head.Last}}
+	log.scan(v, q.After, head.Last, func(offset wire.Offset, row *peopleEventRow) bool {
+		if len(page.Entries) == orDefault(q.Limit, 100) {
+			page.Upto = offset - 1
+			return false
+		}
+		page.Entries = append(page.Entries, &Entry{Offset: offset, Stamp: row.Stamp, Changed: row.Event})
+		return true
+	})
+	for _, entry := range page.Entries {
+		e, err := peopleevent.Decode(entry.Changed)
+		v.Fail(err)
+		loadEventContent(v, log.app, &e)
+		entry.Changed = e.Append(nil)
+	}
+	return page, v.Close()
+}
+
+// loadEventContent adds what an event's row does not copy, as it is now. It is in the event's slot.
+func loadEventContent(r kernel.Reader, app wire.AppID, e *peopleevent.Event) {
+	switch e.Type {
+	case peopleevent.UserUpdated:
+		card := loadCard(r, userScope(app, e.User))
+		properties := map[string]json.RawMessage{}
+		for _, p := range card.Properties {
+			if properties[p.Name] = p.Value; !json.Valid(p.Value) {
+				properties[p.Name], _ = json.Marshal(string(p.Value)) // a string always encodes
+			}
+		}
+		e.Name, e.Avatar = card.Name, card.Avatar
+		e.Properties, _ = json.Marshal(properties) // its values are valid
+	case peopleevent.UserStatus:
+		e.Text = loadCard(r, userScope(app, e.User)).Status
+	case peopleevent.JoinRequested, peopleevent.JoinAccepted, peopleevent.JoinDeclined:
+		var a Application
+		if s := conversationScope(app, e.Conversation); !loadRow(r, applicantKey(s, false, e.User), &a) {
+			loadRow(r, applicantKey(s, true, e.User), &a)
+		}
+		if e.Text = a.Reason; e.Type == peopleevent.JoinRequested {
+			e.Text = a.Text
+		}
+	default:
+	}
+}
+
+// Grown is [Listings.Grown]. The logs come in the order of their slots.
+func (s PeopleEvents) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, behind wire.Offset) bool) error {
+	v, err := s.source.View()
+	if err != nil {
+		return err
+	}
+	slots := s.source.Slots()
+	slot := int(slots.First)
+	if after != "" {
+		slot = int(peopleevent.SlotOf(app, peopleevent.SinkName, after)) + 1
+	}
+	for more := true; more && slot <= int(slots.Last); {
+		log, head := peopleLog{wire.Slot(slot), app}, peopleLogHead{}
+		want := log.key(tablePeopleLog)
+		key, value := v.From(want)
+		if key == nil {
+			break
+		}
+		slot = max(slot+1, int(kernel.KeySlot(key)))
+		if !bytes.Equal(key, want) || !readRow(v, value, &head) || !head.Timed {
+			continue
+		}
+		behind := head.Last
+		log.scan(v, 0, head.Last, func(offset wire.Offset, row *peopleEventRow) bool {
+			if row.Stamp >= since {
+				behind = offset - 1
+			}
+			return row.Stamp < since
+		})
+		more = behind == head.Last || f(peopleevent.LogID(log.slot), behind)
+	}
+	return v.Close()
+}
