@@ -135,6 +135,7 @@ var accessRows = [][2]string{
 	{"announce", `{"account":"G","everyone":true,"message":{"text":"hi"}}`},
 	{"get_reach", `{"account":"G","id":"M"}`},
 	{"open_account_chat", `{"account":"G"}`},
+	{"export_user", `{"user":"ann"}`},
 	{"kick_user", `{"user":"ann"}`},
 	{"report", `{"conversation":"G","id":"M"}`},
 	{"report", `{"user":"ann"}`},

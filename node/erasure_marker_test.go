@@ -81,6 +81,7 @@ func TestErasureLeavesNoMarker(t *testing.T) {
 		r.writeLeanREST()
 		s.cool()
 
+		r.checkExport()
 		before := r.search()
 		for _, source := range append(r.sources, "the id") {
 			if len(before[source]) == 0 {

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/cursors"
 	"github.com/quorate/quorate/node/internal/edges"
+	"github.com/quorate/quorate/node/internal/export"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/scheduled"
@@ -59,6 +60,7 @@ func (n *Node) openEdge(context.Context) error {
 		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
 		Overloaded: n.router.Overloaded, Files: n.newAttachments(), Quorums: n.links,
+		Export: (&export.Exporter{Queries: n.shardClient.Queries(), Files: &n.files}).Page,
 	}
 	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)

@@ -48,6 +48,7 @@ var sampleRequests = map[string]string{
 	"mute":                 `{"conversation":"C","users":["ann"]}`,
 	"ban":                  `{"conversation":"C","users":["ann"]}`,
 	"list_bans":            `{"conversation":"C"}`,
+	"export_user":          `{"user":"ann"}`,
 	"kick_user":            `{"user":"ann"}`,
 	"report":               `{"conversation":"C","id":"M"}`,
 	"send_message":         `{"conversation":"C","body":"aGk="}`,

@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/export"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/propose"
@@ -54,6 +55,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(people.CountQuery, clients, fromMemory(loginAttempts.Count)),
 		query.Handle(search.ShardQuery, searches, search.Handler(func(r *replicas.Replica) (*state.State, *search.Index) { return r.State, r.Search })),
 		query.Handle(search.DirectoryQuery, searches, answerDirectory),
+		query.Handle(export.Query, searches, fromState(export.Answer)),
 		query.Handle(auditQuery, operators, fromState(answerAudit)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),

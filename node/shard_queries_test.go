@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/attachments"
+	"github.com/quorate/quorate/node/internal/export"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/query"
@@ -44,6 +45,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, people.CountQuery),
 		goldenQuery(t, search.ShardQuery),
 		goldenQueryOf(t, search.DirectoryQuery, &pb.SearchDirectory{Query: "tea"}, &pb.FoundGroups{Next: "n"}),
+		goldenQuery(t, export.Query),
 		goldenQuery(t, auditQuery),
 		goldenQuery(t, chat.GeneralQuery),
 		goldenQuery(t, chat.ListQuery),

@@ -44,7 +44,7 @@ func (e *env) say(format string, args ...any) {
 type cli struct {
 	operating
 	App          appCmd          `cmd:"" help:"Manage apps: settings, keys, dead letters, moderation and import."`
-	User         userCmd         `cmd:"" help:"Inspect, ban, kick and erase users."`
+	User         userCmd         `cmd:"" help:"Inspect, ban, kick, export and erase users."`
 	Mail         mailCmd         `cmd:"" help:"Test the app's SMTP settings."`
 	Push         pushCmd         `cmd:"" help:"Set up and test push notifications."`
 	Conversation conversationCmd `cmd:"" help:"Create, inspect, change and delete conversations."`

@@ -22,6 +22,7 @@ type userCmd struct {
 	Unban    userUnbanCmd    `cmd:"" help:"Allow a banned user to sign in again."`
 	Kick     userKickCmd     `cmd:"" help:"End a user's sessions. They can sign in again."`
 	Online   userOnlineCmd   `cmd:"" help:"Show which of the given users are online."`
+	Export   userExportCmd   `cmd:"" help:"Write all that is stored about a user, with their files, to a ZIP archive."`
 	Erase    userEraseCmd    `cmd:"" help:"Erase a user and their messages from all disks."`
 }
 

@@ -151,11 +151,12 @@ var sections = []section{
 		{"search_groups", "Search groups", "query"},
 		{"search_members", "Search members", "query"},
 	}},
-	{"Moderation", "Mutes and bans in one conversation, and reports to the app's moderators.", []entry{
+	{"Moderation", "Mutes and bans in one conversation, reports to the app's moderators, and the export of a user's data.", []entry{
 		{"mute", "Mute members", "conversation users"},
 		{"ban", "Ban users", "conversation users"},
 		{"list_bans", "List bans", "conversation"},
 		{"report", "Report a message or a user", ""},
+		{"export_user", "Export a user's data", "user"},
 	}},
 	{"Live rooms", "Viewers, shared state and the message budget of a room.", []entry{
 		{"configure_room", "Configure a room", "conversation"},

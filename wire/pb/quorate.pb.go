@@ -2298,6 +2298,7 @@ type Request struct {
 	//	*Request_SetFriend
 	//	*Request_ListContacts
 	//	*Request_KickUser
+	//	*Request_ExportUser
 	//	*Request_Report
 	//	*Request_Announce
 	//	*Request_GetReach
@@ -3195,6 +3196,15 @@ func (x *Request) GetKickUser() *KickUser {
 	return nil
 }
 
+func (x *Request) GetExportUser() *ExportUser {
+	if x != nil {
+		if x, ok := x.Op.(*Request_ExportUser); ok {
+			return x.ExportUser
+		}
+	}
+	return nil
+}
+
 func (x *Request) GetReport() *Report {
 	if x != nil {
 		if x, ok := x.Op.(*Request_Report); ok {
@@ -3935,6 +3945,10 @@ type Request_KickUser struct {
 	KickUser *KickUser `protobuf:"bytes,77,opt,name=kick_user,json=kickUser,proto3,oneof"`
 }
 
+type Request_ExportUser struct {
+	ExportUser *ExportUser `protobuf:"bytes,220,opt,name=export_user,json=exportUser,proto3,oneof"`
+}
+
 type Request_Report struct {
 	Report *Report `protobuf:"bytes,171,opt,name=report,proto3,oneof"`
 }
@@ -4288,6 +4302,8 @@ func (*Request_ListContacts) isRequest_Op() {}
 
 func (*Request_KickUser) isRequest_Op() {}
 
+func (*Request_ExportUser) isRequest_Op() {}
+
 func (*Request_Report) isRequest_Op() {}
 
 func (*Request_Announce) isRequest_Op() {}
@@ -4424,6 +4440,7 @@ type Response struct {
 	//	*Response_FoundGroups
 	//	*Response_FoundMembers
 	//	*Response_Devices
+	//	*Response_UserExport
 	//	*Response_Refreshed
 	//	*Response_Upload
 	//	*Response_Uploaded
@@ -4891,6 +4908,15 @@ func (x *Response) GetDevices() *DeviceList {
 	return nil
 }
 
+func (x *Response) GetUserExport() *UserExport {
+	if x != nil {
+		if x, ok := x.Result.(*Response_UserExport); ok {
+			return x.UserExport
+		}
+	}
+	return nil
+}
+
 func (x *Response) GetRefreshed() *Refreshed {
 	if x != nil {
 		if x, ok := x.Result.(*Response_Refreshed); ok {
@@ -5115,6 +5141,10 @@ type Response_Devices struct {
 	Devices *DeviceList `protobuf:"bytes,30,opt,name=devices,proto3,oneof"`
 }
 
+type Response_UserExport struct {
+	UserExport *UserExport `protobuf:"bytes,104,opt,name=user_export,json=userExport,proto3,oneof"`
+}
+
 type Response_Refreshed struct {
 	Refreshed *Refreshed `protobuf:"bytes,31,opt,name=refreshed,proto3,oneof"`
 }
@@ -5222,6 +5252,8 @@ func (*Response_FoundGroups) isResponse_Result() {}
 func (*Response_FoundMembers) isResponse_Result() {}
 
 func (*Response_Devices) isResponse_Result() {}
+
+func (*Response_UserExport) isResponse_Result() {}
 
 func (*Response_Refreshed) isResponse_Result() {}
 
@@ -22619,6 +22651,183 @@ func (x *KickUser) GetReason() string {
 	return ""
 }
 
+// ExportUser returns a page of all that is stored about a user, with their files: what erasing them would remove,
+// without other users' data and without secrets. Append each piece to its path, and ask again with "next" until that is
+// empty. A page may be empty, and a failed one can be requested again. An export scans the app's data and is no snapshot.
+type ExportUser struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	User          string                 `protobuf:"bytes,1,opt,name=user,proto3" json:"user,omitempty"`   // the user's id
+	After         string                 `protobuf:"bytes,2,opt,name=after,proto3" json:"after,omitempty"` // the "next" of the previous page; empty: the first page
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ExportUser) Reset() {
+	*x = ExportUser{}
+	mi := &file_wire_quorate_proto_msgTypes[249]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ExportUser) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ExportUser) ProtoMessage() {}
+
+func (x *ExportUser) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[249]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ExportUser.ProtoReflect.Descriptor instead.
+func (*ExportUser) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
+}
+
+func (x *ExportUser) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *ExportUser) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+// UserExport is a page of a user's export, of less than 1 MiB.
+type UserExport struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Pieces        []*ExportPiece         `protobuf:"bytes,1,rep,name=pieces,proto3" json:"pieces,omitempty"`    // in order; the pieces of a path are adjacent, also across pages
+	Next          string                 `protobuf:"bytes,2,opt,name=next,proto3" json:"next,omitempty"`        // the cursor of the next page; empty: the export is complete
+	Records       uint32                 `protobuf:"varint,3,opt,name=records,proto3" json:"records,omitempty"` // how many records begin in this page
+	Missing       []string               `protobuf:"bytes,4,rep,name=missing,proto3" json:"missing,omitempty"`  // the paths of notes about files whose content could not be read
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UserExport) Reset() {
+	*x = UserExport{}
+	mi := &file_wire_quorate_proto_msgTypes[250]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UserExport) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UserExport) ProtoMessage() {}
+
+func (x *UserExport) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[250]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UserExport.ProtoReflect.Descriptor instead.
+func (*UserExport) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{250}
+}
+
+func (x *UserExport) GetPieces() []*ExportPiece {
+	if x != nil {
+		return x.Pieces
+	}
+	return nil
+}
+
+func (x *UserExport) GetNext() string {
+	if x != nil {
+		return x.Next
+	}
+	return ""
+}
+
+func (x *UserExport) GetRecords() uint32 {
+	if x != nil {
+		return x.Records
+	}
+	return 0
+}
+
+func (x *UserExport) GetMissing() []string {
+	if x != nil {
+		return x.Missing
+	}
+	return nil
+}
+
+// ExportPiece is a part of one file of an export.
+type ExportPiece struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"` // relative, with slashes, such as "messages.json" or "files/1-photo.jpg"
+	Data          []byte                 `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"` // what to append
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ExportPiece) Reset() {
+	*x = ExportPiece{}
+	mi := &file_wire_quorate_proto_msgTypes[251]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ExportPiece) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ExportPiece) ProtoMessage() {}
+
+func (x *ExportPiece) ProtoReflect() protoreflect.Message {
+	mi := &file_wire_quorate_proto_msgTypes[251]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ExportPiece.ProtoReflect.Descriptor instead.
+func (*ExportPiece) Descriptor() ([]byte, []int) {
+	return file_wire_quorate_proto_rawDescGZIP(), []int{251}
+}
+
+func (x *ExportPiece) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *ExportPiece) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
 // Report reports a message that the user can read, or another user, to the app's moderators. Set conversation and id,
 // or user. A user's reports of one message count once. So do their reports of one user, until a moderator has decided.
 type Report struct {
@@ -22633,7 +22842,7 @@ type Report struct {
 
 func (x *Report) Reset() {
 	*x = Report{}
-	mi := &file_wire_quorate_proto_msgTypes[249]
+	mi := &file_wire_quorate_proto_msgTypes[252]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22645,7 +22854,7 @@ func (x *Report) String() string {
 func (*Report) ProtoMessage() {}
 
 func (x *Report) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[249]
+	mi := &file_wire_quorate_proto_msgTypes[252]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22658,7 +22867,7 @@ func (x *Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Report.ProtoReflect.Descriptor instead.
 func (*Report) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{249}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{252}
 }
 
 func (x *Report) GetConversation() string {
@@ -22708,7 +22917,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_wire_quorate_proto_msgTypes[250]
+	mi := &file_wire_quorate_proto_msgTypes[253]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22720,7 +22929,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[250]
+	mi := &file_wire_quorate_proto_msgTypes[253]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22733,7 +22942,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{250}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{253}
 }
 
 func (x *Call) GetId() string {
@@ -22811,7 +23020,7 @@ type Invitee struct {
 
 func (x *Invitee) Reset() {
 	*x = Invitee{}
-	mi := &file_wire_quorate_proto_msgTypes[251]
+	mi := &file_wire_quorate_proto_msgTypes[254]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22823,7 +23032,7 @@ func (x *Invitee) String() string {
 func (*Invitee) ProtoMessage() {}
 
 func (x *Invitee) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[251]
+	mi := &file_wire_quorate_proto_msgTypes[254]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22836,7 +23045,7 @@ func (x *Invitee) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Invitee.ProtoReflect.Descriptor instead.
 func (*Invitee) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{251}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{254}
 }
 
 func (x *Invitee) GetUser() string {
@@ -22882,7 +23091,7 @@ type StartCall struct {
 
 func (x *StartCall) Reset() {
 	*x = StartCall{}
-	mi := &file_wire_quorate_proto_msgTypes[252]
+	mi := &file_wire_quorate_proto_msgTypes[255]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22894,7 +23103,7 @@ func (x *StartCall) String() string {
 func (*StartCall) ProtoMessage() {}
 
 func (x *StartCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[252]
+	mi := &file_wire_quorate_proto_msgTypes[255]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22907,7 +23116,7 @@ func (x *StartCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartCall.ProtoReflect.Descriptor instead.
 func (*StartCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{252}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{255}
 }
 
 func (x *StartCall) GetConversation() string {
@@ -22970,7 +23179,7 @@ type CallStarted struct {
 
 func (x *CallStarted) Reset() {
 	*x = CallStarted{}
-	mi := &file_wire_quorate_proto_msgTypes[253]
+	mi := &file_wire_quorate_proto_msgTypes[256]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -22982,7 +23191,7 @@ func (x *CallStarted) String() string {
 func (*CallStarted) ProtoMessage() {}
 
 func (x *CallStarted) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[253]
+	mi := &file_wire_quorate_proto_msgTypes[256]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -22995,7 +23204,7 @@ func (x *CallStarted) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStarted.ProtoReflect.Descriptor instead.
 func (*CallStarted) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{253}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{256}
 }
 
 func (x *CallStarted) GetId() string {
@@ -23025,7 +23234,7 @@ type AcceptCall struct {
 
 func (x *AcceptCall) Reset() {
 	*x = AcceptCall{}
-	mi := &file_wire_quorate_proto_msgTypes[254]
+	mi := &file_wire_quorate_proto_msgTypes[257]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23037,7 +23246,7 @@ func (x *AcceptCall) String() string {
 func (*AcceptCall) ProtoMessage() {}
 
 func (x *AcceptCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[254]
+	mi := &file_wire_quorate_proto_msgTypes[257]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23050,7 +23259,7 @@ func (x *AcceptCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AcceptCall.ProtoReflect.Descriptor instead.
 func (*AcceptCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{254}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{257}
 }
 
 func (x *AcceptCall) GetConversation() string {
@@ -23086,7 +23295,7 @@ type RejectCall struct {
 
 func (x *RejectCall) Reset() {
 	*x = RejectCall{}
-	mi := &file_wire_quorate_proto_msgTypes[255]
+	mi := &file_wire_quorate_proto_msgTypes[258]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23098,7 +23307,7 @@ func (x *RejectCall) String() string {
 func (*RejectCall) ProtoMessage() {}
 
 func (x *RejectCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[255]
+	mi := &file_wire_quorate_proto_msgTypes[258]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23111,7 +23320,7 @@ func (x *RejectCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RejectCall.ProtoReflect.Descriptor instead.
 func (*RejectCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{255}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{258}
 }
 
 func (x *RejectCall) GetConversation() string {
@@ -23149,7 +23358,7 @@ type CancelCall struct {
 
 func (x *CancelCall) Reset() {
 	*x = CancelCall{}
-	mi := &file_wire_quorate_proto_msgTypes[256]
+	mi := &file_wire_quorate_proto_msgTypes[259]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23161,7 +23370,7 @@ func (x *CancelCall) String() string {
 func (*CancelCall) ProtoMessage() {}
 
 func (x *CancelCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[256]
+	mi := &file_wire_quorate_proto_msgTypes[259]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23174,7 +23383,7 @@ func (x *CancelCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCall.ProtoReflect.Descriptor instead.
 func (*CancelCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{256}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{259}
 }
 
 func (x *CancelCall) GetConversation() string {
@@ -23211,7 +23420,7 @@ type GetCall struct {
 
 func (x *GetCall) Reset() {
 	*x = GetCall{}
-	mi := &file_wire_quorate_proto_msgTypes[257]
+	mi := &file_wire_quorate_proto_msgTypes[260]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23223,7 +23432,7 @@ func (x *GetCall) String() string {
 func (*GetCall) ProtoMessage() {}
 
 func (x *GetCall) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[257]
+	mi := &file_wire_quorate_proto_msgTypes[260]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23236,7 +23445,7 @@ func (x *GetCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCall.ProtoReflect.Descriptor instead.
 func (*GetCall) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{257}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{260}
 }
 
 func (x *GetCall) GetConversation() string {
@@ -23264,7 +23473,7 @@ type ListCalls struct {
 
 func (x *ListCalls) Reset() {
 	*x = ListCalls{}
-	mi := &file_wire_quorate_proto_msgTypes[258]
+	mi := &file_wire_quorate_proto_msgTypes[261]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23276,7 +23485,7 @@ func (x *ListCalls) String() string {
 func (*ListCalls) ProtoMessage() {}
 
 func (x *ListCalls) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[258]
+	mi := &file_wire_quorate_proto_msgTypes[261]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23289,7 +23498,7 @@ func (x *ListCalls) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCalls.ProtoReflect.Descriptor instead.
 func (*ListCalls) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{258}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{261}
 }
 
 func (x *ListCalls) GetConversation() string {
@@ -23309,7 +23518,7 @@ type CallList struct {
 
 func (x *CallList) Reset() {
 	*x = CallList{}
-	mi := &file_wire_quorate_proto_msgTypes[259]
+	mi := &file_wire_quorate_proto_msgTypes[262]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23321,7 +23530,7 @@ func (x *CallList) String() string {
 func (*CallList) ProtoMessage() {}
 
 func (x *CallList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[259]
+	mi := &file_wire_quorate_proto_msgTypes[262]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23334,7 +23543,7 @@ func (x *CallList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallList.ProtoReflect.Descriptor instead.
 func (*CallList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{259}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{262}
 }
 
 func (x *CallList) GetCalls() []*Call {
@@ -23356,7 +23565,7 @@ type GetCallToken struct {
 
 func (x *GetCallToken) Reset() {
 	*x = GetCallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[260]
+	mi := &file_wire_quorate_proto_msgTypes[263]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23368,7 +23577,7 @@ func (x *GetCallToken) String() string {
 func (*GetCallToken) ProtoMessage() {}
 
 func (x *GetCallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[260]
+	mi := &file_wire_quorate_proto_msgTypes[263]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23381,7 +23590,7 @@ func (x *GetCallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetCallToken.ProtoReflect.Descriptor instead.
 func (*GetCallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{260}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{263}
 }
 
 func (x *GetCallToken) GetConversation() string {
@@ -23411,7 +23620,7 @@ type CallToken struct {
 
 func (x *CallToken) Reset() {
 	*x = CallToken{}
-	mi := &file_wire_quorate_proto_msgTypes[261]
+	mi := &file_wire_quorate_proto_msgTypes[264]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23423,7 +23632,7 @@ func (x *CallToken) String() string {
 func (*CallToken) ProtoMessage() {}
 
 func (x *CallToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[261]
+	mi := &file_wire_quorate_proto_msgTypes[264]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23436,7 +23645,7 @@ func (x *CallToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallToken.ProtoReflect.Descriptor instead.
 func (*CallToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{261}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{264}
 }
 
 func (x *CallToken) GetUrl() string {
@@ -23479,7 +23688,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_wire_quorate_proto_msgTypes[262]
+	mi := &file_wire_quorate_proto_msgTypes[265]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23491,7 +23700,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[262]
+	mi := &file_wire_quorate_proto_msgTypes[265]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23504,7 +23713,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{262}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{265}
 }
 
 func (x *CallStep) GetCallId() string {
@@ -23539,7 +23748,7 @@ type CallChanged struct {
 
 func (x *CallChanged) Reset() {
 	*x = CallChanged{}
-	mi := &file_wire_quorate_proto_msgTypes[263]
+	mi := &file_wire_quorate_proto_msgTypes[266]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23551,7 +23760,7 @@ func (x *CallChanged) String() string {
 func (*CallChanged) ProtoMessage() {}
 
 func (x *CallChanged) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[263]
+	mi := &file_wire_quorate_proto_msgTypes[266]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23564,7 +23773,7 @@ func (x *CallChanged) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallChanged.ProtoReflect.Descriptor instead.
 func (*CallChanged) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{263}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{266}
 }
 
 func (x *CallChanged) GetConversation() string {
@@ -23593,7 +23802,7 @@ type ListDevices struct {
 
 func (x *ListDevices) Reset() {
 	*x = ListDevices{}
-	mi := &file_wire_quorate_proto_msgTypes[264]
+	mi := &file_wire_quorate_proto_msgTypes[267]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23605,7 +23814,7 @@ func (x *ListDevices) String() string {
 func (*ListDevices) ProtoMessage() {}
 
 func (x *ListDevices) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[264]
+	mi := &file_wire_quorate_proto_msgTypes[267]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23618,7 +23827,7 @@ func (x *ListDevices) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDevices.ProtoReflect.Descriptor instead.
 func (*ListDevices) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{264}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{267}
 }
 
 func (x *ListDevices) GetUser() string {
@@ -23638,7 +23847,7 @@ type DeviceList struct {
 
 func (x *DeviceList) Reset() {
 	*x = DeviceList{}
-	mi := &file_wire_quorate_proto_msgTypes[265]
+	mi := &file_wire_quorate_proto_msgTypes[268]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23650,7 +23859,7 @@ func (x *DeviceList) String() string {
 func (*DeviceList) ProtoMessage() {}
 
 func (x *DeviceList) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[265]
+	mi := &file_wire_quorate_proto_msgTypes[268]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23663,7 +23872,7 @@ func (x *DeviceList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeviceList.ProtoReflect.Descriptor instead.
 func (*DeviceList) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{265}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{268}
 }
 
 func (x *DeviceList) GetDevices() []*Device {
@@ -23690,7 +23899,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_wire_quorate_proto_msgTypes[266]
+	mi := &file_wire_quorate_proto_msgTypes[269]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23702,7 +23911,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[266]
+	mi := &file_wire_quorate_proto_msgTypes[269]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23715,7 +23924,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{266}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{269}
 }
 
 func (x *Device) GetName() string {
@@ -23790,7 +23999,7 @@ type SignOut struct {
 
 func (x *SignOut) Reset() {
 	*x = SignOut{}
-	mi := &file_wire_quorate_proto_msgTypes[267]
+	mi := &file_wire_quorate_proto_msgTypes[270]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23802,7 +24011,7 @@ func (x *SignOut) String() string {
 func (*SignOut) ProtoMessage() {}
 
 func (x *SignOut) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[267]
+	mi := &file_wire_quorate_proto_msgTypes[270]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23815,7 +24024,7 @@ func (x *SignOut) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SignOut.ProtoReflect.Descriptor instead.
 func (*SignOut) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{267}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{270}
 }
 
 func (x *SignOut) GetUser() string {
@@ -23849,7 +24058,7 @@ type RefreshToken struct {
 
 func (x *RefreshToken) Reset() {
 	*x = RefreshToken{}
-	mi := &file_wire_quorate_proto_msgTypes[268]
+	mi := &file_wire_quorate_proto_msgTypes[271]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23861,7 +24070,7 @@ func (x *RefreshToken) String() string {
 func (*RefreshToken) ProtoMessage() {}
 
 func (x *RefreshToken) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[268]
+	mi := &file_wire_quorate_proto_msgTypes[271]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23874,7 +24083,7 @@ func (x *RefreshToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshToken.ProtoReflect.Descriptor instead.
 func (*RefreshToken) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{268}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{271}
 }
 
 func (x *RefreshToken) GetToken() string {
@@ -23895,7 +24104,7 @@ type Refreshed struct {
 
 func (x *Refreshed) Reset() {
 	*x = Refreshed{}
-	mi := &file_wire_quorate_proto_msgTypes[269]
+	mi := &file_wire_quorate_proto_msgTypes[272]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23907,7 +24116,7 @@ func (x *Refreshed) String() string {
 func (*Refreshed) ProtoMessage() {}
 
 func (x *Refreshed) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[269]
+	mi := &file_wire_quorate_proto_msgTypes[272]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23920,7 +24129,7 @@ func (x *Refreshed) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Refreshed.ProtoReflect.Descriptor instead.
 func (*Refreshed) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{269}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{272}
 }
 
 func (x *Refreshed) GetSessionToken() string {
@@ -23955,7 +24164,7 @@ type SetForeground struct {
 
 func (x *SetForeground) Reset() {
 	*x = SetForeground{}
-	mi := &file_wire_quorate_proto_msgTypes[270]
+	mi := &file_wire_quorate_proto_msgTypes[273]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -23967,7 +24176,7 @@ func (x *SetForeground) String() string {
 func (*SetForeground) ProtoMessage() {}
 
 func (x *SetForeground) ProtoReflect() protoreflect.Message {
-	mi := &file_wire_quorate_proto_msgTypes[270]
+	mi := &file_wire_quorate_proto_msgTypes[273]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -23980,7 +24189,7 @@ func (x *SetForeground) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetForeground.ProtoReflect.Descriptor instead.
 func (*SetForeground) Descriptor() ([]byte, []int) {
-	return file_wire_quorate_proto_rawDescGZIP(), []int{270}
+	return file_wire_quorate_proto_rawDescGZIP(), []int{273}
 }
 
 func (x *SetForeground) GetForeground() bool {
@@ -24068,7 +24277,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bNodeInfo\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04http\x18\x02 \x01(\tR\x04http\x12\x12\n" +
-	"\x04quic\x18\x03 \x01(\tR\x04quic\"\x83A\n" +
+	"\x04quic\x18\x03 \x01(\tR\x04quic\"\xbfA\n" +
 	"\aRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\f\n" +
 	"\x01n\x18\x02 \x01(\x04R\x01n\x12\x1d\n" +
@@ -24188,7 +24397,9 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\n" +
 	"set_friend\x18K \x01(\v2\x15.quorate.v1.SetFriendH\x00R\tsetFriend\x12?\n" +
 	"\rlist_contacts\x18L \x01(\v2\x18.quorate.v1.ListContactsH\x00R\flistContacts\x123\n" +
-	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x12-\n" +
+	"\tkick_user\x18M \x01(\v2\x14.quorate.v1.KickUserH\x00R\bkickUser\x12:\n" +
+	"\vexport_user\x18\xdc\x01 \x01(\v2\x16.quorate.v1.ExportUserH\x00R\n" +
+	"exportUser\x12-\n" +
 	"\x06report\x18\xab\x01 \x01(\v2\x12.quorate.v1.ReportH\x00R\x06report\x123\n" +
 	"\bannounce\x18\xb4\x01 \x01(\v2\x14.quorate.v1.AnnounceH\x00R\bannounce\x124\n" +
 	"\tget_reach\x18\xb5\x01 \x01(\v2\x14.quorate.v1.GetReachH\x00R\bgetReach\x12J\n" +
@@ -24239,7 +24450,7 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fstop_message\x18e \x01(\v2\x17.quorate.v1.StopMessageH\x00R\vstopMessage\x126\n" +
 	"\n" +
 	"get_stream\x18f \x01(\v2\x15.quorate.v1.GetStreamH\x00R\tgetStreamB\x04\n" +
-	"\x02op\"\xb7\x15\n" +
+	"\x02op\"\xf2\x15\n" +
 	"\bResponse\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12)\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05error\x12&\n" +
@@ -24294,7 +24505,9 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x0efound_messages\x18* \x01(\v2\x19.quorate.v1.FoundMessagesH\x00R\rfoundMessages\x12<\n" +
 	"\ffound_groups\x18+ \x01(\v2\x17.quorate.v1.FoundGroupsH\x00R\vfoundGroups\x12?\n" +
 	"\rfound_members\x18, \x01(\v2\x18.quorate.v1.FoundMembersH\x00R\ffoundMembers\x122\n" +
-	"\adevices\x18\x1e \x01(\v2\x16.quorate.v1.DeviceListH\x00R\adevices\x125\n" +
+	"\adevices\x18\x1e \x01(\v2\x16.quorate.v1.DeviceListH\x00R\adevices\x129\n" +
+	"\vuser_export\x18h \x01(\v2\x16.quorate.v1.UserExportH\x00R\n" +
+	"userExport\x125\n" +
 	"\trefreshed\x18\x1f \x01(\v2\x15.quorate.v1.RefreshedH\x00R\trefreshed\x12,\n" +
 	"\x06upload\x18  \x01(\v2\x12.quorate.v1.UploadH\x00R\x06upload\x121\n" +
 	"\buploaded\x18! \x01(\v2\x13.quorate.v1.ElementH\x00R\buploaded\x126\n" +
@@ -25717,7 +25930,20 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\bKickUser\x12\x12\n" +
 	"\x04user\x18\x01 \x01(\tR\x04user\x12\x16\n" +
 	"\x06device\x18\x02 \x01(\tR\x06device\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"h\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"6\n" +
+	"\n" +
+	"ExportUser\x12\x12\n" +
+	"\x04user\x18\x01 \x01(\tR\x04user\x12\x14\n" +
+	"\x05after\x18\x02 \x01(\tR\x05after\"\x85\x01\n" +
+	"\n" +
+	"UserExport\x12/\n" +
+	"\x06pieces\x18\x01 \x03(\v2\x17.quorate.v1.ExportPieceR\x06pieces\x12\x12\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\x12\x18\n" +
+	"\arecords\x18\x03 \x01(\rR\arecords\x12\x18\n" +
+	"\amissing\x18\x04 \x03(\tR\amissing\"5\n" +
+	"\vExportPiece\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\x12\x12\n" +
+	"\x04data\x18\x02 \x01(\fR\x04data\"h\n" +
 	"\x06Report\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x12\n" +
@@ -25965,7 +26191,7 @@ func file_wire_quorate_proto_rawDescGZIP() []byte {
 }
 
 var file_wire_quorate_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
-var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 289)
+var file_wire_quorate_proto_msgTypes = make([]protoimpl.MessageInfo, 292)
 var file_wire_quorate_proto_goTypes = []any{
 	(Kind)(0),                   // 0: quorate.v1.Kind
 	(Join)(0),                   // 1: quorate.v1.Join
@@ -26237,46 +26463,49 @@ var file_wire_quorate_proto_goTypes = []any{
 	(*Reach)(nil),               // 267: quorate.v1.Reach
 	(*OpenAccountChat)(nil),     // 268: quorate.v1.OpenAccountChat
 	(*KickUser)(nil),            // 269: quorate.v1.KickUser
-	(*Report)(nil),              // 270: quorate.v1.Report
-	(*Call)(nil),                // 271: quorate.v1.Call
-	(*Invitee)(nil),             // 272: quorate.v1.Invitee
-	(*StartCall)(nil),           // 273: quorate.v1.StartCall
-	(*CallStarted)(nil),         // 274: quorate.v1.CallStarted
-	(*AcceptCall)(nil),          // 275: quorate.v1.AcceptCall
-	(*RejectCall)(nil),          // 276: quorate.v1.RejectCall
-	(*CancelCall)(nil),          // 277: quorate.v1.CancelCall
-	(*GetCall)(nil),             // 278: quorate.v1.GetCall
-	(*ListCalls)(nil),           // 279: quorate.v1.ListCalls
-	(*CallList)(nil),            // 280: quorate.v1.CallList
-	(*GetCallToken)(nil),        // 281: quorate.v1.GetCallToken
-	(*CallToken)(nil),           // 282: quorate.v1.CallToken
-	(*CallStep)(nil),            // 283: quorate.v1.CallStep
-	(*CallChanged)(nil),         // 284: quorate.v1.CallChanged
-	(*ListDevices)(nil),         // 285: quorate.v1.ListDevices
-	(*DeviceList)(nil),          // 286: quorate.v1.DeviceList
-	(*Device)(nil),              // 287: quorate.v1.Device
-	(*SignOut)(nil),             // 288: quorate.v1.SignOut
-	(*RefreshToken)(nil),        // 289: quorate.v1.RefreshToken
-	(*Refreshed)(nil),           // 290: quorate.v1.Refreshed
-	(*SetForeground)(nil),       // 291: quorate.v1.SetForeground
-	nil,                         // 292: quorate.v1.CreateConversation.PropertiesEntry
-	nil,                         // 293: quorate.v1.Conversation.PropertiesEntry
-	nil,                         // 294: quorate.v1.UpdateConversation.SetEntry
-	nil,                         // 295: quorate.v1.Member.PropertiesEntry
-	nil,                         // 296: quorate.v1.MarkDelivered.SeqsEntry
-	nil,                         // 297: quorate.v1.RoomState.CountersEntry
-	nil,                         // 298: quorate.v1.ChangeCounters.AddEntry
-	nil,                         // 299: quorate.v1.ChangeCounters.SetEntry
-	nil,                         // 300: quorate.v1.Counters.ValuesEntry
-	nil,                         // 301: quorate.v1.Policy.RolesEntry
-	nil,                         // 302: quorate.v1.SetMember.SetEntry
-	nil,                         // 303: quorate.v1.SearchDirectory.PropertiesEntry
-	nil,                         // 304: quorate.v1.CreateTopic.PropertiesEntry
-	nil,                         // 305: quorate.v1.WatchChats.PeersEntry
-	nil,                         // 306: quorate.v1.SetProfile.SetEntry
-	nil,                         // 307: quorate.v1.Profile.PropertiesEntry
-	nil,                         // 308: quorate.v1.Contact.PropertiesEntry
-	nil,                         // 309: quorate.v1.SetFriend.SetEntry
+	(*ExportUser)(nil),          // 270: quorate.v1.ExportUser
+	(*UserExport)(nil),          // 271: quorate.v1.UserExport
+	(*ExportPiece)(nil),         // 272: quorate.v1.ExportPiece
+	(*Report)(nil),              // 273: quorate.v1.Report
+	(*Call)(nil),                // 274: quorate.v1.Call
+	(*Invitee)(nil),             // 275: quorate.v1.Invitee
+	(*StartCall)(nil),           // 276: quorate.v1.StartCall
+	(*CallStarted)(nil),         // 277: quorate.v1.CallStarted
+	(*AcceptCall)(nil),          // 278: quorate.v1.AcceptCall
+	(*RejectCall)(nil),          // 279: quorate.v1.RejectCall
+	(*CancelCall)(nil),          // 280: quorate.v1.CancelCall
+	(*GetCall)(nil),             // 281: quorate.v1.GetCall
+	(*ListCalls)(nil),           // 282: quorate.v1.ListCalls
+	(*CallList)(nil),            // 283: quorate.v1.CallList
+	(*GetCallToken)(nil),        // 284: quorate.v1.GetCallToken
+	(*CallToken)(nil),           // 285: quorate.v1.CallToken
+	(*CallStep)(nil),            // 286: quorate.v1.CallStep
+	(*CallChanged)(nil),         // 287: quorate.v1.CallChanged
+	(*ListDevices)(nil),         // 288: quorate.v1.ListDevices
+	(*DeviceList)(nil),          // 289: quorate.v1.DeviceList
+	(*Device)(nil),              // 290: quorate.v1.Device
+	(*SignOut)(nil),             // 291: quorate.v1.SignOut
+	(*RefreshToken)(nil),        // 292: quorate.v1.RefreshToken
+	(*Refreshed)(nil),           // 293: quorate.v1.Refreshed
+	(*SetForeground)(nil),       // 294: quorate.v1.SetForeground
+	nil,                         // 295: quorate.v1.CreateConversation.PropertiesEntry
+	nil,                         // 296: quorate.v1.Conversation.PropertiesEntry
+	nil,                         // 297: quorate.v1.UpdateConversation.SetEntry
+	nil,                         // 298: quorate.v1.Member.PropertiesEntry
+	nil,                         // 299: quorate.v1.MarkDelivered.SeqsEntry
+	nil,                         // 300: quorate.v1.RoomState.CountersEntry
+	nil,                         // 301: quorate.v1.ChangeCounters.AddEntry
+	nil,                         // 302: quorate.v1.ChangeCounters.SetEntry
+	nil,                         // 303: quorate.v1.Counters.ValuesEntry
+	nil,                         // 304: quorate.v1.Policy.RolesEntry
+	nil,                         // 305: quorate.v1.SetMember.SetEntry
+	nil,                         // 306: quorate.v1.SearchDirectory.PropertiesEntry
+	nil,                         // 307: quorate.v1.CreateTopic.PropertiesEntry
+	nil,                         // 308: quorate.v1.WatchChats.PeersEntry
+	nil,                         // 309: quorate.v1.SetProfile.SetEntry
+	nil,                         // 310: quorate.v1.Profile.PropertiesEntry
+	nil,                         // 311: quorate.v1.Contact.PropertiesEntry
+	nil,                         // 312: quorate.v1.SetFriend.SetEntry
 }
 var file_wire_quorate_proto_depIdxs = []int32{
 	28,  // 0: quorate.v1.ClientFrame.hello:type_name -> quorate.v1.Hello
@@ -26384,334 +26613,337 @@ var file_wire_quorate_proto_depIdxs = []int32{
 	253, // 102: quorate.v1.Request.set_friend:type_name -> quorate.v1.SetFriend
 	254, // 103: quorate.v1.Request.list_contacts:type_name -> quorate.v1.ListContacts
 	269, // 104: quorate.v1.Request.kick_user:type_name -> quorate.v1.KickUser
-	270, // 105: quorate.v1.Request.report:type_name -> quorate.v1.Report
-	264, // 106: quorate.v1.Request.announce:type_name -> quorate.v1.Announce
-	266, // 107: quorate.v1.Request.get_reach:type_name -> quorate.v1.GetReach
-	268, // 108: quorate.v1.Request.open_account_chat:type_name -> quorate.v1.OpenAccountChat
-	273, // 109: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
-	275, // 110: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
-	276, // 111: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
-	277, // 112: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
-	278, // 113: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
-	279, // 114: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
-	281, // 115: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
-	182, // 116: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
-	188, // 117: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
-	189, // 118: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
-	190, // 119: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
-	191, // 120: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
-	192, // 121: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
-	193, // 122: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
-	183, // 123: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
-	186, // 124: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
-	95,  // 125: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
-	96,  // 126: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
-	99,  // 127: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
-	101, // 128: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
-	103, // 129: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
-	106, // 130: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
-	153, // 131: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
-	156, // 132: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
-	255, // 133: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
-	258, // 134: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
-	259, // 135: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
-	261, // 136: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
-	285, // 137: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
-	288, // 138: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
-	289, // 139: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
-	291, // 140: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
-	145, // 141: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
-	147, // 142: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
-	148, // 143: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
-	197, // 144: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
-	199, // 145: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
-	200, // 146: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
-	27,  // 147: quorate.v1.Response.error:type_name -> quorate.v1.Error
-	34,  // 148: quorate.v1.Response.done:type_name -> quorate.v1.Done
-	38,  // 149: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
-	40,  // 150: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
-	47,  // 151: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
-	57,  // 152: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
-	198, // 153: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
-	201, // 154: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
-	61,  // 155: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
-	65,  // 156: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
-	83,  // 157: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
-	86,  // 158: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
-	90,  // 159: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
-	111, // 160: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
-	114, // 161: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
-	117, // 162: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
-	129, // 163: quorate.v1.Response.invite_link:type_name -> quorate.v1.InviteLink
-	131, // 164: quorate.v1.Response.invite_links:type_name -> quorate.v1.InviteLinkPage
-	135, // 165: quorate.v1.Response.joined_by_link:type_name -> quorate.v1.JoinedByLink
-	139, // 166: quorate.v1.Response.invitations:type_name -> quorate.v1.InvitationPage
-	123, // 167: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
-	166, // 168: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
-	169, // 169: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
-	173, // 170: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
-	210, // 171: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
-	213, // 172: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
-	265, // 173: quorate.v1.Response.announced:type_name -> quorate.v1.Announced
-	267, // 174: quorate.v1.Response.reach:type_name -> quorate.v1.Reach
-	221, // 175: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
-	236, // 176: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
-	245, // 177: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
-	274, // 178: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
-	271, // 179: quorate.v1.Response.call:type_name -> quorate.v1.Call
-	280, // 180: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
-	282, // 181: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
-	184, // 182: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
-	194, // 183: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
-	187, // 184: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
-	97,  // 185: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
-	102, // 186: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
-	105, // 187: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
-	155, // 188: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
-	256, // 189: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
-	260, // 190: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
-	262, // 191: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
-	286, // 192: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
-	290, // 193: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
-	146, // 194: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
-	143, // 195: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
-	149, // 196: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
-	35,  // 197: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
-	27,  // 198: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
-	0,   // 199: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
-	292, // 200: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
-	1,   // 201: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
-	4,   // 202: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
-	109, // 203: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
-	0,   // 204: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
-	293, // 205: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
-	1,   // 206: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
-	109, // 207: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
-	35,  // 208: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
-	41,  // 209: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
-	294, // 210: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
-	2,   // 211: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
-	48,  // 212: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
-	2,   // 213: quorate.v1.Member.role:type_name -> quorate.v1.Role
-	295, // 214: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
-	2,   // 215: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
-	143, // 216: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
-	3,   // 217: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
-	203, // 218: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
-	56,  // 219: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
-	143, // 220: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
-	62,  // 221: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
-	143, // 222: quorate.v1.Message.elements:type_name -> quorate.v1.Element
-	159, // 223: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
-	179, // 224: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
-	3,   // 225: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
-	203, // 226: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
-	204, // 227: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
-	160, // 228: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
-	271, // 229: quorate.v1.Message.call:type_name -> quorate.v1.Call
-	163, // 230: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
-	8,   // 231: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
-	63,  // 232: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
-	63,  // 233: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
-	66,  // 234: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
-	62,  // 235: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
-	62,  // 236: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
-	62,  // 237: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
-	69,  // 238: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
-	69,  // 239: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
-	70,  // 240: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
-	38,  // 241: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
-	38,  // 242: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
-	72,  // 243: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
-	71,  // 244: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
-	71,  // 245: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
-	121, // 246: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
-	121, // 247: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
-	34,  // 248: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
-	69,  // 249: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
-	164, // 250: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
-	169, // 251: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
-	177, // 252: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
-	283, // 253: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
-	180, // 254: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
-	181, // 255: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
-	196, // 256: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
-	100, // 257: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
-	102, // 258: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
-	205, // 259: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
-	205, // 260: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
-	216, // 261: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
-	210, // 262: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
-	230, // 263: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
-	232, // 264: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
-	67,  // 265: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
-	68,  // 266: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
-	73,  // 267: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
-	74,  // 268: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
-	75,  // 269: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
-	76,  // 270: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
-	77,  // 271: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
-	118, // 272: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
-	118, // 273: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
-	142, // 274: quorate.v1.LogEntry.invitation_changed:type_name -> quorate.v1.InvitationChanged
-	242, // 275: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
-	34,  // 276: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
-	284, // 277: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
-	214, // 278: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
-	237, // 279: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
-	2,   // 280: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
-	20,  // 281: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
-	65,  // 282: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
-	79,  // 283: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
-	62,  // 284: quorate.v1.Events.transients:type_name -> quorate.v1.Message
-	174, // 285: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
-	225, // 286: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
-	244, // 287: quorate.v1.Events.people:type_name -> quorate.v1.Person
-	224, // 288: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
-	202, // 289: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
-	296, // 290: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
-	84,  // 291: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
-	87,  // 292: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
-	27,  // 293: quorate.v1.Unread.error:type_name -> quorate.v1.Error
-	89,  // 294: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
-	63,  // 295: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
-	91,  // 296: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
-	63,  // 297: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
-	27,  // 298: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
-	63,  // 299: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
-	5,   // 300: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
-	98,  // 301: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
-	297, // 302: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
-	5,   // 303: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
-	98,  // 304: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
-	98,  // 305: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
-	298, // 306: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
-	299, // 307: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
-	300, // 308: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
-	104, // 309: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
-	6,   // 310: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
-	4,   // 311: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
-	1,   // 312: quorate.v1.Policy.join:type_name -> quorate.v1.Join
-	5,   // 313: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
-	5,   // 314: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
-	5,   // 315: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
-	5,   // 316: quorate.v1.Policy.change:type_name -> quorate.v1.Who
-	5,   // 317: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
-	5,   // 318: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
-	5,   // 319: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
-	5,   // 320: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
-	5,   // 321: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
-	5,   // 322: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
-	5,   // 323: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
-	5,   // 324: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
-	5,   // 325: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
-	5,   // 326: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
-	301, // 327: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
-	38,  // 328: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
-	35,  // 329: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
-	109, // 330: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
-	118, // 331: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
-	124, // 332: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
-	302, // 333: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
-	303, // 334: quorate.v1.SearchDirectory.properties:type_name -> quorate.v1.SearchDirectory.PropertiesEntry
-	38,  // 335: quorate.v1.InviteLink.group:type_name -> quorate.v1.Conversation
-	129, // 336: quorate.v1.InviteLinkPage.links:type_name -> quorate.v1.InviteLink
-	38,  // 337: quorate.v1.Invitation.group:type_name -> quorate.v1.Conversation
-	137, // 338: quorate.v1.InvitationPage.invitations:type_name -> quorate.v1.Invitation
-	144, // 339: quorate.v1.Element.image:type_name -> quorate.v1.Media
-	144, // 340: quorate.v1.Element.audio:type_name -> quorate.v1.Media
-	144, // 341: quorate.v1.Element.video:type_name -> quorate.v1.Media
-	144, // 342: quorate.v1.Element.file:type_name -> quorate.v1.Media
-	157, // 343: quorate.v1.Element.location:type_name -> quorate.v1.Location
-	158, // 344: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
-	152, // 345: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
-	150, // 346: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
-	35,  // 347: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
-	151, // 348: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
-	151, // 349: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
-	151, // 350: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
-	154, // 351: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
-	143, // 352: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
-	2,   // 353: quorate.v1.Sender.role:type_name -> quorate.v1.Role
-	168, // 354: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
-	168, // 355: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
-	174, // 356: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
-	179, // 357: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
-	185, // 358: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
-	62,  // 359: quorate.v1.Thread.root:type_name -> quorate.v1.Message
-	62,  // 360: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
-	304, // 361: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
-	195, // 362: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
-	35,  // 363: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
-	38,  // 364: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
-	62,  // 365: quorate.v1.Topic.last:type_name -> quorate.v1.Message
-	9,   // 366: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
-	7,   // 367: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
-	62,  // 368: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
-	204, // 369: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
-	55,  // 370: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
-	62,  // 371: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
-	27,  // 372: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
-	210, // 373: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
-	0,   // 374: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
-	4,   // 375: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
-	62,  // 376: quorate.v1.Chat.last:type_name -> quorate.v1.Message
-	218, // 377: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
-	9,   // 378: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
-	11,  // 379: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
-	10,  // 380: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
-	217, // 381: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
-	219, // 382: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
-	305, // 383: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
-	10,  // 384: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
-	62,  // 385: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
-	217, // 386: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
-	219, // 387: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
-	9,   // 388: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
-	11,  // 389: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
-	12,  // 390: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
-	306, // 391: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
-	13,  // 392: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
-	14,  // 393: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
-	307, // 394: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
-	13,  // 395: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
-	14,  // 396: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
-	15,  // 397: quorate.v1.Presence.online:type_name -> quorate.v1.Online
-	243, // 398: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
-	243, // 399: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
-	308, // 400: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
-	239, // 401: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
-	240, // 402: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
-	242, // 403: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
-	244, // 404: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
-	309, // 405: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
-	16,  // 406: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
-	17,  // 407: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
-	62,  // 408: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
-	257, // 409: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
-	62,  // 410: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
-	18,  // 411: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
-	18,  // 412: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
-	38,  // 413: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
-	18,  // 414: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
-	263, // 415: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
-	48,  // 416: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
-	244, // 417: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
-	55,  // 418: quorate.v1.Announce.message:type_name -> quorate.v1.SendMessage
-	35,  // 419: quorate.v1.Announced.skipped:type_name -> quorate.v1.Skipped
-	35,  // 420: quorate.v1.Reach.skipped:type_name -> quorate.v1.Skipped
-	272, // 421: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
-	19,  // 422: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
-	56,  // 423: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
-	271, // 424: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
-	19,  // 425: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
-	287, // 426: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
-	108, // 427: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
-	428, // [428:428] is the sub-list for method output_type
-	428, // [428:428] is the sub-list for method input_type
-	428, // [428:428] is the sub-list for extension type_name
-	428, // [428:428] is the sub-list for extension extendee
-	0,   // [0:428] is the sub-list for field type_name
+	270, // 105: quorate.v1.Request.export_user:type_name -> quorate.v1.ExportUser
+	273, // 106: quorate.v1.Request.report:type_name -> quorate.v1.Report
+	264, // 107: quorate.v1.Request.announce:type_name -> quorate.v1.Announce
+	266, // 108: quorate.v1.Request.get_reach:type_name -> quorate.v1.GetReach
+	268, // 109: quorate.v1.Request.open_account_chat:type_name -> quorate.v1.OpenAccountChat
+	276, // 110: quorate.v1.Request.start_call:type_name -> quorate.v1.StartCall
+	278, // 111: quorate.v1.Request.accept_call:type_name -> quorate.v1.AcceptCall
+	279, // 112: quorate.v1.Request.reject_call:type_name -> quorate.v1.RejectCall
+	280, // 113: quorate.v1.Request.cancel_call:type_name -> quorate.v1.CancelCall
+	281, // 114: quorate.v1.Request.get_call:type_name -> quorate.v1.GetCall
+	282, // 115: quorate.v1.Request.list_calls:type_name -> quorate.v1.ListCalls
+	284, // 116: quorate.v1.Request.get_call_token:type_name -> quorate.v1.GetCallToken
+	182, // 117: quorate.v1.Request.list_threads:type_name -> quorate.v1.ListThreads
+	188, // 118: quorate.v1.Request.follow_thread:type_name -> quorate.v1.FollowThread
+	189, // 119: quorate.v1.Request.mark_thread_read:type_name -> quorate.v1.MarkThreadRead
+	190, // 120: quorate.v1.Request.list_thread_followers:type_name -> quorate.v1.ListThreadFollowers
+	191, // 121: quorate.v1.Request.create_topic:type_name -> quorate.v1.CreateTopic
+	192, // 122: quorate.v1.Request.delete_topics:type_name -> quorate.v1.DeleteTopics
+	193, // 123: quorate.v1.Request.list_topics:type_name -> quorate.v1.ListTopics
+	183, // 124: quorate.v1.Request.list_followed_threads:type_name -> quorate.v1.ListFollowedThreads
+	186, // 125: quorate.v1.Request.list_mentions:type_name -> quorate.v1.ListMentions
+	95,  // 126: quorate.v1.Request.configure_room:type_name -> quorate.v1.ConfigureRoom
+	96,  // 127: quorate.v1.Request.get_room:type_name -> quorate.v1.GetRoom
+	99,  // 128: quorate.v1.Request.set_attributes:type_name -> quorate.v1.SetAttributes
+	101, // 129: quorate.v1.Request.change_counters:type_name -> quorate.v1.ChangeCounters
+	103, // 130: quorate.v1.Request.list_viewers:type_name -> quorate.v1.ListViewers
+	106, // 131: quorate.v1.Request.mark_viewers:type_name -> quorate.v1.MarkViewers
+	153, // 132: quorate.v1.Request.prepare_forward:type_name -> quorate.v1.PrepareForward
+	156, // 133: quorate.v1.Request.get_merged:type_name -> quorate.v1.GetMerged
+	255, // 134: quorate.v1.Request.search_messages:type_name -> quorate.v1.SearchMessages
+	258, // 135: quorate.v1.Request.search_friends:type_name -> quorate.v1.SearchFriends
+	259, // 136: quorate.v1.Request.search_groups:type_name -> quorate.v1.SearchGroups
+	261, // 137: quorate.v1.Request.search_members:type_name -> quorate.v1.SearchMembers
+	288, // 138: quorate.v1.Request.list_devices:type_name -> quorate.v1.ListDevices
+	291, // 139: quorate.v1.Request.sign_out:type_name -> quorate.v1.SignOut
+	292, // 140: quorate.v1.Request.refresh_token:type_name -> quorate.v1.RefreshToken
+	294, // 141: quorate.v1.Request.set_foreground:type_name -> quorate.v1.SetForeground
+	145, // 142: quorate.v1.Request.begin_upload:type_name -> quorate.v1.BeginUpload
+	147, // 143: quorate.v1.Request.finish_upload:type_name -> quorate.v1.FinishUpload
+	148, // 144: quorate.v1.Request.get_file_links:type_name -> quorate.v1.GetFileLinks
+	197, // 145: quorate.v1.Request.append_message:type_name -> quorate.v1.AppendMessage
+	199, // 146: quorate.v1.Request.stop_message:type_name -> quorate.v1.StopMessage
+	200, // 147: quorate.v1.Request.get_stream:type_name -> quorate.v1.GetStream
+	27,  // 148: quorate.v1.Response.error:type_name -> quorate.v1.Error
+	34,  // 149: quorate.v1.Response.done:type_name -> quorate.v1.Done
+	38,  // 150: quorate.v1.Response.conversation:type_name -> quorate.v1.Conversation
+	40,  // 151: quorate.v1.Response.conversations:type_name -> quorate.v1.ConversationPage
+	47,  // 152: quorate.v1.Response.members:type_name -> quorate.v1.MemberPage
+	57,  // 153: quorate.v1.Response.sent:type_name -> quorate.v1.Sent
+	198, // 154: quorate.v1.Response.appended:type_name -> quorate.v1.Appended
+	201, // 155: quorate.v1.Response.stream:type_name -> quorate.v1.StreamState
+	61,  // 156: quorate.v1.Response.messages:type_name -> quorate.v1.MessagePage
+	65,  // 157: quorate.v1.Response.log:type_name -> quorate.v1.LogBatch
+	83,  // 158: quorate.v1.Response.cursors:type_name -> quorate.v1.Cursors
+	86,  // 159: quorate.v1.Response.unreads:type_name -> quorate.v1.Unreads
+	90,  // 160: quorate.v1.Response.subscribed:type_name -> quorate.v1.Subscribed
+	111, // 161: quorate.v1.Response.conversation_list:type_name -> quorate.v1.ConversationList
+	114, // 162: quorate.v1.Response.asked:type_name -> quorate.v1.Asked
+	117, // 163: quorate.v1.Response.join_requests:type_name -> quorate.v1.JoinRequestPage
+	129, // 164: quorate.v1.Response.invite_link:type_name -> quorate.v1.InviteLink
+	131, // 165: quorate.v1.Response.invite_links:type_name -> quorate.v1.InviteLinkPage
+	135, // 166: quorate.v1.Response.joined_by_link:type_name -> quorate.v1.JoinedByLink
+	139, // 167: quorate.v1.Response.invitations:type_name -> quorate.v1.InvitationPage
+	123, // 168: quorate.v1.Response.bans:type_name -> quorate.v1.BanPage
+	166, // 169: quorate.v1.Response.users:type_name -> quorate.v1.UserPage
+	169, // 170: quorate.v1.Response.extensions:type_name -> quorate.v1.Extensions
+	173, // 171: quorate.v1.Response.receipts:type_name -> quorate.v1.Receipts
+	210, // 172: quorate.v1.Response.scheduled:type_name -> quorate.v1.Scheduled
+	213, // 173: quorate.v1.Response.scheduled_page:type_name -> quorate.v1.ScheduledPage
+	265, // 174: quorate.v1.Response.announced:type_name -> quorate.v1.Announced
+	267, // 175: quorate.v1.Response.reach:type_name -> quorate.v1.Reach
+	221, // 176: quorate.v1.Response.chats:type_name -> quorate.v1.ChatPage
+	236, // 177: quorate.v1.Response.labels:type_name -> quorate.v1.Labels
+	245, // 178: quorate.v1.Response.people:type_name -> quorate.v1.PeoplePage
+	277, // 179: quorate.v1.Response.call_started:type_name -> quorate.v1.CallStarted
+	274, // 180: quorate.v1.Response.call:type_name -> quorate.v1.Call
+	283, // 181: quorate.v1.Response.calls:type_name -> quorate.v1.CallList
+	285, // 182: quorate.v1.Response.call_token:type_name -> quorate.v1.CallToken
+	184, // 183: quorate.v1.Response.threads:type_name -> quorate.v1.ThreadPage
+	194, // 184: quorate.v1.Response.topics:type_name -> quorate.v1.TopicPage
+	187, // 185: quorate.v1.Response.mentions:type_name -> quorate.v1.MentionPage
+	97,  // 186: quorate.v1.Response.room:type_name -> quorate.v1.RoomState
+	102, // 187: quorate.v1.Response.counters:type_name -> quorate.v1.Counters
+	105, // 188: quorate.v1.Response.viewers:type_name -> quorate.v1.ViewerPage
+	155, // 189: quorate.v1.Response.prepared_forward:type_name -> quorate.v1.PreparedForward
+	256, // 190: quorate.v1.Response.found_messages:type_name -> quorate.v1.FoundMessages
+	260, // 191: quorate.v1.Response.found_groups:type_name -> quorate.v1.FoundGroups
+	262, // 192: quorate.v1.Response.found_members:type_name -> quorate.v1.FoundMembers
+	289, // 193: quorate.v1.Response.devices:type_name -> quorate.v1.DeviceList
+	271, // 194: quorate.v1.Response.user_export:type_name -> quorate.v1.UserExport
+	293, // 195: quorate.v1.Response.refreshed:type_name -> quorate.v1.Refreshed
+	146, // 196: quorate.v1.Response.upload:type_name -> quorate.v1.Upload
+	143, // 197: quorate.v1.Response.uploaded:type_name -> quorate.v1.Element
+	149, // 198: quorate.v1.Response.file_links:type_name -> quorate.v1.FileLinks
+	35,  // 199: quorate.v1.Done.skipped:type_name -> quorate.v1.Skipped
+	27,  // 200: quorate.v1.Skipped.error:type_name -> quorate.v1.Error
+	0,   // 201: quorate.v1.CreateConversation.kind:type_name -> quorate.v1.Kind
+	295, // 202: quorate.v1.CreateConversation.properties:type_name -> quorate.v1.CreateConversation.PropertiesEntry
+	1,   // 203: quorate.v1.CreateConversation.join:type_name -> quorate.v1.Join
+	4,   // 204: quorate.v1.CreateConversation.preset:type_name -> quorate.v1.Preset
+	109, // 205: quorate.v1.CreateConversation.policy:type_name -> quorate.v1.Policy
+	0,   // 206: quorate.v1.Conversation.kind:type_name -> quorate.v1.Kind
+	296, // 207: quorate.v1.Conversation.properties:type_name -> quorate.v1.Conversation.PropertiesEntry
+	1,   // 208: quorate.v1.Conversation.join:type_name -> quorate.v1.Join
+	109, // 209: quorate.v1.Conversation.policy:type_name -> quorate.v1.Policy
+	35,  // 210: quorate.v1.Conversation.skipped:type_name -> quorate.v1.Skipped
+	41,  // 211: quorate.v1.ConversationPage.memberships:type_name -> quorate.v1.Membership
+	297, // 212: quorate.v1.UpdateConversation.set:type_name -> quorate.v1.UpdateConversation.SetEntry
+	2,   // 213: quorate.v1.ListMembers.role:type_name -> quorate.v1.Role
+	48,  // 214: quorate.v1.MemberPage.members:type_name -> quorate.v1.Member
+	2,   // 215: quorate.v1.Member.role:type_name -> quorate.v1.Role
+	298, // 216: quorate.v1.Member.properties:type_name -> quorate.v1.Member.PropertiesEntry
+	2,   // 217: quorate.v1.SetRole.role:type_name -> quorate.v1.Role
+	143, // 218: quorate.v1.SendMessage.elements:type_name -> quorate.v1.Element
+	3,   // 219: quorate.v1.SendMessage.priority:type_name -> quorate.v1.Priority
+	203, // 220: quorate.v1.SendMessage.poll:type_name -> quorate.v1.Poll
+	56,  // 221: quorate.v1.SendMessage.push_options:type_name -> quorate.v1.PushOptions
+	143, // 222: quorate.v1.EditMessage.elements:type_name -> quorate.v1.Element
+	62,  // 223: quorate.v1.MessagePage.messages:type_name -> quorate.v1.Message
+	143, // 224: quorate.v1.Message.elements:type_name -> quorate.v1.Element
+	159, // 225: quorate.v1.Message.reply:type_name -> quorate.v1.Reply
+	179, // 226: quorate.v1.Message.thread_summary:type_name -> quorate.v1.ThreadSummary
+	3,   // 227: quorate.v1.Message.priority:type_name -> quorate.v1.Priority
+	203, // 228: quorate.v1.Message.poll:type_name -> quorate.v1.Poll
+	204, // 229: quorate.v1.Message.poll_results:type_name -> quorate.v1.PollResults
+	160, // 230: quorate.v1.Message.sender:type_name -> quorate.v1.Sender
+	274, // 231: quorate.v1.Message.call:type_name -> quorate.v1.Call
+	163, // 232: quorate.v1.Message.reactions:type_name -> quorate.v1.Reaction
+	8,   // 233: quorate.v1.Message.stream_end:type_name -> quorate.v1.StreamEnd
+	63,  // 234: quorate.v1.ReadLog.log:type_name -> quorate.v1.LogRef
+	63,  // 235: quorate.v1.LogBatch.log:type_name -> quorate.v1.LogRef
+	66,  // 236: quorate.v1.LogBatch.entries:type_name -> quorate.v1.LogEntry
+	62,  // 237: quorate.v1.LogEntry.message:type_name -> quorate.v1.Message
+	62,  // 238: quorate.v1.LogEntry.edited:type_name -> quorate.v1.Message
+	62,  // 239: quorate.v1.LogEntry.recalled:type_name -> quorate.v1.Message
+	69,  // 240: quorate.v1.LogEntry.members_added:type_name -> quorate.v1.MembersChanged
+	69,  // 241: quorate.v1.LogEntry.members_removed:type_name -> quorate.v1.MembersChanged
+	70,  // 242: quorate.v1.LogEntry.role_changed:type_name -> quorate.v1.RoleChanged
+	38,  // 243: quorate.v1.LogEntry.created:type_name -> quorate.v1.Conversation
+	38,  // 244: quorate.v1.LogEntry.updated:type_name -> quorate.v1.Conversation
+	72,  // 245: quorate.v1.LogEntry.destroyed:type_name -> quorate.v1.Destroyed
+	71,  // 246: quorate.v1.LogEntry.muted:type_name -> quorate.v1.MutesChanged
+	71,  // 247: quorate.v1.LogEntry.unmuted:type_name -> quorate.v1.MutesChanged
+	121, // 248: quorate.v1.LogEntry.banned:type_name -> quorate.v1.BansChanged
+	121, // 249: quorate.v1.LogEntry.unbanned:type_name -> quorate.v1.BansChanged
+	34,  // 250: quorate.v1.LogEntry.policy_changed:type_name -> quorate.v1.Done
+	69,  // 251: quorate.v1.LogEntry.members_changed:type_name -> quorate.v1.MembersChanged
+	164, // 252: quorate.v1.LogEntry.reacted:type_name -> quorate.v1.Reacted
+	169, // 253: quorate.v1.LogEntry.extended:type_name -> quorate.v1.Extensions
+	177, // 254: quorate.v1.LogEntry.pinned:type_name -> quorate.v1.Pinned
+	286, // 255: quorate.v1.LogEntry.call_step:type_name -> quorate.v1.CallStep
+	180, // 256: quorate.v1.LogEntry.thread_changed:type_name -> quorate.v1.ThreadChanged
+	181, // 257: quorate.v1.LogEntry.thread_cursor:type_name -> quorate.v1.ThreadCursor
+	196, // 258: quorate.v1.LogEntry.topic_changed:type_name -> quorate.v1.TopicChanged
+	100, // 259: quorate.v1.LogEntry.attributes_changed:type_name -> quorate.v1.AttributesChanged
+	102, // 260: quorate.v1.LogEntry.counters_changed:type_name -> quorate.v1.Counters
+	205, // 261: quorate.v1.LogEntry.voted:type_name -> quorate.v1.PollChanged
+	205, // 262: quorate.v1.LogEntry.poll_closed:type_name -> quorate.v1.PollChanged
+	216, // 263: quorate.v1.LogEntry.disappearing_set:type_name -> quorate.v1.DisappearingSet
+	210, // 264: quorate.v1.LogEntry.schedule_failed:type_name -> quorate.v1.Scheduled
+	230, // 265: quorate.v1.LogEntry.hidden:type_name -> quorate.v1.Hidden
+	232, // 266: quorate.v1.LogEntry.cleared:type_name -> quorate.v1.Cleared
+	67,  // 267: quorate.v1.LogEntry.trimmed:type_name -> quorate.v1.Trimmed
+	68,  // 268: quorate.v1.LogEntry.rewritten:type_name -> quorate.v1.Rewritten
+	73,  // 269: quorate.v1.LogEntry.joined:type_name -> quorate.v1.Joined
+	74,  // 270: quorate.v1.LogEntry.left:type_name -> quorate.v1.Left
+	75,  // 271: quorate.v1.LogEntry.tag_taken:type_name -> quorate.v1.TagTaken
+	76,  // 272: quorate.v1.LogEntry.kicked:type_name -> quorate.v1.Kicked
+	77,  // 273: quorate.v1.LogEntry.blocked:type_name -> quorate.v1.Blocked
+	118, // 274: quorate.v1.LogEntry.join_requested:type_name -> quorate.v1.JoinRequest
+	118, // 275: quorate.v1.LogEntry.join_decided:type_name -> quorate.v1.JoinRequest
+	142, // 276: quorate.v1.LogEntry.invitation_changed:type_name -> quorate.v1.InvitationChanged
+	242, // 277: quorate.v1.LogEntry.contact_changed:type_name -> quorate.v1.Contact
+	34,  // 278: quorate.v1.LogEntry.profile_changed:type_name -> quorate.v1.Done
+	287, // 279: quorate.v1.LogEntry.call_changed:type_name -> quorate.v1.CallChanged
+	214, // 280: quorate.v1.LogEntry.schedule_changed:type_name -> quorate.v1.ScheduleChanged
+	237, // 281: quorate.v1.LogEntry.own_changed:type_name -> quorate.v1.OwnChanged
+	2,   // 282: quorate.v1.RoleChanged.role:type_name -> quorate.v1.Role
+	20,  // 283: quorate.v1.Kicked.ended:type_name -> quorate.v1.EndReason
+	65,  // 284: quorate.v1.Events.logs:type_name -> quorate.v1.LogBatch
+	79,  // 285: quorate.v1.Events.cursors:type_name -> quorate.v1.CursorMoved
+	62,  // 286: quorate.v1.Events.transients:type_name -> quorate.v1.Message
+	174, // 287: quorate.v1.Events.receipts:type_name -> quorate.v1.Receipt
+	225, // 288: quorate.v1.Events.chats:type_name -> quorate.v1.ChatsChanged
+	244, // 289: quorate.v1.Events.people:type_name -> quorate.v1.Person
+	224, // 290: quorate.v1.Events.messages:type_name -> quorate.v1.NewMessages
+	202, // 291: quorate.v1.Events.pieces:type_name -> quorate.v1.Piece
+	299, // 292: quorate.v1.MarkDelivered.seqs:type_name -> quorate.v1.MarkDelivered.SeqsEntry
+	84,  // 293: quorate.v1.Cursors.cursors:type_name -> quorate.v1.Cursor
+	87,  // 294: quorate.v1.Unreads.unreads:type_name -> quorate.v1.Unread
+	27,  // 295: quorate.v1.Unread.error:type_name -> quorate.v1.Error
+	89,  // 296: quorate.v1.Subscribe.positions:type_name -> quorate.v1.Position
+	63,  // 297: quorate.v1.Position.log:type_name -> quorate.v1.LogRef
+	91,  // 298: quorate.v1.Subscribed.logs:type_name -> quorate.v1.SubscribedLog
+	63,  // 299: quorate.v1.SubscribedLog.log:type_name -> quorate.v1.LogRef
+	27,  // 300: quorate.v1.SubscribedLog.error:type_name -> quorate.v1.Error
+	63,  // 301: quorate.v1.Unsubscribe.logs:type_name -> quorate.v1.LogRef
+	5,   // 302: quorate.v1.ConfigureRoom.writers:type_name -> quorate.v1.Who
+	98,  // 303: quorate.v1.RoomState.attributes:type_name -> quorate.v1.Attribute
+	300, // 304: quorate.v1.RoomState.counters:type_name -> quorate.v1.RoomState.CountersEntry
+	5,   // 305: quorate.v1.RoomState.writers:type_name -> quorate.v1.Who
+	98,  // 306: quorate.v1.SetAttributes.changes:type_name -> quorate.v1.Attribute
+	98,  // 307: quorate.v1.AttributesChanged.changes:type_name -> quorate.v1.Attribute
+	301, // 308: quorate.v1.ChangeCounters.add:type_name -> quorate.v1.ChangeCounters.AddEntry
+	302, // 309: quorate.v1.ChangeCounters.set:type_name -> quorate.v1.ChangeCounters.SetEntry
+	303, // 310: quorate.v1.Counters.values:type_name -> quorate.v1.Counters.ValuesEntry
+	104, // 311: quorate.v1.ViewerPage.viewers:type_name -> quorate.v1.Viewer
+	6,   // 312: quorate.v1.Permissions.permissions:type_name -> quorate.v1.Permission
+	4,   // 313: quorate.v1.Policy.preset:type_name -> quorate.v1.Preset
+	1,   // 314: quorate.v1.Policy.join:type_name -> quorate.v1.Join
+	5,   // 315: quorate.v1.Policy.invite:type_name -> quorate.v1.Who
+	5,   // 316: quorate.v1.Policy.remove:type_name -> quorate.v1.Who
+	5,   // 317: quorate.v1.Policy.speak:type_name -> quorate.v1.Who
+	5,   // 318: quorate.v1.Policy.change:type_name -> quorate.v1.Who
+	5,   // 319: quorate.v1.Policy.mute:type_name -> quorate.v1.Who
+	5,   // 320: quorate.v1.Policy.ban:type_name -> quorate.v1.Who
+	5,   // 321: quorate.v1.Policy.recall:type_name -> quorate.v1.Who
+	5,   // 322: quorate.v1.Policy.edit:type_name -> quorate.v1.Who
+	5,   // 323: quorate.v1.Policy.pin:type_name -> quorate.v1.Who
+	5,   // 324: quorate.v1.Policy.approve:type_name -> quorate.v1.Who
+	5,   // 325: quorate.v1.Policy.mention_all:type_name -> quorate.v1.Who
+	5,   // 326: quorate.v1.Policy.destroy:type_name -> quorate.v1.Who
+	5,   // 327: quorate.v1.Policy.configure:type_name -> quorate.v1.Who
+	5,   // 328: quorate.v1.Policy.appoint:type_name -> quorate.v1.Who
+	304, // 329: quorate.v1.Policy.roles:type_name -> quorate.v1.Policy.RolesEntry
+	38,  // 330: quorate.v1.ConversationList.conversations:type_name -> quorate.v1.Conversation
+	35,  // 331: quorate.v1.ConversationList.skipped:type_name -> quorate.v1.Skipped
+	109, // 332: quorate.v1.SetPolicy.policy:type_name -> quorate.v1.Policy
+	118, // 333: quorate.v1.JoinRequestPage.requests:type_name -> quorate.v1.JoinRequest
+	124, // 334: quorate.v1.BanPage.bans:type_name -> quorate.v1.Banned
+	305, // 335: quorate.v1.SetMember.set:type_name -> quorate.v1.SetMember.SetEntry
+	306, // 336: quorate.v1.SearchDirectory.properties:type_name -> quorate.v1.SearchDirectory.PropertiesEntry
+	38,  // 337: quorate.v1.InviteLink.group:type_name -> quorate.v1.Conversation
+	129, // 338: quorate.v1.InviteLinkPage.links:type_name -> quorate.v1.InviteLink
+	38,  // 339: quorate.v1.Invitation.group:type_name -> quorate.v1.Conversation
+	137, // 340: quorate.v1.InvitationPage.invitations:type_name -> quorate.v1.Invitation
+	144, // 341: quorate.v1.Element.image:type_name -> quorate.v1.Media
+	144, // 342: quorate.v1.Element.audio:type_name -> quorate.v1.Media
+	144, // 343: quorate.v1.Element.video:type_name -> quorate.v1.Media
+	144, // 344: quorate.v1.Element.file:type_name -> quorate.v1.Media
+	157, // 345: quorate.v1.Element.location:type_name -> quorate.v1.Location
+	158, // 346: quorate.v1.Element.custom:type_name -> quorate.v1.Custom
+	152, // 347: quorate.v1.Element.merged:type_name -> quorate.v1.Merged
+	150, // 348: quorate.v1.FileLinks.links:type_name -> quorate.v1.FileLink
+	35,  // 349: quorate.v1.FileLinks.skipped:type_name -> quorate.v1.Skipped
+	151, // 350: quorate.v1.FileLink.original:type_name -> quorate.v1.FileVariant
+	151, // 351: quorate.v1.FileLink.thumbnail:type_name -> quorate.v1.FileVariant
+	151, // 352: quorate.v1.FileLink.large:type_name -> quorate.v1.FileVariant
+	154, // 353: quorate.v1.PrepareForward.sources:type_name -> quorate.v1.ForwardSource
+	143, // 354: quorate.v1.PreparedForward.merged:type_name -> quorate.v1.Element
+	2,   // 355: quorate.v1.Sender.role:type_name -> quorate.v1.Role
+	168, // 356: quorate.v1.SetExtensions.changes:type_name -> quorate.v1.Extension
+	168, // 357: quorate.v1.Extensions.extensions:type_name -> quorate.v1.Extension
+	174, // 358: quorate.v1.Receipts.receipts:type_name -> quorate.v1.Receipt
+	179, // 359: quorate.v1.ThreadChanged.summary:type_name -> quorate.v1.ThreadSummary
+	185, // 360: quorate.v1.ThreadPage.threads:type_name -> quorate.v1.Thread
+	62,  // 361: quorate.v1.Thread.root:type_name -> quorate.v1.Message
+	62,  // 362: quorate.v1.MentionPage.messages:type_name -> quorate.v1.Message
+	307, // 363: quorate.v1.CreateTopic.properties:type_name -> quorate.v1.CreateTopic.PropertiesEntry
+	195, // 364: quorate.v1.TopicPage.topics:type_name -> quorate.v1.Topic
+	35,  // 365: quorate.v1.TopicPage.skipped:type_name -> quorate.v1.Skipped
+	38,  // 366: quorate.v1.Topic.conversation:type_name -> quorate.v1.Conversation
+	62,  // 367: quorate.v1.Topic.last:type_name -> quorate.v1.Message
+	9,   // 368: quorate.v1.Topic.notify:type_name -> quorate.v1.Notify
+	7,   // 369: quorate.v1.TopicChanged.change:type_name -> quorate.v1.TopicChange
+	62,  // 370: quorate.v1.StreamState.message:type_name -> quorate.v1.Message
+	204, // 371: quorate.v1.PollChanged.results:type_name -> quorate.v1.PollResults
+	55,  // 372: quorate.v1.ScheduleMessage.message:type_name -> quorate.v1.SendMessage
+	62,  // 373: quorate.v1.Scheduled.message:type_name -> quorate.v1.Message
+	27,  // 374: quorate.v1.Scheduled.failure:type_name -> quorate.v1.Error
+	210, // 375: quorate.v1.ScheduledPage.scheduled:type_name -> quorate.v1.Scheduled
+	0,   // 376: quorate.v1.Chat.kind:type_name -> quorate.v1.Kind
+	4,   // 377: quorate.v1.Chat.preset:type_name -> quorate.v1.Preset
+	62,  // 378: quorate.v1.Chat.last:type_name -> quorate.v1.Message
+	218, // 379: quorate.v1.Chat.mentions:type_name -> quorate.v1.Mention
+	9,   // 380: quorate.v1.Chat.notify:type_name -> quorate.v1.Notify
+	11,  // 381: quorate.v1.ListChats.scope:type_name -> quorate.v1.Scope
+	10,  // 382: quorate.v1.ListChats.archive:type_name -> quorate.v1.ArchiveFilter
+	217, // 383: quorate.v1.ChatPage.chats:type_name -> quorate.v1.Chat
+	219, // 384: quorate.v1.ChatPage.totals:type_name -> quorate.v1.Totals
+	308, // 385: quorate.v1.WatchChats.peers:type_name -> quorate.v1.WatchChats.PeersEntry
+	10,  // 386: quorate.v1.WatchChats.archive:type_name -> quorate.v1.ArchiveFilter
+	62,  // 387: quorate.v1.NewMessages.messages:type_name -> quorate.v1.Message
+	217, // 388: quorate.v1.ChatsChanged.chats:type_name -> quorate.v1.Chat
+	219, // 389: quorate.v1.ChatsChanged.totals:type_name -> quorate.v1.Totals
+	9,   // 390: quorate.v1.SetNotify.notify:type_name -> quorate.v1.Notify
+	11,  // 391: quorate.v1.MarkAllRead.scope:type_name -> quorate.v1.Scope
+	12,  // 392: quorate.v1.ChangeLabel.shelf:type_name -> quorate.v1.Shelf
+	309, // 393: quorate.v1.SetProfile.set:type_name -> quorate.v1.SetProfile.SetEntry
+	13,  // 394: quorate.v1.SetProfile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 395: quorate.v1.SetProfile.presence:type_name -> quorate.v1.Audience
+	310, // 396: quorate.v1.Profile.properties:type_name -> quorate.v1.Profile.PropertiesEntry
+	13,  // 397: quorate.v1.Profile.befriend:type_name -> quorate.v1.Befriend
+	14,  // 398: quorate.v1.Profile.presence:type_name -> quorate.v1.Audience
+	15,  // 399: quorate.v1.Presence.online:type_name -> quorate.v1.Online
+	243, // 400: quorate.v1.Contact.sent:type_name -> quorate.v1.FriendRequest
+	243, // 401: quorate.v1.Contact.received:type_name -> quorate.v1.FriendRequest
+	311, // 402: quorate.v1.Contact.properties:type_name -> quorate.v1.Contact.PropertiesEntry
+	239, // 403: quorate.v1.Person.profile:type_name -> quorate.v1.Profile
+	240, // 404: quorate.v1.Person.presence:type_name -> quorate.v1.Presence
+	242, // 405: quorate.v1.Person.contact:type_name -> quorate.v1.Contact
+	244, // 406: quorate.v1.PeoplePage.people:type_name -> quorate.v1.Person
+	312, // 407: quorate.v1.SetFriend.set:type_name -> quorate.v1.SetFriend.SetEntry
+	16,  // 408: quorate.v1.ListContacts.relation:type_name -> quorate.v1.Relation
+	17,  // 409: quorate.v1.SearchMessages.types:type_name -> quorate.v1.MessageType
+	62,  // 410: quorate.v1.FoundMessages.messages:type_name -> quorate.v1.Message
+	257, // 411: quorate.v1.FoundMessages.counts:type_name -> quorate.v1.MatchCount
+	62,  // 412: quorate.v1.MatchCount.newest:type_name -> quorate.v1.Message
+	18,  // 413: quorate.v1.SearchFriends.fields:type_name -> quorate.v1.SearchField
+	18,  // 414: quorate.v1.SearchGroups.fields:type_name -> quorate.v1.SearchField
+	38,  // 415: quorate.v1.FoundGroups.conversations:type_name -> quorate.v1.Conversation
+	18,  // 416: quorate.v1.SearchMembers.fields:type_name -> quorate.v1.SearchField
+	263, // 417: quorate.v1.FoundMembers.members:type_name -> quorate.v1.FoundMember
+	48,  // 418: quorate.v1.FoundMember.member:type_name -> quorate.v1.Member
+	244, // 419: quorate.v1.FoundMember.person:type_name -> quorate.v1.Person
+	55,  // 420: quorate.v1.Announce.message:type_name -> quorate.v1.SendMessage
+	35,  // 421: quorate.v1.Announced.skipped:type_name -> quorate.v1.Skipped
+	35,  // 422: quorate.v1.Reach.skipped:type_name -> quorate.v1.Skipped
+	272, // 423: quorate.v1.UserExport.pieces:type_name -> quorate.v1.ExportPiece
+	275, // 424: quorate.v1.Call.invitees:type_name -> quorate.v1.Invitee
+	19,  // 425: quorate.v1.Invitee.state:type_name -> quorate.v1.CallState
+	56,  // 426: quorate.v1.StartCall.push_options:type_name -> quorate.v1.PushOptions
+	274, // 427: quorate.v1.CallList.calls:type_name -> quorate.v1.Call
+	19,  // 428: quorate.v1.CallStep.state:type_name -> quorate.v1.CallState
+	290, // 429: quorate.v1.DeviceList.devices:type_name -> quorate.v1.Device
+	108, // 430: quorate.v1.Policy.RolesEntry.value:type_name -> quorate.v1.Permissions
+	431, // [431:431] is the sub-list for method output_type
+	431, // [431:431] is the sub-list for method input_type
+	431, // [431:431] is the sub-list for extension type_name
+	431, // [431:431] is the sub-list for extension extendee
+	0,   // [0:431] is the sub-list for field type_name
 }
 
 func init() { file_wire_quorate_proto_init() }
@@ -26824,6 +27056,7 @@ func file_wire_quorate_proto_init() {
 		(*Request_SetFriend)(nil),
 		(*Request_ListContacts)(nil),
 		(*Request_KickUser)(nil),
+		(*Request_ExportUser)(nil),
 		(*Request_Report)(nil),
 		(*Request_Announce)(nil),
 		(*Request_GetReach)(nil),
@@ -26914,6 +27147,7 @@ func file_wire_quorate_proto_init() {
 		(*Response_FoundGroups)(nil),
 		(*Response_FoundMembers)(nil),
 		(*Response_Devices)(nil),
+		(*Response_UserExport)(nil),
 		(*Response_Refreshed)(nil),
 		(*Response_Upload)(nil),
 		(*Response_Uploaded)(nil),
@@ -26996,7 +27230,7 @@ func file_wire_quorate_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_wire_quorate_proto_rawDesc), len(file_wire_quorate_proto_rawDesc)),
 			NumEnums:      21,
-			NumMessages:   289,
+			NumMessages:   292,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -53,6 +53,7 @@ const (
 	ReadsMessages               // recorded
 	Reads                       // recorded only if the key is refused
 	ChangesOwnKey               // allowed to read-only keys, because it gives no more than the key has; recorded
+	Exports                     // as ReadsSecrets, but a back end's are recorded like requests of the admin API, so each names its user
 )
 
 // ErrReadOnly is the response to a request that [Actor.May] refuses.

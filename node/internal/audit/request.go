@@ -62,7 +62,7 @@ func (q *Request) policy() policy {
 		if changes {
 			p.class = state.AuditOperatorChanges
 		}
-	case q.Source == AppAdmin:
+	case q.Source == AppAdmin, q.Effect == Exports:
 		p.class = state.AuditAppAdmin
 	case q.Source == Interactive:
 		p.class = state.AuditCommandLine

@@ -18,10 +18,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// matchObject reports whether a row holds an object that an erasure concerns. Only the classes that
-// the cluster itself maintains count: a user's account, devices, files and pushes, and reports.
+// Classes returns the classes whose objects an erasure concerns. They are those that the cluster itself
+// maintains: a user's account, devices, files and pushes, and reports.
+func Classes() []string {
+	return []string{people.Class, classes.InstallationClass, classes.ChannelClass, moderation.ReportClass, files.Class, announcement.Class}
+}
+
+// matchObject reports whether a row holds an object that an erasure concerns.
 func matchObject(e *state.Erasure, key, value []byte) (_ data.Place, matches bool) {
-	at, d := document.InRow(key, value, people.Class, classes.InstallationClass, classes.ChannelClass, moderation.ReportClass, files.Class, announcement.Class)
+	at, d := document.InRow(key, value, Classes()...)
 	if d == nil || at.App != e.App {
 		return data.Place{}, false
 	}

@@ -60,6 +60,8 @@ type Dispatcher struct {
 	Context context.Context //nolint:containedctx // requests arrive without one
 	// Interceptors returns an app's chain of hooks and word filters, or nil.
 	Interceptors func(wire.AppID) *gate.Line
+	// Export returns a page of all that is stored about a user.
+	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
 	// Overloaded reports whether a send to a slot should be refused for now.
 	Overloaded func(wire.Slot) bool
 	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.

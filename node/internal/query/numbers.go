@@ -11,6 +11,7 @@ const (
 	UserDevices       byte = 7  // as User, and the user's devices
 	Search            byte = 8  // messages or names in some conversations
 	FilesJSON         byte = 9  // the files that a user may see
+	Export            byte = 71 // a page of a user's export; from format level 22
 	Viewers           byte = 13 // the viewers of a room
 	Directory         byte = 56 // the listed conversations that match; from format level 22
 	Audit             byte = 16 // a page of the audit log

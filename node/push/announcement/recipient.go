@@ -11,12 +11,14 @@ import (
 // ErasedWith reports whether a record goes when a user is erased: it is addressed to their channel,
 // and no other channel still waits for it.
 func ErasedWith(record *document.Document, user wire.UserID) bool {
-	var order struct {
-		Where json.RawMessage `json:"where"`
-	}
-	_ = json.Unmarshal(record.Column(columnOrder), &order) // an invalid value names nobody
-	channels := channelsIn(order.Where)
+	channels := channelsIn(OrderOf(record).Where)
 	return slices.Contains(channels, user) && (len(channels) == 1 || string(record.Column(columnOpen)) != "true")
+}
+
+// OrderOf returns the order in a record, as far as it is valid.
+func OrderOf(record *document.Document) (order Order) {
+	_ = json.Unmarshal(record.Column(columnOrder), &order)
+	return order
 }
 
 // channelsIn returns the channels that a query about devices asks for.

@@ -1,0 +1,170 @@
+package node
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/people"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// archive is an export, by path.
+type archive map[string]string
+
+// export reads a user's export through the server API. It calls between, if set, after each page but the last.
+func (s *stage) export(app AppInfo, user string, between func(*pb.UserExport)) (all archive, missing []string) {
+	s.t.Helper()
+	all, last := archive{}, ""
+	for after := ""; ; {
+		page := new(pb.UserExport)
+		outcome, answer := s.call(app, "", "export_user", fmt.Sprintf(`{"user":%q,"after":%q}`, user, after))
+		if outcome != "ok" || protojson.Unmarshal([]byte(answer), page) != nil || proto.Size(page) >= wire.MaxPageBytes {
+			s.t.Fatalf("a page of %d bytes: %.200s", len(answer), answer)
+		}
+		for _, piece := range page.GetPieces() {
+			if _, begun := all[piece.GetPath()]; begun && piece.GetPath() != last {
+				s.t.Errorf("the pieces of %s are not adjacent", piece.GetPath())
+			}
+			last = piece.GetPath()
+			all[last] += string(piece.GetData())
+		}
+		if after, missing = page.GetNext(), append(missing, page.GetMissing()...); after == "" {
+			break
+		}
+		if between != nil {
+			between(page)
+		}
+	}
+	for path, text := range all {
+		if strings.HasSuffix(path, ".json") && !json.Valid([]byte(text)) {
+			s.t.Errorf("%s is not JSON: %.200s", path, text)
+		}
+	}
+	return all, missing
+}
+
+func (a archive) text() string { return strings.Join(slices.Collect(maps.Values(a)), "\n") }
+
+func TestExport(t *testing.T) {
+	play(t, func(s *stage) {
+		ann, bob := s.fileUser("ann"), s.fileUser("bob")
+		chats := []wire.ConversationID{ann.pair("bob")}
+		for i := range 7 {
+			chats = append(chats, ann.group(wire.ConversationID(fmt.Sprint("tea", i)), client.Work, "bob"))
+		}
+		var sent []string
+		for i := range 160 { // three pages
+			sent = append(sent, fmt.Sprintf("%03d %s", i, strings.Repeat("é", 2000)))
+			ann.say(chats[i%len(chats)], sent[i])
+		}
+		film := make([]byte, 2_500_000) // three parts
+		_, _ = rand.NewChaCha8([32]byte{}).Read(film)
+		ann.send(chats[1], draftOf(ann.upload(chats[1], "my film.bin", string(film))))
+		bob.say(chats[0], "SECRET")
+		bob.sendFile(chats[0], "SECRET")
+		biography := strings.Repeat("x", 900_000)
+		sure(s.nodes[0].objects().Save(s.ctx, &data.Save{
+			Place: data.Place{App: testApp, Class: people.Class, ID: "ann"}, By: data.Asker{Node: true}, Mode: data.Create,
+			Changes: []data.Change{set("biography", strconv.Quote(biography)), set("bcryptPassword", `"SECRET"`)},
+		}))
+		s.cool()
+
+		// Every page comes from another node, with a split and failovers between them.
+		nodes, pages := append([]*testNode{s.addEdge()}, s.nodes...), 0
+		all, missing := s.export(AppInfo{}, "ann", func(*pb.UserExport) {
+			if pages++; pages == 2 {
+				s.wish(cluster.Wish{Do: cluster.Split}, s.owner("tea3"))
+			}
+			s.transfer(string(chats[pages%len(chats)]))
+			s.api = nodes[pages%len(nodes)].web().Plain
+		})
+		s.api = s.nodes[0].web().Plain
+		s.says("[README.txt account.json activity.json conversations.json files/1-my_film.bin files/1.json lists.json messages.json profile.json] []",
+			slices.Sorted(maps.Keys(all)), missing)
+		var messages []struct{ Text string }
+		s.ok(json.Unmarshal([]byte(all["messages.json"]), &messages))
+		texts := pick(messages, func(m struct{ Text string }) string { return m.Text })
+		slices.Sort(texts)
+		s.says("true true true false", slices.Equal(texts[len(texts)-len(sent):], sent) && len(texts) == len(sent)+1,
+			all["files/1-my_film.bin"] == string(film), strings.Contains(all["account.json"], biography), strings.Contains(all.text(), "SECRET"))
+
+		// A back end's other reads would share an entry after 20 targets.
+		var other AppInfo
+		s.ok(json.Unmarshal(s.web(s.nodes[0], http.MethodPost, "/v1/apps", `{"name":"other"}`, testMaster).Body.Bytes(), &other))
+		for i := range 25 {
+			s.export(other, fmt.Sprint("user", i), nil)
+		}
+		s.cool()
+		s.same(strings.Contains(s.audited(s.nodes[0], "target=user24"), "read export_user [user=user24] ok"), true)
+		foreign, _ := s.export(other, "ann", nil)
+		s.says("[]\n []\n 7", foreign["messages.json"], foreign["account.json"], len(foreign))
+
+		app := s.user("")
+		first := sure(app.People().Export(s.ctx, "ann", ""))
+		s.refused(errOf(app.People().Export(s.ctx, "bob", first.Next)), wire.CodeInvalid)
+		s.refused(errOf(app.People().Export(s.ctx, "ann", "nonsense")), wire.CodeInvalid)
+		s.refused(errOf(app.People().Export(s.ctx, "", "")), wire.CodeInvalid)
+		s.refused(errOf(ann.People().Export(s.ctx, "ann", "")), wire.CodeForbidden)
+
+		// The content is lost in the middle of the file.
+		all, missing = s.export(AppInfo{}, "ann", func(page *pb.UserExport) {
+			if slices.ContainsFunc(page.GetPieces(), func(p *pb.ExportPiece) bool { return p.GetPath() == "files/1-my_film.bin" }) {
+				for _, n := range s.nodes {
+					s.removeContents(n.fs)
+				}
+			}
+		})
+		s.says("[files/1.missing.txt] true", missing, strings.Contains(all["files/1.missing.txt"], "incomplete"))
+	})
+}
+
+func (s *stage) removeContents(disk vfs.FS) {
+	for _, name := range sure(backup.Directory{FS: disk}.List(s.ctx, "data")) {
+		if strings.Contains(name, "/files/") {
+			s.ok(disk.Remove(name))
+		}
+	}
+}
+
+// notExported lists the markers of TestErasureLeavesNoMarker that an erasure removes and an export lacks, and why.
+var notExported = map[string]string{}
+
+// checkExport wants every marker that the erasure will remove in the user's export, and none of their secrets.
+func (r *markerRun) checkExport() {
+	all, missing := r.export(AppInfo{}, r.user, nil)
+	text, found := all.text(), map[string]bool{}
+	for _, match := range markerPattern.FindAllStringSubmatch(text, -1) {
+		found[r.sources[sure(strconv.Atoi(match[1]))]] = true
+	}
+	for _, source := range slices.Compact(slices.Sorted(slices.Values(r.sources))) {
+		if mayRemain[source] == "" && found[source] != (notExported[source] == "") {
+			r.t.Errorf("the export has %s: %t, against notExported", source, found[source])
+		}
+	}
+	account := sure(r.nodes[0].objects().Get(r.ctx, data.Place{App: testApp, Class: people.Class, ID: r.user}, data.Asker{Node: true}))
+	secrets := []string{r.token, "only for you", peersSecretBase64, "sessionDigest", "password\":"}
+	for _, secret := range secrets {
+		if strings.Contains(text, secret) {
+			r.t.Errorf("the export has the secret %q", secret)
+		}
+	}
+	if hash := strings.Trim(string(people.Moving(account).Columns["password"]), `"`); hash != "" && strings.Contains(text, hash) || len(missing) > 0 {
+		r.t.Errorf("the export has the password's hash, or lacks %v", missing)
+	}
+}

@@ -1,0 +1,83 @@
+package export
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"unicode"
+
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/wire"
+)
+
+// addContent writes the next piece of a file, and reports whether it was the last.
+func (p *page) addContent(ctx context.Context, item *Item) (done bool, _ error) {
+	blobs, offset := item.Blobs, p.at.Offset
+	for len(blobs) > 1 && offset >= blobs[0].Content.Size {
+		blobs, offset = blobs[1:], offset-blobs[0].Content.Size
+	}
+	if len(blobs) == 0 {
+		p.noteMissing("it was deleted during the export")
+		return true, nil
+	}
+	piece, last, err := p.read(ctx, blobs[0], offset)
+	switch absent := errors.Is(err, files.ErrAbsent) && !errors.Is(err, files.ErrBusy) && ctx.Err() == nil; {
+	case absent && blobs[0].Content.Until != 0: // its client has not sent it to the bucket
+		return true, nil
+	case absent: // one lost file must not withhold all else
+		p.noteMissing("no store that answers has its content")
+		return true, nil
+	case err != nil:
+		return false, wire.Errorf(wire.CodeUnavailable, "", "read a file of the user: %v", err)
+	}
+	p.write(fmt.Sprintf("files/%d-%s", p.at.Count, safeName(item.Name)), piece)
+	p.at.Offset += int64(len(piece))
+	return last && len(blobs) == 1, nil
+}
+
+// read returns a piece of a blob, and whether it is the last. Only the store knows the size of one in a bucket.
+func (p *page) read(ctx context.Context, b Blob, offset int64) (piece []byte, last bool, _ error) {
+	r, err := p.Files.Open(ctx, b.Place, b.Content)
+	if err != nil {
+		return nil, false, err
+	}
+	defer func() { _ = r.Close() }() // it was only read
+	size, err := r.Seek(0, io.SeekEnd)
+	if err != nil || offset >= size {
+		if err == nil && offset < b.Content.Size && b.Content.Until == 0 {
+			err = files.ErrAbsent // the bucket has less than was stored
+		}
+		return nil, true, err
+	}
+	piece = make([]byte, min(size-offset, pieceBytes))
+	if _, err = r.Seek(offset, io.SeekStart); err == nil {
+		_, err = io.ReadFull(r, piece)
+	}
+	return piece, offset+int64(len(piece)) == size, err
+}
+
+// noteMissing tells both the caller and the reader of the archive that the current file is not complete.
+func (p *page) noteMissing(why string) {
+	path := fmt.Sprintf("files/%d.missing.txt", p.at.Count)
+	p.write(path, fmt.Appendf(nil, "The file that %d.json describes is missing or incomplete: %s.\n", p.at.Count, why))
+	p.out.Missing = append(p.out.Missing, path)
+}
+
+// maxNameRunes keeps a name within the 255 bytes of file systems.
+const maxNameRunes = 60
+
+// safeName returns a name that an uploader has chosen as one that is harmless on any system. It keeps the extension.
+func safeName(name string) string {
+	runes := []rune(strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '.' || r == '-' {
+			return r
+		}
+		return '_'
+	}, name))
+	if name = strings.Trim(string(runes[max(0, len(runes)-maxNameRunes):]), "."); name == "" {
+		return "file"
+	}
+	return name
+}

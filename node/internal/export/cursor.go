@@ -1,0 +1,46 @@
+package export
+
+import (
+	"encoding/base64"
+	"encoding/json"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// cursor is all the state of an export between two pages. It only says where to read, so a forged one reveals nothing.
+type cursor struct {
+	User    wire.UserID `json:"u"`
+	Section int         `json:"s"`
+	From    []byte      `json:"k"`           // the key of the next row
+	Count   int         `json:"n,omitempty"` // of the section's records that were begun
+
+	// Of the row From, if a page has ended within it.
+	Offset    int64  `json:"o,omitempty"` // in its record or, with InContent, its content
+	Digest    uint32 `json:"d,omitempty"` // of the record
+	InContent bool   `json:"c,omitempty"`
+}
+
+// firstKey is before all rows.
+func firstKey() []byte { return []byte{0, 0} }
+
+func (c *cursor) midway() bool { return c.Offset > 0 || c.InContent }
+
+func (c *cursor) moveTo(key []byte) { c.From, c.Offset, c.Digest, c.InContent = key, 0, 0, false }
+
+func (c *cursor) encode() string {
+	text, _ := json.Marshal(c) // never fails
+	return base64.RawURLEncoding.EncodeToString(text)
+}
+
+func parseCursor(user wire.UserID, after string) (c cursor, _ error) {
+	if after == "" {
+		return cursor{User: user, From: firstKey()}, nil
+	}
+	text, err := base64.RawURLEncoding.DecodeString(after)
+	if err != nil || json.Unmarshal(text, &c) != nil || c.User != user ||
+		c.Section < 0 || c.Section >= len(state.ExportSections()) || len(c.From) < len(firstKey()) || c.Count < 0 || c.Offset < 0 {
+		return c, wire.Errorf(wire.CodeInvalid, "", "after is not the next of a page of this user's export")
+	}
+	return c, nil
+}
