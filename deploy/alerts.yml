@@ -102,6 +102,11 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The p99 latency of commands is above 0.5 s. quorate doctor says whether a disk is slow."}
+      - alert: QuorateShedsLoad
+        expr: sum by (app) (rate(quorate_shed_requests_total[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Overloaded nodes refuse or delay requests of the app {{ $labels.app }}. Add nodes, or lower its rate limits."}
       - alert: QuorateCertificateEnds
         expr: quorate_certificate_end_seconds - time() < 7 * 86400
         for: 1m

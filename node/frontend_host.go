@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/capability"
@@ -52,7 +53,13 @@ type restHost struct {
 
 	recorder  *audit.Recorder
 	operators audit.Authenticator
+	admission *admission.Controller
 }
+
+var _ capability.Admitter = restHost{}
+
+// Admission implements [capability.Admitter].
+func (h restHost) Admission() *admission.Controller { return h.admission }
 
 // Audit gives the REST API the audit log and the operator keys.
 func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.recorder, h.operators }

@@ -94,6 +94,7 @@ type Node struct {
 	presence    *presence.Client
 	tracker     *presence.Tracker
 	sessions    *sessions.Manager
+	load        *admission.Controller
 	signIns     *admission.SignIns
 	dispatcher  *operations.Dispatcher
 	limiter     *limits.Limiter

@@ -33,7 +33,7 @@ type nativeBackend struct {
 // serveClients opens the listeners for clients. It is the last step before a node serves.
 func (n *Node) serveClients(ctx context.Context) error {
 	backend, opts := &nativeBackend{n.sessions, n.dispatcher}, n.env.Sessions.WithDefaults()
-	opts.Renew = renewInterval
+	opts.Renew, opts.Scheduler = renewInterval, n.load.Scheduler()
 	var lastID atomic.Uint64
 	newSession := func(conn transport.ClientConn) *session.Session {
 		return session.New(lastID.Add(1), conn, backend, &opts)

@@ -54,15 +54,16 @@ func (n *Node) openEdge(context.Context) error {
 	n.tracker = &presence.Tracker{Replicas: n.shards, Router: n.router, Shards: n.shardClient, Table: n.tables.Table, Logger: n.env.Logger}
 	n.limiter = n.newLimiter()
 	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Status)
-	n.signIns = admission.NewSignIns(n.env.Processors)
+	n.load = admission.NewController(n.env.Processors, n.env.Logger)
+	n.signIns = admission.NewSignIns(n.load)
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
-		Overloaded: n.router.Overloaded, Files: n.newAttachments(), Quorums: n.links,
+		Admission: n.load, ShardFull: n.router.Overloaded, Files: n.newAttachments(), Quorums: n.links,
 		Export: (&export.Exporter{Queries: n.shardClient.Queries(), Files: &n.files}).Page,
 	}
-	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Logger: n.env.Logger})
+	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Admission: n.load, Logger: n.env.Logger})
 	n.parts.push("requests", n.requests.Close)
 	n.parts.run("cursors", n.cursors.Run)
 	return nil

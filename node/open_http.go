@@ -62,7 +62,7 @@ func (n *Node) web() WebHandlers {
 	}
 	own, appRoutes := http.NewServeMux(), n.appRoutes()
 	access.Mount(own, n.routes(access.Operator, servers))
-	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey}, people.Options{Ask: people.Servers(servers), Dialer: servers, Queries: new(host.Queries()), Logger: n.env.Logger}, upstream.New(servers))
+	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey, n.load}, people.Options{Ask: people.Servers(servers), Dialer: servers, Queries: new(host.Queries()), Logger: n.env.Logger}, upstream.New(servers))
 	web := WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
 		Lean:     func(s *transport.LeanSocket) { n.serveLean(s) },

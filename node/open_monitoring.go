@@ -22,7 +22,7 @@ import (
 func (n *Node) openHealth(context.Context) error {
 	n.local = &health.Local{
 		ID: n.cfg.Node, Started: n.started, Wall: n.env.Wall, Table: n.table, Replicas: n.shards,
-		Certs: n.env.Certificates, Sessions: n.connectedSessions, Tunnels: n.tunnelsLeft, Links: n.links,
+		Certs: n.env.Certificates, Sessions: n.connectedSessions, Tunnels: n.tunnelsLeft, Links: n.links, Admission: n.load,
 	}
 	if !n.cfg.isEdge() {
 		n.local.Meta, n.local.Disk, n.local.Files = n.meta, n.disk, n.files.Steward
@@ -96,6 +96,8 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectConnections(v, n.doors.Metrics())
 	monitor.CollectSessions(v, n.sessions.Len(), n.shardClient.Pages(), n.cursors.Len())
 	v.Gauge("leanmessage_connections", "LeanMessage connections whose sessions run on this node.", float64(n.lean.Len()))
+	monitor.CollectShedding(v, n.load, n.table().Apps())
+	monitor.CollectAdmission(v, "request", n.load.Metrics())
 	monitor.CollectAdmission(v, "sign_in", n.signIns.Metrics())
 	if s, onMachine := n.doors.(*sockets); onMachine {
 		monitor.CollectAdmission(v, "handshake", s.handshakes.Metrics())

@@ -69,6 +69,8 @@ func nodeCondition(n *node.ProcessStatus) string {
 		return "wrong clock"
 	case n.SlowDisk && state == "up":
 		return "slow disk"
+	case len(n.Shedding) > 0 && state == "up":
+		return "overloaded"
 	default:
 		return state
 	}

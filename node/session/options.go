@@ -1,6 +1,10 @@
 package session
 
-import "time"
+import (
+	"time"
+
+	"github.com/quorate/quorate/node/internal/admission"
+)
 
 // Options tune sessions. The zero value is ready to use.
 type Options struct {
@@ -23,8 +27,8 @@ type Options struct {
 	// Renew is how long, at least, Serve goes on in one goroutine after work that
 	// makes its stack grow; then it returns ErrRenew. Default 0: for ever.
 	Renew time.Duration
-
-	runQueue *runQueue // of all sessions that share the result of WithDefaults
+	// Scheduler is what all sessions of a node yield to. Default: Go's own.
+	Scheduler *admission.Scheduler
 }
 
 // WithDefaults fills what is zero.
@@ -43,9 +47,6 @@ func (o Options) WithDefaults() Options {
 	}
 	if o.MaxQueueBytes == 0 {
 		o.MaxQueueBytes = 256 << 10
-	}
-	if o.runQueue == nil {
-		o.runQueue = newRunQueue()
 	}
 	return o
 }

@@ -94,7 +94,7 @@ func (s *Session) queue(frame []byte) {
 // queueSocket is the socket of a session's send queue. It keeps these methods out of Session's API.
 type queueSocket struct{ session *Session }
 
-func (q queueSocket) Yield() { q.session.opts.runQueue.yield() }
+func (q queueSocket) Yield() { q.session.opts.Scheduler.Yield() }
 
 func (q queueSocket) Write(frames [][]byte, _ int) {
 	s := q.session

@@ -44,7 +44,7 @@ type Grant struct {
 }
 
 // Backend is what sessions need of their node. Nothing in it may block but
-// SignIn, and Do while it slows down a user who is at a rate limit.
+// SignIn, and Do while it slows down a user for a rate limit or an overload.
 type Backend interface {
 	// SignIn checks who the client is. The error is a *wire.Error.
 	SignIn(ctx context.Context, hello *pb.Hello) (Grant, error)
@@ -184,7 +184,7 @@ func (s *Session) read() error {
 			s.queue(pongFrame(nonce))
 			continue
 		}
-		s.opts.runQueue.yieldIfFull()
+		s.opts.Scheduler.YieldIfFull()
 		s.grown = true
 		f := &pb.ClientFrame{}
 		if err := proto.Unmarshal(frame, f); err != nil {

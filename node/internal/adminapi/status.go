@@ -6,6 +6,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard"
@@ -78,6 +79,8 @@ type ProcessStatus struct {
 	ClockSkewed bool `json:"clock_skewed,omitempty"`
 
 	LinkFaults []LinkFault `json:"link_faults,omitempty"`
+	// Shedding has the apps whose requests it has refused or delayed in the last minute, those with the most first.
+	Shedding []admission.Shed `json:"shedding,omitempty"`
 
 	// Replicas and Meta are empty within a Status, which groups replicas by shard.
 	Replicas []ReplicaStatus `json:"replicas,omitempty"`

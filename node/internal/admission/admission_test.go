@@ -47,8 +47,8 @@ func TestHandshakeRateFollowsLag(t *testing.T) {
 			if m := h.Metrics(); admitted < c.min || admitted > c.max || int(m.Refused) != 2000-admitted || m.Waiting != 0 {
 				t.Errorf("with a lag of %v: %d admitted, %d refused, %d waiting", c.lag, admitted, m.Refused, m.Waiting)
 			}
-			if q := h.queue; q.free != 2*handshakesPerProcessor || len(q.byKey) != 0 {
-				t.Errorf("%d permits are free, and %d keys are left", q.free, len(q.byKey))
+			if q := h.queue; q.held.count != 0 || len(q.byKey) != 0 {
+				t.Errorf("%d permits are held, and %d keys are left", q.held.count, len(q.byKey))
 			}
 		})
 	}
@@ -56,19 +56,19 @@ func TestHandshakeRateFollowsLag(t *testing.T) {
 
 func TestFrequentSignInsStartInWaves(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := NewSignIns(2)
+		s := NewSignIns(newController())
 		var all sync.WaitGroup
 		starts := make([]time.Time, 1000) // 200 a second
 		for i := range starts {
 			time.Sleep(5 * time.Millisecond) // virtual time
 			all.Go(func() {
 				began := time.Now()
-				done, err := s.Admit(t.Context(), "app")
+				permit, err := s.Admit(t.Context(), "app", "")
 				if starts[i] = time.Now(); err != nil || time.Since(began) > waveEvery {
 					t.Errorf("a sign-in waits %v: %v", time.Since(began), err)
 					return
 				}
-				done()
+				permit.Release()
 			})
 		}
 		all.Wait()
@@ -82,14 +82,14 @@ func TestFrequentSignInsStartInWaves(t *testing.T) {
 func TestWavesHardlySlowOneProgram(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const signIns, each = 2000, 2 * time.Millisecond
-		s, began := NewSignIns(2), time.Now()
+		s, began := NewSignIns(newController()), time.Now()
 		for range signIns {
-			done, err := s.Admit(t.Context(), "app")
+			permit, err := s.Admit(t.Context(), "app", "")
 			if err != nil {
 				t.Fatal(err)
 			}
 			time.Sleep(each) // the sign-in, in virtual time
-			done()
+			permit.Release()
 		}
 		if took := time.Since(began); took > signIns*each*11/10 {
 			t.Errorf("%d sign-ins of %v, one after another, take %v", signIns, each, took)
@@ -99,16 +99,16 @@ func TestWavesHardlySlowOneProgram(t *testing.T) {
 
 func TestQuietNodeDelaysNobody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h, s := NewHandshakes(2), NewSignIns(2)
+		h, s := NewHandshakes(2), NewSignIns(newController())
 		for i := range 2000 { // 500 handshakes a second, and as many sign-ins as start without a wave
-			began, done, err := time.Now(), func() {}, error(nil)
+			began, permit, err := time.Now(), (*Permit)(nil), error(nil)
 			if i%(500/loneRate) == 0 {
-				done, err = s.Admit(t.Context(), "app")
+				permit, err = s.Admit(t.Context(), "app", "")
 			}
 			if err = errors.Join(err, h.admit(t.Context(), "10.0.0.1:1")); err != nil || time.Since(began) != 0 {
 				t.Fatalf("waited %v: %v", time.Since(began), err)
 			}
-			time.AfterFunc(20*time.Millisecond, done)
+			time.AfterFunc(20*time.Millisecond, permit.Release)
 			time.Sleep(2 * time.Millisecond)
 		}
 	})
@@ -117,8 +117,8 @@ func TestQuietNodeDelaysNobody(t *testing.T) {
 func TestAddressesTakeTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h, began := NewHandshakes(2), time.Now()
-		defer flood(t, h, maxWaitingPerKey+100, 1)()
-		if m := h.Metrics(); m.Waiting != maxWaitingPerKey || m.Refused == 0 {
+		defer flood(t, h, classRules[SignIn].maxWaiting+100, 1)()
+		if m := h.Metrics(); m.Waiting != classRules[SignIn].maxWaiting || m.Refused == 0 {
 			t.Errorf("%d of one address wait, and %d were refused", m.Waiting, m.Refused)
 		}
 		if err := h.admit(t.Context(), "[2001:db8::1]:1"); err != nil || time.Since(began) > handshakeHold {
@@ -143,17 +143,17 @@ func TestHealthProbesSkipTheQueue(t *testing.T) {
 
 // A storm of sign-ins that take 50 ms each, whose clients do what a refusal says.
 func TestSignInStorm(t *testing.T) {
-	const clients, permits, takes = 4000, 2 * signInsPerProcessor, 50 * time.Millisecond
+	const clients, permits, takes = 4000, 32, 50 * time.Millisecond
 	synctest.Test(t, func(t *testing.T) {
-		s, began := NewSignIns(2), time.Now()
+		s, began := NewSignIns(newController()), time.Now()
 		var all sync.WaitGroup
 		var running atomic.Int64
 		for range clients {
 			all.Go(func() {
-				done, err := s.Admit(t.Context(), "app")
-				for ; err != nil; done, err = s.Admit(t.Context(), "app") {
+				permit, err := s.Admit(t.Context(), "app", "")
+				for ; err != nil; permit, err = s.Admit(t.Context(), "app", "") {
 					refusal, _ := errors.AsType[*wire.Error](err)
-					if !refusal.Code.Retryable() || refusal.RetryAfter < minSpread/2 {
+					if !refusal.Code.Retryable() || refusal.RetryAfter < classRules[SignIn].minSpread/2 {
 						t.Errorf("refused with %v, to retry after %v", err, refusal.RetryAfter)
 					}
 					time.Sleep(refusal.RetryAfter)
@@ -163,16 +163,16 @@ func TestSignInStorm(t *testing.T) {
 				}
 				time.Sleep(takes)
 				running.Add(-1)
-				done()
+				permit.Release()
 			})
 		}
 		time.Sleep(waveEvery + takes/2) // until the storm is queued: the sign-ins of one wave have no order
 		arrived := time.Now()
-		done, err := s.Admit(t.Context(), "another app")
+		permit, err := s.Admit(t.Context(), "another app", "")
 		if err != nil || time.Since(arrived) > takes {
 			t.Fatalf("another app waited %v: %v", time.Since(arrived), err)
 		}
-		done()
+		permit.Release()
 		all.Wait()
 		ideal := clients * takes / permits
 		if took, refused := time.Since(began), s.Metrics().Refused; took > 2*ideal || refused == 0 || refused > clients {
@@ -183,21 +183,21 @@ func TestSignInStorm(t *testing.T) {
 
 func TestStuckSignInsReturnTheirPermits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s, began := NewSignIns(2), time.Now()
-		var all []func()
-		for range s.permits + 1 {
-			done, err := s.Admit(t.Context(), "app")
+		s, began := NewSignIns(newController()), time.Now()
+		var all []*Permit
+		for range s.controller.minLimit + 1 {
+			permit, err := s.Admit(t.Context(), "app", "")
 			if err != nil {
 				t.Fatal(err)
 			}
-			all = append(all, done)
+			all = append(all, permit)
 		}
 		synctest.Wait()
-		for _, done := range all {
-			done()
+		for _, permit := range all {
+			permit.Release()
 		}
-		if time.Since(began) != maxSignInHold || s.queue.free != s.permits {
-			t.Errorf("waited %v, and %d of %d permits are free", time.Since(began), s.queue.free, s.permits)
+		if time.Since(began) != maxHold || s.controller.queue.held.count != 0 {
+			t.Errorf("waited %v, and %d permits are held", time.Since(began), s.controller.queue.held.count)
 		}
 	})
 }

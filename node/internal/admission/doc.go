@@ -1,11 +1,13 @@
-// Package admission lets a storm of new connections in at a rate that keeps the connected users served.
+// Package admission keeps a node responsive when it gets more work than it can do.
 //
-// [Handshakes] paces TLS handshakes by how short of CPU the node is. [SignIns] bounds the sign-ins that
-// run at once, so their rate follows how fast the shards answer.
+// The [Controller] admits the requests and sign-ins of every protocol. [Handshakes] paces TLS handshakes,
+// which come before an app is known. Both wait in the same kind of fair queue.
 //
 // What always holds:
 //
 //   - Nobody waits while a permit is free, so a quiet node delays nothing.
-//   - Waiters take turns by address or by app, and each waits for less than a client's timeout.
-//   - Permits return after a bounded time, so neither a slow client nor a shard without a leader stops the others.
+//   - Apps, or addresses, take turns. Within an app, the user who has recently had the least goes first.
+//   - Each wait is shorter than a client's timeout, and a refusal carries a retry time.
+//   - Permits expire, so neither a slow client nor a shard without a leader stops the others.
+//   - Raft, health checks, operators and the delivery of accepted messages need no permit.
 package admission

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/netprefix"
+	"github.com/quorate/quorate/wire"
 )
 
 const (
@@ -23,6 +24,8 @@ const (
 	maxPenalty = 64 * time.Millisecond
 	// maxHandshakeWait is less than the 2 s after which the Go client tries another node.
 	maxHandshakeWait = 1500 * time.Millisecond
+	// maxHandshakesWaiting bounds the waiters of all addresses together.
+	maxHandshakesWaiting = 8192
 )
 
 var errTooManyHandshakes = errors.New("too many TLS handshakes are waiting")
@@ -30,13 +33,14 @@ var errTooManyHandshakes = errors.New("too many TLS handshakes are waiting")
 // Handshakes paces the TLS handshakes of a node's client ports, on TCP and QUIC.
 type Handshakes struct {
 	queue   *queue
+	counts  outcomes
 	probers probers
 	yield   func() // lets all runnable goroutines go first
 }
 
 // NewHandshakes returns the limit for a node with so many processors.
 func NewHandshakes(processors int) *Handshakes {
-	return &Handshakes{queue: newQueue(handshakesPerProcessor*max(2, processors), maxHandshakeWait), yield: runtime.Gosched}
+	return &Handshakes{queue: newQueue(handshakesPerProcessor*max(2, processors), maxHandshakesWaiting), yield: runtime.Gosched}
 }
 
 // Limit makes conf wait for a permit between a ClientHello and the key exchange. A handshake that gets
@@ -61,20 +65,24 @@ func (h *Handshakes) admit(ctx context.Context, remote string) error {
 	if h.probers.allow(network) {
 		return nil
 	}
-	if !h.queue.acquire(ctx, network) {
+	began := time.Now()
+	permit := h.queue.acquire(ctx, Request{App: wire.AppID(network), Class: SignIn}, began, began.Add(maxHandshakeWait))
+	if permit == nil {
+		h.counts.refused.Add(1)
 		return errTooManyHandshakes
 	}
+	h.counts.waits.Record(permit.granted.Sub(began))
 	due := time.Now().Add(handshakeHold)
 	time.AfterFunc(handshakeHold, func() {
 		h.yield()
 		if lag := time.Since(due) - normalLag; lag > 0 {
-			time.AfterFunc(min(lagFactor*lag, maxPenalty), h.queue.release)
+			time.AfterFunc(min(lagFactor*lag, maxPenalty), permit.Release)
 			return
 		}
-		h.queue.release()
+		permit.Release()
 	})
 	return nil
 }
 
 // Metrics returns the current counts.
-func (h *Handshakes) Metrics() Metrics { return h.queue.metrics() }
+func (h *Handshakes) Metrics() Metrics { return h.counts.metrics(h.queue.waitingOf(SignIn)) }

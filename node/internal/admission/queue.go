@@ -3,14 +3,16 @@ package admission
 import (
 	"container/list"
 	"context"
+	"math"
+	"slices"
+	"sort"
 	"sync"
 	"time"
 
 	"github.com/quorate/quorate/histogram"
 )
 
-// maxWaiting bounds the waiters of a queue, and maxWaitingPerKey those of one address or app.
-const maxWaiting, maxWaitingPerKey = 8192, 4096
+const unlimited = math.MaxInt
 
 // Metrics are the counts of one queue.
 type Metrics struct {
@@ -19,116 +21,197 @@ type Metrics struct {
 	Waits   histogram.Counts // of all who were admitted
 }
 
-// queue is a semaphore whose waiters take turns by key, and wait for a bounded time.
+// queue is a semaphore that is fair at three levels. A free permit goes to:
+//
+//  1. the key (an app or an address) that holds the fewest, and among those to each in turn;
+//  2. one of that key's classes, in proportion to their weights;
+//  3. the waiter of that class whose user has the lowest recent usage, and among those the oldest.
+//
+// When a class of a key has too many waiters, its last one is refused. So a heavy user is refused at
+// once, and a light one passes the others. No waiter could use a free permit while the lock is free.
 type queue struct {
-	maxWait time.Duration
-	waits   histogram.Histogram
+	maxWaiting int // of all keys together
 
-	mu      sync.Mutex
-	free    int
-	waiting int
-	refused uint64
-	byKey   map[string]*keyQueue
-	turns   list.List // of *keyQueue; the first is served next
+	mu         sync.Mutex
+	limit      int
+	classLimit [classes]int
+	held       heldPermits
+	usage      *usage // nil: users are not told apart
+	waiting    [classes]int
+	byKey      map[string]*keyQueue
+	turns      list.List   // of *keyQueue
+	expiry     *time.Timer // for the oldest permit, while somebody waits
 }
 
 // keyQueue holds the waiters of one key. It is never empty.
 type keyQueue struct {
 	key     string
 	turn    *list.Element
-	waiters list.List // of *waiter
+	waiters [classes][]*waiter // by rank, then by arrival
+	// Stride scheduling: the class with the lowest pass is served, and its pass grows by 1/weight.
+	pass     [classes]float64
+	lastPass float64
 }
 
 type waiter struct {
-	granted chan struct{}
-	in      *keyQueue // nil once it has left the queue
-	at      *list.Element
+	Request
+
+	rank    float32      // its user's usage when it arrived
+	in      *keyQueue    // nil once it has its outcome
+	outcome chan *Permit // nil is a refusal
 }
 
-func newQueue(permits int, maxWait time.Duration) *queue {
-	return &queue{maxWait: maxWait, free: permits, byKey: map[string]*keyQueue{}}
+func newQueue(limit, maxWaiting int) *queue {
+	q := &queue{maxWaiting: maxWaiting, limit: limit, byKey: map[string]*keyQueue{}}
+	q.held.init()
+	for class := range classes {
+		q.classLimit[class] = unlimited
+	}
+	return q
 }
 
-// acquire reports whether it has got a permit, which must be released.
-func (q *queue) acquire(ctx context.Context, key string) bool {
-	w, ok := q.enqueue(key)
-	var waited time.Duration
-	if w != nil {
-		began, timeout := time.Now(), time.NewTimer(q.maxWait)
-		defer timeout.Stop()
-		select {
-		case <-w.granted:
-		case <-timeout.C:
-		case <-ctx.Done():
+// acquire returns a permit, or nil if there is none before the deadline.
+func (q *queue) acquire(ctx context.Context, r Request, now, deadline time.Time) *Permit {
+	p, w := q.enqueue(r, now)
+	if w == nil {
+		return p
+	}
+	timeout := time.NewTimer(deadline.Sub(now))
+	defer timeout.Stop()
+	select {
+	case p := <-w.outcome:
+		return p
+	case <-timeout.C:
+	case <-ctx.Done():
+	}
+	q.mu.Lock()
+	if w.in != nil {
+		q.endWaitLocked(w, nil)
+	}
+	q.mu.Unlock()
+	return <-w.outcome
+}
+
+// enqueue returns a permit, a waiter, or neither for a refusal.
+func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.dispatchLocked(now); q.hasRoomLocked(r.Class) {
+		return q.grantLocked(r, now), nil
+	}
+	rank, in := q.usage.of(r), q.byKey[string(r.App)]
+	if in != nil && len(in.waiters[r.Class]) >= classRules[r.Class].maxWaiting {
+		last := in.waiters[r.Class][len(in.waiters[r.Class])-1]
+		if rank >= last.rank {
+			return nil, nil
 		}
-		ok, waited = !q.cancel(w), time.Since(began)
+		q.endWaitLocked(last, nil)
 	}
-	if ok {
-		q.waits.Record(waited)
+	if q.waiting[r.Class] >= q.maxWaiting {
+		return nil, nil
 	}
-	return ok
+	if in == nil {
+		in = &keyQueue{key: string(r.App)}
+		q.byKey[in.key], in.turn = in, q.turns.PushBack(in)
+	}
+	w := &waiter{Request: r, rank: rank, in: in, outcome: make(chan *Permit, 1)}
+	in.insert(w)
+	q.waiting[r.Class]++
+	q.armLocked(now)
+	return nil, w
 }
 
-// enqueue returns a waiter, or else whether a permit was free.
-func (q *queue) enqueue(key string) (_ *waiter, granted bool) {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	in := q.byKey[key]
-	switch {
-	case q.free > 0:
-		q.free--
-		return nil, true
-	case q.waiting >= maxWaiting, in != nil && in.waiters.Len() >= maxWaitingPerKey:
-		q.refused++
-		return nil, false
-	case in == nil:
-		in = &keyQueue{key: key}
-		q.byKey[key], in.turn = in, q.turns.PushBack(in)
-	}
-	w := &waiter{granted: make(chan struct{}), in: in}
-	w.at = in.waiters.PushBack(w)
-	q.waiting++
-	return w, false
+func (k *keyQueue) insert(w *waiter) {
+	all := k.waiters[w.Class]
+	k.pass[w.Class] = max(k.pass[w.Class], k.lastPass) // an idle class saves nothing up
+	k.waiters[w.Class] = slices.Insert(all, sort.Search(len(all), func(i int) bool { return all[i].rank > w.rank }), w)
 }
 
-// cancel refuses a waiter. It returns false if the waiter has got a permit.
-func (q *queue) cancel(w *waiter) bool {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	if w.in == nil {
-		return false
-	}
-	q.removeLocked(w)
-	q.refused++
-	return true
+func (q *queue) hasRoomLocked(class Class) bool {
+	return q.held.count < q.limit && q.held.byClass[class] < q.classLimit[class]
 }
 
-func (q *queue) removeLocked(w *waiter) {
-	if w.in.waiters.Remove(w.at); w.in.waiters.Len() == 0 {
-		q.turns.Remove(w.in.turn)
-		delete(q.byKey, w.in.key)
+func (q *queue) grantLocked(r Request, now time.Time) *Permit {
+	p := &Permit{queue: q, key: string(r.App), class: r.Class, granted: now}
+	q.held.add(p)
+	q.usage.count(r)
+	return p
+}
+
+// endWaitLocked gives a waiter a permit, or nil.
+func (q *queue) endWaitLocked(w *waiter, p *Permit) {
+	in := w.in
+	i := slices.Index(in.waiters[w.Class], w)
+	in.waiters[w.Class] = slices.Delete(in.waiters[w.Class], i, i+1)
+	if !slices.ContainsFunc(in.waiters[:], func(all []*waiter) bool { return len(all) > 0 }) {
+		q.turns.Remove(in.turn)
+		delete(q.byKey, in.key)
 	}
+	q.waiting[w.Class]--
 	w.in = nil
-	q.waiting--
+	w.outcome <- p
 }
 
-func (q *queue) release() {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	turn := q.turns.Front()
-	if turn == nil {
-		q.free++
+// dispatchLocked hands out the permits that are free or have expired.
+func (q *queue) dispatchLocked(now time.Time) {
+	q.held.expire(now)
+	for len(q.byKey) > 0 && q.held.count < q.limit {
+		in, class := q.nextLocked()
+		if in == nil {
+			return
+		}
+		q.turns.MoveToBack(in.turn)
+		in.lastPass = in.pass[class]
+		in.pass[class] += 1 / classRules[class].weight
+		w := in.waiters[class][0]
+		q.endWaitLocked(w, q.grantLocked(w.Request, now))
+	}
+}
+
+// nextLocked returns whose turn it is, or nil. It stops at a key without permits, and few keys have any.
+func (q *queue) nextLocked() (next *keyQueue, class Class) {
+	fewest := unlimited
+	for turn := q.turns.Front(); turn != nil && fewest > 0; turn = turn.Next() {
+		in := turn.Value.(*keyQueue)
+		if held := q.held.byKey[in.key]; held < fewest {
+			if due, ok := q.dueClassLocked(in); ok {
+				next, class, fewest = in, due, held
+			}
+		}
+	}
+	return next, class
+}
+
+func (q *queue) dueClassLocked(in *keyQueue) (due Class, ok bool) {
+	for class := range classes {
+		if len(in.waiters[class]) > 0 && q.hasRoomLocked(class) && (!ok || in.pass[class] < in.pass[due]) {
+			due, ok = class, true
+		}
+	}
+	return due, ok
+}
+
+// armLocked makes sure that waiters get the permits that expire.
+func (q *queue) armLocked(now time.Time) {
+	if q.expiry != nil || len(q.byKey) == 0 {
 		return
 	}
-	q.turns.MoveToBack(turn)
-	w := turn.Value.(*keyQueue).waiters.Front().Value.(*waiter)
-	q.removeLocked(w)
-	close(w.granted)
+	q.expiry = time.AfterFunc(q.held.untilExpiry(now), func() {
+		q.mu.Lock()
+		defer q.mu.Unlock()
+		now := time.Now()
+		q.expiry = nil
+		q.dispatchLocked(now)
+		q.armLocked(now)
+	})
 }
 
-func (q *queue) metrics() Metrics {
-	waits := q.waits.Counts()
+// waitingOf returns how many requests of some classes wait.
+func (q *queue) waitingOf(some ...Class) (n int) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	return Metrics{Waiting: q.waiting, Refused: q.refused, Waits: waits}
+	for _, class := range some {
+		n += q.waiting[class]
+	}
+	return n
 }

@@ -7,10 +7,14 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
+
+// Admitter has the controller that admits the requests of all frontends.
+type Admitter interface{ Admission() *admission.Controller }
 
 // BanChecker knows whom an app has banned.
 type BanChecker interface {

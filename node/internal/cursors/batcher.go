@@ -41,7 +41,8 @@ type Batcher struct {
 	devices map[deviceKey]wire.Seq
 	spawned bool // a goroutine from spawn will flush again
 
-	receipts receipts
+	receipts  receipts
+	confirmed confirmedMoves
 }
 
 type memberKey struct {
@@ -93,7 +94,10 @@ func NewOnDemand(shards query.Divider, submit SubmitFunc, spawn func(func(contex
 }
 
 func newBatcher(shards query.Divider, interval time.Duration) *Batcher {
-	return &Batcher{shards: shards, interval: interval, members: map[memberKey]position{}, devices: map[deviceKey]wire.Seq{}}
+	c := &Batcher{shards: shards, interval: interval, members: map[memberKey]position{}, devices: map[deviceKey]wire.Seq{}}
+	c.confirmed.due = time.NewTimer(confirmInterval)
+	c.confirmed.due.Stop()
+	return c
 }
 
 // Add queues a move, without its DeliveredAt. Its ids must be valid, or the whole command that it
@@ -156,16 +160,19 @@ func (c *Batcher) run(ctx context.Context) {
 	defer ticks.Stop()
 	var proposing sync.WaitGroup
 	defer proposing.Wait()
-	for tick := 1; ; tick++ {
+	for tick := 0; ; {
 		select {
 		case <-ticks.C:
 			if !c.flush(ctx, &proposing) && c.spawn != nil {
 				return
 			}
-			if tick%receiptTicks == 0 {
+			if tick++; tick%receiptTicks == 0 {
 				c.flushReceipts(ctx, &proposing)
 			}
+		case <-c.confirmed.due.C:
+			c.flushConfirmed(ctx, &proposing)
 		case <-ctx.Done():
+			c.flushConfirmed(ctx, &proposing)
 			c.flush(ctx, &proposing)
 			c.flushReceipts(ctx, &proposing)
 			return

@@ -150,6 +150,7 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 		}
 		warnOfFiles(&s, node)
 		warnOfUnfitLeader(&s, node)
+		warnOfShedding(&s, node)
 		warnOfNoVote(&s, node, table)
 		c.describe(node, table)
 		node.Replicas, node.Meta = nil, nil

@@ -27,7 +27,7 @@ func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
 		}
 		all[i] = adminapi.ProcessStatus{
 			ID: e.ID, HTTP: e.Addresses.HTTP, QUIC: e.Addresses.QUIC, Up: said.Up, Error: said.Error,
-			Sessions: said.Sessions, UptimeMS: said.UptimeMS, Certificates: said.Certificates, LinkFaults: said.LinkFaults,
+			Sessions: said.Sessions, UptimeMS: said.UptimeMS, Certificates: said.Certificates, LinkFaults: said.LinkFaults, Shedding: said.Shedding,
 		}
 		c.describe(&all[i], table)
 		return nil
@@ -44,6 +44,7 @@ func warnOfEdges(s *adminapi.Status, now time.Time) {
 		if !e.Up {
 			warn(s, "%s", edgeDownWarning(e.ID))
 		}
+		warnOfShedding(s, e)
 		for _, c := range e.Certificates {
 			if warning := c.Warning(e.ID, now); warning != "" {
 				warn(s, "%s", warning)

@@ -12,6 +12,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/certs"
 	"github.com/quorate/quorate/node/internal/connectivity"
 	"github.com/quorate/quorate/node/internal/disk"
@@ -34,15 +35,16 @@ type Files interface {
 
 // Local describes this node to its peers and to operators.
 type Local struct {
-	ID       wire.NodeID
-	Started  time.Time
-	Wall     clock.Wall
-	Table    func() *cluster.Table
-	Replicas *replicas.Set
-	Certs    *certs.Manager // may be nil
-	Links    *connectivity.Monitor
-	Sessions func() int
-	Tunnels  func() int // that its drain waits for; may be nil
+	ID        wire.NodeID
+	Started   time.Time
+	Wall      clock.Wall
+	Table     func() *cluster.Table
+	Replicas  *replicas.Set
+	Certs     *certs.Manager // may be nil
+	Links     *connectivity.Monitor
+	Admission *admission.Controller
+	Sessions  func() int
+	Tunnels   func() int // that its drain waits for; may be nil
 
 	// These are nil on an edge.
 	Meta    Meta
@@ -59,7 +61,7 @@ func (l *Local) Status() adminapi.ProcessStatus {
 	own, _ := l.Table().NodeOrEdge(l.ID)
 	s := adminapi.ProcessStatus{
 		ID: l.ID, Up: true, HTTP: own.Addresses.HTTP, QUIC: own.Addresses.QUIC, Sessions: l.Sessions(),
-		UptimeMS: time.Since(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(),
+		UptimeMS: time.Since(l.Started).Milliseconds(), Certificates: l.Certs.Own(), LinkFaults: l.Links.Faults(), Shedding: l.Admission.Shedding(),
 	}
 	if l.Tunnels != nil {
 		s.TunnelsLeft = l.Tunnels()

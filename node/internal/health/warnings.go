@@ -52,6 +52,18 @@ func warnOfUnfitLeader(s *adminapi.Status, node *adminapi.ProcessStatus) {
 	}
 }
 
+// warnOfShedding says whose load a node is shedding. That keeps it working, so the cluster stays healthy.
+func warnOfShedding(s *adminapi.Status, node *adminapi.ProcessStatus) {
+	const maxApps = 3
+	for _, shed := range node.Shedding[:min(len(node.Shedding), maxApps)] {
+		cause := ""
+		if shed.User != "" {
+			cause = fmt.Sprintf(", whose heaviest user is %q", shed.User)
+		}
+		warn(s, "node %s is overloaded, and refuses or delays requests of app %q%s: add nodes, or lower the app's rate limits", node.ID, shed.App, cause)
+	}
+}
+
 // warnOfNoVote warns if a node that has lost its disk does not count towards a
 // quorum yet.
 func warnOfNoVote(s *adminapi.Status, node *adminapi.ProcessStatus, table *cluster.Table) {

@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/node/route"
@@ -16,12 +17,21 @@ func CollectConnections(v *metrics.Values, m transport.EdgeMetrics) {
 	v.Count("connections_refused_total", "Client connections refused because of a limit.", uint64(max(m.Refused, 0)))
 }
 
-// CollectAdmission writes one queue of new clients.
+// CollectAdmission writes one queue of admission control.
 func CollectAdmission(v *metrics.Values, queue string, m admission.Metrics) {
 	label := metrics.Label{Name: "queue", Value: queue}
-	v.Gauge("admission_waiting", "TLS handshakes or sign-ins that are waiting for their turn.", float64(m.Waiting), label)
-	v.Count("admission_refused_total", "TLS handshakes or sign-ins that did not get their turn in time.", m.Refused, label)
-	v.Durations("admission_wait_seconds", "How long admitted TLS handshakes or sign-ins waited for their turn.", m.Waits, label)
+	v.Gauge("admission_waiting", "TLS handshakes, sign-ins or requests that are waiting for their turn.", float64(m.Waiting), label)
+	v.Count("admission_refused_total", "TLS handshakes, sign-ins or requests that did not get their turn in time.", m.Refused, label)
+	v.Durations("admission_wait_seconds", "How long admitted TLS handshakes, sign-ins or requests waited for their turn.", m.Waits, label)
+}
+
+// CollectShedding writes whose load the node has shed.
+func CollectShedding(v *metrics.Values, c *admission.Controller, apps []cluster.App) {
+	v.Count("overload_refusals_total", "Sends that this node refused early because their shard had a standing queue.", c.ShedAtShards())
+	for i := range apps {
+		label := metrics.Label{Name: "app", Value: string(apps[i].ID)}
+		v.Count("shed_requests_total", "Requests and sign-ins that this node refused or delayed because of an overload.", c.ShedTotal(apps[i].ID), label)
+	}
 }
 
 // CollectSessions writes the number of sessions, and of their pending pages and cursors.
@@ -41,7 +51,6 @@ func CollectTails(v *metrics.Values, edge *tail.Edge) {
 // CollectRequests writes the commands and queries that entered the cluster at this node.
 func CollectRequests(v *metrics.Values, router *route.Router) {
 	v.Gauge("commands_pending", "Commands received by this node that have no outcome yet.", float64(router.Pending()))
-	v.Count("overload_refusals_total", "Sends that this node refused early because their shard had a standing queue.", router.Overloads())
 	took := router.Took()
 	v.Durations("command_duration_seconds", "Latency of commands received by this node, from the first attempt to the outcome.", took.Commands)
 	v.Durations("query_duration_seconds", "Latency of queries received by this node.", took.Queries)

@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/session"
@@ -26,8 +27,10 @@ type call struct {
 	caller protocol.Caller
 	req    *pb.Request
 	to     Responder
-	limits door.AppLimits // nil: the app has none
-	stream *gate.Stream   // of a streaming send that interceptors have seen
+	limits door.AppLimits    // nil: the app has none
+	permit *admission.Permit // released with the response; may be nil
+	merged bool              // it is a read mark that joins a batch, and has no permit
+	stream *gate.Stream      // of a streaming send that interceptors have seen
 }
 
 func (op *Operation) newCall(caller protocol.Caller, req *pb.Request) *call {
@@ -56,10 +59,14 @@ func (c *call) header() kernel.Header {
 func (c *call) respond(resp *pb.Response) {
 	c.refundExisting(resp)
 	resp.Id = c.req.GetId()
+	c.permit.Release()
 	c.to.Answer(resp)
 }
 
-func (c *call) fail(err error) { c.to.Fail(c.req.GetId(), err) }
+func (c *call) fail(err error) {
+	c.permit.Release()
+	c.to.Fail(c.req.GetId(), err)
+}
 
 // failFast keeps a call of the server API from waiting for a shard that an isolated node has lost.
 // A session's request waits, because its client would only repeat it at this node.

@@ -64,6 +64,7 @@ func (c *call) finish(result kernel.Result, err error) {
 	if result.Refusal == kernel.TooSoon {
 		c.Limits.CountSlowMode(c.caller.App)
 	}
+	c.permit.Release()
 	c.to.Answer(c.op.ResponseTo(c.Op, c.req, result))
 }
 

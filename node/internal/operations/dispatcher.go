@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/cursors"
@@ -62,8 +63,10 @@ type Dispatcher struct {
 	Interceptors func(wire.AppID) *gate.Line
 	// Export returns a page of all that is stored about a user.
 	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
-	// Overloaded reports whether a send to a slot should be refused for now.
-	Overloaded func(wire.Slot) bool
+	// Admission delays and refuses requests while the node is overloaded.
+	Admission *admission.Controller
+	// ShardFull reports whether a send to a slot would only wait in a queue.
+	ShardFull func(wire.Slot) bool
 	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
 
@@ -92,7 +95,7 @@ func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
 
 // Dispatch checks a request against its row of the table, passes it through the app's
 // interceptors, and starts its handler. The response goes to the responder. It blocks only to
-// slow down a user who is at a rate limit, and to look up the blocks of users who are to be added.
+// slow down a user for a rate limit or an overload, and to look up the blocks of users who are to be added.
 func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Request) {
 	op := Of(req)
 	if op == nil {

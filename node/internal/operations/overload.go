@@ -1,43 +1,91 @@
 package operations
 
 import (
+	"errors"
 	"time"
 
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/wire"
 )
 
 const (
-	// overloadRetry is the longest that a client is asked to wait, and twice the shortest.
-	overloadRetry = 200 * time.Millisecond
-	// overloadHold is how long later commands are refused if the refused one is not retried. It must
+	// heldRetry is the longest retry time of a command behind a refused one, and twice the shortest.
+	heldRetry = 200 * time.Millisecond
+	// overloadHold is how long after its retry time a refused command still holds later ones back. It must
 	// exceed the time that they can wait in the socket of a busy node.
 	overloadHold = 10 * time.Second
+	// backEndPatience is how long a call of the server API waits before it gets 429.
+	backEndPatience = 5 * time.Second
 )
 
-// checkOverload refuses a session's send to an overloaded shard before any work is spent on it, and the
-// commands that the client has numbered behind it.
-func (c *call) checkOverload() error {
+// checkOverload takes the request's permit from the node's admission controller, before any work is spent on it.
+func (c *call) checkOverload() (err error) {
+	if c.caller.Operator {
+		return nil
+	}
+	r := admission.Request{App: c.caller.App, User: c.caller.User, Class: c.admissionClass()}
 	s, ok := c.to.(*session.Session)
-	n := c.req.GetN()
-	if !ok || n == 0 {
+	if !ok {
+		r.Patience = backEndPatience
+		c.permit, err = c.Admission.Admit(c.Context, r)
+		return protocol.WithOp(c.Op, err)
+	}
+	// Marks that join a batch cost little, and must not make the session's next message wait.
+	mark := c.req.GetMoveCursor()
+	if mark.GetLazy() || c.req.GetMarkDelivered() != nil {
 		return nil
 	}
-	if !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {
-		return c.overloaded()
-	}
-	send := c.req.GetSendMessage()
-	if send == nil || send.GetTransient() || c.Overloaded == nil || !s.Shed.HasRoom() {
+	if c.merged = mark != nil && c.Admission.Overloaded(); c.merged {
 		return nil
 	}
-	if id := send.GetConversation(); c.Overloaded(wire.SlotOf(c.caller.App, id)) {
-		s.Shed.Hold(id, n, overloadHold)
-		return c.overloaded()
+	if s.Holds.Empty() && s.Shed.Empty() {
+		return c.admitInOrder(s, r)
 	}
-	return nil
+	began := time.Now()
+	defer func() { s.ExtendHolds(time.Since(began)) }()
+	return c.admitInOrder(s, r)
 }
 
-func (c *call) overloaded() error {
-	return &wire.Error{Code: wire.CodeUnavailable, Op: c.Op, Text: "the cluster is overloaded: try again", RetryAfter: backoff.Jitter(overloadRetry)}
+// admitInOrder admits a session's request. If it refuses a command, it also refuses those that the
+// client has numbered behind it, until the retry.
+func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error) {
+	n := c.req.GetN()
+	if n > 0 && !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {
+		return &wire.Error{Code: wire.CodeUnavailable, Op: c.Op, Text: "the cluster is overloaded: try again", RetryAfter: backoff.Jitter(heldRetry)}
+	}
+	// Released clients do not retry all requests of these kinds, so they are only delayed.
+	if r.Class == admission.Signals || c.op.Rate == Housekeeping || c.op.SessionOnly || n > 0 && !s.Shed.HasRoom() {
+		r.Patience = admission.MaxWait
+		c.permit, _ = c.Admission.Admit(c.Context, r)
+		return nil
+	}
+	if send := c.req.GetSendMessage(); send != nil && n > 0 && c.ShardFull != nil && c.ShardFull(wire.SlotOf(r.App, send.GetConversation())) {
+		err = c.Admission.AdmitToFullShard(r)
+	}
+	if err == nil {
+		c.permit, err = c.Admission.Admit(c.Context, r)
+	}
+	if refusal, refused := errors.AsType[*wire.Error](err); refused && n > 0 {
+		s.Shed.Hold(laneOf(c.req), n, refusal.RetryAfter+overloadHold)
+	}
+	return protocol.WithOp(c.Op, err)
+}
+
+func (c *call) admissionClass() admission.Class {
+	switch rate := c.op.Rate; {
+	case c.req.GetSendMessage().GetTransient():
+		return admission.Signals
+	case rate == Searches:
+		return admission.Bulk
+	case rate == Reads, rate == Housekeeping && c.op.Effect == audit.ReadsMessages:
+		return admission.Reads
+	case rate == Housekeeping && c.req.GetAppendMessage() == nil:
+		return admission.Signals
+	default:
+		return admission.Messages
+	}
 }

@@ -3,8 +3,10 @@ package operations
 import (
 	"errors"
 	"fmt"
+	"log/slog"
 	"testing"
 
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/wire"
@@ -14,7 +16,7 @@ import (
 // TestOverloadKeepsOrder: no command overtakes a refused one of its conversation.
 func TestOverloadKeepsOrder(t *testing.T) {
 	overloaded := false
-	d, s := &Dispatcher{Overloaded: func(wire.Slot) bool { return overloaded }}, new(session.Session)
+	d, s := &Dispatcher{Context: t.Context(), Admission: admission.NewController(2, slog.New(slog.DiscardHandler)), ShardFull: func(wire.Slot) bool { return overloaded }}, new(session.Session)
 	refuses := func(req *pb.Request) bool {
 		c := Of(req).newCall(protocol.Caller{App: "app", User: "ann"}, req)
 		c.Dispatcher, c.to = d, s

@@ -58,6 +58,7 @@ func (c *call) runQuery() {
 			c.fail(err)
 			return
 		}
+		c.permit.Release()
 		c.to.AnswerFrame(frame)
 	})
 }

@@ -14,7 +14,7 @@ import (
 // maxCursors is how many members' cursors one response lists.
 const maxCursors = 1000
 
-// moveCursor moves the caller's read and delivery cursors. Lazy moves are batched.
+// moveCursor moves the caller's read and delivery cursors. Lazy moves are batched, and so are all during an overload.
 func moveCursor(c *call) {
 	r := c.req.GetMoveCursor()
 	move := state.CursorMove{
@@ -38,7 +38,18 @@ func moveCursor(c *call) {
 		c.fail(err)
 		return
 	}
-	c.submit(change)
+	if !c.merged {
+		c.submit(change)
+		return
+	}
+	move.ReadAt = c.Shards.Millis()
+	c.Cursors.AddAndConfirm(c.caller.App, move, func(stored bool) {
+		if stored {
+			c.respond(done())
+		} else { // alone, it gets its own error
+			c.submit(change)
+		}
+	})
 }
 
 // markDelivered queues the caller's delivery receipts, and names the conversations that keep none.

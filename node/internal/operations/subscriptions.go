@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/shardclient"
 	"github.com/quorate/quorate/node/session"
@@ -27,11 +28,11 @@ const (
 func subscribe(c *call) {
 	s, req, r, op, tails := c.session(), c.req, c.req.GetSubscribe(), c.Op, c.Tails
 	if n := len(r.GetPositions()); n == 0 || n > maxPositions {
-		s.Fail(req.GetId(), wire.Errorf(wire.CodeLimit, op, "%d positions, expected 1 to %d", n, maxPositions))
+		c.fail(wire.Errorf(wire.CodeLimit, op, "%d positions, expected 1 to %d", n, maxPositions))
 		return
 	}
 	g := &pendingSubscribe{
-		s: s, id: req.GetId(), left: len(r.GetPositions()), asked: r.GetPositions(), logs: make([]*pb.SubscribedLog, len(r.GetPositions())),
+		s: s, id: req.GetId(), permit: c.permit, left: len(r.GetPositions()), asked: r.GetPositions(), logs: make([]*pb.SubscribedLog, len(r.GetPositions())),
 	}
 	g.timer = time.AfterFunc(shardclient.RequestTimeout, func() { g.giveUp(tails) })
 	s.Logs.Grow(len(r.GetPositions()))
@@ -108,10 +109,11 @@ func subscribeError(op string, err error) error {
 
 // pendingSubscribe collects the results of one subscribe request.
 type pendingSubscribe struct {
-	s     *session.Session
-	id    uint64
-	timer *time.Timer
-	asked []*pb.Position
+	s      *session.Session
+	id     uint64
+	permit *admission.Permit
+	timer  *time.Timer
+	asked  []*pb.Position
 
 	mu   sync.Mutex
 	logs []*pb.SubscribedLog
@@ -148,6 +150,7 @@ func (g *pendingSubscribe) done(i int, ref *pb.LogRef, started tail.Started, err
 func (g *pendingSubscribe) sendLocked() {
 	g.sent = true
 	g.timer.Stop()
+	g.permit.Release()
 	g.s.Answer(&pb.Response{Id: g.id, Result: &pb.Response_Subscribed{Subscribed: &pb.Subscribed{Logs: g.logs}}})
 }
 

@@ -67,11 +67,11 @@ func receiptDelayMillis(user wire.UserID) uint32 {
 
 // signInUser does the part of a sign-in that needs the user's shard, when it has its turn.
 func (m *Manager) signInUser(ctx context.Context, id *auth.Identity, hello *pb.Hello, name string) (userState, error) {
-	done, err := m.opts.SignIns.Admit(ctx, id.App)
+	permit, err := m.opts.SignIns.Admit(ctx, id.App, id.User)
 	if err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
 	}
-	defer done()
+	defer permit.Release()
 	user, err := m.admit(ctx, id, hello.GetLogin())
 	if err != nil {
 		return user, err

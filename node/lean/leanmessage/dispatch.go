@@ -80,7 +80,7 @@ func (c *client) header(ctx context.Context) kernel.Header {
 }
 
 // dispatch does a command for a session. It blocks while too many are being
-// done.
+// done, or the node is overloaded.
 func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 	rate := todo.rateOf(in)
 	e := c.checkLimits(rate, in)
@@ -91,8 +91,14 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 		s.refuse(in, e)
 		return
 	}
-	fillPayload(in)
 	s.places <- struct{}{}
+	permit, e := c.awaitAdmission(s.door.opts.Admission, rate, in)
+	if e != nil {
+		<-s.places
+		s.refuse(in, e)
+		return
+	}
+	fillPayload(in)
 	c.tasks.Add(1)
 	r := &request{number: c.out.begin(c.user, false), in: in}
 	if todo.turn != 0 {
@@ -105,6 +111,7 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 			return
 		}
 		cancel()
+		permit.Release()
 		<-s.places
 		c.answer(r, reply, err)
 		c.tasks.Done()

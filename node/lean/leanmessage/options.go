@@ -13,6 +13,8 @@ type Options struct {
 	Logins Logins
 	// SignIns bounds the sessions that are being opened. Default: there is no bound.
 	SignIns *admission.SignIns
+	// Admission delays and refuses commands while the node is overloaded. Default: all are admitted.
+	Admission *admission.Controller
 	// LoginTimeout is how long a socket may be without a session and without a
 	// login before it is closed. Default 60s.
 	LoginTimeout time.Duration

@@ -125,11 +125,11 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	if err != nil {
 		return err
 	}
-	done, err := s.door.opts.SignIns.Admit(ctx, s.tenant.Load().ID)
+	permit, err := s.door.opts.SignIns.Admit(ctx, s.tenant.Load().ID, who.user)
 	if err != nil {
 		return err
 	}
-	defer done()
+	defer permit.Release()
 	kind := s.door.commands[opOpen].rate
 	if who.reconnect {
 		kind = rateReturn

@@ -2,7 +2,6 @@ package leanmessage
 
 import (
 	"context"
-	"runtime"
 	"time"
 
 	"github.com/quorate/quorate/node/internal/sendqueue"
@@ -83,7 +82,7 @@ func (w *writer) close(status int, reason string) {
 	w.q.CloseLocked(status, reason)
 }
 
-func (w *writer) Yield() { runtime.Gosched() }
+func (w *writer) Yield() { w.opts.Admission.Scheduler().Yield() }
 
 func (w *writer) Write(batch []transport.LeanMessage, size int) {
 	if w.conn.SetWriteDeadline(time.Now().Add(w.opts.WriteTimeout)) != nil || w.conn.WriteMessages(batch) != nil {

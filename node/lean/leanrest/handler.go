@@ -16,7 +16,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/upstream"
@@ -61,6 +63,7 @@ type handler struct {
 
 	audit     *audit.Recorder // nil, as is operators, unless the host is an audit.Host
 	operators audit.Authenticator
+	admission *admission.Controller // nil unless the host is a capability.Admitter
 }
 
 // Handler returns what answers requests under /1.1/, /1.2/ and /files/. It needs no
@@ -76,6 +79,9 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 	accounts.Millis, accounts.Ended, accounts.Since, h.upstream = host.Millis, h.ends.all, h.ends.since, servers
 	if audited, ok := host.(audit.Host); ok {
 		h.audit, h.operators = audited.Audit()
+	}
+	if admitter, ok := host.(capability.Admitter); ok {
+		h.admission = admitter.Admission()
 	}
 	h.bans = userban.NewChecker(host)
 	h.people = people.New(host.Objects(), accounts)
@@ -168,7 +174,7 @@ func (h *handler) serve(r route) http.HandlerFunc {
 			ctx, own = budget.Begin(ctx, budget.PoolOf(h.host))
 			defer own.End()
 		}
-		answer, err := h.answer(hr.WithContext(ctx), r)
+		answer, err := h.answer(hr.WithContext(ctx), r, own == nil)
 		if write, ok := answer.(written); ok && err == nil {
 			if err = write(rw); err == nil {
 				return
@@ -205,10 +211,17 @@ func setLocation(header http.Header, r *route, hr *http.Request, answer any) {
 }
 
 // answer admits a request and runs its handler.
-func (h *handler) answer(hr *http.Request, r route) (any, error) {
+func (h *handler) answer(hr *http.Request, r route, inBatch bool) (any, error) {
 	q, err := h.admit(hr, r)
 	if err != nil {
 		return nil, err
+	}
+	if !inBatch { // a batch is admitted as a whole
+		permit, err := q.awaitTurn()
+		if err != nil {
+			return nil, err
+		}
+		defer permit.Release()
 	}
 	entry := q.beginAudit()
 	answer, err := handleWithin(q)

@@ -1,4 +1,4 @@
-package session
+package admission
 
 import (
 	"sync"
@@ -10,7 +10,7 @@ import (
 
 func TestRunQueueBoundsRunnableSessions(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		q := newRunQueue()
+		q := newScheduler()
 		sessions := 3 * cap(q.permits)
 		// runnable returns how many of all sessions are in the scheduler's queue together.
 		runnable := func(turn time.Duration) int {
@@ -22,7 +22,7 @@ func TestRunQueueBoundsRunnableSessions(t *testing.T) {
 			var all sync.WaitGroup
 			defer all.Wait()
 			for range sessions {
-				all.Go(q.yield)
+				all.Go(q.Yield)
 			}
 			synctest.Wait()
 			return int(queued.Load())

@@ -1,0 +1,192 @@
+package admission
+
+import (
+	"context"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/internal/backoff"
+)
+
+const (
+	// targetDelay is how long runnable work may wait for the CPU, on average in one window.
+	targetDelay = 5 * time.Millisecond
+	// permitsPerProcessor is the lowest limit, and the limit of sign-ins. Smaller batches would cost throughput.
+	permitsPerProcessor = 16
+
+	window = 100 * time.Millisecond
+	// limitLinger keeps a limit after it was last needed, because the limit itself hides the overload.
+	limitLinger = 3 * time.Second
+	// requeueDelay is how soon a patient request that was pushed out of the queue tries again.
+	requeueDelay = 250 * time.Millisecond
+	// maxWaitingPerClass bounds the waiters of all apps together.
+	maxWaitingPerClass = 16384
+)
+
+// Controller is a node's admission policy. Each request of each protocol takes a permit before any work
+// is queued for it, and holds it until its response is ready. A nil Controller admits everything.
+//
+// Go's scheduler has no priorities: whatever is admitted delays Raft, health checks and every other user
+// alike. So the excess must wait outside, where it can be ordered:
+//
+//  1. The [Scheduler] measures how long runnable work waits for the CPU. Unlike a request's latency,
+//     that does not depend on disks, distances or hooks, and it includes work that other nodes cause.
+//  2. There is no limit until that delay exceeds targetDelay in two windows in a row. The limit on
+//     permits then shrinks by a fifth in each slow window, and grows by a tenth in each other one that
+//     reaches it. A limit on concurrency follows the node's speed by itself; one on the rate would lag.
+//  3. Requests wait for a permit in a fair [queue]. A session reads nothing meanwhile, so it has one
+//     decoded request waiting, and the rest stay in its socket.
+//  4. A request that gets no permit is refused, with a retry time after the app's earlier refused ones.
+//     A short fixed time would have the node spend its CPU on refusing the same requests again.
+//
+// A shard can also be slow for a node that has CPU to spare. The router detects that, and
+// [Controller.AdmitToFullShard] decides who is refused.
+type Controller struct {
+	scheduler *Scheduler
+	queue     *queue
+	minLimit  int
+	logger    *slog.Logger
+	shed      shedLog
+
+	requests, signIns outcomes
+
+	epoch     time.Time
+	windowEnd atomic.Int64 // since epoch
+	// The queue's lock guards these.
+	wasSlow    bool
+	limitUntil time.Time
+	usageUntil time.Time
+}
+
+// outcomes counts how requests have left a queue.
+type outcomes struct {
+	refused atomic.Uint64
+	waits   histogram.Histogram
+}
+
+func (o *outcomes) metrics(waiting int) Metrics {
+	return Metrics{Waiting: waiting, Refused: o.refused.Load(), Waits: o.waits.Counts()}
+}
+
+// NewController returns the controller of a node with so many processors.
+func NewController(processors int, logger *slog.Logger) *Controller {
+	c := &Controller{
+		scheduler: newScheduler(), queue: newQueue(unlimited, maxWaitingPerClass), minLimit: permitsPerProcessor * max(2, processors),
+		logger: logger, epoch: time.Now(),
+	}
+	c.queue.classLimit[SignIn] = c.minLimit // a storm of them comes faster than it could be detected
+	return c
+}
+
+// Scheduler returns what the writers of client sockets must yield to.
+func (c *Controller) Scheduler() *Scheduler {
+	if c == nil {
+		return nil
+	}
+	return c.scheduler
+}
+
+// Admit waits for a request's turn. The error is a [wire.CodeUnavailable] with a RetryAfter.
+func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
+	if c == nil {
+		return nil, nil //nolint:nilnil // a nil permit is valid
+	}
+	began, counts := time.Now(), &c.requests
+	if r.Class == SignIn {
+		counts = &c.signIns
+	}
+	deadline := began.Add(max(r.Patience, classRules[r.Class].maxWait))
+	for now := began; now.Before(deadline); now = time.Now() {
+		c.adjust(now)
+		if p := c.queue.acquire(ctx, r, now, deadline); p != nil {
+			counts.waits.Record(p.granted.Sub(began))
+			c.scheduler.probe(now)
+			return p, nil
+		}
+		if r.Patience == 0 || clock.Sleep(ctx, min(time.Until(deadline), backoff.Jitter(requeueDelay))) != nil {
+			break
+		}
+	}
+	counts.refused.Add(1)
+	return nil, c.refuse(r, c.serviceTime(r.Class))
+}
+
+// AdmitToFullShard decides about a command to a shard that has a standing queue. It lets light apps
+// and users pass, and otherwise returns an error like that of [Controller.Admit].
+func (c *Controller) AdmitToFullShard(r Request) error {
+	q := c.queue
+	q.mu.Lock()
+	c.keepUsageLocked(time.Now())
+	exempt := q.usage.exempts(r)
+	q.mu.Unlock()
+	if exempt {
+		return nil
+	}
+	c.shed.atShards.Add(1)
+	return c.refuse(r, 0)
+}
+
+// Overloaded reports whether requests are waiting for the node's CPU. Work that can be merged should be.
+func (c *Controller) Overloaded() bool {
+	if c == nil {
+		return false
+	}
+	c.queue.mu.Lock()
+	defer c.queue.mu.Unlock()
+	c.queue.dispatchLocked(time.Now())
+	return c.queue.held.count >= c.queue.limit
+}
+
+// serviceTime estimates how long it takes until one app has had one more permit of a class.
+func (c *Controller) serviceTime(class Class) time.Duration {
+	q := c.queue
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.held.meanHold[class] / time.Duration(min(q.limit, q.classLimit[class])) * time.Duration(max(1, len(q.byKey)))
+}
+
+// adjust sets the limit once in each window. Requests drive it, so an idle node has no timer.
+func (c *Controller) adjust(now time.Time) {
+	elapsed, end := int64(now.Sub(c.epoch)), c.windowEnd.Load()
+	if elapsed < end || !c.windowEnd.CompareAndSwap(end, elapsed+int64(window)) {
+		return
+	}
+	delay := c.scheduler.takeMeanDelay()
+	slow := delay > targetDelay && elapsed-end < int64(limitLinger) // else it is old news
+
+	q := c.queue
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	switch limited := q.limit != unlimited; {
+	case slow && (limited || c.wasSlow):
+		q.limit = max(c.minLimit, min(q.limit, q.held.peak)*4/5)
+		c.limitUntil = now.Add(limitLinger)
+	case now.After(c.limitUntil):
+		q.limit = unlimited
+	case q.held.peak >= q.limit:
+		q.limit += q.limit / 10
+		c.limitUntil = now.Add(limitLinger)
+	}
+	c.wasSlow, q.held.peak = slow, q.held.count
+	if q.limit != unlimited {
+		c.keepUsageLocked(now)
+	} else if now.After(c.usageUntil) {
+		q.usage = nil
+	}
+	q.usage.decay(now)
+	q.dispatchLocked(now)
+}
+
+func (c *Controller) keepUsageLocked(now time.Time) {
+	if c.usageUntil = now.Add(usageHalfLife); c.queue.usage == nil {
+		c.queue.usage = newUsage(now)
+	}
+}
+
+// Metrics returns the counts of all requests except sign-ins.
+func (c *Controller) Metrics() Metrics {
+	return c.requests.metrics(c.queue.waitingOf(Messages, Reads, Signals, Bulk))
+}

@@ -1,0 +1,81 @@
+package admission
+
+import "time"
+
+// maxHold is how long a permit counts. Work that takes longer waits for a shard or a hook, not for the CPU.
+const maxHold = 250 * time.Millisecond
+
+// Permit is the right to run one request. It should be released when the response is ready.
+type Permit struct {
+	queue      *queue
+	key        string
+	class      Class
+	granted    time.Time
+	prev, next *Permit // nil once it is released or has expired
+}
+
+// Release returns the permit. It does nothing if the permit is nil, released or expired.
+func (p *Permit) Release() {
+	if p == nil {
+		return
+	}
+	q := p.queue
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if p.next != nil {
+		now := time.Now()
+		q.held.remove(p, now)
+		q.dispatchLocked(now)
+	}
+}
+
+// holdSamples is about how many permits a mean hold time covers.
+const holdSamples = 32
+
+// heldPermits are the permits that count, oldest first. They expire in that order, so none needs a timer.
+type heldPermits struct {
+	ring     Permit // its next is the oldest
+	count    int
+	peak     int // since the controller last looked
+	byClass  [classes]int
+	byKey    map[string]int
+	meanHold [classes]time.Duration
+}
+
+func (h *heldPermits) init() {
+	h.ring.prev, h.ring.next, h.byKey = &h.ring, &h.ring, map[string]int{}
+	for class := range classes {
+		h.meanHold[class] = maxHold
+	}
+}
+
+func (h *heldPermits) add(p *Permit) {
+	p.prev, p.next = h.ring.prev, &h.ring
+	p.prev.next, p.next.prev = p, p
+	h.count++
+	h.peak = max(h.peak, h.count)
+	h.byClass[p.class]++
+	h.byKey[p.key]++
+}
+
+func (h *heldPermits) remove(p *Permit, now time.Time) {
+	p.prev.next, p.next.prev = p.next, p.prev
+	p.prev, p.next = nil, nil
+	h.count--
+	h.byClass[p.class]--
+	if h.byKey[p.key]--; h.byKey[p.key] == 0 {
+		delete(h.byKey, p.key)
+	}
+	h.meanHold[p.class] += (min(now.Sub(p.granted), maxHold) - h.meanHold[p.class]) / holdSamples
+}
+
+// untilExpiry returns the time that the oldest permit has left. There must be one.
+func (h *heldPermits) untilExpiry(now time.Time) time.Duration {
+	return maxHold - now.Sub(h.ring.next.granted)
+}
+
+func (h *heldPermits) expire(now time.Time) {
+	for h.count > 0 && h.untilExpiry(now) <= 0 {
+		h.remove(h.ring.next, now)
+	}
+}

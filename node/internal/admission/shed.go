@@ -1,0 +1,106 @@
+package admission
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+// episodeGap is how long after its last refusal an app still counts as being shed.
+const episodeGap = time.Minute
+
+// Shed says whose load a node is shedding.
+type Shed struct {
+	App wire.AppID `json:"app"`
+	// Requests were refused or delayed since the app last had a minute without that.
+	Requests uint64 `json:"requests"`
+	// User causes at least a tenth of the app's load. It is empty if nobody does, or the back end.
+	User wire.UserID `json:"user,omitempty"`
+}
+
+// shedLog has the refusals of each app that has had any.
+type shedLog struct {
+	atShards atomic.Uint64
+
+	mu    sync.Mutex
+	byApp map[wire.AppID]*appRefusals
+}
+
+type appRefusals struct {
+	total, episode uint64
+	last           time.Time
+	backlog        [classes]time.Time // when the refused requests would all be done, at the current rate
+}
+
+// refuse records a request that got no permit. The retry times spread an app's refused requests over
+// the time that the node needs for all of them.
+func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
+	spread, first := c.shed.record(r, serviceTime)
+	if first {
+		c.logger.Warn("overloaded: shedding requests", "app", r.App)
+	}
+	text := "the cluster is overloaded: try again"
+	if r.Class == SignIn {
+		text = "too many clients are signing in at this node: try again"
+	}
+	return &wire.Error{Code: wire.CodeUnavailable, Text: text, RetryAfter: spread/2 + rand.N(spread)}
+}
+
+func (l *shedLog) record(r Request, serviceTime time.Duration) (spread time.Duration, first bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.byApp == nil {
+		l.byApp = map[wire.AppID]*appRefusals{}
+	}
+	app, rule, now := l.byApp[r.App], classRules[r.Class], time.Now()
+	if app == nil {
+		app = &appRefusals{}
+		l.byApp[r.App] = app
+	}
+	if now.Sub(app.last) > episodeGap {
+		app.episode = 0
+	}
+	app.total, app.episode, app.last = app.total+1, app.episode+1, now
+	spread = min(max(app.backlog[r.Class].Sub(now), 0)+serviceTime, rule.maxSpread)
+	app.backlog[r.Class] = now.Add(spread)
+	return max(spread, rule.minSpread), app.episode == 1
+}
+
+// Shedding returns the apps whose requests were shed in the last minute, those with the most first.
+func (c *Controller) Shedding() (all []Shed) {
+	if c == nil {
+		return nil
+	}
+	c.shed.mu.Lock()
+	for id, app := range c.shed.byApp {
+		if time.Since(app.last) <= episodeGap {
+			all = append(all, Shed{App: id, Requests: app.episode})
+		}
+	}
+	c.shed.mu.Unlock()
+	slices.SortFunc(all, func(a, b Shed) int { return cmp.Or(cmp.Compare(b.Requests, a.Requests), cmp.Compare(a.App, b.App)) })
+	c.queue.mu.Lock()
+	defer c.queue.mu.Unlock()
+	for i := range all {
+		all[i].User = c.queue.usage.heaviest(all[i].App)
+	}
+	return all
+}
+
+// ShedTotal returns how many requests of an app were refused or delayed since the node started.
+func (c *Controller) ShedTotal(app wire.AppID) uint64 {
+	c.shed.mu.Lock()
+	defer c.shed.mu.Unlock()
+	if refusals := c.shed.byApp[app]; refusals != nil {
+		return refusals.total
+	}
+	return 0
+}
+
+// ShedAtShards returns how many commands [Controller.AdmitToFullShard] has refused.
+func (c *Controller) ShedAtShards() uint64 { return c.shed.atShards.Load() }

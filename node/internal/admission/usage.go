@@ -1,0 +1,125 @@
+package admission
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	usageHalfLife = 10 * time.Second
+	// forgotten is the usage below which a user is dropped: a single request is remembered for 30 s.
+	forgotten = 0.2
+	// Light users can pass a full shard's limit with one in exemptEvery of their app's messages, and with
+	// exemptBurst at once. Without a bound, a flood from many new users would pass entirely.
+	exemptEvery, exemptBurst = 4, 64
+)
+
+// usage counts the permits that users have recently had. Each class has its own counts, so opening an
+// app does not make a user's first message wait. It exists only during an overload; nil counts nothing.
+type usage struct {
+	halved time.Time
+	flows  map[flow]*flowUsage
+}
+
+// flow is one class of one app.
+type flow struct {
+	app   wire.AppID
+	class Class
+}
+
+type flowUsage struct {
+	users      map[wire.UserID]float32
+	total      float32
+	exemptions float32
+}
+
+func newUsage(now time.Time) *usage { return &usage{halved: now, flows: map[flow]*flowUsage{}} }
+
+func (u *usage) of(r Request) float32 {
+	if u == nil {
+		return 0
+	}
+	if f := u.flows[flow{r.App, r.Class}]; f != nil {
+		return f.users[r.User]
+	}
+	return 0
+}
+
+func (u *usage) count(r Request) {
+	if u == nil {
+		return
+	}
+	f := u.flows[flow{r.App, r.Class}]
+	if f == nil {
+		f = &flowUsage{users: map[wire.UserID]float32{}}
+		u.flows[flow{r.App, r.Class}] = f
+	}
+	f.users[r.User]++
+	f.total++
+	f.exemptions = min(f.exemptions+1.0/exemptEvery, exemptBurst)
+}
+
+// decay halves all counts when that is due.
+func (u *usage) decay(now time.Time) {
+	if u == nil || now.Sub(u.halved) < usageHalfLife {
+		return
+	}
+	u.halved = now
+	for key, f := range u.flows {
+		f.total = 0
+		for user, n := range f.users {
+			if n /= 2; n < forgotten {
+				delete(f.users, user)
+			} else {
+				f.users[user], f.total = n, f.total+n
+			}
+		}
+		if len(f.users) == 0 {
+			delete(u.flows, key)
+		}
+	}
+}
+
+// exempts reports whether a request's app, or else its user, has had less than half of the mean.
+func (u *usage) exempts(r Request) bool {
+	var total, apps float32
+	for key, f := range u.flows {
+		if key.class == r.Class {
+			total, apps = total+f.total, apps+1
+		}
+	}
+	own := u.flows[flow{r.App, r.Class}]
+	if own == nil || 2*own.total < total/apps {
+		return total > 0
+	}
+	if own.exemptions < 1 || 2*own.users[r.User] >= own.total/float32(len(own.users)) {
+		return false
+	}
+	own.exemptions--
+	return true
+}
+
+// heaviest returns the user who has had at least a tenth of an app's permits, and the most, or "".
+func (u *usage) heaviest(app wire.AppID) (user wire.UserID) {
+	if u == nil {
+		return ""
+	}
+	var most, total float32
+	for class := range classes {
+		f := u.flows[flow{app, class}]
+		if f == nil {
+			continue
+		}
+		total += f.total
+		for name, n := range f.users {
+			if n > most {
+				user, most = name, n
+			}
+		}
+	}
+	if most < total/10 {
+		return ""
+	}
+	return user
+}
