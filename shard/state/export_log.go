@@ -3,6 +3,7 @@ package state
 import (
 	"slices"
 
+	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/internal/record"
 	"github.com/quorate/quorate/wire"
 )
@@ -21,7 +22,8 @@ var entryEvents = map[EntryKind]string{
 	EntryTrimmed: "old messages removed", EntryRewritten: "messages changed", EntryDisappeared: "message disappeared", EntryTopicActivity: "topics changed",
 	EntryCallStarted: "call started", EntryCallAccepted: "call accepted", EntryCallRejected: "call rejected", EntryCallCancelled: "call cancelled", EntryCallTimedOut: "call timed out",
 
-	EntryCallChanged: "call changed", EntryJoined: "joined", EntryLeft: "left", EntryTagTaken: "signed in with a tag", EntryKicked: "signed out", EntryBlocked: "conversation blocked",
+	EntryCallChanged: "call changed", EntryInvitation: "invitation changed",
+	EntryJoined: "joined", EntryLeft: "left", EntryTagTaken: "signed in with a tag", EntryKicked: "signed out", EntryBlocked: "conversation blocked",
 	EntryUnblocked: "conversation unblocked", EntrySettingsChanged: "settings changed", EntryRoomEntered: "room entered", EntryRoomLeft: "room left",
 	EntryShutOut: "banned", EntryLetIn: "unbanned", EntryApplied: "join requests changed", EntryDecided: "join request decided",
 	EntryContact: "contact changed", EntryProfile: "profile changed", EntryScheduleChanged: "scheduled messages changed",
@@ -99,4 +101,15 @@ func exportUserEntry(x *exportedRow) record.Record {
 		return r
 	}
 	return r.With("users", e.Users, "tag", e.Tag, "device", e.Device, "reason", e.Reason)
+}
+
+// exportPeopleEvent has the user's own events that wait for the webhook. In those of others, the user may be blocked.
+func exportPeopleEvent(x *exportedRow) record.Record {
+	var row peopleEventRow
+	x.read(&row)
+	e, err := peopleevent.Decode(row.Event)
+	if x.rows.Fail(err); e.User != x.user {
+		return nil
+	}
+	return record.Of("pending_webhook_event", "event", e.Type.String(), "time", record.Time(row.Stamp), "conversation", e.Conversation)
 }

@@ -22,13 +22,19 @@ func exportMember(x *exportedRow) record.Record {
 	return x.in("member",
 		"conversation_name", name, "role", roleName(m.Role), "title", more.Title, "nickname", m.Nickname, "properties", propertiesRecord(more.Properties),
 		"joined", record.Time(m.Joined), "muted", m.Muted, "muted_until", record.Time(m.MutedUntil),
-		"notifications_off", m.Quiet, "ignored", more.Ignores, "cleared_up_to_seq", more.ClearedSeq)
+		"notifications_off", m.Quiet, "ignored", more.Ignores, "archived", more.Archived, "cleared_up_to_seq", more.ClearedSeq).
+		With(mutingFields(more.Muting)...)
 }
 
 func exportTopicSettings(x *exportedRow) record.Record {
 	var s topicSettings
 	x.read(&s)
-	return x.in("topic_settings", "notifications", nameOfValue(s.Quiet, "", "off", "on"), "ignored", s.Ignores, "cleared_up_to_seq", s.ClearedSeq)
+	return x.in("topic_settings", "notifications", nameOfValue(s.Quiet, "", "off", "on"), "ignored", s.Ignores, "cleared_up_to_seq", s.ClearedSeq).
+		With(mutingFields(s.Muting)...)
+}
+
+func mutingFields(m Muting) record.Record {
+	return record.Record{"notifications_off_until", record.Time(m.Until), "mentions_only", m.MentionsOnly}
 }
 
 func exportCursor(x *exportedRow) record.Record {

@@ -113,7 +113,7 @@ func (x *exportedRow) about(kind string, b []byte) record.Record {
 //
 //nolint:gochecknoglobals // a lookup table
 var asideExports = map[byte]func(*exportedRow) record.Record{
-	asideTally: nil, asideQuote: nil, asideReply: nil, asideHidden: nil, asideVoter: nil,
+	asideTally: nil, asideReach: nil, asideQuote: nil, asideReply: nil, asideHidden: nil, asideVoter: nil,
 	asideReceipt: func(x *exportedRow) record.Record { return x.about("read_receipt", x.rest) },
 	asideReaction: func(x *exportedRow) record.Record {
 		return x.about("reaction", x.rest).With("emoji", readAside(x.rest, x.value).emoji)

@@ -229,12 +229,14 @@ var rowTable = [256]rowKind{
 	tableInviteLink: {
 		name: "InviteLink", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: inviteIsUsers},
+		export:       exported(sectionConversations, exportInviteLink),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{expireByTimer, "a timer deletes a link that has an end"},
 	},
 	tableInvitation: {
 		name: "Invitation", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: inviteIsUsers},
+		export:       exported(sectionConversations, exportInvitation),
 		conversation: rule{action: deleteIfPresent},
 		retention:    rule{expireByTimer, "a timer deletes it when it expires, also if it was declined"},
 	},
@@ -383,6 +385,7 @@ var rowTable = [256]rowKind{
 	tableUserInvitation: {
 		name: "UserInvitation", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser},
+		export:       exported(sectionLists, exportUserInvitation),
 		conversation: kept("it holds only the id, lists leave it out, and it expires"),
 		retention:    rule{expireByTimer, "a timer deletes it when the invitation expires"},
 	},
@@ -509,6 +512,7 @@ var rowTable = [256]rowKind{
 	tablePeopleEvent: {
 		name: "PeopleEvent", owner: ownerApp, restore: restoreNever,
 		user:         userRule{owns: peopleEventNamesUser},
+		export:       exported(sectionActivity, exportPeopleEvent),
 		conversation: kept("it holds only the id, until it is delivered"),
 		retention:    rule{expireByTimer, "a timer deletes it after its delivery"},
 	},

@@ -1,0 +1,28 @@
+package state
+
+import "github.com/quorate/quorate/internal/record"
+
+// inviteFields leaves out the key, which is a link's secret.
+func inviteFields(x *exportedRow) (Invite, record.Record) {
+	var i Invite
+	x.read(&i)
+	return i, record.Record{"time", record.Time(i.Created), "expires", record.Time(i.Expires)}
+}
+
+func exportInviteLink(x *exportedRow) record.Record {
+	i, times := inviteFields(x)
+	return x.in("invite_link", times...).With("uses", i.Uses, "max_uses", i.MaxUses)
+}
+
+func exportInvitation(x *exportedRow) record.Record {
+	i, times := inviteFields(x)
+	if i.By == x.user {
+		return x.in("invitation_sent", times...).With("user", string(x.rest), "text", i.Text)
+	}
+	return x.in("invitation_received", times...).With("from", i.By, "text", i.Text, "declined", i.Declined)
+}
+
+func exportUserInvitation(x *exportedRow) record.Record {
+	_, times := inviteFields(x)
+	return record.Of("open_invitation", "conversation", string(x.rest)).With(times...)
+}
