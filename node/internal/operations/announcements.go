@@ -40,34 +40,44 @@ func announcedSend(req *pb.Request) *pb.Request {
 func prepareAnnounce(c *call) {
 	r := c.req.GetAnnounce()
 	m := r.GetMessage()
+	if m == nil {
+		return
+	}
 	allowed := &pb.SendMessage{
 		Body: m.GetBody(), ContentType: m.GetContentType(), Elements: m.GetElements(), Custom: m.GetCustom(),
 		ClientId: m.GetClientId(), Push: m.GetPush(), PushOptions: m.GetPushOptions(),
 	}
-	switch c.Conversation(r.GetAccount()); {
-	case m == nil:
-		c.Fail(wire.CodeInvalid, "the message is missing")
+	switch {
 	case !proto.Equal(m, allowed):
 		c.Fail(wire.CodeInvalid, "an announcement's message has only body, content_type, elements, custom, client_id, push and push_options")
 	case r.GetEveryone() == (len(r.GetUsers()) > 0):
 		c.Fail(wire.CodeInvalid, "set either everyone or users; to write to the subscribers, call send_message")
 	case !r.GetEveryone() && r.GetExpiresMillis() != 0:
 		c.Fail(wire.CodeInvalid, "only an announcement to everyone expires")
-	case c.Err == nil:
-		m.Conversation = r.GetAccount()
+	default:
+		m.Conversation = c.ID("account", r.GetAccount())
 		inner := c.op.newCall(c.caller, announcedSend(c.req))
 		prepareSend(inner)
-		c.Err = inner.Err
+		c.Err = cmp.Or(c.Err, inner.Err)
 	}
 }
 
-func describeAnnounce(act *gate.Act, req *pb.Request) { describeSend(act, announcedSend(req)) }
+func describeAnnounce(act *gate.Act, req *pb.Request) {
+	if req.GetAnnounce().GetMessage() == nil {
+		act.Kind = 0
+		return
+	}
+	describeSend(act, announcedSend(req))
+}
 
 func rewriteAnnounce(act *gate.Act, req *pb.Request) { rewriteSend(act, announcedSend(req)) }
 
 // announce sends a message of an official account to all users, or to some.
 func announce(ctx context.Context, c *call) (*pb.Response, error) {
 	r, inner := c.req.GetAnnounce(), c.op.newCall(c.caller, announcedSend(c.req))
+	if r.GetMessage() == nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "the message is missing")
+	}
 	send := sendMessage(inner).(*state.SendMessage)
 	users := slices.Compact(slices.Sorted(slices.Values(inner.Users(r.GetUsers(), maxAnnouncedUsers))))
 	h := protocol.ForeignHeader(c.caller, inner.req)
