@@ -55,11 +55,15 @@ func (s *Scheduler) Yield() {
 		s.gosched()
 	}
 	end := time.Since(s.began)
-	s.delays.Add(int64(end - start))
-	s.yields.Add(1)
-	if end-start > slowTurn {
+	if s.Observe(end - start); end-start > slowTurn {
 		s.congestedUntil.Store(int64(end + congestedFor))
 	}
+}
+
+// Observe records how long some work has waited for the CPU.
+func (s *Scheduler) Observe(delay time.Duration) {
+	s.delays.Add(int64(delay))
+	s.yields.Add(1)
 }
 
 // YieldIfFull is Yield if other sessions are waiting for their turn.

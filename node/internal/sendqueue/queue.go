@@ -135,7 +135,9 @@ func (q *Queue[F]) drain() {
 		case len(batch) > 0:
 			q.Unlock()
 			q.socket.Write(batch, size)
-			q.release(batch, size)
+			if q.release(batch, size) {
+				return
+			}
 		case q.behind:
 			q.behind = false
 			q.Unlock()
@@ -152,8 +154,9 @@ func (q *Queue[F]) drain() {
 	}
 }
 
-// release frees the room of a batch that has been written.
-func (q *Queue[F]) release(batch []F, size int) {
+// release frees the room of a batch that has been written. It ends the draining if nothing is left,
+// which saves most writers a second turn in the scheduler's queue.
+func (q *Queue[F]) release(batch []F, size int) (drained bool) {
 	clear(batch)
 	q.Lock()
 	defer q.Unlock()
@@ -162,4 +165,6 @@ func (q *Queue[F]) release(batch []F, size int) {
 	if cap(batch) <= maxSpare {
 		q.spare = batch[:0]
 	}
+	q.draining = len(q.frames) > 0 || q.behind || q.closed
+	return !q.draining
 }
