@@ -1,0 +1,164 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/leanpb"
+)
+
+// shortOfCPU makes a node measure long delays, until the result is called.
+func shortOfCPU(t *testing.T, n *testNode) (end func()) {
+	t.Helper()
+	return repeating(t, 1, func(ctx context.Context, _ int) {
+		n.node.load.Scheduler().Observe(time.Minute)
+		permit, _ := n.node.load.Admit(ctx, admission.Request{App: "another app"})
+		permit.Release()
+	})
+}
+
+// repeating runs a step in some goroutines, every 50 ms of virtual time, for a second and then until the result is called.
+func repeating(t *testing.T, goroutines int, step func(ctx context.Context, i int)) (end func()) {
+	t.Helper()
+	ctx, cancel := context.WithCancel(t.Context())
+	var all sync.WaitGroup
+	for i := range goroutines {
+		all.Go(func() {
+			for clock.Sleep(ctx, 50*time.Millisecond) == nil {
+				step(ctx, i)
+			}
+		})
+	}
+	time.Sleep(time.Second)
+	return func() {
+		cancel()
+		all.Wait()
+	}
+}
+
+// With a flood in their own app, heavy users of every protocol are refused, and light ones are served.
+func TestOverloadShedsHeavyUsers(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n := c.nodes[0]
+		refusals := map[wire.UserID]*atomic.Int64{"ann": {}, "eve": {}}
+		dial := func(user wire.UserID) *client.Client {
+			return c.dial(string(user), n, func(o *client.Options) {
+				o.Handlers.Refused = func(*wire.Error, time.Duration) { refusals[user].Add(1) }
+			})
+		}
+		eve, leanEve := dial("eve"), c.session("eve", n)
+		defer c.shut(eve)
+		chat, alone := mustCreate(t, eve, "ann"), mustCreate(t, eve)
+		cid := string(chat.ID())
+
+		defer shortOfCPU(t, n)()
+		for i := range 5000 {
+			permit, _ := n.node.load.Admit(t.Context(), admission.Request{App: testApp, User: []wire.UserID{"eve", "eve", ""}[i%3]})
+			permit.Release()
+		}
+		endFlood := repeating(t, 400, func(ctx context.Context, i int) {
+			_, _ = n.node.load.Admit(ctx, admission.Request{App: testApp, User: wire.UserID(fmt.Sprint("flood", i%10))}) // until it expires
+		})
+		defer endFlood()
+		time.Sleep(time.Second)
+
+		want := []string{"light", "light too"}
+		var sent sync.WaitGroup
+		for i := range 10 {
+			want = append(want, fmt.Sprint(i))
+			sent.Add(1)
+			chat.SendAsync(t.Context(), client.Text(fmt.Sprint(i)), func(_ client.Sent, err error) {
+				defer sent.Done()
+				if err != nil {
+					t.Errorf("a refused message is not retried: %v", err)
+				}
+			})
+		}
+
+		began := time.Now()
+		ann := dial("ann")
+		defer c.shut(ann)
+		mustSend(t, ann.Conversation(chat.ID()), "light")
+		c.session("ann", n).send(cid, "light too")
+		if took := time.Since(began); took > 2*time.Second || refusals["ann"].Load() > 0 {
+			t.Errorf("a light user's two sign-ins and messages took %v, with %d refusals", took, refusals["ann"].Load())
+		}
+
+		began = time.Now()
+		if err := ann.Conversation(chat.ID()).MarkRead(t.Context(), 2); err != nil || time.Since(began) > admission.MaxWait {
+			t.Errorf("a merged mark: %v after %v", err, time.Since(began))
+		}
+		if all := sure(ann.Conversation(chat.ID()).Cursors(t.Context())); !slices.ContainsFunc(all, func(c client.Cursor) bool { return c.User == "ann" && c.Read == 2 }) {
+			t.Errorf("a merged mark is confirmed before it is stored: %v", all)
+		}
+		if err := ann.Conversation(alone.ID()).MarkRead(t.Context(), 1); wire.CodeOf(err) != wire.CodeNotMember {
+			t.Errorf("a stranger's merged mark: %v", err)
+		}
+
+		reply := leanEve.ask(&leanpb.GenericCommand{Cmd: leanpb.CommandType_direct.Enum(), DirectMessage: &leanpb.DirectCommand{Cid: &cid, Msg: new("heavy")}})
+		if !strings.Contains(reply.GetErrorMessage().GetDetail(), "overloaded") {
+			t.Errorf("a heavy LeanMessage user gets %v", reply)
+		}
+		if status := c.rest(n, "POST /1.1/classes/Note", "{}", nil); status != http.StatusTooManyRequests {
+			t.Errorf("a heavy caller of LeanCloud's REST API gets %d", status)
+		}
+		if rw := c.web(n, http.MethodPost, "/v1/create_conversation", "{}", testMaster); rw.Code != http.StatusTooManyRequests || rw.Header().Get("Retry-After") == "" {
+			t.Errorf("a heavy back end gets %d %v %s", rw.Code, rw.Header(), rw.Body)
+		}
+		status := c.nodes[1].node.status.Cluster(t.Context())
+		if text := strings.Join(status.Warnings, "\n"); !status.Healthy || !strings.Contains(text, `n1 is overloaded, and refuses or delays requests of app "`+testApp+`", whose heaviest user is "eve"`) {
+			t.Errorf("healthy: %v, with the warnings %q", status.Healthy, text)
+		}
+
+		endFlood()
+		sent.Wait()
+		history := sure(chat.History(t.Context(), client.Range{OldestFirst: true, Limit: 100, Strong: true})).Messages
+		if got := pick(history, func(m client.Message) string { return string(m.Body) }); !slices.Equal(got, want) || refusals["eve"].Load() == 0 {
+			t.Errorf("after %d refusals the history is %q, want %q", refusals["eve"].Load(), got, want)
+		}
+	})
+}
+
+// A permit that is not released holds up others until it expires.
+func TestResponsesReleasePermits(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n := c.nodes[0]
+		ann, leanAnn := c.dial("ann", n, nil), c.session("ann", n)
+		defer c.shut(ann)
+		chat := mustCreate(t, ann)
+		defer shortOfCPU(t, n)()
+		for name, request := range map[string]func(){
+			"command": func() { mustSend(t, chat, "hello") },
+			"query":   func() { sure(chat.History(t.Context(), client.Range{})) },
+			"refusal": func() { _, _ = ann.Conversation("nowhere").Get(t.Context(), 0) },
+			"steps":   func() { sure(ann.Chats().List(t.Context(), client.ChatQuery{})) },
+			"subscription": func() {
+				sure(chat.Subscribe(t.Context(), client.FromEnd)).Close()
+			},
+			"LeanMessage": func() { leanAnn.send(string(chat.ID()), "hello") },
+			"REST":        func() { c.rest(n, "GET /1.1/classes/Note", "", nil) },
+		} {
+			time.Sleep(time.Second) // until earlier permits have expired
+			var others []*admission.Permit
+			for !n.node.load.Overloaded() {
+				others = append(others, sure(n.node.load.Admit(t.Context(), admission.Request{App: testApp})))
+			}
+			others[0].Release()
+			request()
+			if time.Sleep(5 * time.Millisecond); n.node.load.Overloaded() {
+				t.Errorf("%s: the last free permit is not released", name)
+			}
+		}
+	})
+}
