@@ -29,8 +29,16 @@ const (
 	heapSampleBytes = 4 << 10
 )
 
-func (w *week) measure(f footprint) {
-	add := func(name string, value float64) { f[name] += value / weekSamplesOfDay }
+// measureDisk follows each visit, because the stores' size rises and falls with their compactions.
+func (w *week) measureDisk() {
+	for _, n := range w.nodes {
+		w.today["disk"] += float64(n.storeBytes()) / weekVisitors
+		w.today["disk of the state"] += float64(n.node.stores.State().Metrics().DiskSpaceUsage()) / weekVisitors
+	}
+}
+
+func (w *week) measure() {
+	add := func(name string, value float64) { w.today[name] += value / weekSamplesOfDay }
 	add("goroutines", float64(runtime.NumGoroutine()))
 	for function, bytes := range nodesHeap() {
 		add("heap", bytes)
@@ -40,8 +48,6 @@ func (w *week) measure(f footprint) {
 		_, subscriptions := n.node.edge.Follows()
 		add("subscriptions", float64(subscriptions))
 		add("row cache", float64(n.node.shards.RowCacheBytes()))
-		add("disk", float64(n.storeBytes()))
-		add("heap of state", float64(n.node.stores.State().Metrics().DiskSpaceUsage()))
 	}
 	w.ok(filepath.Walk(w.backups.To, func(_ string, info fs.FileInfo, err error) error {
 		if err == nil && !info.IsDir() {
@@ -62,7 +68,10 @@ func nodesHeap() map[string]float64 {
 	heap := map[string]float64{}
 	for i := range records[:n] {
 		r := &records[i]
-		if function, counts := allocator(r.Stack()); counts && r.InUseObjects() > 0 {
+		if r.InUseObjects() == 0 {
+			continue
+		}
+		if function, counts := allocator(r.Stack()); counts {
 			size := float64(r.InUseBytes()) / float64(r.InUseObjects())
 			heap[function] += float64(r.InUseBytes()) / (1 - math.Exp(-size/heapSampleBytes))
 		}

@@ -17,8 +17,8 @@ import (
 
 const (
 	weekDay          = 24 * time.Hour
-	weekVisitors     = 6 // in each round
-	weekMessages     = 6 // of each visitor, to each of their conversations
+	weekVisitors     = 24 // each day
+	weekMessages     = 5  // of each visitor, to each of their conversations
 	weekSamplesOfDay = 4
 )
 
@@ -29,6 +29,7 @@ const (
 // wall clocks skip to the next round: six hours later, or one with LONG=1. What is stored ages by the whole
 // week: messages, idempotency keys, access tokens and backups. Monotonic timers see only the seconds, so the
 // test itself starts the retention scans and the backups. Caches and Raft logs are small, to be full by the third day.
+// Nobody is erased, because an erasure compacts the stores, which would hide a growing disk.
 func TestAWeekLeavesNothingBehind(t *testing.T) {
 	testsize.Large(t)
 	rounds := weekSamplesOfDay
@@ -41,16 +42,16 @@ func TestAWeekLeavesNothingBehind(t *testing.T) {
 		defer w.end()
 		var days []footprint
 		for day := range 7 {
-			sum := footprint{}
+			w.today = footprint{}
 			for round := range rounds {
 				w.round(weekDay / time.Duration(rounds))
 				if (round+1)%(rounds/weekSamplesOfDay) == 0 {
-					w.measure(sum)
+					w.measure()
 				}
 			}
 			w.backUp()
-			days = append(days, sum)
-			t.Logf("day %d: %s", day+1, sum)
+			days = append(days, w.today)
+			t.Logf("day %d: %s", day+1, w.today)
 		}
 		days[6].checkWithin(t, days[2], 0.1)
 		w.checkUpkeep()
@@ -61,6 +62,7 @@ func TestAWeekLeavesNothingBehind(t *testing.T) {
 type week struct {
 	*stage
 	skipped   skippedTime
+	today     footprint
 	backups   Backup
 	residents []*actor
 	lounge    wire.ConversationID // of the residents and the visitors of the round
@@ -69,9 +71,8 @@ type week struct {
 }
 
 type visit struct {
-	user  wire.UserID
-	group wire.ConversationID
-	at    time.Time
+	conversations []wire.ConversationID
+	at            time.Time
 }
 
 func startWeek(c *testCluster) *week {
@@ -79,7 +80,7 @@ func startWeek(c *testCluster) *week {
 	for _, n := range c.nodes {
 		n.wall, n.tune = w.skipped.now, func(env *Env) {
 			env.DecodedRows = 64
-			env.Stores.MemTableBytes, env.Stores.RecentTotalBytes = 1<<20, 256<<10
+			env.Stores.MemTableBytes, env.Stores.RecentTotalBytes = 128<<10, 256<<10
 			env.Replicas.SnapshotBytes, env.Replicas.TrailingBytes, env.Replicas.TrailingEntries = 64<<10, 64<<10, 64
 		}
 	}
@@ -109,30 +110,27 @@ func (w *week) signIn(name string) *actor {
 	return a
 }
 
-// round has visitors come, chat and go, removes those of the day before, and skips the rest of its length.
+// round has visitors come, chat and go, destroys the conversations of the day before, and skips the rest of its length.
 func (w *week) round(length time.Duration) {
 	began := w.skipped.now()
-	for range weekVisitors {
+	for range weekVisitors * length / weekDay {
 		w.visit()
 	}
 	for _, a := range w.actors[len(w.residents):] {
-		w.ok(w.residents[0].remove(w.lounge, a.User()))
+		sure(w.residents[0].Conversation(w.lounge).Remove(w.ctx, a.User()))
 		w.ok(a.Close())
 	}
 	w.actors = slices.Delete(w.actors, len(w.residents), len(w.actors))
 	for w.skipped.now().Sub(w.visits[0].at) > weekDay-length/2 {
-		w.ok(w.residents[0].Conversation(w.visits[0].group).Destroy(w.ctx))
-		w.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: w.visits[0].user}, &Erased{})
+		for _, id := range w.visits[0].conversations {
+			w.do("", &state.DestroyConversation{ID: id})
+		}
 		w.visits = slices.Delete(w.visits, 0, 1)
 	}
 	// A changed retention is applied to new conversations at the next poll.
 	w.settings(fmt.Sprintf(`{"messages.retention":"%ds","messages.retention-grace":"0s"}`, int(weekDay.Seconds())-3600+w.visitors))
 	w.after(5 * time.Second)
 	w.skip(length - w.skipped.now().Sub(began))
-}
-
-func (a *actor) remove(id wire.ConversationID, user wire.UserID) error {
-	return errOf(a.Conversation(id).Remove(a.s.ctx, user))
 }
 
 func (w *week) visit() {
@@ -157,7 +155,8 @@ func (w *week) visit() {
 		}
 		reader.say(id, "welcome")
 	}
-	w.visits = append(w.visits, visit{a.User(), group, w.skipped.now()})
+	w.visits = append(w.visits, visit{ids[1:], w.skipped.now()})
+	w.measureDisk()
 }
 
 // skip moves all wall clocks, and confirms the jump as an operator would.
