@@ -83,6 +83,7 @@ func TestCompleteMessageStream(t *testing.T) {
 		roots := map[wire.ConversationID]client.Sent{}
 		step(func(id wire.ConversationID) {
 			roots[id] = ann.send(id, client.Draft{Body: []byte("root"), PushOptions: &client.PushOptions{Disabled: true}})
+			s.ok(tom.Conversation(id).Threads().Follow(s.ctx, roots[id].ID, false)) // in a direct chat he would
 			ann.send(id, replyTo(roots[id], "unfollowed"))
 		}, "root", "unfollowed")
 		step(func(id wire.ConversationID) {

@@ -134,6 +134,7 @@ func (d *device) checkList(after string) {
 		if fresh[c.GetConversation()], sum.Unread = c, sum.GetUnread()+c.GetUnread(); c.GetNotify() == pb.Notify_NOTIFY_ALL {
 			sum.Loud += c.GetUnread()
 		}
+		sum.UnreadTopics += uint64(c.GetUnreadTopics())
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -256,6 +256,9 @@ final codecs = <String, Codec<WireMessage>>{
   'Reach': Codec<Reach>(Reach.fromBytes, _dumpReach),
   'OpenAccountChat': Codec<OpenAccountChat>(OpenAccountChat.fromBytes, _dumpOpenAccountChat),
   'KickUser': Codec<KickUser>(KickUser.fromBytes, _dumpKickUser),
+  'ExportUser': Codec<ExportUser>(ExportUser.fromBytes, _dumpExportUser),
+  'UserExport': Codec<UserExport>(UserExport.fromBytes, _dumpUserExport),
+  'ExportPiece': Codec<ExportPiece>(ExportPiece.fromBytes, _dumpExportPiece),
   'Report': Codec<Report>(Report.fromBytes, _dumpReport),
   'Call': Codec<Call>(Call.fromBytes, _dumpCall),
   'Invitee': Codec<Invitee>(Invitee.fromBytes, _dumpInvitee),
@@ -502,6 +505,7 @@ String _dumpRequest(Request m) => dumpFields([
   if (m.revokeInvitations case final v?) 'revoke_invitations=${_dumpRevokeInvitations(v)}',
   if (m.archiveChats case final v?) 'archive_chats=${_dumpArchiveChats(v)}',
   if (m.markDelivered case final v?) 'mark_delivered=${_dumpMarkDelivered(v)}',
+  if (m.exportUser case final v?) 'export_user=${_dumpExportUser(v)}',
 ]);
 
 String _dumpResponse(Response m) => dumpFields([
@@ -556,6 +560,7 @@ String _dumpResponse(Response m) => dumpFields([
   if (m.inviteLinks case final v?) 'invite_links=${_dumpInviteLinkPage(v)}',
   if (m.joinedByLink case final v?) 'joined_by_link=${_dumpJoinedByLink(v)}',
   if (m.invitations case final v?) 'invitations=${_dumpInvitationPage(v)}',
+  if (m.userExport case final v?) 'user_export=${_dumpUserExport(v)}',
 ]);
 
 String _dumpDone(Done m) => dumpFields([
@@ -758,6 +763,7 @@ String _dumpSent(Sent m) => dumpFields([
   if (m.seq != 0) 'seq=${dumpUint64(m.seq)}',
   if (m.offset != 0) 'offset=${dumpUint64(m.offset)}',
   if (m.timestampMillis != 0) 'timestamp_millis=${m.timestampMillis}',
+  if (m.duplicate) 'duplicate=${m.duplicate}',
 ]);
 
 String _dumpEditMessage(EditMessage m) => dumpFields([
@@ -830,6 +836,7 @@ String _dumpMessage(Message m) => dumpFields([
   if (m.streaming) 'streaming=${m.streaming}',
   if (m.streamEnd.number != 0) 'stream_end=${m.streamEnd.number}',
   if (m.truncated) 'truncated=${m.truncated}',
+  if (m.notify) 'notify=${m.notify}',
   if (m.thread.isNotEmpty) 'thread=${dumpString(m.thread)}',
   if (m.threadSummary case final v?) 'thread_summary=${_dumpThreadSummary(v)}',
   if (m.call case final v?) 'call=${_dumpCall(v)}',
@@ -1946,6 +1953,7 @@ String _dumpWatchMessages(WatchMessages m) => dumpFields([
   if (m.resume.isNotEmpty) 'resume=${dumpString(m.resume)}',
   if (m.stop) 'stop=${m.stop}',
   if (m.stream != 0) 'stream=${m.stream}',
+  if (m.complete) 'complete=${m.complete}',
 ]);
 
 String _dumpNewMessages(NewMessages m) => dumpFields([
@@ -1953,6 +1961,7 @@ String _dumpNewMessages(NewMessages m) => dumpFields([
   if (m.cursor.isNotEmpty) 'cursor=${dumpString(m.cursor)}',
   if (m.gap) 'gap=${m.gap}',
   if (m.stream != 0) 'stream=${m.stream}',
+  if (m.complete) 'complete=${m.complete}',
 ]);
 
 String _dumpChatsChanged(ChatsChanged m) => dumpFields([
@@ -2061,6 +2070,7 @@ String _dumpPresence(Presence m) => dumpFields([
 
 String _dumpSetStatus(SetStatus m) => dumpFields([
   if (m.status.isNotEmpty) 'status=${dumpString(m.status)}',
+  if (m.user.isNotEmpty) 'user=${dumpString(m.user)}',
 ]);
 
 String _dumpContact(Contact m) => dumpFields([
@@ -2253,6 +2263,23 @@ String _dumpKickUser(KickUser m) => dumpFields([
   if (m.user.isNotEmpty) 'user=${dumpString(m.user)}',
   if (m.device.isNotEmpty) 'device=${dumpString(m.device)}',
   if (m.reason.isNotEmpty) 'reason=${dumpString(m.reason)}',
+]);
+
+String _dumpExportUser(ExportUser m) => dumpFields([
+  if (m.user.isNotEmpty) 'user=${dumpString(m.user)}',
+  if (m.after.isNotEmpty) 'after=${dumpString(m.after)}',
+]);
+
+String _dumpUserExport(UserExport m) => dumpFields([
+  if (m.pieces.isNotEmpty) 'pieces=${dumpList(m.pieces, (v) => _dumpExportPiece(v))}',
+  if (m.next.isNotEmpty) 'next=${dumpString(m.next)}',
+  if (m.records != 0) 'records=${m.records}',
+  if (m.missing.isNotEmpty) 'missing=${dumpList(m.missing, (v) => dumpString(v))}',
+]);
+
+String _dumpExportPiece(ExportPiece m) => dumpFields([
+  if (m.path.isNotEmpty) 'path=${dumpString(m.path)}',
+  if (m.data.isNotEmpty) 'data=${dumpBytes(m.data)}',
 ]);
 
 String _dumpReport(Report m) => dumpFields([

@@ -104,6 +104,7 @@ export const requests = {
   setFriend: ["done", "user"],
   listContacts: ["people", "free"],
   kickUser: ["done", "user"],
+  exportUser: ["userExport", "free"],
   report: ["done", "free"],
   announce: ["announced", "user"],
   getReach: ["reach", "free"],

@@ -618,7 +618,9 @@ public object Requests {
      * the member count and the last message's reactions follow within 10 ms per member, and at most
      * about a minute. Above 32 members, the counts of threads and topics take that long plus a
      * second, except for a reply outside a topic that names the user. A community whose chat the
-     * user has deleted has no counts until it returns.
+     * user has deleted has no counts until it returns. The title and avatar of a direct chat follow
+     * within 10 minutes if it is below the first page, and the session has not read it with
+     * ListChats.
      */
     public val watchChats: RequestType<quorate.v1.WatchChats.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.WATCH_CHATS, Order.CHATS, quorate.v1.WatchChats.newBuilder()) {
@@ -630,9 +632,9 @@ public object Requests {
      * user's own. It replaces the session's previous stream. The first event is sent even if it has
      * no messages. It includes thread replies, muted chats and newly joined ones, and each message
      * as it is on delivery: one that was recalled by then is empty. It leaves out edits, recalls,
-     * appends, transient and imported messages, topics and rooms. A user who leaves a chat loses
-     * what was not yet delivered of it, and after a rejoin gets the messages since that join. A new
-     * stream may begin with messages that were still on their way.
+     * appends, transient and imported messages, and rooms. A user who leaves a chat loses what was
+     * not yet delivered of it, and after a rejoin gets the messages since that join. A new stream
+     * may begin with messages that were still on their way.
      */
     internal val watchMessages: RequestType<quorate.v1.WatchMessages.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.WATCH_MESSAGES, Order.FREE, quorate.v1.WatchMessages.newBuilder()) {
@@ -751,8 +753,9 @@ public object Requests {
         }
 
     /**
-     * SetStatus says what the user is doing, in at most 256 bytes, until they are gone from all
-     * devices.
+     * SetStatus says what a user is doing. A status that their own client sets ends when they are
+     * gone from all devices. One that the app sets, also as the user over the server API, stays
+     * until it is replaced, and shows while they are offline.
      */
     public val setStatus: RequestType<quorate.v1.SetStatus.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.SET_STATUS, Order.USER, quorate.v1.SetStatus.newBuilder()) {
@@ -829,6 +832,17 @@ public object Requests {
     public val kickUser: RequestType<quorate.v1.KickUser.Builder, quorate.v1.Done>
         get() = RequestType(OpCase.KICK_USER, Order.USER, quorate.v1.KickUser.newBuilder()) {
             done
+        }
+
+    /**
+     * ExportUser returns a page of all that is stored about a user, with their files: what erasing
+     * them would remove, without other users' data and without secrets. Append each piece to its
+     * path, and ask again with "next" until that is empty. A page may be empty, and a failed one
+     * can be requested again. An export scans the app's data and is no snapshot.
+     */
+    public val exportUser: RequestType<quorate.v1.ExportUser.Builder, quorate.v1.UserExport>
+        get() = RequestType(OpCase.EXPORT_USER, Order.FREE, quorate.v1.ExportUser.newBuilder()) {
+            userExport
         }
 
     /**

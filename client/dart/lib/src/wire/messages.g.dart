@@ -1031,7 +1031,7 @@ final class Hello extends WireMessage {
   final String tag;
 
   /// With a tag: fail with "conflict" instead of taking it from another device. Without a device,
-  /// the client's own lost session counts as another device.
+  /// only a session with the same instance counts as the client's own.
   final bool reconnect;
 
   /// Sent by the cluster when the user's last session is lost.
@@ -1536,6 +1536,7 @@ final class Request extends WireMessage {
     this.setFriend,
     this.listContacts,
     this.kickUser,
+    this.exportUser,
     this.report,
     this.announce,
     this.getReach,
@@ -1724,6 +1725,7 @@ final class Request extends WireMessage {
         case 1634: $opCase = (204, RevokeInvitations._read($r.nested()));
         case 1682: $opCase = (210, ArchiveChats._read($r.nested()));
         case 1690: $opCase = (211, MarkDelivered._read($r.nested()));
+        case 1762: $opCase = (220, ExportUser._read($r.nested()));
         default: $r.keepUnknown();
       }
     }
@@ -1819,6 +1821,7 @@ final class Request extends WireMessage {
       setFriend: _member($opCase, 75),
       listContacts: _member($opCase, 76),
       kickUser: _member($opCase, 77),
+      exportUser: _member($opCase, 220),
       report: _member($opCase, 171),
       announce: _member($opCase, 180),
       getReach: _member($opCase, 181),
@@ -2057,6 +2060,8 @@ final class Request extends WireMessage {
 
   final KickUser? kickUser;
 
+  final ExportUser? exportUser;
+
   final Report? report;
 
   /// Announcements and official accounts.
@@ -2152,7 +2157,7 @@ final class Request extends WireMessage {
 
   @override
   void _write(Writer $w) {
-    _checkOneof([createConversation, getConversation, listConversations, updateConversation, destroyConversation, addMembers, removeMembers, listMembers, setRole, sendMessage, editMessage, recallMessage, history, readLog, moveCursor, getCursors, getUnread, subscribe, unsubscribe, blockConversation, enterRoom, leaveRoom, mute, closeSession, setDevice, removeDevice, setQuiet, getConversations, setPolicy, requestJoin, decideJoin, listJoinRequests, markRequestsRead, ban, listBans, setMember, getMembers, searchDirectory, createInviteLink, listInviteLinks, revokeInviteLink, previewInviteLink, joinByLink, inviteUsers, listInvitations, answerInvitation, revokeInvitations, getMessages, react, listReactors, setExtensions, getExtensions, sendReceipts, getReceipts, listReaders, pinMessage, listPinned, vote, closePoll, listVoters, scheduleMessage, cancelScheduled, listScheduled, setDisappearing, listChats, watchChats, watchMessages, setChats, setNotify, archiveChats, markDelivered, hideMessages, clearHistory, markAllRead, changeLabel, listLabels, setProfile, getPeople, watchPeople, setStatus, openPair, addFriend, decideFriend, removeFriends, blockUsers, setFriend, listContacts, kickUser, report, announce, getReach, openAccountChat, startCall, acceptCall, rejectCall, cancelCall, getCall, listCalls, getCallToken, listThreads, followThread, markThreadRead, listThreadFollowers, createTopic, deleteTopics, listTopics, listFollowedThreads, listMentions, configureRoom, getRoom, setAttributes, changeCounters, listViewers, markViewers, prepareForward, getMerged, searchMessages, searchFriends, searchGroups, searchMembers, listDevices, signOut, refreshToken, setForeground, beginUpload, finishUpload, getFileLinks, appendMessage, stopMessage, getStream]);
+    _checkOneof([createConversation, getConversation, listConversations, updateConversation, destroyConversation, addMembers, removeMembers, listMembers, setRole, sendMessage, editMessage, recallMessage, history, readLog, moveCursor, getCursors, getUnread, subscribe, unsubscribe, blockConversation, enterRoom, leaveRoom, mute, closeSession, setDevice, removeDevice, setQuiet, getConversations, setPolicy, requestJoin, decideJoin, listJoinRequests, markRequestsRead, ban, listBans, setMember, getMembers, searchDirectory, createInviteLink, listInviteLinks, revokeInviteLink, previewInviteLink, joinByLink, inviteUsers, listInvitations, answerInvitation, revokeInvitations, getMessages, react, listReactors, setExtensions, getExtensions, sendReceipts, getReceipts, listReaders, pinMessage, listPinned, vote, closePoll, listVoters, scheduleMessage, cancelScheduled, listScheduled, setDisappearing, listChats, watchChats, watchMessages, setChats, setNotify, archiveChats, markDelivered, hideMessages, clearHistory, markAllRead, changeLabel, listLabels, setProfile, getPeople, watchPeople, setStatus, openPair, addFriend, decideFriend, removeFriends, blockUsers, setFriend, listContacts, kickUser, exportUser, report, announce, getReach, openAccountChat, startCall, acceptCall, rejectCall, cancelCall, getCall, listCalls, getCallToken, listThreads, followThread, markThreadRead, listThreadFollowers, createTopic, deleteTopics, listTopics, listFollowedThreads, listMentions, configureRoom, getRoom, setAttributes, changeCounters, listViewers, markViewers, prepareForward, getMerged, searchMessages, searchFriends, searchGroups, searchMembers, listDevices, signOut, refreshToken, setForeground, beginUpload, finishUpload, getFileLinks, appendMessage, stopMessage, getStream]);
     if (id != 0) $w.tag(8).int64(id);
     if (n != 0) $w.tag(16).int64(n);
     if (ageMillis != 0) $w.tag(24).uint32(ageMillis);
@@ -2286,6 +2291,7 @@ final class Request extends WireMessage {
     if (revokeInvitations case final $v?) $w.tag(1634).bytes($v.toBytes());
     if (archiveChats case final $v?) $w.tag(1682).bytes($v.toBytes());
     if (markDelivered case final $v?) $w.tag(1690).bytes($v.toBytes());
+    if (exportUser case final $v?) $w.tag(1762).bytes($v.toBytes());
   }
 
   @override
@@ -2381,6 +2387,7 @@ final class Request extends WireMessage {
     if (setFriend != null) 'setFriend': setFriend,
     if (listContacts != null) 'listContacts': listContacts,
     if (kickUser != null) 'kickUser': kickUser,
+    if (exportUser != null) 'exportUser': exportUser,
     if (report != null) 'report': report,
     if (announce != null) 'announce': announce,
     if (getReach != null) 'getReach': getReach,
@@ -2476,6 +2483,7 @@ final class Response extends WireMessage {
     this.foundGroups,
     this.foundMembers,
     this.devices,
+    this.userExport,
     this.refreshed,
     this.upload,
     this.uploaded,
@@ -2542,6 +2550,7 @@ final class Response extends WireMessage {
         case 714: $resultCase = (89, InviteLinkPage._read($r.nested()));
         case 722: $resultCase = (90, JoinedByLink._read($r.nested()));
         case 730: $resultCase = (91, InvitationPage._read($r.nested()));
+        case 834: $resultCase = (104, UserExport._read($r.nested()));
         default: $r.keepUnknown();
       }
     }
@@ -2593,6 +2602,7 @@ final class Response extends WireMessage {
       foundGroups: _member($resultCase, 43),
       foundMembers: _member($resultCase, 44),
       devices: _member($resultCase, 30),
+      userExport: _member($resultCase, 104),
       refreshed: _member($resultCase, 31),
       upload: _member($resultCase, 32),
       uploaded: _member($resultCase, 33),
@@ -2696,6 +2706,8 @@ final class Response extends WireMessage {
 
   final DeviceList? devices;
 
+  final UserExport? userExport;
+
   final Refreshed? refreshed;
 
   final Upload? upload;
@@ -2706,7 +2718,7 @@ final class Response extends WireMessage {
 
   @override
   void _write(Writer $w) {
-    _checkOneof([error, done, conversation, conversations, members, sent, appended, stream, messages, log, cursors, unreads, subscribed, conversationList, asked, joinRequests, inviteLink, inviteLinks, joinedByLink, invitations, bans, users, extensions, receipts, scheduled, scheduledPage, announced, reach, chats, labels, people, callStarted, call, calls, callToken, threads, topics, mentions, room, counters, viewers, preparedForward, foundMessages, foundGroups, foundMembers, devices, refreshed, upload, uploaded, fileLinks]);
+    _checkOneof([error, done, conversation, conversations, members, sent, appended, stream, messages, log, cursors, unreads, subscribed, conversationList, asked, joinRequests, inviteLink, inviteLinks, joinedByLink, invitations, bans, users, extensions, receipts, scheduled, scheduledPage, announced, reach, chats, labels, people, callStarted, call, calls, callToken, threads, topics, mentions, room, counters, viewers, preparedForward, foundMessages, foundGroups, foundMembers, devices, userExport, refreshed, upload, uploaded, fileLinks]);
     if (id != 0) $w.tag(8).int64(id);
     if (error case final $v?) $w.tag(18).bytes($v.toBytes());
     if (done case final $v?) $w.tag(82).bytes($v.toBytes());
@@ -2758,6 +2770,7 @@ final class Response extends WireMessage {
     if (inviteLinks case final $v?) $w.tag(714).bytes($v.toBytes());
     if (joinedByLink case final $v?) $w.tag(722).bytes($v.toBytes());
     if (invitations case final $v?) $w.tag(730).bytes($v.toBytes());
+    if (userExport case final $v?) $w.tag(834).bytes($v.toBytes());
   }
 
   @override
@@ -2809,6 +2822,7 @@ final class Response extends WireMessage {
     if (foundGroups != null) 'foundGroups': foundGroups,
     if (foundMembers != null) 'foundMembers': foundMembers,
     if (devices != null) 'devices': devices,
+    if (userExport != null) 'userExport': userExport,
     if (refreshed != null) 'refreshed': refreshed,
     if (upload != null) 'upload': upload,
     if (uploaded != null) 'uploaded': uploaded,
@@ -5220,6 +5234,7 @@ final class Sent extends WireMessage {
     this.seq = 0,
     this.offset = 0,
     this.timestampMillis = 0,
+    this.duplicate = false,
     super.unknownFields,
   });
 
@@ -5231,12 +5246,14 @@ final class Sent extends WireMessage {
     var seq = 0;
     var offset = 0;
     var timestampMillis = 0;
+    var duplicate = false;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: id = $r.string();
         case 16: seq = $r.int64();
         case 24: offset = $r.int64();
         case 32: timestampMillis = $r.int64();
+        case 40: duplicate = $r.boolean();
         default: $r.keepUnknown();
       }
     }
@@ -5245,6 +5262,7 @@ final class Sent extends WireMessage {
       seq: seq,
       offset: offset,
       timestampMillis: timestampMillis,
+      duplicate: duplicate,
       unknownFields: $r.unknownFields,
     );
   }
@@ -5261,17 +5279,24 @@ final class Sent extends WireMessage {
   /// When the cluster accepted it.
   final int timestampMillis;
 
+  /// Nothing was stored now, and the other fields are those of an earlier send with the same client
+  /// id or idempotency key, whatever its content was. That send may be this one, if it was retried
+  /// after a lost response.
+  final bool duplicate;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   Sent copyWith({
     String? id,
     int? seq,
     int? offset,
     int? timestampMillis,
+    bool? duplicate,
   }) => Sent(
     id: id ?? this.id,
     seq: seq ?? this.seq,
     offset: offset ?? this.offset,
     timestampMillis: timestampMillis ?? this.timestampMillis,
+    duplicate: duplicate ?? this.duplicate,
     unknownFields: unknownFields,
   );
 
@@ -5281,6 +5306,7 @@ final class Sent extends WireMessage {
     if (seq != 0) $w.tag(16).int64(seq);
     if (offset != 0) $w.tag(24).int64(offset);
     if (timestampMillis != 0) $w.tag(32).int64(timestampMillis);
+    if (duplicate) $w.tag(40).boolean(duplicate);
   }
 
   @override
@@ -5289,6 +5315,7 @@ final class Sent extends WireMessage {
     if (seq != 0) 'seq': seq,
     if (offset != 0) 'offset': offset,
     if (timestampMillis != 0) 'timestampMillis': timestampMillis,
+    if (duplicate) 'duplicate': duplicate,
   });
 }
 
@@ -5801,6 +5828,7 @@ final class Message extends WireMessage {
     this.streaming = false,
     this.streamEnd = const StreamEnd(0),
     this.truncated = false,
+    this.notify = false,
     super.unknownFields,
   });
 
@@ -5848,6 +5876,7 @@ final class Message extends WireMessage {
     var streaming = false;
     var streamEnd = const StreamEnd(0);
     var truncated = false;
+    var notify = false;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: id = $r.string();
@@ -5881,6 +5910,7 @@ final class Message extends WireMessage {
         case 480: streaming = $r.boolean();
         case 488: streamEnd = StreamEnd($r.int32());
         case 496: truncated = $r.boolean();
+        case 504: notify = $r.boolean();
         case 522: thread = $r.string();
         case 530: threadSummary = ThreadSummary._read($r.nested());
         case 602: call = Call._read($r.nested());
@@ -5934,6 +5964,7 @@ final class Message extends WireMessage {
       streaming: streaming,
       streamEnd: streamEnd,
       truncated: truncated,
+      notify: notify,
       unknownFields: $r.unknownFields,
     );
   }
@@ -6060,6 +6091,11 @@ final class Message extends WireMessage {
   /// A list shows only the first 5 KiB of a streamed text; GetMessages returns all.
   final bool truncated;
 
+  /// Only in a complete message stream: the message should alert the user, by the rules of push
+  /// notifications for their settings of the chat, followed threads and read cursor. Settings of
+  /// devices and the app's hooks do not count.
+  final bool notify;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   Message copyWith({
     String? id,
@@ -6102,6 +6138,7 @@ final class Message extends WireMessage {
     bool? streaming,
     StreamEnd? streamEnd,
     bool? truncated,
+    bool? notify,
   }) => Message(
     id: id ?? this.id,
     seq: seq ?? this.seq,
@@ -6143,6 +6180,7 @@ final class Message extends WireMessage {
     streaming: streaming ?? this.streaming,
     streamEnd: streamEnd ?? this.streamEnd,
     truncated: truncated ?? this.truncated,
+    notify: notify ?? this.notify,
     unknownFields: unknownFields,
   );
 
@@ -6179,6 +6217,7 @@ final class Message extends WireMessage {
     if (streaming) $w.tag(480).boolean(streaming);
     if (streamEnd.number != 0) $w.tag(488).int64(streamEnd.number);
     if (truncated) $w.tag(496).boolean(truncated);
+    if (notify) $w.tag(504).boolean(notify);
     if (thread.isNotEmpty) $w.tag(522).string(thread);
     if (threadSummary case final $v?) $w.tag(530).bytes($v.toBytes());
     if (call case final $v?) $w.tag(602).bytes($v.toBytes());
@@ -6232,6 +6271,7 @@ final class Message extends WireMessage {
     if (streaming) 'streaming': streaming,
     if (streamEnd.number != 0) 'streamEnd': streamEnd.protoName,
     if (truncated) 'truncated': truncated,
+    if (notify) 'notify': notify,
   });
 }
 
@@ -19320,7 +19360,8 @@ final class ChatPage extends WireMessage {
 /// member count and the last message's reactions follow within 10 ms per member, and at most about
 /// a minute. Above 32 members, the counts of threads and topics take that long plus a second,
 /// except for a reply outside a topic that names the user. A community whose chat the user has
-/// deleted has no counts until it returns.
+/// deleted has no counts until it returns. The title and avatar of a direct chat follow within 10
+/// minutes if it is below the first page, and the session has not read it with ListChats.
 final class WatchChats extends Operation<Done> {
   const WatchChats({
     this.limit = 0,
@@ -19421,14 +19462,15 @@ final class WatchChats extends Operation<Done> {
 /// own. It replaces the session's previous stream. The first event is sent even if it has no
 /// messages. It includes thread replies, muted chats and newly joined ones, and each message as it
 /// is on delivery: one that was recalled by then is empty. It leaves out edits, recalls, appends,
-/// transient and imported messages, topics and rooms. A user who leaves a chat loses what was not
-/// yet delivered of it, and after a rejoin gets the messages since that join. A new stream may
-/// begin with messages that were still on their way.
+/// transient and imported messages, and rooms. A user who leaves a chat loses what was not yet
+/// delivered of it, and after a rejoin gets the messages since that join. A new stream may begin
+/// with messages that were still on their way.
 final class WatchMessages extends Operation<Done> {
   const WatchMessages({
     this.resume = '',
     this.stop = false,
     this.stream = 0,
+    this.complete = false,
     super.unknownFields,
   });
 
@@ -19439,11 +19481,13 @@ final class WatchMessages extends Operation<Done> {
     var resume = '';
     var stop = false;
     var stream = 0;
+    var complete = false;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: resume = $r.string();
         case 16: stop = $r.boolean();
         case 24: stream = $r.uint32();
+        case 32: complete = $r.boolean();
         default: $r.keepUnknown();
       }
     }
@@ -19451,6 +19495,7 @@ final class WatchMessages extends Operation<Done> {
       resume: resume,
       stop: stop,
       stream: stream,
+      complete: complete,
       unknownFields: $r.unknownFields,
     );
   }
@@ -19463,15 +19508,25 @@ final class WatchMessages extends Operation<Done> {
   /// Repeated in each event, so that the client can ignore those of a replaced stream.
   final int stream;
 
+  /// Include the messages of topics, set Message.notify, and deliver a streamed message when it
+  /// ends and not when it begins. That can be after later messages, and never happens if it is
+  /// recalled first. Cursors are the same with and without this field, which a cluster below format
+  /// level 22 ignores. Topics are followed through their community's log. So their messages take up
+  /// to a second longer if the community has more than 32 members, and those not yet delivered are
+  /// lost if that log is cleared or trimmed by retention.
+  final bool complete;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   WatchMessages copyWith({
     String? resume,
     bool? stop,
     int? stream,
+    bool? complete,
   }) => WatchMessages(
     resume: resume ?? this.resume,
     stop: stop ?? this.stop,
     stream: stream ?? this.stream,
+    complete: complete ?? this.complete,
     unknownFields: unknownFields,
   );
 
@@ -19480,6 +19535,7 @@ final class WatchMessages extends Operation<Done> {
     if (resume.isNotEmpty) $w.tag(10).string(resume);
     if (stop) $w.tag(16).boolean(stop);
     if (stream != 0) $w.tag(24).uint32(stream);
+    if (complete) $w.tag(32).boolean(complete);
   }
 
   @override
@@ -19487,6 +19543,7 @@ final class WatchMessages extends Operation<Done> {
     if (resume.isNotEmpty) 'resume': resume,
     if (stop) 'stop': stop,
     if (stream != 0) 'stream': stream,
+    if (complete) 'complete': complete,
   });
 
   @override
@@ -19504,6 +19561,7 @@ final class NewMessages extends WireMessage {
     this.cursor = '',
     this.gap = false,
     this.stream = 0,
+    this.complete = false,
     super.unknownFields,
   });
 
@@ -19515,12 +19573,14 @@ final class NewMessages extends WireMessage {
     var cursor = '';
     var gap = false;
     var stream = 0;
+    var complete = false;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: messages.add(Message._read($r.nested()));
         case 18: cursor = $r.string();
         case 24: gap = $r.boolean();
         case 32: stream = $r.uint32();
+        case 40: complete = $r.boolean();
         default: $r.keepUnknown();
       }
     }
@@ -19529,6 +19589,7 @@ final class NewMessages extends WireMessage {
       cursor: cursor,
       gap: gap,
       stream: stream,
+      complete: complete,
       unknownFields: $r.unknownFields,
     );
   }
@@ -19547,17 +19608,22 @@ final class NewMessages extends WireMessage {
   /// From the request.
   final int stream;
 
+  /// The request has asked for it, and the cluster supports it.
+  final bool complete;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   NewMessages copyWith({
     List<Message>? messages,
     String? cursor,
     bool? gap,
     int? stream,
+    bool? complete,
   }) => NewMessages(
     messages: messages ?? this.messages,
     cursor: cursor ?? this.cursor,
     gap: gap ?? this.gap,
     stream: stream ?? this.stream,
+    complete: complete ?? this.complete,
     unknownFields: unknownFields,
   );
 
@@ -19567,6 +19633,7 @@ final class NewMessages extends WireMessage {
     if (cursor.isNotEmpty) $w.tag(18).string(cursor);
     if (gap) $w.tag(24).boolean(gap);
     if (stream != 0) $w.tag(32).uint32(stream);
+    if (complete) $w.tag(40).boolean(complete);
   }
 
   @override
@@ -19575,6 +19642,7 @@ final class NewMessages extends WireMessage {
     if (cursor.isNotEmpty) 'cursor': cursor,
     if (gap) 'gap': gap,
     if (stream != 0) 'stream': stream,
+    if (complete) 'complete': complete,
   });
 }
 
@@ -20827,11 +20895,13 @@ final class Presence extends WireMessage {
   });
 }
 
-/// SetStatus says what the user is doing, in at most 256 bytes, until they are gone from all
-/// devices.
+/// SetStatus says what a user is doing. A status that their own client sets ends when they are gone
+/// from all devices. One that the app sets, also as the user over the server API, stays until it is
+/// replaced, and shows while they are offline.
 final class SetStatus extends Operation<Done> {
   const SetStatus({
     this.status = '',
+    this.user = '',
     super.unknownFields,
   });
 
@@ -20840,36 +20910,47 @@ final class SetStatus extends Operation<Done> {
 
   factory SetStatus._read(Reader $r) {
     var status = '';
+    var user = '';
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: status = $r.string();
+        case 18: user = $r.string();
         default: $r.keepUnknown();
       }
     }
     return SetStatus(
       status: status,
+      user: user,
       unknownFields: $r.unknownFields,
     );
   }
 
+  /// At most 256 bytes; empty: none.
   final String status;
+
+  /// The user's id, which the app must give; empty: the caller.
+  final String user;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   SetStatus copyWith({
     String? status,
+    String? user,
   }) => SetStatus(
     status: status ?? this.status,
+    user: user ?? this.user,
     unknownFields: unknownFields,
   );
 
   @override
   void _write(Writer $w) {
     if (status.isNotEmpty) $w.tag(10).string(status);
+    if (user.isNotEmpty) $w.tag(18).string(user);
   }
 
   @override
   _Description get _description => ('SetStatus', {
     if (status.isNotEmpty) 'status': status,
+    if (user.isNotEmpty) 'user': user,
   });
 
   @override
@@ -23182,6 +23263,208 @@ final class KickUser extends Operation<Done> {
 
   @override
   Done? _result(Response response) => response.done;
+}
+
+/// ExportUser returns a page of all that is stored about a user, with their files: what erasing
+/// them would remove, without other users' data and without secrets. Append each piece to its path,
+/// and ask again with "next" until that is empty. A page may be empty, and a failed one can be
+/// requested again. An export scans the app's data and is no snapshot.
+final class ExportUser extends Operation<UserExport> {
+  const ExportUser({
+    this.user = '',
+    this.after = '',
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory ExportUser.fromBytes(List<int> bytes) => ExportUser._read(Reader(bytes));
+
+  factory ExportUser._read(Reader $r) {
+    var user = '';
+    var after = '';
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: user = $r.string();
+        case 18: after = $r.string();
+        default: $r.keepUnknown();
+      }
+    }
+    return ExportUser(
+      user: user,
+      after: after,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// The user's id.
+  final String user;
+
+  /// The "next" of the previous page; empty: the first page.
+  final String after;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  ExportUser copyWith({
+    String? user,
+    String? after,
+  }) => ExportUser(
+    user: user ?? this.user,
+    after: after ?? this.after,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (user.isNotEmpty) $w.tag(10).string(user);
+    if (after.isNotEmpty) $w.tag(18).string(after);
+  }
+
+  @override
+  _Description get _description => ('ExportUser', {
+    if (user.isNotEmpty) 'user': user,
+    if (after.isNotEmpty) 'after': after,
+  });
+
+  @override
+  Rules get _rules => const (name: 'export_user', field: 220, order: Order.free);
+
+  @override
+  UserExport? _result(Response response) => response.userExport;
+}
+
+/// UserExport is a page of a user's export, of less than 1 MiB.
+final class UserExport extends WireMessage {
+  const UserExport({
+    this.pieces = const [],
+    this.next = '',
+    this.records = 0,
+    this.missing = const [],
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory UserExport.fromBytes(List<int> bytes) => UserExport._read(Reader(bytes));
+
+  factory UserExport._read(Reader $r) {
+    final pieces = <ExportPiece>[];
+    var next = '';
+    var records = 0;
+    final missing = <String>[];
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: pieces.add(ExportPiece._read($r.nested()));
+        case 18: next = $r.string();
+        case 24: records = $r.uint32();
+        case 34: missing.add($r.string());
+        default: $r.keepUnknown();
+      }
+    }
+    return UserExport(
+      pieces: pieces,
+      next: next,
+      records: records,
+      missing: missing,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// In order; the pieces of a path are adjacent, also across pages.
+  final List<ExportPiece> pieces;
+
+  /// The cursor of the next page; empty: the export is complete.
+  final String next;
+
+  /// How many records begin in this page.
+  final int records;
+
+  /// The paths of notes about files whose content could not be read.
+  final List<String> missing;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  UserExport copyWith({
+    List<ExportPiece>? pieces,
+    String? next,
+    int? records,
+    List<String>? missing,
+  }) => UserExport(
+    pieces: pieces ?? this.pieces,
+    next: next ?? this.next,
+    records: records ?? this.records,
+    missing: missing ?? this.missing,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    for (final $v in pieces) $w.tag(10).bytes($v.toBytes());
+    if (next.isNotEmpty) $w.tag(18).string(next);
+    if (records != 0) $w.tag(24).uint32(records);
+    for (final $v in missing) $w.tag(34).string($v);
+  }
+
+  @override
+  _Description get _description => ('UserExport', {
+    if (pieces.isNotEmpty) 'pieces': pieces,
+    if (next.isNotEmpty) 'next': next,
+    if (records != 0) 'records': records,
+    if (missing.isNotEmpty) 'missing': missing,
+  });
+}
+
+/// ExportPiece is a part of one file of an export.
+final class ExportPiece extends WireMessage {
+  const ExportPiece({
+    this.path = '',
+    this.data = const <int>[],
+    super.unknownFields,
+  });
+
+  /// Decodes the result of [toBytes]. Throws a [FormatException] for anything else.
+  factory ExportPiece.fromBytes(List<int> bytes) => ExportPiece._read(Reader(bytes));
+
+  factory ExportPiece._read(Reader $r) {
+    var path = '';
+    var data = const <int>[];
+    while ($r.hasMore) {
+      switch ($r.tag()) {
+        case 10: path = $r.string();
+        case 18: data = $r.bytes();
+        default: $r.keepUnknown();
+      }
+    }
+    return ExportPiece(
+      path: path,
+      data: data,
+      unknownFields: $r.unknownFields,
+    );
+  }
+
+  /// Relative, with slashes, such as "messages.json" or "files/1-photo.jpg".
+  final String path;
+
+  /// What to append.
+  final List<int> data;
+
+  /// Returns a copy with some fields replaced. A function replaces a field that can be null.
+  ExportPiece copyWith({
+    String? path,
+    List<int>? data,
+  }) => ExportPiece(
+    path: path ?? this.path,
+    data: data ?? this.data,
+    unknownFields: unknownFields,
+  );
+
+  @override
+  void _write(Writer $w) {
+    if (path.isNotEmpty) $w.tag(10).string(path);
+    if (data.isNotEmpty) $w.tag(18).bytes(data);
+  }
+
+  @override
+  _Description get _description => ('ExportPiece', {
+    if (path.isNotEmpty) 'path': path,
+    if (data.isNotEmpty) 'data': data,
+  });
 }
 
 /// Report reports a message that the user can read, or another user, to the app's moderators. Set

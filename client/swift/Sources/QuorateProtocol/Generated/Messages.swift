@@ -257,7 +257,7 @@ public struct Hello: WireMessage {
   /// "unavailable" if that session has the same instance and device.
   public var tag: String
   /// With a tag: fail with "conflict" instead of taking it from another device. Without a device,
-  /// the client's own lost session counts as another device.
+  /// only a session with the same instance counts as the client's own.
   public var reconnect: Bool
   /// Sent by the cluster when the user's last session is lost.
   public var will: Will?
@@ -578,6 +578,7 @@ public struct Request: WireMessage {
     case setFriend(SetFriend)
     case listContacts(ListContacts)
     case kickUser(KickUser)
+    case exportUser(ExportUser)
     case report(Report)
     /// Announcements and official accounts.
     case announce(Announce)
@@ -774,6 +775,7 @@ public struct Request: WireMessage {
     case 204: if let value = try reader.value(RevokeInvitations.self) { self.op = .revokeInvitations(value) }
     case 210: if let value = try reader.value(ArchiveChats.self) { self.op = .archiveChats(value) }
     case 211: if let value = try reader.value(MarkDelivered.self) { self.op = .markDelivered(value) }
+    case 220: if let value = try reader.value(ExportUser.self) { self.op = .exportUser(value) }
     default: try reader.skip()
     }
   }
@@ -871,6 +873,7 @@ public struct Request: WireMessage {
     case .setFriend(let value): writer.writePresent(75, value)
     case .listContacts(let value): writer.writePresent(76, value)
     case .kickUser(let value): writer.writePresent(77, value)
+    case .exportUser(let value): writer.writePresent(220, value)
     case .report(let value): writer.writePresent(171, value)
     case .announce(let value): writer.writePresent(180, value)
     case .getReach(let value): writer.writePresent(181, value)
@@ -972,6 +975,7 @@ public struct Response: WireMessage {
     case foundGroups(FoundGroups)
     case foundMembers(FoundMembers)
     case devices(DeviceList)
+    case userExport(UserExport)
     case refreshed(Refreshed)
     case upload(Upload)
     case uploaded(MessageElement)
@@ -1025,6 +1029,7 @@ public struct Response: WireMessage {
   public var foundGroups: FoundGroups? { if case .foundGroups(let value) = result { value } else { nil } }
   public var foundMembers: FoundMembers? { if case .foundMembers(let value) = result { value } else { nil } }
   public var devices: DeviceList? { if case .devices(let value) = result { value } else { nil } }
+  public var userExport: UserExport? { if case .userExport(let value) = result { value } else { nil } }
   public var refreshed: Refreshed? { if case .refreshed(let value) = result { value } else { nil } }
   public var upload: Upload? { if case .upload(let value) = result { value } else { nil } }
   public var uploaded: MessageElement? { if case .uploaded(let value) = result { value } else { nil } }
@@ -1089,6 +1094,7 @@ public struct Response: WireMessage {
     case 89: if let value = try reader.value(InviteLinkPage.self) { self.result = .inviteLinks(value) }
     case 90: if let value = try reader.value(JoinedByLink.self) { self.result = .joinedByLink(value) }
     case 91: if let value = try reader.value(InvitationPage.self) { self.result = .invitations(value) }
+    case 104: if let value = try reader.value(UserExport.self) { self.result = .userExport(value) }
     default: try reader.skip()
     }
   }
@@ -1142,6 +1148,7 @@ public struct Response: WireMessage {
     case .foundGroups(let value): writer.writePresent(43, value)
     case .foundMembers(let value): writer.writePresent(44, value)
     case .devices(let value): writer.writePresent(30, value)
+    case .userExport(let value): writer.writePresent(104, value)
     case .refreshed(let value): writer.writePresent(31, value)
     case .upload(let value): writer.writePresent(32, value)
     case .uploaded(let value): writer.writePresent(33, value)
@@ -2229,13 +2236,18 @@ public struct Sent: WireMessage {
   public var offset: UInt64
   /// When the cluster accepted it.
   public var timestampMillis: Int64
+  /// Nothing was stored now, and the other fields are those of an earlier send with the same client
+  /// id or idempotency key, whatever its content was. That send may be this one, if it was retried
+  /// after a lost response.
+  public var duplicate: Bool
 
   public init() { self.init(id: "") }
-  public init(id: String = "", seq: UInt64 = 0, offset: UInt64 = 0, timestampMillis: Int64 = 0) {
+  public init(id: String = "", seq: UInt64 = 0, offset: UInt64 = 0, timestampMillis: Int64 = 0, duplicate: Bool = false) {
     self.id = id
     self.seq = seq
     self.offset = offset
     self.timestampMillis = timestampMillis
+    self.duplicate = duplicate
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -2244,6 +2256,7 @@ public struct Sent: WireMessage {
     case 2: try reader.read(&self.seq)
     case 3: try reader.read(&self.offset)
     case 4: try reader.read(&self.timestampMillis)
+    case 5: try reader.read(&self.duplicate)
     default: try reader.skip()
     }
   }
@@ -2253,6 +2266,7 @@ public struct Sent: WireMessage {
     writer.write(2, self.seq)
     writer.write(3, self.offset)
     writer.write(4, self.timestampMillis)
+    writer.write(5, self.duplicate)
   }
 }
 
@@ -2542,9 +2556,13 @@ public struct Message: WireMessage {
   public var streamEnd: StreamEnd
   /// A list shows only the first 5 KiB of a streamed text; GetMessages returns all.
   public var truncated: Bool
+  /// Only in a complete message stream: the message should alert the user, by the rules of push
+  /// notifications for their settings of the chat, followed threads and read cursor. Settings of
+  /// devices and the app's hooks do not count.
+  public var notify: Bool
 
   public init() { self.init(id: "") }
-  public init(id: String = "", seq: UInt64 = 0, offset: UInt64 = 0, conversation: String = "", from: String = "", timestampMillis: Int64 = 0, body: Data = Data(), contentType: String = "", mentions: [String] = [], mentionAll: Bool = false, targets: [String] = [], editedMillis: Int64 = 0, recalled: Bool = false, transient: Bool = false, elements: [MessageElement] = [], clientID: String = "", custom: Data = Data(), reply: Reply? = nil, thread: String = "", threadSummary: ThreadSummary? = nil, asksReceipts: Bool = false, uncounted: Bool = false, unlisted: Bool = false, extensible: Bool = false, forwarded: Bool = false, priority: Priority = .normal, poll: Poll? = nil, pollResults: PollResults? = nil, disappearsMillis: Int64 = 0, disappeared: Bool = false, account: String = "", platform: String = "", sender: Sender? = nil, call: Call? = nil, editor: String = "", reactions: [Reaction] = [], pinned: Bool = false, streaming: Bool = false, streamEnd: StreamEnd = .unspecified, truncated: Bool = false) {
+  public init(id: String = "", seq: UInt64 = 0, offset: UInt64 = 0, conversation: String = "", from: String = "", timestampMillis: Int64 = 0, body: Data = Data(), contentType: String = "", mentions: [String] = [], mentionAll: Bool = false, targets: [String] = [], editedMillis: Int64 = 0, recalled: Bool = false, transient: Bool = false, elements: [MessageElement] = [], clientID: String = "", custom: Data = Data(), reply: Reply? = nil, thread: String = "", threadSummary: ThreadSummary? = nil, asksReceipts: Bool = false, uncounted: Bool = false, unlisted: Bool = false, extensible: Bool = false, forwarded: Bool = false, priority: Priority = .normal, poll: Poll? = nil, pollResults: PollResults? = nil, disappearsMillis: Int64 = 0, disappeared: Bool = false, account: String = "", platform: String = "", sender: Sender? = nil, call: Call? = nil, editor: String = "", reactions: [Reaction] = [], pinned: Bool = false, streaming: Bool = false, streamEnd: StreamEnd = .unspecified, truncated: Bool = false, notify: Bool = false) {
     self.id = id
     self.seq = seq
     self.offset = offset
@@ -2585,6 +2603,7 @@ public struct Message: WireMessage {
     self.streaming = streaming
     self.streamEnd = streamEnd
     self.truncated = truncated
+    self.notify = notify
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -2620,6 +2639,7 @@ public struct Message: WireMessage {
     case 60: try reader.read(&self.streaming)
     case 61: try reader.read(&self.streamEnd)
     case 62: try reader.read(&self.truncated)
+    case 63: try reader.read(&self.notify)
     case 65: try reader.read(&self.thread)
     case 66: try reader.readOptional(&self.threadSummary)
     case 75: try reader.readOptional(&self.call)
@@ -2665,6 +2685,7 @@ public struct Message: WireMessage {
     writer.write(60, self.streaming)
     writer.write(61, self.streamEnd)
     writer.write(62, self.truncated)
+    writer.write(63, self.notify)
     writer.write(65, self.thread)
     writer.writeOptional(66, self.threadSummary)
     writer.writeOptional(75, self.call)
@@ -8682,7 +8703,8 @@ public struct ChatPage: WireMessage {
 /// member count and the last message's reactions follow within 10 ms per member, and at most about
 /// a minute. Above 32 members, the counts of threads and topics take that long plus a second,
 /// except for a reply outside a topic that names the user. A community whose chat the user has
-/// deleted has no counts until it returns.
+/// deleted has no counts until it returns. The title and avatar of a direct chat follow within 10
+/// minutes if it is below the first page, and the session has not read it with ListChats.
 public struct WatchChats: WireMessage {
   /// Of the page in a reset.
   public var limit: UInt32
@@ -8729,21 +8751,29 @@ public struct WatchChats: WireMessage {
 /// own. It replaces the session's previous stream. The first event is sent even if it has no
 /// messages. It includes thread replies, muted chats and newly joined ones, and each message as it
 /// is on delivery: one that was recalled by then is empty. It leaves out edits, recalls, appends,
-/// transient and imported messages, topics and rooms. A user who leaves a chat loses what was not
-/// yet delivered of it, and after a rejoin gets the messages since that join. A new stream may
-/// begin with messages that were still on their way.
+/// transient and imported messages, and rooms. A user who leaves a chat loses what was not yet
+/// delivered of it, and after a rejoin gets the messages since that join. A new stream may begin
+/// with messages that were still on their way.
 public struct WatchMessages: WireMessage {
   /// The cursor of the last NewMessages that the client has processed; empty: begin now.
   public var resume: String
   public var stop: Bool
   /// Repeated in each event, so that the client can ignore those of a replaced stream.
   public var stream: UInt32
+  /// Include the messages of topics, set Message.notify, and deliver a streamed message when it
+  /// ends and not when it begins. That can be after later messages, and never happens if it is
+  /// recalled first. Cursors are the same with and without this field, which a cluster below format
+  /// level 22 ignores. Topics are followed through their community's log. So their messages take up
+  /// to a second longer if the community has more than 32 members, and those not yet delivered are
+  /// lost if that log is cleared or trimmed by retention.
+  public var complete: Bool
 
   public init() { self.init(resume: "") }
-  public init(resume: String = "", stop: Bool = false, stream: UInt32 = 0) {
+  public init(resume: String = "", stop: Bool = false, stream: UInt32 = 0, complete: Bool = false) {
     self.resume = resume
     self.stop = stop
     self.stream = stream
+    self.complete = complete
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -8751,6 +8781,7 @@ public struct WatchMessages: WireMessage {
     case 1: try reader.read(&self.resume)
     case 2: try reader.read(&self.stop)
     case 3: try reader.read(&self.stream)
+    case 4: try reader.read(&self.complete)
     default: try reader.skip()
     }
   }
@@ -8759,6 +8790,7 @@ public struct WatchMessages: WireMessage {
     writer.write(1, self.resume)
     writer.write(2, self.stop)
     writer.write(3, self.stream)
+    writer.write(4, self.complete)
   }
 }
 
@@ -8775,13 +8807,16 @@ public struct NewMessages: WireMessage {
   public var gap: Bool
   /// From the request.
   public var stream: UInt32
+  /// The request has asked for it, and the cluster supports it.
+  public var complete: Bool
 
   public init() { self.init(messages: []) }
-  public init(messages: [Message] = [], cursor: String = "", gap: Bool = false, stream: UInt32 = 0) {
+  public init(messages: [Message] = [], cursor: String = "", gap: Bool = false, stream: UInt32 = 0, complete: Bool = false) {
     self.messages = messages
     self.cursor = cursor
     self.gap = gap
     self.stream = stream
+    self.complete = complete
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -8790,6 +8825,7 @@ public struct NewMessages: WireMessage {
     case 2: try reader.read(&self.cursor)
     case 3: try reader.read(&self.gap)
     case 4: try reader.read(&self.stream)
+    case 5: try reader.read(&self.complete)
     default: try reader.skip()
     }
   }
@@ -8799,6 +8835,7 @@ public struct NewMessages: WireMessage {
     writer.write(2, self.cursor)
     writer.write(3, self.gap)
     writer.write(4, self.stream)
+    writer.write(5, self.complete)
   }
 }
 
@@ -9364,25 +9401,32 @@ public struct Presence: WireMessage {
   }
 }
 
-/// SetStatus says what the user is doing, in at most 256 bytes, until they are gone from all
-/// devices.
+/// SetStatus says what a user is doing. A status that their own client sets ends when they are gone
+/// from all devices. One that the app sets, also as the user over the server API, stays until it is
+/// replaced, and shows while they are offline.
 public struct SetStatus: WireMessage {
+  /// At most 256 bytes; empty: none.
   public var status: String
+  /// The user's id, which the app must give; empty: the caller.
+  public var user: String
 
   public init() { self.init(status: "") }
-  public init(status: String = "") {
+  public init(status: String = "", user: String = "") {
     self.status = status
+    self.user = user
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
     case 1: try reader.read(&self.status)
+    case 2: try reader.read(&self.user)
     default: try reader.skip()
     }
   }
 
   public func encodeFields(to writer: inout WireWriter) {
     writer.write(1, self.status)
+    writer.write(2, self.user)
   }
 }
 
@@ -10430,6 +10474,100 @@ public struct KickUser: WireMessage {
     writer.write(1, self.user)
     writer.write(2, self.device)
     writer.write(3, self.reason)
+  }
+}
+
+/// ExportUser returns a page of all that is stored about a user, with their files: what erasing
+/// them would remove, without other users' data and without secrets. Append each piece to its path,
+/// and ask again with "next" until that is empty. A page may be empty, and a failed one can be
+/// requested again. An export scans the app's data and is no snapshot.
+public struct ExportUser: WireMessage {
+  /// The user's id.
+  public var user: String
+  /// The "next" of the previous page; empty: the first page.
+  public var after: String
+
+  public init() { self.init(user: "") }
+  public init(user: String = "", after: String = "") {
+    self.user = user
+    self.after = after
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.user)
+    case 2: try reader.read(&self.after)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.user)
+    writer.write(2, self.after)
+  }
+}
+
+/// UserExport is a page of a user's export, of less than 1 MiB.
+public struct UserExport: WireMessage {
+  /// In order; the pieces of a path are adjacent, also across pages.
+  public var pieces: [ExportPiece]
+  /// The cursor of the next page; empty: the export is complete.
+  public var next: String
+  /// How many records begin in this page.
+  public var records: UInt32
+  /// The paths of notes about files whose content could not be read.
+  public var missing: [String]
+
+  public init() { self.init(pieces: []) }
+  public init(pieces: [ExportPiece] = [], next: String = "", records: UInt32 = 0, missing: [String] = []) {
+    self.pieces = pieces
+    self.next = next
+    self.records = records
+    self.missing = missing
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.readList(&self.pieces)
+    case 2: try reader.read(&self.next)
+    case 3: try reader.read(&self.records)
+    case 4: try reader.readList(&self.missing)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.writeList(1, self.pieces)
+    writer.write(2, self.next)
+    writer.write(3, self.records)
+    writer.writeList(4, self.missing)
+  }
+}
+
+/// ExportPiece is a part of one file of an export.
+public struct ExportPiece: WireMessage {
+  /// Relative, with slashes, such as "messages.json" or "files/1-photo.jpg".
+  public var path: String
+  /// What to append.
+  public var data: Data
+
+  public init() { self.init(path: "") }
+  public init(path: String = "", data: Data = Data()) {
+    self.path = path
+    self.data = data
+  }
+
+  public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&self.path)
+    case 2: try reader.read(&self.data)
+    default: try reader.skip()
+    }
+  }
+
+  public func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, self.path)
+    writer.write(2, self.data)
   }
 }
 

@@ -617,6 +617,13 @@ extension KickUser: ClientRequest {
   public static func output(of response: Response) -> Done? { response.done }
 }
 
+extension ExportUser: ClientRequest {
+  public static var requestName: String { "export_user" }
+  public var requestOrder: RequestOrder { .free }
+  public var requestOp: Request.Op { .exportUser(self) }
+  public static func output(of response: Response) -> UserExport? { response.userExport }
+}
+
 extension Report: ConversationRequest {
   public static var requestName: String { "report" }
   public var requestOrder: RequestOrder { .free }
