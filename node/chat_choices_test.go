@@ -177,7 +177,7 @@ func TestDeliveryReceipts(t *testing.T) {
 		s.call(AppInfo{}, "u1", "mark_delivered", `{"seqs":{"large":1}}`)
 		s.after(3 * time.Second)
 		s.same(outcomeOf(s.call(AppInfo{}, "u2", "mark_delivered", `{"seqs":{"large":1}}`)), "forbidden")
-		s.same(outcomeOf(s.call(AppInfo{}, "u2", "mark_delivered", `{}`)), "invalid")
+		s.same(outcomeOf(s.call(AppInfo{}, "u2", "mark_delivered", `{"seqs":{"":1}}`)), "invalid")
 	})
 }
 

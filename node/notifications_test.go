@@ -223,6 +223,9 @@ func (c *notifyCase) setUp() {
 	c.names = map[string]string{}
 	c.values = map[string]string{"thread": "", "timer": fmt.Sprint(notifyTimer), "token": fmt.Sprintf("%08x", c.number)}
 	c.values["until"] = fmt.Sprint(time.Now().Add(13 * time.Second).UnixMilli()) // between the first and the later steps
+	if c.kind.call {
+		c.values["until"] = fmt.Sprint(time.Now().Add(time.Hour).UnixMilli()) // a call that outlasts a mute may still be pushed
+	}
 	for _, name := range []string{"ann", "bob", "cat", "dan", "chat"} {
 		c.values[name] = fmt.Sprint(name, c.number)
 	}
