@@ -74,6 +74,11 @@ type Sent struct {
 	Duplicate bool
 }
 
+// Equal reports whether both describe the same message. A duplicate equals its original.
+func (s Sent) Equal(other Sent) bool {
+	return s.ID == other.ID && s.Seq == other.Seq && s.Offset == other.Offset && s.Time.Equal(other.Time)
+}
+
 // Message is a message as it is now.
 type Message struct {
 	ID           wire.MessageID
