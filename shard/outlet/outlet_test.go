@@ -26,7 +26,7 @@ func examples() []kernel.Command {
 			Letters: []Letter{{letter, 8, true, trouble}}, Arrived: []LetterID{letter},
 		},
 		&Decide{Shard: 515, Name: "hooks", Letters: []LetterID{letter}, Drop: true},
-		&Move{Shard: 515, Name: "people", Types: 300},
+		&Move{Shard: 515, Name: "people", Late: []Late{}, Letters: []Letter{}, Arrived: []LetterID{}, Types: 300},
 	}
 }
 
