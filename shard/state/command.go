@@ -38,8 +38,9 @@ func CheckCommand(b []byte) error {
 	in := *bin.NewReader(b)
 	kind := kernel.OpenCommand(&in)
 	if kind != kindSendMessage || in.Err() != nil {
-		_, _, err := DecodeCommand(b)
-		return err
+		k := commandCheckers.get()
+		defer commandCheckers.free.Put(k)
+		return k.check(b)
 	}
 	var c SendMessage
 	n := kernel.Names{None: true}
@@ -49,4 +50,26 @@ func CheckCommand(b []byte) error {
 		return fmt.Errorf("decode a command, %s: %w", kind, err)
 	}
 	return nil
+}
+
+// commandChecker decodes commands that are thrown away, into memory that it uses again.
+type commandChecker struct {
+	decoder *kernel.Decoder
+	deliver kernel.DeliverOutbox
+}
+
+//nolint:gochecknoglobals // a pool
+var commandCheckers pool[commandChecker]
+
+func (k *commandChecker) check(b []byte) error {
+	if k.decoder == nil {
+		k.decoder = kernel.NewDecoder(func(kind kernel.Kind) kernel.Command {
+			if kind == kernel.KindDeliverOutbox {
+				return &k.deliver
+			}
+			return newCommand(kind)
+		})
+	}
+	_, _, err := k.decoder.Command(b)
+	return err
 }
