@@ -67,7 +67,6 @@ func (w *worker) hasEnded() bool {
 }
 
 func (w *worker) run(ctx context.Context) {
-	tasks.GrowSmallStack()
 	for ctx.Err() == nil {
 		w.mu.Lock()
 		again, ended := w.again || w.failed, w.ended

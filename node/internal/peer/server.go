@@ -61,8 +61,7 @@ func (s *Server) Call(from wire.NodeID, method uint8, body []byte, reply func([]
 }
 
 func (s *Server) start(handle Handler, from wire.NodeID, body []byte, reply func([]byte, error)) {
-	started := s.Tasks.Go(func() {
-		tasks.GrowStack()
+	started := s.Tasks.GoPooled(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), s.Timeout)
 		defer cancel()
 		reply(handle(ctx, from, body))

@@ -85,7 +85,7 @@ func New(opts Options) *Client {
 func (c *Client) Millis() int64 { return c.opts.Wall.Millis() }
 
 // Go runs a task in a goroutine that the node cancels and waits for when it stops.
-func (c *Client) Go(task func(context.Context)) { c.opts.Tasks.Go(task) }
+func (c *Client) Go(task func(context.Context)) { c.opts.Tasks.GoPooled(task) }
 
 // Follow implements [door.Log].
 func (c *Client) Follow(r tail.Request) (*tail.Subscription, error) { return c.opts.Tails.Subscribe(r) }

@@ -4,6 +4,7 @@ package tasks
 import (
 	"errors"
 	"sync"
+	"time"
 )
 
 // Group is a set of goroutines that must end before what they use is closed.
@@ -13,6 +14,9 @@ type Group struct {
 	mu      sync.Mutex
 	closed  bool
 	running sync.WaitGroup
+
+	idle   []chan func() // of pooled goroutines that wait for work, the latest last
+	expiry *time.Timer   // ends them; nil: none has waited since it last did
 }
 
 // Go starts work, and returns false if the group is closed.
@@ -31,6 +35,7 @@ func (g *Group) Close() {
 	g.mu.Lock()
 	g.closed = true
 	g.mu.Unlock()
+	g.endIdle()
 	g.running.Wait()
 }
 

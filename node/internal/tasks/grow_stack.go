@@ -10,14 +10,6 @@ func GrowStack() {
 	keepFrame(frame[:])
 }
 
-// GrowSmallStack is [GrowStack] for a goroutine that only encodes a message. It gives it 8 KiB.
-//
-//go:noinline
-func GrowSmallStack() {
-	var frame [5 << 10]byte
-	keepFrame(frame[:])
-}
-
 // keepFrame stops the compiler from leaving the frame out.
 //
 //go:noinline

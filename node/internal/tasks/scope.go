@@ -21,6 +21,11 @@ func (s *Scope) Context() context.Context { return s.ctx }
 // Go starts work, and returns false if the scope is closed.
 func (s *Scope) Go(work func(context.Context)) bool { return s.group.Go(func() { work(s.ctx) }) }
 
+// GoPooled is Go with [Group.GoPooled].
+func (s *Scope) GoPooled(work func(context.Context)) bool {
+	return s.group.GoPooled(func() { work(s.ctx) })
+}
+
 // Close cancels the context and waits for the goroutines.
 func (s *Scope) Close() error {
 	s.cancel()
