@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The rank index lists a large conversation's owners and managers, so that a change of ownership need
+// The rank index lists a large conversation's owners and managers, so that listing them or changing the owner need
 // not read all members. From format level 11 it is built when the conversation becomes large, or on
 // first use if it was large before. The row of [RoleNone] says that it exists. From then on every
 // command maintains it, whatever level its entry is marked with.
@@ -15,11 +15,11 @@ import (
 // maxUnindexed is up to how many members a conversation needs no rank index.
 const maxUnindexed = 100
 
-func (c roster) rankKey(role Role, user wire.UserID) []byte {
-	return append(append(c.scope.Key(nil, tableRank), byte(role)), user...)
+func rankKey(s kernel.Scope, role Role, user wire.UserID) []byte {
+	return append(append(s.Key(nil, tableRank), byte(role)), user...)
 }
 
-func (c roster) hasRankIndex() bool { return c.t.Get(c.rankKey(RoleNone, "")) != nil }
+func (c roster) hasRankIndex() bool { return c.t.Get(rankKey(c.scope, RoleNone, "")) != nil }
 
 // reindexRank records that a user's role has changed. [RoleNone] stands for joining and leaving.
 func (c roster) reindexRank(user wire.UserID, from, to Role) {
@@ -27,10 +27,10 @@ func (c roster) reindexRank(user wire.UserID, from, to Role) {
 		return
 	}
 	if from > RoleMember {
-		c.t.Delete(c.rankKey(from, user))
+		c.t.Delete(rankKey(c.scope, from, user))
 	}
 	if to > RoleMember {
-		c.t.Put(c.rankKey(to, user), marker())
+		c.t.Put(rankKey(c.scope, to, user), marker())
 	}
 }
 
@@ -41,7 +41,7 @@ func (c roster) withRank(role Role, limit int) (users []wire.UserID) {
 		return users[:min(len(users), limit)]
 	}
 	c.ensureRankIndex()
-	prefix := c.rankKey(role, "")
+	prefix := rankKey(c.scope, role, "")
 	for _, key := range keysOf(c.t, prefix, kernel.PrefixEnd(prefix), limit) {
 		users = append(users, wire.UserID(key[len(prefix):]))
 	}
@@ -62,10 +62,10 @@ func (c roster) ensureRankIndex() {
 	}
 	for _, user := range c.possiblyRanked() {
 		if m, _ := loadMember(c.t, c.scope, user); m.Role > RoleMember {
-			c.t.Put(c.rankKey(m.Role, user), marker())
+			c.t.Put(rankKey(c.scope, m.Role, user), marker())
 		}
 	}
-	c.t.Put(c.rankKey(RoleNone, ""), marker())
+	c.t.Put(rankKey(c.scope, RoleNone, ""), marker())
 }
 
 // possiblyRanked returns a list that has all owners and managers. It reads all members only if the

@@ -64,7 +64,7 @@ func (s *Listings) AllMembers(app wire.AppID, after Joined, limit int) (page []J
 func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, more bool, err error) {
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
 		size := 0
-		scanAfter(c.v, memberScope(c.scope).Key(nil, tableMember), p.After, func(user wire.UserID, value []byte) bool {
+		scanMembers(c.v, memberScope(c.scope), rank, p, func(user wire.UserID, value []byte) bool {
 			m, err := decodeMember(user, value)
 			switch {
 			case err != nil:
@@ -82,6 +82,25 @@ func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, mor
 		return kernel.None
 	})
 	return page, more, err
+}
+
+// scanMembers visits the rows of members who may have a rank, for one page and its successor. It finds the
+// owners and managers of a large conversation by the rank index.
+func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit func(wire.UserID, []byte) bool) {
+	if rank <= RoleMember || r.Get(rankKey(s, RoleNone, "")) == nil {
+		scanAfter(r, s.Key(nil, tableMember), p.After, visit)
+		return
+	}
+	var users []wire.UserID
+	scanAfter(r, rankKey(s, rank, ""), p.After, func(user wire.UserID, _ []byte) bool {
+		users = append(users, user)
+		return len(users) <= p.Limit
+	})
+	for _, user := range users {
+		if value := r.Get(s.Name(nil, tableMember, string(user))); value != nil && !visit(user, value) {
+			return
+		}
+	}
 }
 
 // MembersNamed returns those of some users who are members.
