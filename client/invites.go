@@ -25,7 +25,7 @@ type InviteLink struct {
 
 func inviteLinkOf(p *pb.InviteLink) InviteLink {
 	return InviteLink{
-		Code: p.GetCode(), Conversation: wire.ConversationID(p.GetConversation()), By: wire.UserID(p.GetBy()), Created: timeOf(p.GetCreatedMillis()),
+		Code: p.GetInviteCode(), Conversation: wire.ConversationID(p.GetConversation()), By: wire.UserID(p.GetBy()), Created: timeOf(p.GetCreatedMillis()),
 		Expires: timeOf(p.GetExpiresMillis()), MaxUses: int(p.GetMaxUses()), Uses: int(p.GetUses()), Suspended: p.GetSuspended(), Group: previewOf(p.GetGroup()), Member: p.GetMember(),
 	}
 }
@@ -54,18 +54,18 @@ func (g Group) Links(ctx context.Context, p Paging) (Listed[InviteLink], error) 
 
 // RevokeLink deletes an invite link.
 func (g Group) RevokeLink(ctx context.Context, code string) error {
-	return onlyError(write(ctx, g.link, g.id, &pb.RevokeInviteLink{Conversation: string(g.id), Code: code}))
+	return onlyError(write(ctx, g.link, g.id, &pb.RevokeInviteLink{Conversation: string(g.id), InviteCode: code}))
 }
 
 // PreviewLink shows where an invite link leads. One that no longer works is wire.CodeNotFound.
 func (c *Client) PreviewLink(ctx context.Context, code string) (InviteLink, error) {
-	resp, err := read(ctx, c.link, &pb.PreviewInviteLink{Code: code})
+	resp, err := read(ctx, c.link, &pb.PreviewInviteLink{InviteCode: code})
 	return inviteLinkOf(resp.GetInviteLink()), err
 }
 
 // JoinByLink joins the conversation of an invite link, and returns its id.
 func (c *Client) JoinByLink(ctx context.Context, code string) (wire.ConversationID, error) {
-	resp, err := write(ctx, c.link, "", &pb.JoinByLink{Code: code})
+	resp, err := write(ctx, c.link, "", &pb.JoinByLink{InviteCode: code})
 	return wire.ConversationID(resp.GetJoinedByLink().GetConversation()), err
 }
 

@@ -83,17 +83,17 @@ func (l *limitsRun) inviteCases() []limitCase {
 	}
 	linked := func() nativeBody {
 		body := group()
-		return body.with("code", l.asOwner("create_invite_link", body)["code"])
+		return body.with("invite_code", l.asOwner("create_invite_link", body)["invite_code"])
 	}
 	guest := func(operation string, body func() nativeBody) limitCase {
 		return limitCase{"POST /v1/" + operation, "with fixture", "200 ", l.builds(func() call { return native(operation, longIDs("i", 1)[0], body()) })}
 	}
-	code := func() nativeBody { return nativeBody{"code": linked()["code"]} }
+	code := func() nativeBody { return nativeBody{"invite_code": linked()["invite_code"]} }
 	return []limitCase{
 		l.nativeCase("invite_users", "", invitation),
 		l.nativeCase("list_invitations", "next", func() nativeBody { return invited().with("limit", 100) }),
 		l.nativeCase("revoke_invitations", "", func() nativeBody { return invited().with("users", longIDs("i", 200)) }),
-		l.nativeCase("list_invite_links", "code", func() nativeBody { return nativeBody{"conversation": linked()["conversation"]} }),
+		l.nativeCase("list_invite_links", "invite_code", func() nativeBody { return nativeBody{"conversation": linked()["conversation"]} }),
 		l.nativeCase("revoke_invite_link", "", linked),
 		guest("answer_invitation", func() nativeBody { return invited().with("accept", true) }),
 		guest("preview_invite_link", code),

@@ -21,7 +21,7 @@ import (
 
 // referenceFields name something that exists, so a marker in them would be refused or ignored.
 var referenceFields = []string{
-	"call_id", "code", "thread", "topics",
+	"call_id", "invite_code", "thread", "topics",
 	"conversation", "conversations", "ids", "user", "users", "members", "managers", "owner", "mentions", "targets", "reply_to", "add", "remove", "file_id",
 }
 

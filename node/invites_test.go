@@ -18,7 +18,9 @@ import (
 // inviteLink returns the code of a new link, or "" if the conversation cannot have one.
 func (s *stage) inviteLink(user, conversation string) string {
 	outcome, answer := s.call(AppInfo{}, user, "create_invite_link", fmt.Sprintf(`{"conversation":%q}`, conversation))
-	var link struct{ Code string }
+	var link struct {
+		Code string `json:"invite_code"`
+	}
 	if outcome == "ok" {
 		s.ok(json.Unmarshal([]byte(answer), &link))
 	}
@@ -56,7 +58,7 @@ func TestInviteLinks(t *testing.T) {
 
 		// The last use, whose response is lost.
 		for range 2 {
-			outcome, _ := s.call(AppInfo{}, "dan", "join_by_link", fmt.Sprintf(`{"code":%q}`, link.Code), "Idempotency-Key", "k")
+			outcome, _ := s.call(AppInfo{}, "dan", "join_by_link", fmt.Sprintf(`{"invite_code":%q}`, link.Code), "Idempotency-Key", "k")
 			s.says("ok", outcome)
 		}
 		dead(cat, link.Code)
@@ -95,7 +97,7 @@ func TestInviteLinks(t *testing.T) {
 		var admitted atomic.Int32
 		for _, user := range numbered("u", 10) {
 			all.Go(func() {
-				if outcome, _ := s.call(AppInfo{}, string(user), "join_by_link", fmt.Sprintf(`{"code":%q}`, three.Code)); outcome == "ok" {
+				if outcome, _ := s.call(AppInfo{}, string(user), "join_by_link", fmt.Sprintf(`{"invite_code":%q}`, three.Code)); outcome == "ok" {
 					admitted.Add(1)
 				}
 			})

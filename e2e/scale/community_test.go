@@ -137,7 +137,10 @@ func compareCommunities(t *testing.T, sizes ...int) {
 	}
 	w.mustOperate(http.MethodPut, "/v1/app/push/apns", json.RawMessage(apple.Credentials("com.example.tea")))
 	w.mustOperate(http.MethodPatch, "/v1/app", map[string]any{"settings": map[string]string{"push.notice": `{"alert":"New"}`}})
-	time.Sleep(workWindow)
+	for _, c := range all { // a new sink begins by reading what is there
+		w.must("first push", send(hello)(c))
+	}
+	time.Sleep(2 * time.Minute)
 	compare("send with pushes", true, send(hello))
 	compare("mention all with pushes", true, send(toAll))
 	t.Log(out.String())

@@ -49,10 +49,10 @@ var sections = []section{
 	{"Directory and invites", "How users find a group and get in: the directory, invite links and invitations.", []entry{
 		{"search_directory", "Search the directory of groups", ""},
 		{"create_invite_link", "Create an invite link", "conversation"},
-		{"preview_invite_link", "Preview an invite link", "code"},
-		{"join_by_link", "Join by an invite link", "code"},
+		{"preview_invite_link", "Preview an invite link", "invite_code"},
+		{"join_by_link", "Join by an invite link", "invite_code"},
 		{"list_invite_links", "List invite links", "conversation"},
-		{"revoke_invite_link", "Revoke an invite link", "conversation code"},
+		{"revoke_invite_link", "Revoke an invite link", "conversation invite_code"},
 		{"invite_users", "Invite users", "conversation users"},
 		{"list_invitations", "List invitations", ""},
 		{"answer_invitation", "Accept or decline an invitation", "conversation"},

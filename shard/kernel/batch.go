@@ -30,7 +30,7 @@ type batch struct {
 	record []byte // scratch
 	cached []byte // scratch
 
-	reads, writes  uint64 // of rows, since the last commit
+	reads, writes  uint64 // of rows, since the last entry ended
 	rangeDeletions int    // since the last flush that they caused
 }
 

@@ -47,6 +47,9 @@ func (t *Txn) beginEntry(index uint64, stamp int64) {
 func (t *Txn) endEntry() uint64 {
 	t.writeBundles()
 	t.flushDirty()
+	t.core.rowsRead.Add(t.reads)
+	t.core.rowsWritten.Add(t.writes)
+	t.reads, t.writes = 0, 0
 	return t.chain.Sum64()
 }
 
@@ -75,9 +78,6 @@ func (t *Txn) Now() int64 { return t.Stamp }
 
 // commit writes the record and ends the batch. The txn is empty after it.
 func (t *Txn) commit(r Record) error {
-	t.core.rowsRead.Add(t.reads)
-	t.core.rowsWritten.Add(t.writes)
-	t.reads, t.writes = 0, 0
 	if err := t.batch.commit(t.core.recordKey, r); err != nil {
 		return err
 	}

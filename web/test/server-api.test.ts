@@ -76,7 +76,7 @@ function learnIds(recorded: Fields, live: Fields | undefined): void {
   for (const [key, value] of Object.entries(recorded)) {
     if (typeof value === "object")
       learnIds(value as Fields, live?.[key] as Fields);
-    else if (/^((file_|scheduled_)?id|code)$/.test(key) && !ids.has(value))
+    else if (/^((file_|scheduled_)?id|invite_code)$/.test(key) && !ids.has(value))
       ids.set(value, live?.[key]);
   }
 }

@@ -12983,7 +12983,7 @@ func (x *CreateInviteLink) GetMaxUses() uint32 {
 // its creator is erased.
 type InviteLink struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`                                         // the secret, at most 112 characters that are safe in a URL
+	InviteCode    string                 `protobuf:"bytes,1,opt,name=invite_code,json=inviteCode,proto3" json:"invite_code,omitempty"`           // the secret, at most 112 characters that are safe in a URL
 	Conversation  string                 `protobuf:"bytes,2,opt,name=conversation,proto3" json:"conversation,omitempty"`                         // the conversation's id
 	By            string                 `protobuf:"bytes,3,opt,name=by,proto3" json:"by,omitempty"`                                             // who created it; empty: the app. Not in the response to a creation
 	CreatedMillis int64                  `protobuf:"varint,4,opt,name=created_millis,json=createdMillis,proto3" json:"created_millis,omitempty"` // when it was created
@@ -13027,9 +13027,9 @@ func (*InviteLink) Descriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{108}
 }
 
-func (x *InviteLink) GetCode() string {
+func (x *InviteLink) GetInviteCode() string {
 	if x != nil {
-		return x.Code
+		return x.InviteCode
 	}
 	return ""
 }
@@ -13215,8 +13215,8 @@ func (x *InviteLinkPage) GetNext() string {
 // RevokeInviteLink deletes a link that the caller can list. Those who have joined by it stay.
 type RevokeInviteLink struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id
-	Code          string                 `protobuf:"bytes,2,opt,name=code,proto3" json:"code,omitempty"`                 // the link's code
+	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"`               // the conversation's id
+	InviteCode    string                 `protobuf:"bytes,2,opt,name=invite_code,json=inviteCode,proto3" json:"invite_code,omitempty"` // the link's code
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13258,9 +13258,9 @@ func (x *RevokeInviteLink) GetConversation() string {
 	return ""
 }
 
-func (x *RevokeInviteLink) GetCode() string {
+func (x *RevokeInviteLink) GetInviteCode() string {
 	if x != nil {
-		return x.Code
+		return x.InviteCode
 	}
 	return ""
 }
@@ -13269,7 +13269,7 @@ func (x *RevokeInviteLink) GetCode() string {
 // expired, revoked, used up or suspended, or its creator has blocked the caller, and with "forbidden" for a banned user.
 type PreviewInviteLink struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"` // the link's code
+	InviteCode    string                 `protobuf:"bytes,1,opt,name=invite_code,json=inviteCode,proto3" json:"invite_code,omitempty"` // the link's code
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13304,9 +13304,9 @@ func (*PreviewInviteLink) Descriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{112}
 }
 
-func (x *PreviewInviteLink) GetCode() string {
+func (x *PreviewInviteLink) GetInviteCode() string {
 	if x != nil {
-		return x.Code
+		return x.InviteCode
 	}
 	return ""
 }
@@ -13315,7 +13315,7 @@ func (x *PreviewInviteLink) GetCode() string {
 // is full. A user who was removed can return by a link: use Ban to keep them out.
 type JoinByLink struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"` // the link's code
+	InviteCode    string                 `protobuf:"bytes,1,opt,name=invite_code,json=inviteCode,proto3" json:"invite_code,omitempty"` // the link's code
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13350,9 +13350,9 @@ func (*JoinByLink) Descriptor() ([]byte, []int) {
 	return file_wire_quorate_proto_rawDescGZIP(), []int{113}
 }
 
-func (x *JoinByLink) GetCode() string {
+func (x *JoinByLink) GetInviteCode() string {
 	if x != nil {
-		return x.Code
+		return x.InviteCode
 	}
 	return ""
 }
@@ -25192,10 +25192,11 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x1f\n" +
 	"\vttl_seconds\x18\x02 \x01(\rR\n" +
 	"ttlSeconds\x12\x19\n" +
-	"\bmax_uses\x18\x03 \x01(\rR\amaxUses\"\xb7\x02\n" +
+	"\bmax_uses\x18\x03 \x01(\rR\amaxUses\"\xc4\x02\n" +
 	"\n" +
-	"InviteLink\x12\x12\n" +
-	"\x04code\x18\x01 \x01(\tR\x04code\x12\"\n" +
+	"InviteLink\x12\x1f\n" +
+	"\vinvite_code\x18\x01 \x01(\tR\n" +
+	"inviteCode\x12\"\n" +
 	"\fconversation\x18\x02 \x01(\tR\fconversation\x12\x0e\n" +
 	"\x02by\x18\x03 \x01(\tR\x02by\x12%\n" +
 	"\x0ecreated_millis\x18\x04 \x01(\x03R\rcreatedMillis\x12%\n" +
@@ -25212,15 +25213,18 @@ const file_wire_quorate_proto_rawDesc = "" +
 	"\x05limit\x18\x03 \x01(\rR\x05limit\"R\n" +
 	"\x0eInviteLinkPage\x12,\n" +
 	"\x05links\x18\x01 \x03(\v2\x16.quorate.v1.InviteLinkR\x05links\x12\x12\n" +
-	"\x04next\x18\x02 \x01(\tR\x04next\"J\n" +
+	"\x04next\x18\x02 \x01(\tR\x04next\"W\n" +
 	"\x10RevokeInviteLink\x12\"\n" +
-	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x12\n" +
-	"\x04code\x18\x02 \x01(\tR\x04code\"'\n" +
-	"\x11PreviewInviteLink\x12\x12\n" +
-	"\x04code\x18\x01 \x01(\tR\x04code\" \n" +
+	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x1f\n" +
+	"\vinvite_code\x18\x02 \x01(\tR\n" +
+	"inviteCode\"4\n" +
+	"\x11PreviewInviteLink\x12\x1f\n" +
+	"\vinvite_code\x18\x01 \x01(\tR\n" +
+	"inviteCode\"-\n" +
 	"\n" +
-	"JoinByLink\x12\x12\n" +
-	"\x04code\x18\x01 \x01(\tR\x04code\"L\n" +
+	"JoinByLink\x12\x1f\n" +
+	"\vinvite_code\x18\x01 \x01(\tR\n" +
+	"inviteCode\"L\n" +
 	"\fJoinedByLink\x12\"\n" +
 	"\fconversation\x18\x01 \x01(\tR\fconversation\x12\x18\n" +
 	"\aexisted\x18\x02 \x01(\bR\aexisted\"|\n" +

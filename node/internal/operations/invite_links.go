@@ -48,7 +48,7 @@ func createdInviteLink(req *pb.Request, r kernel.Result) *pb.Response {
 
 func inviteLink(conversation wire.ConversationID, l *state.Invite) *pb.InviteLink {
 	return &pb.InviteLink{
-		Code: linkCode(conversation, l.ID), Conversation: string(conversation), By: string(l.By), CreatedMillis: l.Created, ExpiresMillis: l.Expires,
+		InviteCode: linkCode(conversation, l.ID), Conversation: string(conversation), By: string(l.By), CreatedMillis: l.Created, ExpiresMillis: l.Expires,
 		MaxUses: l.MaxUses, Uses: l.Uses, Suspended: l.Suspended,
 	}
 }
@@ -65,7 +65,7 @@ func listInviteLinks(c *call) query {
 
 func revokeInviteLink(c *call) kernel.Command {
 	r := c.req.GetRevokeInviteLink()
-	conversation, link := c.Conversation(r.GetConversation()), parseLinkCode(&c.Checker, r.GetCode())
+	conversation, link := c.Conversation(r.GetConversation()), parseLinkCode(&c.Checker, r.GetInviteCode())
 	if link.Conversation != conversation {
 		c.Fail(wire.CodeNotFound, "the link belongs to another conversation")
 	}
@@ -73,7 +73,7 @@ func revokeInviteLink(c *call) kernel.Command {
 }
 
 func previewInviteLink(c *call) query {
-	link := parseLinkCode(&c.Checker, c.req.GetPreviewInviteLink().GetCode())
+	link := parseLinkCode(&c.Checker, c.req.GetPreviewInviteLink().GetInviteCode())
 	return query{conversation: link.Conversation, answer: func(st *state.State, r state.Reader) (*pb.Response, error) {
 		p, err := st.Groups.PreviewLink(r, link.Secret)
 		if err != nil {
@@ -86,7 +86,7 @@ func previewInviteLink(c *call) query {
 }
 
 func handlePreviewInviteLink(ctx context.Context, c *call) (*pb.Response, error) {
-	resp, err := c.readLink(ctx, c.req.GetPreviewInviteLink().GetCode())
+	resp, err := c.readLink(ctx, c.req.GetPreviewInviteLink().GetInviteCode())
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func (c *call) readLink(ctx context.Context, code string) (*pb.Response, error) 
 	if c.Err != nil {
 		return nil, c.Err
 	}
-	req := &pb.Request{Op: &pb.Request_PreviewInviteLink{PreviewInviteLink: &pb.PreviewInviteLink{Code: code}}}
+	req := &pb.Request{Op: &pb.Request_PreviewInviteLink{PreviewInviteLink: &pb.PreviewInviteLink{InviteCode: code}}}
 	return c.Shards.Query(ctx, c.caller, string(link.Conversation), req)
 }
 
@@ -117,7 +117,7 @@ func (c *call) checkLinkCreator(ctx context.Context, link *pb.InviteLink) error 
 }
 
 func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
-	code := c.req.GetJoinByLink().GetCode()
+	code := c.req.GetJoinByLink().GetInviteCode()
 	resp, unusable := c.readLink(ctx, code)
 	if refusal := wire.CodeOf(unusable); unusable != nil && refusal != wire.CodeNotFound && refusal != wire.CodeForbidden {
 		return nil, unusable
@@ -135,7 +135,7 @@ func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
 
 func describeJoinByLink(act *gate.Act, req *pb.Request) {
 	var k protocol.Checker
-	if act.Conversation, act.Users = parseLinkCode(&k, req.GetJoinByLink().GetCode()).Conversation, []wire.UserID{act.By}; k.Err != nil {
+	if act.Conversation, act.Users = parseLinkCode(&k, req.GetJoinByLink().GetInviteCode()).Conversation, []wire.UserID{act.By}; k.Err != nil {
 		act.Kind = 0
 	}
 }
