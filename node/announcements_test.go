@@ -82,7 +82,7 @@ func TestAnnounceToAll(t *testing.T) {
 		s.ok(app.Conversation(client.Announcements).Edit(s.ctx, second, client.Text("2")))
 		s.says("[Announcements:0 tea:1] shop", ann.chats(), ann.chat(client.Announcements).Last.Account)
 		s.ok(app.Conversation(client.Announcements).Recall(s.ctx, first))
-		s.says("[tea:0 Announcements:1] [ 2]", ben.chats(), ben.texts(client.Announcements))
+		s.says("[tea:1 Announcements:1] [ 2]", ben.chats(), ben.texts(client.Announcements))
 
 		// One that has expired is only in the history.
 		sure(shop.AnnounceToAll(s.ctx, client.Text("brief"), s.timeIn(5*time.Second)))
@@ -159,12 +159,17 @@ func TestOfficialAccount(t *testing.T) {
 		text, _ := last.Text()
 		s.says("sale shop editor", text, last.Account, last.From)
 		s.toAll(shop, "native")
-		seen := s.session("ann", s.nodes[1]).textsOf(&service{cid: "shop"})
+		sdk := s.session("ann", s.nodes[1])
+		seen := sdk.textsOf(&service{cid: "shop"})
 		for _, want := range []string{"where is it?", "on its way", "delivered", "sale", "native"} {
 			if !strings.Contains(seen, want) {
 				t.Errorf("the SDK reads %s, without %q", seen, want)
 			}
 		}
+
+		last = ann.chat(client.Announcements).Last
+		sdk.read("shop", last.Time.UnixMilli(), string(last.ID))
+		s.says("1/1 [Announcements:0 SHOP:0]", s.reach(shop, last.ID), ann.chats())
 
 		s.checkAccountAccess(id)
 		s.operate(http.MethodPost, "/v1/app/erase", state.Erasure{User: "ann"}, nil)
@@ -181,7 +186,7 @@ func (s *stage) checkAccountAccess(chat wire.ConversationID) {
 	for _, c := range [][4]string{
 		{"not_member", "eve", "history", `{"conversation":"CHAT"}`},
 		{"not_member", "eve", "send_message", `{"conversation":"CHAT","text":"hi"}`},
-		{"forbidden", "eve", "add_members", `{"conversation":"CHAT","users":["eve"]}`},
+		{"not_member", "eve", "add_members", `{"conversation":"CHAT","users":["eve"]}`},
 		{"forbidden", "eve", "send_message", `{"conversation":"~broadcast","text":"hi"}`},
 		{"forbidden", "eve", "announce", `{"account":"shop","everyone":true,` + hi + `}`},
 		{"forbidden", "eve", "get_reach", `{"account":"shop","id":"x"}`},

@@ -22412,7 +22412,8 @@ func (x *Announced) GetSkipped() []*Skipped {
 
 // GetReach counts the users who have received and read a message of an official account: to everyone, to its
 // subscribers or to chosen users. A user counts when their delivery or read cursor passes the message, unless that
-// move passes 100 newer ones too. They stay counted after they unsubscribe.
+// move passes 100 newer ones too. They stay counted after they unsubscribe. For a message to everyone, a LeanCloud SDK
+// counts only when it marks the message as read or has it replayed.
 type GetReach struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Account       string                 `protobuf:"bytes,1,opt,name=account,proto3" json:"account,omitempty"` // the account's id

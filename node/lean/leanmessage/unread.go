@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -49,7 +50,7 @@ func (c *client) cursorMoved(m tail.Cursor) {
 		c.send(c.receipts(m), true)
 		return
 	}
-	if c.socket.offline {
+	if c.socket.offline || m.Log.Conversation == state.BroadcastLog { // SDKs count broadcasts for each service
 		return
 	}
 	c.feed.turn.Lock()
