@@ -155,11 +155,15 @@ export function isMuted({ notify }: Pick<Chat, "notify">): boolean {
   return notify === Notify.QUIET || notify === Notify.NOTHING;
 }
 
+type Titled = Pick<Chat, "conversation" | "title"> &
+  Partial<Pick<Chat, "peerErased">>;
+
 /** Returns a chat's title. The cluster gives a group without a name its id as the title. */
 export function titleOf(
-  { conversation, title }: Pick<Chat, "conversation" | "title">,
+  { conversation, title, peerErased }: Titled,
   strings: Strings,
 ): string {
+  if (peerErased) return strings.noticeErased;
   return title === conversation && /^[0-9a-f]{24,}$/.test(title)
     ? strings.unnamedGroup
     : title;
@@ -169,7 +173,7 @@ export function titleOf(
 export function ChatAvatar({
   chat,
 }: {
-  chat: Pick<Chat, "conversation" | "peer" | "title" | "avatar">;
+  chat: Titled & Pick<Chat, "peer" | "avatar">;
 }): ReactNode {
   const { strings, Avatar } = useConfig();
   const online = usePerson(chat.peer)?.presence?.online === Online.YES;
@@ -178,7 +182,7 @@ export function ChatAvatar({
       id={chat.peer || chat.conversation}
       name={titleOf(chat, strings)}
       url={chat.avatar}
-      group={!chat.peer}
+      group={!chat.peer && !chat.peerErased}
       online={online}
     />
   );

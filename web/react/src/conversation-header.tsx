@@ -25,6 +25,7 @@ const shownFields = [
   "conversation",
   "peer",
   "title",
+  "peerErased",
   "avatar",
   "pinned",
   "notify",
@@ -149,7 +150,7 @@ export function ConversationHeader({
 
 function useSubtitle(
   conversation: string,
-  chat?: Pick<Chat, "peer" | "memberCount"> | null,
+  chat?: Pick<Chat, "peer" | "peerErased" | "memberCount"> | null,
 ): string {
   const { strings, formats } = useConfig();
   const { status } = useConnection();
@@ -162,6 +163,7 @@ function useSubtitle(
     return status === "connecting" ? strings.connecting : "";
   if (typist) return strings.typing(typist, typists.length - 1);
   if (community) return parent ? titleOf(parent, strings) : "";
+  if (chat?.peerErased) return "";
   if (!chat?.peer) return chat ? strings.memberCount(chat.memberCount) : "";
   return presenceText(presence, strings, formats);
 }

@@ -12,7 +12,7 @@ import type { AllStrings } from "../locales/en.js";
 import type { CallScreenProps } from "./props.js";
 import { Tiles } from "./tiles.js";
 
-const fields = ["conversation", "title"] as const;
+const fields = ["conversation", "title", "peerErased"] as const;
 
 const endTexts = {
   hungUp: "callEnded",

@@ -7,7 +7,13 @@ import { previewOf } from "../message/preview.js";
 import { useAuthor } from "../message/sender.js";
 import { Highlight } from "./found-row.js";
 
-const shownFields = ["conversation", "peer", "title", "avatar"] as const;
+const shownFields = [
+  "conversation",
+  "peer",
+  "peerErased",
+  "title",
+  "avatar",
+] as const;
 
 interface MessageRowProps {
   /** It must name its conversation. */
