@@ -100,8 +100,9 @@ func TestExport(t *testing.T) {
 		var messages []struct{ Text string }
 		s.ok(json.Unmarshal([]byte(all["messages.json"]), &messages))
 		texts := pick(messages, func(m struct{ Text string }) string { return m.Text })
+		texts = slices.DeleteFunc(texts, func(text string) bool { return !strings.HasSuffix(text, "é") })
 		slices.Sort(texts)
-		s.says("true true true false", slices.Equal(texts[len(texts)-len(sent):], sent) && len(texts) == len(sent)+1,
+		s.says("161 true true true false", len(messages), slices.Equal(texts, sent),
 			all["files/1-my_film.bin"] == string(film), strings.Contains(all["account.json"], biography), strings.Contains(all.text(), "SECRET"))
 
 		// A back end's other reads would share an entry after 20 targets.

@@ -30,7 +30,7 @@ func exportMessage(x *exportedRow) record.Record {
 		return x.in("message", which...).With(ownMessageFields(m)...)
 	case m.More != nil && m.More.Editor == x.user:
 		return x.in("message_edited_by_you", which...).With("edited", record.Time(m.Edited))
-	case slices.Contains(m.Targets, x.user):
+	case slices.Contains(m.Targets, x.user) && x.isMember():
 		return x.in("message_to_you", which...)
 	default:
 		return nil
@@ -94,7 +94,18 @@ func exportFile(x *exportedRow) record.Record {
 	return r.With("name", f.Name, "content_type", f.Type, "size", f.Size, "unfinished", !f.Finished, "deleted", f.Dropped, "merged_messages", f.Copy.Merged)
 }
 
-func exportMention(x *exportedRow) record.Record { return x.about("mention", x.key[len(x.key)-8:]) }
+func exportMention(x *exportedRow) record.Record {
+	if !x.isMember() {
+		return nil
+	}
+	return x.about("mention", x.key[len(x.key)-8:])
+}
+
+// isMember reports whether the user is in the row's conversation. Anybody can be named in a private one.
+func (x *exportedRow) isMember() bool {
+	_, ok := loadMember(x.rows, x.conversationScope(), x.user)
+	return ok
+}
 
 func exportHidden(x *exportedRow) record.Record {
 	return x.about("message_deleted_for_you", x.key[len(x.key)-8:])
