@@ -33,6 +33,7 @@ func All(h *history.History) []Violation {
 	for _, checker := range []func(*index){
 		announcements,
 		calls,
+		exports,
 		lost, places, retries, order, strong, sessions, cursors, visibility, follows, changes, unread, replicas, leaders, liveness, objects, files, chats, logins,
 		topics,
 		assistant,

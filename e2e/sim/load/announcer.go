@@ -49,13 +49,27 @@ func (a *announcer) work(ctx context.Context) {
 	}
 }
 
-// post calls the server API, and reports whether that has succeeded.
 func (a *announcer) post(ctx context.Context, op, body string, response any) bool {
+	return apiCaller{crew: a.crew, rng: a.rng}.post(ctx, op, body, response)
+}
+
+// apiCaller calls the server API, as a user if it has one.
+type apiCaller struct {
+	crew *Crew
+	rng *rand.Rand
+	user string
+}
+
+// post calls the server API, and reports whether that has succeeded.
+func (a apiCaller) post(ctx context.Context, op, body string, response any) bool {
 	for range announcerTries {
 		call, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout)
 		answer := &Answer{}
 		if r, err := http.NewRequestWithContext(call, http.MethodPost, "http://api/v1/"+op, strings.NewReader(body)); err == nil {
 			r.Header.Set("Idempotency-Key", "announcer") // it is combined with the body
+			if a.user != "" {
+ r.Header.Set("X-Quorate-User", a.user)
+}
 			answer = a.crew.world.Ask(a.rng.IntN(a.crew.world.Nodes()), r)
 		}
 		if cancel(); answer.Status == http.StatusOK {

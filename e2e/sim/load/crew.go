@@ -86,6 +86,7 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	all.Go(func() { c.sharer.work(ctx) })
 	all.Go(func() { c.timed.work(ctx) })
 	all.Go(func() { c.announcer.work(ctx) })
+	all.Go(func() { newExporter(c).work(ctx) })
 	c.clerks = hireClerks(c)
 	for _, k := range c.clerks {
 		all.Go(func() { k.work(ctx) })
