@@ -35,6 +35,9 @@ func (s *stage) call(app AppInfo, user, op, body string, headers ...string) (out
 	if err := json.Unmarshal(rw.Body.Bytes(), &got); err != nil {
 		s.t.Fatalf("%s: %d %s", op, rw.Code, rw.Body)
 	}
+	if rw.Code == http.StatusOK { // an invite link has a code too
+		got.Code = ""
+	}
 	if len(got.Skipped) > 0 {
 		got.Code = got.Skipped[0].Error.Code.String()
 	}

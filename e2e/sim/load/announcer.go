@@ -56,7 +56,7 @@ func (a *announcer) post(ctx context.Context, op, body string, response any) boo
 // apiCaller calls the server API, as a user if it has one.
 type apiCaller struct {
 	crew *Crew
-	rng *rand.Rand
+	rng  *rand.Rand
 	user string
 }
 
@@ -68,8 +68,8 @@ func (a apiCaller) post(ctx context.Context, op, body string, response any) bool
 		if r, err := http.NewRequestWithContext(call, http.MethodPost, "http://api/v1/"+op, strings.NewReader(body)); err == nil {
 			r.Header.Set("Idempotency-Key", "announcer") // it is combined with the body
 			if a.user != "" {
- r.Header.Set("X-Quorate-User", a.user)
-}
+				r.Header.Set("X-Quorate-User", a.user)
+			}
 			answer = a.crew.world.Ask(a.rng.IntN(a.crew.world.Nodes()), r)
 		}
 		if cancel(); answer.Status == http.StatusOK {
