@@ -16,9 +16,11 @@ import (
 //
 // Its memory lies outside of the Go heap, where the garbage collector would double it, and is
 // touched only as the cache fills. Until it is nearly full, new values take the place of dropped and
-// outgrown ones. Otherwise short-lived rows, such as dirty marks, would fill it in time, whatever the data.
+// outgrown ones, and of those that have expired. Otherwise short-lived rows, such as dirty marks, would
+// fill it in time, whatever the data.
 type PackedCache struct {
 	stripes [packedStripes]packedStripe
+	expired int64 // the last step of [PackedCache.Expire]; 0: there was none
 }
 
 const (
@@ -30,6 +32,8 @@ const (
 
 	// A record of the log is | second half of the key's hash, 8 | length, 2 | unused bytes after it, 1 | value |.
 	recordHead = 11
+	// idleBit in the length marks a record that nobody has used since the last pass of [PackedCache.Expire].
+	idleBit = 1 << 15
 	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
@@ -93,6 +97,9 @@ func (p *PackedCache) get(b []byte, key keyHash) ([]byte, bool) {
 	w, record := s.find(key)
 	if record == nil {
 		return b, false
+	}
+	if isIdle(record) {
+		flipIdle(record)
 	}
 	start := len(b)
 	b = append(b, record[recordHead:len(record)-int(record[10])]...)
@@ -218,7 +225,7 @@ func (s *packedStripe) find(key keyHash) (way, []byte) {
 			}
 			record := s.log[(s.written-uint64(s.age(w)))%uint64(len(s.log)):]
 			if binary.LittleEndian.Uint64(record) == key[1] {
-				return w, record[:recordHead+int(binary.LittleEndian.Uint16(record[8:]))+int(record[10])]
+				return w, firstRecord(record)
 			}
 		}
 	}
@@ -300,6 +307,11 @@ func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
 	writeRecord(s.log[at:at+size], key, value)
 	s.set(w, key.tag(), uint32(s.written))
 	s.written += uint64(size)
+}
+
+// firstRecord cuts off what follows a record.
+func firstRecord(log []byte) []byte {
+	return log[:recordHead+int(binary.LittleEndian.Uint16(log[8:])&^idleBit)+int(log[10])]
 }
 
 func writeRecord(record []byte, key keyHash, value []byte) {

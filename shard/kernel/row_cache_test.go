@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/internal/testsize"
 )
@@ -166,5 +167,35 @@ func TestPackedCacheFollowsItsContent(t *testing.T) {
 	}
 	if got := p.Bytes(); got > settled*11/10 || lost > keys/10 {
 		t.Errorf("%d bytes have become %d, and %d values were lost", settled, got, lost)
+	}
+}
+
+func TestPackedCacheExpiresUnusedValues(t *testing.T) {
+	const keys = 20_000
+	p, hasher, now := NewPackedCache(64<<20), newKeyHasher(), time.UnixMilli(1e12)
+	each := func(prefix string, do func(key keyHash) bool) (n int) {
+		for i := range keys {
+			if do(hasher.ofString(fmt.Sprint(prefix, i))) {
+				n++
+			}
+		}
+		return n
+	}
+	put := func(key keyHash) bool { return p.put(key, make([]byte, 100)) }
+	get := func(key keyHash) bool { value, _ := p.get(nil, key); return len(value) == 100 }
+	each("used", put)
+	each("unused", put)
+	used, full := each("used", get), p.Bytes()
+	for range 2*24 + 1 {
+		now = now.Add(time.Hour)
+		if p.Expire(now); now.Hour()%12 == 0 && each("used", get) != used {
+			t.Fatalf("at %v, a value that is in use has expired", now)
+		}
+	}
+	if left := each("unused", get); left > 0 {
+		t.Errorf("%d unused values are left after two days", left)
+	}
+	if each("new", put); p.Bytes() > full*21/20 {
+		t.Errorf("%d bytes have become %d, so new values have not taken the place of old ones", full, p.Bytes())
 	}
 }

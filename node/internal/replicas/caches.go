@@ -14,11 +14,12 @@ const cachesEvery = time.Second
 // loadStepWork is about the most processor time of a step of loading. A longer one has waited for the disk.
 const loadStepWork = time.Millisecond
 
-// RunCaches sizes the block cache and loads what the replicas have left for later when they opened, until
-// ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
+// RunCaches sizes the block cache, expires unused rows, and loads what the replicas have left for later when
+// they opened, until ctx is done. Loading takes at most half of a processor, and is paced as bulk work.
 func (s *Set) RunCaches(ctx context.Context) error {
 	for clock.Sleep(ctx, cachesEvery) == nil {
 		storesOf(s.storage).FitCache()
+		s.packed.Expire(s.opts.Wall())
 		for _, r := range s.All() {
 			if err := s.loadKeys(ctx, r); err != nil {
 				return fmt.Errorf("load the key filter of shard %d: %w", r.ID, err)
