@@ -26,7 +26,7 @@ type footprint map[string]float64
 
 const (
 	heapPrefix      = "heap of "
-	heapSampleBytes = 4 << 10
+	heapSampleBytes = 8 << 10
 )
 
 // measureDisk follows each visit, because the stores' size rises and falls with their compactions.
@@ -79,14 +79,15 @@ func nodesHeap() map[string]float64 {
 	return heap
 }
 
-// allocator returns the innermost of this module's functions in a stack. The files in memory do not count, nor
-// do the test's samples. Neither do Pebble's cache and memtables, whose fixed size would hide a leak.
+// allocator returns the innermost of this module's functions in a stack. The test's own memory does not count:
+// its files, clients and samples. Neither do Pebble's cache and memtables, whose fixed size would hide a leak.
 func allocator(stack []uintptr) (function string, counts bool) {
+	ignored := []string{"pebble/v2/vfs.(*mem", "quorate/client.", "(*week).measure", "pebble/v2/internal/manual"}
 	for frames, more := runtime.CallersFrames(stack), true; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		name := frame.Function
-		if strings.Contains(name, "pebble/v2/vfs.(*mem") || strings.Contains(name, "pebble/v2/internal/manual") || strings.HasSuffix(name, "(*week).measure") {
+		if slices.ContainsFunc(ignored, func(part string) bool { return strings.Contains(name, part) }) {
 			return "", false
 		}
 		if own, ok := strings.CutPrefix(name, "github.com/quorate/quorate/"); ok && function == "" {
