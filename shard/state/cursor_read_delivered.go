@@ -107,8 +107,10 @@ func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	for i := range c.Moves {
 		m := &c.Moves[i]
+		scope := conversationScope(h.App, m.Conversation)
+		t.WriteBundlesOf(scope.Slot)
 		unkept := kernel.UserResult{User: wire.UserID(m.Conversation), Refusal: kernel.Forbidden}
-		switch conv := t.conversation(conversationScope(h.App, m.Conversation)); {
+		switch conv := t.conversation(scope); {
 		case conv.live(t.Stamp) != kernel.None:
 		case conv.info.Policy.Members && conv.sharesCursors(), conv.countsReach(t):
 			m.apply(t, h)
