@@ -111,7 +111,10 @@ test("the guide's assistant answers everything once, although it is killed", asy
     );
   const allHave = async (...want: string[]) => {
     for (const chat of chats) {
-      await until(async () => (await answers(chat)).at(-1) === want.at(-1));
+      await until(async () => {
+        const got = await answers(chat);
+        return got.length >= want.length && got.at(-1) === want.at(-1);
+      });
       expect(await answers(chat)).toEqual(want);
     }
   };
