@@ -86,9 +86,18 @@ func (c *chat) covers(stored *state.ListChange) bool {
 const erasedPeerTitle = "Deleted user"
 
 // show translates a chat with a full preview.
-func (c *chat) show(labels *state.Labels) *pb.Chat {
-	g, row := &c.preview, c.current()
-	out := &pb.Chat{
+func (c *chat) show(labels *state.Labels) *pb.Chat { return c.showInto(new(shownChat), labels) }
+
+// shownChat is the memory of a translated chat.
+type shownChat struct {
+	chat pb.Chat
+	last pb.Message
+}
+
+// showInto is show with memory to overwrite.
+func (c *chat) showInto(s *shownChat, labels *state.Labels) *pb.Chat {
+	g, row, out := &c.preview, c.current(), &s.chat
+	*out = pb.Chat{
 		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
 		Title: cmp.Or(peerTitle(g.Peer, c.face.Face, c.remark), g.Name, c.fallbackTitle()), Account: string(c.account()),
 		Avatar: c.face.Avatar, Unread: row.Unread, ReadSeq: uint64(g.Read), LastOffset: uint64(g.Offset),
@@ -109,7 +118,7 @@ func (c *chat) show(labels *state.Labels) *pb.Chat {
 	}
 	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g)
 	if g.Last != nil {
-		out.Last = protocol.Message(g.Last)
+		out.Last = protocol.MessageInto(&s.last, g.Last)
 	}
 	for _, m := range g.Mentions {
 		out.Mentions = append(out.Mentions, &pb.Mention{Seq: uint64(m.Seq), Named: m.Named, All: m.All})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"github.com/quorate/quorate/mutant"
@@ -214,6 +215,9 @@ func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
 	}
 }
 
+//nolint:gochecknoglobals // a pool
+var shownChats = sync.Pool{New: func() any { return new(shownChat) }}
+
 // send sends chats that have full previews, or a reset if they do not fit into a frame.
 func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 	out := &pb.ChatsChanged{}
@@ -224,6 +228,12 @@ func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 		}
 		return gone
 	})
+	if len(chats) == 1 { // as after most messages
+		s := shownChats.Get().(*shownChat) //nolint:forcetypeassert // nothing else is stored
+		defer shownChats.Put(s)
+		out.Chats = []*pb.Chat{chats[0].showInto(s, &w.labels)}
+		return w.sendEvent(out, chats)
+	}
 	var cut bool
 	if out.Chats, cut = showAll(chats, &w.labels); cut {
 		return w.query(ctx, w.reset)

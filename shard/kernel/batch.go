@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math/bits"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
@@ -314,7 +315,8 @@ func (b *batch) commit(key []byte, r Record) error {
 // deleted first: rows that were written into one after that lie over it, and
 // those from before are deleted one by one, too.
 func (b *batch) write(recordKey []byte, at *Record) error {
-	w := dbOf(b.store).NewBatch() // of Pebble's pool, with the room that it had
+	// The batch is of Pebble's pool, with the room that it had. If that is too little, it grows in one step.
+	w := dbOf(b.store).NewBatchWithSize(min(1<<bits.Len(uint(b.own.bytes+len(b.record))), maxPooledBatchBytes))
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
 		err = w.Set(recordKey, b.record, nil)
@@ -342,6 +344,8 @@ func (b *batch) write(recordKey []byte, at *Record) error {
 }
 
 const (
+	// maxPooledBatchBytes is the largest batch whose memory Pebble keeps.
+	maxPooledBatchBytes = 1 << 20
 	// After each range deletion, the next read sorts all those in the memtable again. They are too small to fill it.
 	maxRangeDeletions = 2048
 	// maxFlushDepth keeps such flushes from stalling a store whose compactions are behind.

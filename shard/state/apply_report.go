@@ -1,6 +1,7 @@
 package state
 
 import (
+	"slices"
 	"sync"
 
 	"github.com/quorate/quorate/shard/document"
@@ -43,6 +44,9 @@ type listEntry struct {
 func (t *txn) newListEntry(id wire.ConversationID, change ListChange) *Entry {
 	if t.told == nil {
 		return nil
+	}
+	if len(t.told.noted) == 0 {
+		t.told.noted = slices.Grow(t.told.noted, len(t.told.deliver.Rows))
 	}
 	t.told.noted = append(t.told.noted, listEntry{change: change}) // earlier ones stay where they are if this moves
 	e := &t.told.noted[len(t.told.noted)-1]

@@ -324,12 +324,20 @@ func readProperties(in *bin.Reader) []Property {
 
 // loadConversation reads a conversation, gone or not; nil when there was none.
 func loadConversation(r kernel.Reader, s kernel.Scope) *conversation {
+	return loadConversationInto(nil, r, s)
+}
+
+// loadConversationInto is loadConversation with memory to overwrite, which may be nil.
+func loadConversationInto(c *conversation, r kernel.Reader, s kernel.Scope) *conversation {
 	var k keyBuffer
 	b := getRow(r, s.Key(k[:0], tableHead))
 	if b == nil {
 		return nil
 	}
-	c := &conversation{scope: s}
+	if c == nil {
+		c = new(conversation)
+	}
+	*c = conversation{scope: s}
 	var err error
 	if c.head, err = decodeHead(b); err != nil {
 		r.Fail(err)

@@ -54,9 +54,8 @@ func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) er
 	if err != nil {
 		return err
 	}
-	b.cache = messageCache{Reader: v}
 	for i := range dirty {
-		b.add(loadConversation(v, conversationScope(dirty[i].App, dirty[i].Conversation)), &dirty[i])
+		b.add(b.load(v, &dirty[i]), &dirty[i])
 		b.flush(emit)
 	}
 	return v.Close()
@@ -67,7 +66,9 @@ const maxPeeked = 64
 
 // updateBatch holds updates until they are emitted, which must not happen while apply waits.
 type updateBatch struct {
-	cache   messageCache
+	conversation conversation // that was loaded last
+	cache        messageCache // of its messages
+
 	chats   []updatedChat
 	updates []ChatUpdate
 }
@@ -82,10 +83,9 @@ var updateBatches pool[updateBatch]
 
 // addFew adds chats until one would take too long, and returns those that are left.
 func (b *updateBatch) addFew(r kernel.Reader, dirty []DirtyChat) []DirtyChat {
-	b.cache = messageCache{Reader: r}
 	for i := range dirty {
 		d := &dirty[i]
-		c := loadConversation(r, conversationScope(d.App, d.Conversation))
+		c := b.load(r, d)
 		if c != nil && (c.head.nested != 0 || len(b.updates)+cmp.Or(len(d.Users), int(c.head.members)) > maxPeeked) {
 			return dirty[i:]
 		}
@@ -94,7 +94,13 @@ func (b *updateBatch) addFew(r kernel.Reader, dirty []DirtyChat) []DirtyChat {
 	return nil
 }
 
-// add takes a dirty chat's conversation, which may be nil.
+// load returns a dirty chat's conversation, or nil. It is valid until the next call.
+func (b *updateBatch) load(r kernel.Reader, d *DirtyChat) *conversation {
+	b.cache = messageCache{Reader: r}
+	return loadConversationInto(&b.conversation, r, conversationScope(d.App, d.Conversation))
+}
+
+// add takes what load has returned.
 func (b *updateBatch) add(c *conversation, d *DirtyChat) {
 	r, from := &b.cache, len(b.updates)
 	if c.live(r.Now()) == kernel.None && c.head.isPushed() {
@@ -115,7 +121,7 @@ func (b *updateBatch) flush(emit func(DirtyMark, []ChatUpdate)) {
 }
 
 func (b *updateBatch) release() {
-	b.cache = messageCache{}
+	b.conversation, b.cache = conversation{}, messageCache{}
 	updateBatches.free.Put(b)
 }
 

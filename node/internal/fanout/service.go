@@ -117,7 +117,8 @@ func (s *Service) send(records []record) { s.route(records, false) }
 func (s *Service) route(records []record, received bool) {
 	local := newDeliveries()
 	defer local.release()
-	var idle []*queue
+	const usualNodes = 8
+	idle := make([]*queue, 0, usualNodes)
 	for _, r := range records {
 		switch shard, node, ok := s.cluster.Leader(r.slot()); {
 		case ok && node == s.self:

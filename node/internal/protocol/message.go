@@ -15,32 +15,35 @@ func StoredType(contentType string) string {
 }
 
 // Message converts a message for a client.
-func Message(m *state.Message) *pb.Message {
+func Message(m *state.Message) *pb.Message { return MessageInto(new(pb.Message), m) }
+
+// MessageInto is Message with memory to overwrite.
+func MessageInto(out *pb.Message, m *state.Message) *pb.Message {
 	if m.ContentType == state.BroadcastContent {
 		if _, ok := m.ID.Seq(state.BroadcastLog); ok { // elsewhere, it is a user's own content type
-			return broadcast(m)
+			return broadcastInto(out, m)
 		}
 	}
-	return message(m)
+	return message(out, m)
 }
 
 // broadcast converts a message to all users, whose stored body also has its account and its expiry.
-func broadcast(m *state.Message) *pb.Message {
+func broadcast(m *state.Message) *pb.Message { return broadcastInto(new(pb.Message), m) }
+
+func broadcastInto(out *pb.Message, m *state.Message) *pb.Message {
 	b, shown, err := state.UnwrapBroadcast(m)
 	if err != nil { // it was recalled, or the app has sent it unwrapped
-		out := message(m)
-		if m.Recalled {
+		if message(out, m); m.Recalled {
 			out.ContentType = ""
 		}
 		return out
 	}
-	out := message(shown)
-	out.Account = string(b.Service)
+	message(out, shown).Account = string(b.Service)
 	return out
 }
 
-func message(m *state.Message) *pb.Message {
-	out := &pb.Message{
+func message(out *pb.Message, m *state.Message) *pb.Message {
+	*out = pb.Message{
 		Id: string(m.ID), Seq: uint64(m.Seq), Offset: uint64(m.Offset), From: string(m.From), TimestampMillis: m.ShownTime(),
 		Body: m.Body, ContentType: state.ShownType(m.ContentType), Mentions: stringsOf(m.Mentions), MentionAll: m.MentionAll, Targets: stringsOf(m.Targets),
 		EditedMillis: m.Edited, Recalled: m.Recalled, Elements: elementsOf(m),
