@@ -11,6 +11,7 @@ import (
 
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/events"
+	"github.com/quorate/quorate/shard/state"
 )
 
 // Settings are an app's switches and bounds. Make them
@@ -20,6 +21,8 @@ type Settings struct {
 	KeyPublic bool // this setting alone; [auth.KeyIsPublic] also counts those that imply it
 
 	RetentionGrace time.Duration // for which a shorter retention or idle limit can be undone
+
+	Defaults [state.TemplatePair]string // changes to each preset, in JSON
 
 	Sign  SignSettings
 	Allow AllowSettings
@@ -213,7 +216,7 @@ func similar(name string, known map[string]setting) string {
 
 // all lists the settings, sorted by name, each with its place in s.
 func (s *Settings) all() []setting {
-	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
+	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), s.groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
 	slices.SortFunc(list, func(a, b setting) int { return strings.Compare(a.Name, b.Name) })
 	return list
 }

@@ -28,11 +28,11 @@ func GroupDefaults(texts map[string]string, preset state.Template) *state.Policy
 
 const noDefaults = "{}"
 
-// groupDefaults lists these settings. They are only checked here, and read when a group is created.
-func groupDefaults() (all []setting) {
+// groupDefaults lists these settings. [GroupDefaults] converts the one that a new group needs.
+func (s *Settings) groupDefaults() (all []setting) {
 	for preset := state.TemplateWork; preset < state.TemplatePair; preset++ {
 		help := "Changes to " + pb.Preset(preset).String() + " for new groups. A creator's own policy overrides them, unless they set \"configure\" to WHO_APP."
-		all = append(all, checked(Setting{defaultsSetting(preset), noDefaults, `a policy in JSON, such as {"past":true}`, help}, new(string), func(text string) error {
+		all = append(all, checked(Setting{defaultsSetting(preset), noDefaults, `a policy in JSON, such as {"past":true}`, help}, &s.Defaults[preset], func(text string) error {
 			_, err := protocol.ParseDefaults(preset, text)
 			return err
 		}))

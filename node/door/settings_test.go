@@ -41,7 +41,7 @@ func TestSettingsList(t *testing.T) {
 	}
 	seen := map[Settings]string{}
 	for _, s := range list {
-		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", "livekit.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, settingMaxDevices, settingExpire, "pair.", "key.", "rate.", "quota.", "conversation.ids", "profile.writers", settingClasses, settingAdders, SettingSearchIndex}
+		known := []string{settingPrefix, usersPrefix, filesPrefix, eventsPrefix, "push.", "livekit.", settingJoin, SettingRetention, settingUpstream, hooksPrefix, SettingWords, settingPresence, settingRecall, settingMaxDevices, settingExpire, "pair.", "key.", "rate.", "quota.", "conversation.ids", "profile.writers", settingClasses, settingAdders, settingListers, "conversation.defaults.", SettingSearchIndex}
 		if s.Help == "" || s.Values == "" || !slices.ContainsFunc(known, func(p string) bool { return strings.HasPrefix(s.Name, p) }) {
 			t.Errorf("%+v lacks something", s)
 		}
@@ -70,6 +70,8 @@ func another(s Setting) string {
 		return joinInvited
 	case s.Name == settingPrefix+"services.webhook":
 		return "https://example.com/services"
+	case s.Default == noDefaults && strings.HasPrefix(s.Name, "conversation."):
+		return `{"recall_seconds":60}`
 	case s.Name == pushNotice:
 		return `{"alert":"Tea"}`
 	case s.Name == "users.third-party":

@@ -1316,7 +1316,7 @@ String _dumpCreateInviteLink(CreateInviteLink m) => dumpFields([
 ]);
 
 String _dumpInviteLink(InviteLink m) => dumpFields([
-  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+  if (m.inviteCode.isNotEmpty) 'invite_code=${dumpString(m.inviteCode)}',
   if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
   if (m.by.isNotEmpty) 'by=${dumpString(m.by)}',
   if (m.createdMillis != 0) 'created_millis=${m.createdMillis}',
@@ -1341,15 +1341,15 @@ String _dumpInviteLinkPage(InviteLinkPage m) => dumpFields([
 
 String _dumpRevokeInviteLink(RevokeInviteLink m) => dumpFields([
   if (m.conversation.isNotEmpty) 'conversation=${dumpString(m.conversation)}',
-  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+  if (m.inviteCode.isNotEmpty) 'invite_code=${dumpString(m.inviteCode)}',
 ]);
 
 String _dumpPreviewInviteLink(PreviewInviteLink m) => dumpFields([
-  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+  if (m.inviteCode.isNotEmpty) 'invite_code=${dumpString(m.inviteCode)}',
 ]);
 
 String _dumpJoinByLink(JoinByLink m) => dumpFields([
-  if (m.code.isNotEmpty) 'code=${dumpString(m.code)}',
+  if (m.inviteCode.isNotEmpty) 'invite_code=${dumpString(m.inviteCode)}',
 ]);
 
 String _dumpJoinedByLink(JoinedByLink m) => dumpFields([

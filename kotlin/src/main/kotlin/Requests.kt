@@ -869,7 +869,8 @@ public object Requests {
      * GetReach counts the users who have received and read a message of an official account: to
      * everyone, to its subscribers or to chosen users. A user counts when their delivery or read
      * cursor passes the message, unless that move passes 100 newer ones too. They stay counted
-     * after they unsubscribe.
+     * after they unsubscribe. For a message to everyone, a LeanCloud SDK counts only when it marks
+     * the message as read or has it replayed.
      */
     public val getReach: RequestType<quorate.v1.GetReach.Builder, quorate.v1.Reach>
         get() = RequestType(OpCase.GET_REACH, Order.FREE, quorate.v1.GetReach.newBuilder()) {

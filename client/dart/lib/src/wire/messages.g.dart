@@ -11712,7 +11712,7 @@ final class CreateInviteLink extends ConversationOperation<InviteLink> {
 /// used up, and when its creator is erased.
 final class InviteLink extends WireMessage {
   const InviteLink({
-    this.code = '',
+    this.inviteCode = '',
     this.conversation = '',
     this.by = '',
     this.createdMillis = 0,
@@ -11729,7 +11729,7 @@ final class InviteLink extends WireMessage {
   factory InviteLink.fromBytes(List<int> bytes) => InviteLink._read(Reader(bytes));
 
   factory InviteLink._read(Reader $r) {
-    var code = '';
+    var inviteCode = '';
     var conversation = '';
     var by = '';
     var createdMillis = 0;
@@ -11741,7 +11741,7 @@ final class InviteLink extends WireMessage {
     var member = false;
     while ($r.hasMore) {
       switch ($r.tag()) {
-        case 10: code = $r.string();
+        case 10: inviteCode = $r.string();
         case 18: conversation = $r.string();
         case 26: by = $r.string();
         case 32: createdMillis = $r.int64();
@@ -11755,7 +11755,7 @@ final class InviteLink extends WireMessage {
       }
     }
     return InviteLink(
-      code: code,
+      inviteCode: inviteCode,
       conversation: conversation,
       by: by,
       createdMillis: createdMillis,
@@ -11770,7 +11770,7 @@ final class InviteLink extends WireMessage {
   }
 
   /// The secret, at most 112 characters that are safe in a URL.
-  final String code;
+  final String inviteCode;
 
   /// The conversation's id.
   final String conversation;
@@ -11801,7 +11801,7 @@ final class InviteLink extends WireMessage {
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   InviteLink copyWith({
-    String? code,
+    String? inviteCode,
     String? conversation,
     String? by,
     int? createdMillis,
@@ -11812,7 +11812,7 @@ final class InviteLink extends WireMessage {
     ConversationInfo? Function()? group,
     bool? member,
   }) => InviteLink(
-    code: code ?? this.code,
+    inviteCode: inviteCode ?? this.inviteCode,
     conversation: conversation ?? this.conversation,
     by: by ?? this.by,
     createdMillis: createdMillis ?? this.createdMillis,
@@ -11827,7 +11827,7 @@ final class InviteLink extends WireMessage {
 
   @override
   void _write(Writer $w) {
-    if (code.isNotEmpty) $w.tag(10).string(code);
+    if (inviteCode.isNotEmpty) $w.tag(10).string(inviteCode);
     if (conversation.isNotEmpty) $w.tag(18).string(conversation);
     if (by.isNotEmpty) $w.tag(26).string(by);
     if (createdMillis != 0) $w.tag(32).int64(createdMillis);
@@ -11841,7 +11841,7 @@ final class InviteLink extends WireMessage {
 
   @override
   _Description get _description => ('InviteLink', {
-    if (code.isNotEmpty) 'code': code,
+    if (inviteCode.isNotEmpty) 'inviteCode': inviteCode,
     if (conversation.isNotEmpty) 'conversation': conversation,
     if (by.isNotEmpty) 'by': by,
     if (createdMillis != 0) 'createdMillis': createdMillis,
@@ -11996,7 +11996,7 @@ final class InviteLinkPage extends WireMessage {
 final class RevokeInviteLink extends ConversationOperation<Done> {
   const RevokeInviteLink({
     this.conversation = '',
-    this.code = '',
+    this.inviteCode = '',
     super.unknownFields,
   });
 
@@ -12005,17 +12005,17 @@ final class RevokeInviteLink extends ConversationOperation<Done> {
 
   factory RevokeInviteLink._read(Reader $r) {
     var conversation = '';
-    var code = '';
+    var inviteCode = '';
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 10: conversation = $r.string();
-        case 18: code = $r.string();
+        case 18: inviteCode = $r.string();
         default: $r.keepUnknown();
       }
     }
     return RevokeInviteLink(
       conversation: conversation,
-      code: code,
+      inviteCode: inviteCode,
       unknownFields: $r.unknownFields,
     );
   }
@@ -12024,28 +12024,28 @@ final class RevokeInviteLink extends ConversationOperation<Done> {
   final String conversation;
 
   /// The link's code.
-  final String code;
+  final String inviteCode;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   RevokeInviteLink copyWith({
     String? conversation,
-    String? code,
+    String? inviteCode,
   }) => RevokeInviteLink(
     conversation: conversation ?? this.conversation,
-    code: code ?? this.code,
+    inviteCode: inviteCode ?? this.inviteCode,
     unknownFields: unknownFields,
   );
 
   @override
   void _write(Writer $w) {
     if (conversation.isNotEmpty) $w.tag(10).string(conversation);
-    if (code.isNotEmpty) $w.tag(18).string(code);
+    if (inviteCode.isNotEmpty) $w.tag(18).string(inviteCode);
   }
 
   @override
   _Description get _description => ('RevokeInviteLink', {
     if (conversation.isNotEmpty) 'conversation': conversation,
-    if (code.isNotEmpty) 'code': code,
+    if (inviteCode.isNotEmpty) 'inviteCode': inviteCode,
   });
 
   @override
@@ -12066,7 +12066,7 @@ final class RevokeInviteLink extends ConversationOperation<Done> {
 /// and with "forbidden" for a banned user.
 final class PreviewInviteLink extends Operation<InviteLink> {
   const PreviewInviteLink({
-    this.code = '',
+    this.inviteCode = '',
     super.unknownFields,
   });
 
@@ -12074,38 +12074,38 @@ final class PreviewInviteLink extends Operation<InviteLink> {
   factory PreviewInviteLink.fromBytes(List<int> bytes) => PreviewInviteLink._read(Reader(bytes));
 
   factory PreviewInviteLink._read(Reader $r) {
-    var code = '';
+    var inviteCode = '';
     while ($r.hasMore) {
       switch ($r.tag()) {
-        case 10: code = $r.string();
+        case 10: inviteCode = $r.string();
         default: $r.keepUnknown();
       }
     }
     return PreviewInviteLink(
-      code: code,
+      inviteCode: inviteCode,
       unknownFields: $r.unknownFields,
     );
   }
 
   /// The link's code.
-  final String code;
+  final String inviteCode;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   PreviewInviteLink copyWith({
-    String? code,
+    String? inviteCode,
   }) => PreviewInviteLink(
-    code: code ?? this.code,
+    inviteCode: inviteCode ?? this.inviteCode,
     unknownFields: unknownFields,
   );
 
   @override
   void _write(Writer $w) {
-    if (code.isNotEmpty) $w.tag(10).string(code);
+    if (inviteCode.isNotEmpty) $w.tag(10).string(inviteCode);
   }
 
   @override
   _Description get _description => ('PreviewInviteLink', {
-    if (code.isNotEmpty) 'code': code,
+    if (inviteCode.isNotEmpty) 'inviteCode': inviteCode,
   });
 
   @override
@@ -12120,7 +12120,7 @@ final class PreviewInviteLink extends Operation<InviteLink> {
 /// keep them out.
 final class JoinByLink extends Operation<JoinedByLink> {
   const JoinByLink({
-    this.code = '',
+    this.inviteCode = '',
     super.unknownFields,
   });
 
@@ -12128,38 +12128,38 @@ final class JoinByLink extends Operation<JoinedByLink> {
   factory JoinByLink.fromBytes(List<int> bytes) => JoinByLink._read(Reader(bytes));
 
   factory JoinByLink._read(Reader $r) {
-    var code = '';
+    var inviteCode = '';
     while ($r.hasMore) {
       switch ($r.tag()) {
-        case 10: code = $r.string();
+        case 10: inviteCode = $r.string();
         default: $r.keepUnknown();
       }
     }
     return JoinByLink(
-      code: code,
+      inviteCode: inviteCode,
       unknownFields: $r.unknownFields,
     );
   }
 
   /// The link's code.
-  final String code;
+  final String inviteCode;
 
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   JoinByLink copyWith({
-    String? code,
+    String? inviteCode,
   }) => JoinByLink(
-    code: code ?? this.code,
+    inviteCode: inviteCode ?? this.inviteCode,
     unknownFields: unknownFields,
   );
 
   @override
   void _write(Writer $w) {
-    if (code.isNotEmpty) $w.tag(10).string(code);
+    if (inviteCode.isNotEmpty) $w.tag(10).string(inviteCode);
   }
 
   @override
   _Description get _description => ('JoinByLink', {
-    if (code.isNotEmpty) 'code': code,
+    if (inviteCode.isNotEmpty) 'inviteCode': inviteCode,
   });
 
   @override
@@ -22982,7 +22982,8 @@ final class Announced extends WireMessage {
 /// GetReach counts the users who have received and read a message of an official account: to
 /// everyone, to its subscribers or to chosen users. A user counts when their delivery or read
 /// cursor passes the message, unless that move passes 100 newer ones too. They stay counted after
-/// they unsubscribe.
+/// they unsubscribe. For a message to everyone, a LeanCloud SDK counts only when it marks the
+/// message as read or has it replayed.
 final class GetReach extends Operation<Reach> {
   const GetReach({
     this.account = '',

@@ -5255,7 +5255,7 @@ public struct CreateInviteLink: WireMessage {
 /// used up, and when its creator is erased.
 public struct InviteLink: WireMessage {
   /// The secret, at most 112 characters that are safe in a URL.
-  public var code: String
+  public var inviteCode: String
   /// The conversation's id.
   public var conversation: String
   /// Who created it; empty: the app. Not in the response to a creation.
@@ -5275,9 +5275,9 @@ public struct InviteLink: WireMessage {
   /// In a preview: the caller is a member already.
   public var member: Bool
 
-  public init() { self.init(code: "") }
-  public init(code: String = "", conversation: String = "", by: String = "", createdMillis: Int64 = 0, expiresMillis: Int64 = 0, maxUses: UInt32 = 0, uses: UInt32 = 0, suspended: Bool = false, group: ConversationInfo? = nil, member: Bool = false) {
-    self.code = code
+  public init() { self.init(inviteCode: "") }
+  public init(inviteCode: String = "", conversation: String = "", by: String = "", createdMillis: Int64 = 0, expiresMillis: Int64 = 0, maxUses: UInt32 = 0, uses: UInt32 = 0, suspended: Bool = false, group: ConversationInfo? = nil, member: Bool = false) {
+    self.inviteCode = inviteCode
     self.conversation = conversation
     self.by = by
     self.createdMillis = createdMillis
@@ -5291,7 +5291,7 @@ public struct InviteLink: WireMessage {
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
-    case 1: try reader.read(&self.code)
+    case 1: try reader.read(&self.inviteCode)
     case 2: try reader.read(&self.conversation)
     case 3: try reader.read(&self.by)
     case 4: try reader.read(&self.createdMillis)
@@ -5306,7 +5306,7 @@ public struct InviteLink: WireMessage {
   }
 
   public func encodeFields(to writer: inout WireWriter) {
-    writer.write(1, self.code)
+    writer.write(1, self.inviteCode)
     writer.write(2, self.conversation)
     writer.write(3, self.by)
     writer.write(4, self.createdMillis)
@@ -5384,25 +5384,25 @@ public struct RevokeInviteLink: WireMessage {
   /// The conversation's id.
   public var conversation: String
   /// The link's code.
-  public var code: String
+  public var inviteCode: String
 
   public init() { self.init(conversation: "") }
-  public init(conversation: String = "", code: String = "") {
+  public init(conversation: String = "", inviteCode: String = "") {
     self.conversation = conversation
-    self.code = code
+    self.inviteCode = inviteCode
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
     case 1: try reader.read(&self.conversation)
-    case 2: try reader.read(&self.code)
+    case 2: try reader.read(&self.inviteCode)
     default: try reader.skip()
     }
   }
 
   public func encodeFields(to writer: inout WireWriter) {
     writer.write(1, self.conversation)
-    writer.write(2, self.code)
+    writer.write(2, self.inviteCode)
   }
 }
 
@@ -5411,22 +5411,22 @@ public struct RevokeInviteLink: WireMessage {
 /// and with "forbidden" for a banned user.
 public struct PreviewInviteLink: WireMessage {
   /// The link's code.
-  public var code: String
+  public var inviteCode: String
 
-  public init() { self.init(code: "") }
-  public init(code: String = "") {
-    self.code = code
+  public init() { self.init(inviteCode: "") }
+  public init(inviteCode: String = "") {
+    self.inviteCode = inviteCode
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
-    case 1: try reader.read(&self.code)
+    case 1: try reader.read(&self.inviteCode)
     default: try reader.skip()
     }
   }
 
   public func encodeFields(to writer: inout WireWriter) {
-    writer.write(1, self.code)
+    writer.write(1, self.inviteCode)
   }
 }
 
@@ -5435,22 +5435,22 @@ public struct PreviewInviteLink: WireMessage {
 /// keep them out.
 public struct JoinByLink: WireMessage {
   /// The link's code.
-  public var code: String
+  public var inviteCode: String
 
-  public init() { self.init(code: "") }
-  public init(code: String = "") {
-    self.code = code
+  public init() { self.init(inviteCode: "") }
+  public init(inviteCode: String = "") {
+    self.inviteCode = inviteCode
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
-    case 1: try reader.read(&self.code)
+    case 1: try reader.read(&self.inviteCode)
     default: try reader.skip()
     }
   }
 
   public func encodeFields(to writer: inout WireWriter) {
-    writer.write(1, self.code)
+    writer.write(1, self.inviteCode)
   }
 }
 
@@ -10350,7 +10350,8 @@ public struct Announced: WireMessage {
 /// GetReach counts the users who have received and read a message of an official account: to
 /// everyone, to its subscribers or to chosen users. A user counts when their delivery or read
 /// cursor passes the message, unless that move passes 100 newer ones too. They stay counted after
-/// they unsubscribe.
+/// they unsubscribe. For a message to everyone, a LeanCloud SDK counts only when it marks the
+/// message as read or has it replayed.
 public struct GetReach: WireMessage {
   /// The account's id.
   public var account: String
