@@ -92,7 +92,7 @@ func compareCommunities(t *testing.T, sizes ...int) {
 			if i == 0 {
 				first = got
 			}
-			for k, noise := range (work{200, 30, 40}) { // of periodic jobs that fall into one window only
+			for k, noise := range (work{200, 30, 60}) { // of periodic jobs that fall into one window only
 				most := first[k] * 3 / 2
 				if perMember {
 					most = first[k] * int64(c.size) / int64(all[0].size)

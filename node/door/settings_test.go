@@ -66,6 +66,8 @@ func another(s Setting) string {
 		return accountExamples[s.Name]
 	case s.Values == "on, off":
 		return "on"
+	case s.Name == settingListers:
+		return onlyApp
 	case s.Name == settingJoin:
 		return joinInvited
 	case s.Name == settingPrefix+"services.webhook":
