@@ -143,19 +143,27 @@ func (s *stage) removeContents(disk vfs.FS) {
 	}
 }
 
-// notExported lists the markers of TestErasureLeavesNoMarker that an erasure removes and an export lacks, and why.
-var notExported = map[string]string{}
+// notExported lists the markers of TestErasureLeavesNoMarker that an erasure removes from a row and an export lacks, and why.
+var notExported = map[string]string{
+	"lean: address of a code": "the account has the address; the code is a secret, and anybody may have asked for it",
+	"lean: installation":      "whoever knows the id can push to the device",
+	"set_device.token":        "whoever knows the token can push to the device",
+}
 
-// checkExport wants every marker that the erasure will remove in the user's export, and none of their secrets.
+// checkExport wants every marker that the erasure will remove from a row in the user's export, and none of their secrets.
 func (r *markerRun) checkExport() {
 	all, missing := r.export(AppInfo{}, r.user, nil)
-	text, found := all.text(), map[string]bool{}
-	for _, match := range markerPattern.FindAllStringSubmatch(text, -1) {
-		found[r.sources[sure(strconv.Atoi(match[1]))]] = true
+	text, stored, exported := all.text(), map[string]string{}, map[string]string{}
+	note := func(found map[string]string, place string, data []byte) {
+		for _, match := range markerPattern.FindAllSubmatch(data, -1) {
+			found[r.sources[sure(strconv.Atoi(string(match[1])))]] = place
+		}
 	}
-	for _, source := range slices.Compact(slices.Sorted(slices.Values(r.sources))) {
-		if mayRemain[source] == "" && found[source] != (notExported[source] == "") {
-			r.t.Errorf("the export has %s: %t, against notExported", source, found[source])
+	note(exported, "the export", []byte(text))
+	r.eachRow(r.nodes[0], func(place string, data []byte) { note(stored, place, data) })
+	for source, place := range stored {
+		if mayRemain[source] == "" && (exported[source] == "") != (notExported[source] != "") {
+			r.t.Errorf("%s is in %s, and the export has it: %t, against notExported", source, place, exported[source] != "")
 		}
 	}
 	account := sure(r.nodes[0].objects().Get(r.ctx, data.Place{App: testApp, Class: people.Class, ID: r.user}, data.Asker{Node: true}))

@@ -35,6 +35,8 @@ type exportRule struct {
 	record func(*exportedRow) record.Record
 	// indirect has record see every row, because a row of this kind can be the user's without naming them.
 	indirect bool
+	// ofOthers has record also see the rows of other users. Usually what they keep about the user is theirs.
+	ofOthers bool
 	// redundant says why a row has nothing that another one does not export.
 	redundant string
 }
@@ -86,7 +88,7 @@ func (e *Erasure) exportPrefixes(section string) (prefixes [][]byte) {
 			continue
 		}
 		prefix := kernel.AppendShort([]byte{byte(table)}, e.App)
-		if kind.owner == ownerUser { // what other users keep about this one is theirs
+		if kind.owner == ownerUser && !kind.export.ofOthers {
 			prefix = kernel.AppendShort(prefix, e.User)
 		}
 		prefixes = append(prefixes, prefix)
@@ -120,7 +122,7 @@ func (e *Erasure) Export(r kernel.Reader, key, value []byte) record.Record {
 		return nil
 	}
 	o, ok := OwnerOf(key)
-	if !ok || o.App != e.App || o.User != "" && o.User != e.User {
+	if !ok || o.App != e.App || o.User != "" && o.User != e.User && !rule.ofOthers {
 		return nil
 	}
 	return rule.record(&exportedRow{RowOwner: &o, user: e.User, key: key, value: value, rows: r})

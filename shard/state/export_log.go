@@ -91,9 +91,15 @@ func changeFields(e *Entry) record.Record {
 }
 
 // exportUserEntry has an entry of the user's own log, without the requests of others to join their groups.
+// Of another user's log it has only the text of a friend request, which outlives the request there.
 func exportUserEntry(x *exportedRow) record.Record {
 	e := x.entry()
-	if e == nil {
+	switch {
+	case e == nil:
+		return nil
+	case x.User != x.user && e.Kind == EntryContact && e.Reason != "" && slices.Contains(e.Users, x.user):
+		return record.Of("friend_request_sent", "user", x.User, "text", e.Reason)
+	case x.User != x.user:
 		return nil
 	}
 	r := record.Of("notice", eventFields(e)...).With("conversation", e.Conversation)

@@ -370,7 +370,7 @@ var rowTable = [256]rowKind{
 	tableUserEntry: {
 		name: "UserEntry", owner: ownerUser, restore: restoreFirst,
 		user:         userRule{owns: rootIsUser, names: usersInEntry},
-		export:       exported(sectionActivity, exportUserEntry),
+		export:       exportRule{section: sectionActivity, record: exportUserEntry, ofOthers: true},
 		conversation: kept("the log must have no gaps"),
 		retention:    kept("the log is capped at maxUserEntries instead"),
 		scrub:        (*scrubber).joinRequestText,
