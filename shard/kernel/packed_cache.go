@@ -34,6 +34,8 @@ const (
 	recordHead = 11
 	// idleBit in the length marks a record that nobody has used since the last pass of [PackedCache.Expire].
 	idleBit = 1 << 15
+	// Holes are listed in classes of holeClassBytes. A record takes one of up to holeClasses, from its own on.
+	holeClassBytes, holeClasses = 8, 12
 	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
@@ -50,9 +52,9 @@ type packedStripe struct {
 	index   []byte // a power of two of buckets; it grows within its capacity
 	used    int    // ways
 
-	// holes has a list of unused records for each size. A link is a position plus one, and the first
-	// bytes of a hole link to the next.
-	holes map[int]uint32
+	// holes has a list of unused records for each class of sizes. A link is a position plus one. The first
+	// bytes of a hole link to the next, and the rest of its head still gives its size.
+	holes [(recordHead+maxPackedBytes+math.MaxUint8)/holeClassBytes + 1]uint32
 }
 
 // NewPackedCache returns an empty cache that grows to about so many bytes.
@@ -167,21 +169,25 @@ func (s *packedStripe) release(w way, record []byte) {
 	if !s.reusesHoles() {
 		return
 	}
-	if s.holes == nil {
-		s.holes = map[int]uint32{}
-	}
-	binary.LittleEndian.PutUint32(record, s.holes[len(record)])
-	s.holes[len(record)] = s.position(w) + 1
+	list := &s.holes[len(record)/holeClassBytes]
+	binary.LittleEndian.PutUint32(record, *list)
+	*list = s.position(w) + 1
 }
 
-// takeHole returns the position of an unused record of a size, if there is one.
-func (s *packedStripe) takeHole(size int) (position uint32, ok bool) {
-	if !s.reusesHoles() || s.holes[size] == 0 {
-		return 0, false
+// takeHole returns an unused record of a size or a little more, and its position; nil: there is none.
+func (s *packedStripe) takeHole(size int) (record []byte, position uint32) {
+	own := size / holeClassBytes
+	for class := own; s.reusesHoles() && class < min(own+holeClasses, len(s.holes)); class++ {
+		if s.holes[class] == 0 {
+			continue
+		}
+		position = s.holes[class] - 1
+		if record = firstRecord(s.log[position:]); len(record) >= size {
+			s.holes[class] = binary.LittleEndian.Uint32(record)
+			return record, position
+		}
 	}
-	position = s.holes[size] - 1
-	s.holes[size] = binary.LittleEndian.Uint32(s.log[position:])
-	return position, true
+	return nil, 0
 }
 
 // way is where a tag lies in the index.
@@ -289,9 +295,9 @@ func (s *packedStripe) usedWays(end way) func(yield func(way) bool) {
 // append writes a record into a hole or at the end of the log, and points a way at it.
 func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
 	size, at := recordHead+len(value)+spare, int(s.written%uint64(len(s.log)))
-	if hole, ok := s.takeHole(size); ok {
-		writeRecord(s.log[hole:][:size], key, value)
-		s.set(w, key.tag(), hole)
+	if hole, position := s.takeHole(size); hole != nil {
+		writeRecord(hole, key, value)
+		s.set(w, key.tag(), position)
 		return
 	}
 	if at+size > len(s.log) {
