@@ -111,6 +111,17 @@ func (l *keyLists) snapshot() listedKeys {
 	return l.shared
 }
 
+// isUnlisted reports whether a view's lists show that a row of a cached table is absent. The key filter
+// cannot say that of a row that was deleted, as most dirty marks are.
+func (m *rowMemory) isUnlisted(key []byte) bool {
+	table := KeyTable(key)
+	if hint := m.hints[table]; !hint.Cached || !hint.Listed {
+		return false
+	}
+	list := m.listed[table]
+	return list.tree != nil && !keysOf(list).Has(string(key))
+}
+
 // NextInTable returns the first row from a key on that is in the same table, in any slot of the shard;
 // nil: there is none. Both are valid until the view is used again. Unless the table is
 // [TableHint.Listed], this costs a seek for each slot on the way that has any rows.

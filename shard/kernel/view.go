@@ -222,6 +222,9 @@ func (v *View) Get(key []byte) []byte {
 		if value, known := v.memory.get(nil, key); known {
 			return value
 		}
+		if v.memory.isUnlisted(key) {
+			return nil
+		}
 		if value, ok := v.getNewest(key); ok {
 			return value
 		}
