@@ -109,6 +109,7 @@ func (w *world) endLogin(ctx context.Context, at int, device string) {
 	w.people.mu.Lock()
 	w.people.owed[device] = recording
 	w.people.mu.Unlock()
+	w.rec.Note("", "the app has ended the login of %s", device)
 	if signIn() == nil {
 		w.problem("a new token has signed %s in again, whose login was ended", device)
 	}
