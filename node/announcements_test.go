@@ -92,6 +92,31 @@ func TestAnnounceToAll(t *testing.T) {
 	})
 }
 
+// What cannot be done to the announcements is refused, and a user who is banned from them has no such chat.
+func TestAnnouncementsRefuseSettings(t *testing.T) {
+	play(t, func(s *stage) {
+		ann := s.user("ann").watching()
+		shop := s.user("").account("shop")
+		s.toAll(shop, "one")
+		for op, body := range map[string]string{
+			"set_quiet":     `{"conversation":"~broadcast","quiet":true}`,
+			"set_notify":    `{"conversations":["~broadcast"],"notify":"NOTIFY_QUIET"}`,
+			"archive_chats": `{"conversations":["~broadcast"]}`,
+			"clear_history": `{"conversation":"~broadcast","delete_chat":true}`,
+		} {
+			if _, answer := s.call(AppInfo{}, "ann", op, body); !strings.Contains(answer, "cannot mute, archive") {
+				t.Errorf("%s: %s, want a refusal that says why", op, answer)
+			}
+		}
+		s.says("invalid", s.outcomeFor("", "destroy_conversation", `{"conversation":"~broadcast"}`))
+		s.toAll(shop, "two")
+		s.says("[Announcements:2]", ann.chats())
+
+		s.says("ok", s.outcomeFor("", "ban", `{"conversation":"~broadcast","users":["ben"]}`))
+		s.says("[] []", s.user("ben").chats(), s.user("ben").watching().chats())
+	})
+}
+
 func TestReach(t *testing.T) {
 	play(t, func(s *stage) {
 		app := s.user("")

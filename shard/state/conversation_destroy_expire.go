@@ -52,6 +52,9 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if r := conv.may(t, h.Actor, MayDestroy); r != kernel.None {
 		return kernel.Refuse(r, "only an owner may destroy the conversation")
 	}
+	if t.isBroadcastChat(conv) { // its id could never be used again
+		return kernel.Refuse(kernel.Invalid, "the app could never announce to all users again: recall or delete the messages instead")
+	}
 	stamp := conv.info.next(t.Stamp)
 	offset, r := conv.destroy(t, false)
 	if r != kernel.None {

@@ -39,11 +39,7 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	result := kernel.Result{Conversation: c.Conversation, Timestamp: conv.info.Updated}
 	if !conv.info.Policy.Members {
-		if t.AtLevel(11) && h.Actor != "" && conv.banned(t, h.Actor) {
-			return kernel.Refuse(kernel.Banned, "")
-		}
-		result.Existed = true
-		return result // nobody gets push notifications of it
+		return quietWithoutMembers(t, conv, h.Actor, result)
 	}
 	for _, u := range users {
 		switch m := t.member(conv.scope, u); {
@@ -61,6 +57,19 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 		result.Timestamp = conv.update(t)
 	}
 	return result
+}
+
+// quietWithoutMembers changes nothing. Of such conversations, only the broadcasts are pushed.
+func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result kernel.Result) kernel.Result {
+	switch {
+	case t.AtLevel(11) && actor != "" && conv.banned(t, actor):
+		return kernel.Refuse(kernel.Banned, "")
+	case t.isBroadcastChat(conv):
+		return refuseBroadcastSetting()
+	default:
+		result.Existed = true
+		return result
+	}
 }
 
 // Muting refines the setting of a quiet member. Its zero value pushes nothing, for ever.

@@ -82,6 +82,9 @@ func (c *Acknowledge) apply(t *txn, h *kernel.Header) kernel.Result {
 // ownMember returns the command's conversation and its actor as a member, or refuses.
 func ownMember(t *txn) (*conversation, *member, kernel.Result) {
 	conv := t.conversation(t.Scope)
+	if t.isBroadcastChat(conv) {
+		return nil, nil, refuseBroadcastSetting()
+	}
 	if r := checkMembers(conv, t.Stamp, []wire.UserID{t.Header.Actor}); r.Refusal != kernel.None {
 		return nil, nil, r
 	}

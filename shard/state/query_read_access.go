@@ -133,6 +133,9 @@ func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation
 		return nil, Member{}, &kernel.RefusedError{Refusal: refusal}
 	}
 	if c.isBroadcasts() {
+		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // as in access, or a chat list could read what it cannot follow
+			return nil, Member{}, &kernel.RefusedError{Refusal: r}
+		}
 		return c, broadcastReader(reader), nil
 	}
 	m, ok := loadMember(v, s, reader)

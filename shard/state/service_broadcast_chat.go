@@ -23,6 +23,16 @@ func broadcastReader(user wire.UserID) Member {
 	return Member{User: user, Role: RoleMember, More: &MemberMore{Dismissed: true}}
 }
 
+// isBroadcastChat reports whether the command is about the broadcasts, at a format level that shows them as a chat.
+func (t *txn) isBroadcastChat(c *conversation) bool {
+	return c.live(t.Stamp) == kernel.None && c.isBroadcasts() && t.AtLevel(announcementsLevel)
+}
+
+// refuseBroadcastSetting refuses what would need a member's row.
+func refuseBroadcastSetting() kernel.Result {
+	return kernel.Refuse(kernel.Invalid, "a user cannot mute, archive, hide or clear the announcements to all users")
+}
+
 // unreadBroadcasts counts the broadcasts after one that have not expired.
 func unreadBroadcasts(r kernel.Reader, c *conversation, m *Member, read wire.Seq) (n uint64) {
 	last := c.head.seq
