@@ -10,8 +10,10 @@ import type { ReactNode } from "react";
 import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { Menu, MenuItem } from "./dialog.js";
+import { isAnnouncements } from "./hooks/announcements.js";
 import { useChatFields } from "./hooks/chats.js";
 import { useConnection, useName, usePerson, useTyping } from "./hooks/index.js";
+import { requireAll } from "./hooks/people/action.js";
 import { useRights } from "./hooks/people/rights.js";
 import { useSession } from "./hooks/provider.js";
 import { IconButton } from "./icon.js";
@@ -90,7 +92,7 @@ export function ConversationHeader({
         )}
         {onMembers &&
           (chat
-            ? !chat.peer
+            ? !chat.peer && !isAnnouncements(conversation)
             : chat === null && rights.role !== Role.UNSPECIFIED) && (
             <span className="qr-with-badge">
               <IconButton
@@ -128,18 +130,21 @@ export function ConversationHeader({
                 }
               />
             )}
-            <MenuItem
-              icon={isMuted(chat) ? "bell" : "muted"}
-              label={isMuted(chat) ? strings.unmute : strings.mute}
-              onClick={() =>
-                void client
-                  .call("setNotify", {
-                    conversations,
-                    notify: isMuted(chat) ? Notify.ALL : Notify.QUIET,
-                  })
-                  .catch(report)
-              }
-            />
+            {!isAnnouncements(conversation) && (
+              <MenuItem
+                icon={isMuted(chat) ? "bell" : "muted"}
+                label={isMuted(chat) ? strings.unmute : strings.mute}
+                onClick={() =>
+                  void client
+                    .call("setNotify", {
+                      conversations,
+                      notify: isMuted(chat) ? Notify.ALL : Notify.QUIET,
+                    })
+                    .then(requireAll)
+                    .catch(report)
+                }
+              />
+            )}
           </Menu>
         )}
       </div>
@@ -163,7 +168,7 @@ function useSubtitle(
     return status === "connecting" ? strings.connecting : "";
   if (typist) return strings.typing(typist, typists.length - 1);
   if (community) return parent ? titleOf(parent, strings) : "";
-  if (chat?.peerErased) return "";
+  if (chat?.peerErased || isAnnouncements(conversation)) return "";
   if (!chat?.peer) return chat ? strings.memberCount(chat.memberCount) : "";
   return presenceText(presence, strings, formats);
 }

@@ -548,4 +548,23 @@ describe.runIf(hasChromium)("finding", () => {
       )
       .toEqual(initials.sort());
   });
+
+  // This comes last, because the app's later users would have the chat too.
+  test("the announcements offer only what the cluster allows", async () => {
+    const [ann] = await stage.group();
+    const page = await stage.show(ann);
+    await stage.api("create_conversation", { id: "shop", kind: "KIND_SYSTEM" });
+    const message = { text: "Sale" };
+    await stage.api("announce", { account: "shop", everyone: true, message });
+    await row("Announcements").click();
+    await shows(page, stored).toEqual(["Sale"]);
+    await marks(".qr-chat-row").toEqual([]);
+    await page.locator(".qr-composer-denied").waitFor();
+    await shows(page, ".qr-subtitle").toEqual([""]);
+    expect(await button("Members").count()).toBe(0);
+    await row("Announcements").click({ button: "right" });
+    await button("Pin").waitFor();
+    for (const name of ["Mute", "Clear history", "Delete chat"])
+      expect(await button(name).count()).toBe(0);
+  });
 });

@@ -5,6 +5,7 @@ import { Confirm } from "../dialog.js";
 import { useCloseOnBack } from "../history.js";
 import { canForward } from "../hooks/actions/forward.js";
 import { maxSelected, useHideMessages } from "../hooks/actions/selection.js";
+import { isAnnouncements } from "../hooks/announcements.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useUser } from "../hooks/provider.js";
 import { IconButton } from "../icon.js";
@@ -30,7 +31,7 @@ export function SelectionBar({
       <b role="status">
         {strings.selectionCount(length, length >= maxSelected)}
       </b>
-      {!room && (
+      {!room && !isAnnouncements(conversation) && (
         <IconButton
           icon="trash"
           label={strings.deleteForMe}

@@ -2,6 +2,7 @@ import { useState, type ReactNode } from "react";
 import { isMuted, titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { Confirm, Dialog, MenuItem } from "../dialog.js";
+import { isAnnouncements } from "../hooks/announcements.js";
 import { useChatActions } from "../hooks/find/chat-actions.js";
 import { isMarkedUnread } from "../hooks/find/unread-mark.js";
 import type { ChatMenuProps } from "./props.js";
@@ -40,6 +41,7 @@ export function ChatMenu({
       />
     );
   const muted = isMuted(chat);
+  const own = !isAnnouncements(chat.conversation);
   const unread =
     chat.unread > 0n ||
     chat.unreadThreads + chat.unreadTopics > 0 ||
@@ -51,11 +53,13 @@ export function ChatMenu({
         label={chat.pinned ? strings.unpin : strings.pin}
         onClick={() => void actions.setPinned(!chat.pinned)}
       />
-      <MenuItem
-        icon={muted ? "bell" : "muted"}
-        label={muted ? strings.unmute : strings.mute}
-        onClick={() => void actions.setMuted(!muted)}
-      />
+      {own && (
+        <MenuItem
+          icon={muted ? "bell" : "muted"}
+          label={muted ? strings.unmute : strings.mute}
+          onClick={() => void actions.setMuted(!muted)}
+        />
+      )}
       <MenuItem
         icon={unread ? "checks" : "markUnread"}
         label={unread ? strings.markRead : strings.markUnread}
@@ -71,17 +75,21 @@ export function ChatMenu({
           label={strings.folders}
           onClick={() => setNext("folders")}
         />
-        <MenuItem
-          icon="clearChat"
-          label={strings.clearChat}
-          onClick={() => setNext("clear")}
-        />
-        <MenuItem
-          icon="trash"
-          label={strings.deleteChat}
-          danger
-          onClick={() => setNext("delete")}
-        />
+        {own && (
+          <>
+            <MenuItem
+              icon="clearChat"
+              label={strings.clearChat}
+              onClick={() => setNext("clear")}
+            />
+            <MenuItem
+              icon="trash"
+              label={strings.deleteChat}
+              danger
+              onClick={() => setNext("delete")}
+            />
+          </>
+        )}
       </div>
     </Dialog>
   );

@@ -1,4 +1,5 @@
 import { Kind, type Message } from "@quorate/client";
+import { isAnnouncements } from "../announcements.js";
 import { useRights } from "../people/rights.js";
 import { useUser } from "../provider.js";
 import { sourceOf } from "../text.js";
@@ -39,7 +40,7 @@ export function useAllowedActions(
     recall: !tooLate,
     pin: may("pin") && targets.length === 0,
     forward: canForward(message, user),
-    hide: rights.info?.kind !== Kind.ROOM,
+    hide: rights.info?.kind !== Kind.ROOM && !isAnnouncements(conversation),
     report: !recalled && from !== "" && from !== user,
     listReaders: !recalled && from === user && message.asksReceipts,
   };
