@@ -163,7 +163,7 @@ export function titleOf(
   { conversation, title, peerErased }: Titled,
   strings: Strings,
 ): string {
-  if (peerErased) return strings.noticeErased;
+  if (peerErased) return strings.noticeErased ?? title;
   return title === conversation && /^[0-9a-f]{24,}$/.test(title)
     ? strings.unnamedGroup
     : title;
