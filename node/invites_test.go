@@ -105,6 +105,12 @@ func TestInviteLinks(t *testing.T) {
 		all.Wait()
 		s.says("3 4", admitted.Load(), len(ann.members(club)))
 
+		// Where only the app admits users, not even the owner gets its codes.
+		closed, _ := s.call(AppInfo{}, "", "set_policy", `{"conversation":"club","policy":{"join":"JOIN_NOBODY"}}`)
+		paid := s.inviteLink("", "club")
+		s.says("ok []", closed, sure(ann.Conversation(club).Group().Links(s.ctx, client.Paging{})).Items)
+		s.same(sure(cat.JoinByLink(s.ctx, paid)), club)
+
 		s.refused(errOf(group.CreateLink(s.ctx, 400*24*time.Hour, 0)), wire.CodeLimit)
 		s.refused(errOf(ann.Conversation(ann.pair("bob")).Group().CreateLink(s.ctx, 0, 0)), wire.CodeForbidden)
 		s.refused(errOf(ann.Conversation(ann.group("hall", client.Live)).Group().CreateLink(s.ctx, 0, 0)), wire.CodeInvalid)

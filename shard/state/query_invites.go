@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// InviteLinks returns a page of a conversation's links, by secret. Ordinary members get only their own.
+// InviteLinks returns a page of a conversation's links, by secret. Ordinary members, and those who may not
+// make links, get only their own.
 func (s Groups) InviteLinks(r Reader, p Paging) (page []Invite, more bool, err error) {
 	return s.invites(r, tableInviteLink, p)
 }
@@ -18,7 +19,8 @@ func (s Groups) Invitations(r Reader, p Paging) (page []Invite, more bool, err e
 func (s Groups) invites(r Reader, table byte, p Paging) (page []Invite, more bool, err error) {
 	p.Limit = min(p.Limit, maxTexts)
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
-		all := c.overseesInvites(c.v, r.User)
+		// Whoever has a link's secret can pass it on, which is to invite.
+		all := c.overseesInvites(c.v, r.User) && (table != tableInviteLink || c.admits(c.v, r.User))
 		scanAfter(c.v, c.scope.Key(nil, table), string(p.After), func(id string, value []byte) bool {
 			i := Invite{ID: id}
 			return readRow(c.v, value, &i) && (i.expired(c.v.Now()) || !all && i.By != r.User || paged(&page, &more, p, i))
