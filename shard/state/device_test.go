@@ -234,4 +234,9 @@ func TestEndedLoginOutlivesItsDevicesRecord(t *testing.T) {
 	if got := d.Revokes(Credential{Device: "lost", LoggedIn: w.stamp}); got != wire.NotEnded {
 		t.Errorf("a new login ends with %v", got)
 	}
+	current, _ := w.signIn(deviceNamed("lost"))
+	current.LoggedIn = w.stamp
+	if d = w.devices(); d.Revokes(cookie) != wire.EndSignedOut || d.Revokes(current) != wire.NotEnded {
+		t.Errorf("after a new login, the old one ends with %v and the new one with %v", d.Revokes(cookie), d.Revokes(current))
+	}
 }

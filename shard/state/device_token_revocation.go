@@ -20,7 +20,8 @@ func (d *Devices) Revokes(c Credential) wire.EndReason {
 		return end.Reason
 	case before(c.IssuedAt, end.ValidAfter), before(c.LoggedIn, end.ValidAfter):
 		return end.revokedFor()
-	case own == nil && before(c.LoggedIn, d.Forgotten): // a login at the back end can outlive the record of its end
+	case before(c.LoggedIn, d.Forgotten) && (own == nil || own.Token != 0 && own.Token != c.Token):
+		// A login at the back end can outlive the record of its end, and a later login makes a new record.
 		return wire.EndSignedOut
 	}
 	if c.Token == 0 || own != nil && own.SignedIn && own.Token == c.Token {
