@@ -96,10 +96,15 @@ func mayAdd(t *txn, c *conversation, joins bool) kernel.Result {
 // limit no longer applies to a system conversation, unless its policy was changed.
 func (c roster) memberLimit() int {
 	p := &c.info.Policy
-	if p.Preset == PresetSystem && p.Charter == nil && p.MemberLimit >= systemMemberLimit && c.t.AtLevel(13) {
+	if p.unlimited() && c.t.AtLevel(13) {
 		return math.MaxInt32
 	}
 	return int(p.MemberLimit)
+}
+
+// unlimited reports whether this is the unchanged policy of a system conversation.
+func (p *Policy) unlimited() bool {
+	return p.Preset == PresetSystem && p.Charter == nil && p.MemberLimit >= systemMemberLimit
 }
 
 // addable divides users into those who can be added and those who cannot.

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -108,6 +109,9 @@ func (c *PolicyChange) wantsMembers() bool {
 func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if r := c.check(&p, actor); r.Refusal != kernel.None {
 		return p, r
+	}
+	if c.On&FeatureListed != 0 && p.unlimited() { // the charter would end that
+		p.MemberLimit = math.MaxInt32
 	}
 	charter := p.Chartered()
 	p.Charter = &charter

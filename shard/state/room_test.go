@@ -191,4 +191,9 @@ func TestLM055_SubscribersAreUnlimited(t *testing.T) {
 	if w.level = 13; w.done("late", join).Offset == 0 {
 		t.Error("level 13 does not")
 	}
+	w.level = 22
+	w.done("", &SetPolicy{Conversation: "news", Change: PolicyChange{On: FeatureListed}})
+	if r := w.do("later", &AddMembers{Conversation: "news", Users: []wire.UserID{"later"}}); r.Offset == 0 {
+		t.Errorf("listing limits the subscribers: %+v", r)
+	}
 }
