@@ -22,9 +22,9 @@ func (c *conversation) updateDirectory(t *txn, wasListed bool) {
 	}
 }
 
-// EachListed calls f with the app's listed conversations in this shard, in no useful order, until it
-// returns false. It leaves out those that have banned the user.
-func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID, f func(*Conversation) bool) error {
+// EachListed calls f with the app's listed conversations in this shard, in no useful order.
+// It leaves out those that have banned the user.
+func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID, f func(*Conversation)) error {
 	v, err := s.View()
 	if err != nil {
 		return err
@@ -45,7 +45,7 @@ func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID
 			if err != nil {
 				v.Fail(err)
 			} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) {
-				more = f(new(c.shown()))
+				f(new(c.shown()))
 			}
 		case bytes.Compare(key, first(slot)) < 0:
 			at = first(slot)

@@ -12836,8 +12836,8 @@ func (x *GetMembers) GetUsers() []string {
 }
 
 // SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them. It leaves out those
-// that have banned the caller. Each page reads all listed conversations, and fails with "limit" if one shard has more
-// than 50,000 of the app's. One that is renamed or changes its size between two pages may be missed or repeated.
+// that have banned the caller. Each page reads all listed conversations. One that is renamed or changes its size between
+// two pages may be missed or repeated.
 type SearchDirectory struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Query string                 `protobuf:"bytes,1,opt,name=query,proto3" json:"query,omitempty"` // up to 10 words or "quoted phrases" that must all occur in the name, in at most 256 bytes; empty: any name
@@ -13098,7 +13098,7 @@ func (x *InviteLink) GetMember() bool {
 }
 
 // ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with "approve" get all of
-// them, and other members their own.
+// them if they may create links, and other members their own.
 type ListInviteLinks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Conversation  string                 `protobuf:"bytes,1,opt,name=conversation,proto3" json:"conversation,omitempty"` // the conversation's id

@@ -19,12 +19,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-const (
-	// maxListed is how many listed conversations a query reads in one shard. With more, it fails.
-	maxListed = 50_000
-	// sortedNameBytes is how much of a name decides the order. It bounds the cursor.
-	sortedNameBytes = 128
-)
+// sortedNameBytes is how much of a name decides the order. It bounds the cursor.
+const sortedNameBytes = 128
 
 // DirectoryQuery returns the first page of one shard's part of the directory.
 //
@@ -53,22 +49,17 @@ func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, e
 }
 
 // AnswerDirectory answers a [DirectoryQuery]. Preview converts a conversation for a non-member.
+// Only its deadline bounds the scan: with a limit on rows, users could break it for everybody by listing groups.
 func AnswerDirectory(ctx context.Context, st *state.State, h query.Header, r *pb.SearchDirectory, preview func(*state.Conversation) *pb.Conversation) (*pb.FoundGroups, error) {
 	s, err := newDirectorySearch(r)
 	if err != nil {
 		return nil, err
 	}
-	read := 0
-	err = st.Groups.EachListed(ctx, h.App, h.User, func(c *state.Conversation) bool {
+	err = st.Groups.EachListed(ctx, h.App, h.User, func(c *state.Conversation) {
 		if s.matches(c) {
 			s.offer(s.sortKey(string(c.ID), c.Name, c.MemberCount), func() *pb.Conversation { return preview(c) })
 		}
-		read++
-		return read <= maxListed
 	})
-	if read > maxListed {
-		return nil, wire.Errorf(wire.CodeLimit, "", "a shard has more than %d of the app's listed groups: unlist some, or split the shards", maxListed)
-	}
 	return s.page(), err
 }
 
