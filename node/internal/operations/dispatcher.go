@@ -127,9 +127,6 @@ func (c *call) admit() error {
 	if _, ok := c.to.(*session.Session); c.op.SessionOnly && !ok {
 		return wire.Errorf(wire.CodeInvalid, c.Op, "this request needs a session")
 	}
-	if err := c.checkOverload(); err != nil {
-		return err
-	}
 	if err := c.checkLimits(); err != nil {
 		return err
 	}

@@ -1,11 +1,15 @@
 package operations
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/session"
@@ -67,4 +71,53 @@ func TestOverloadKeepsOrder(t *testing.T) {
 	if len(refused) == 0 {
 		t.Error("nothing was refused")
 	}
+}
+
+// exceededLimits refuse every use, and call sleep where they would slow a user down.
+type exceededLimits struct {
+	door.AppLimits
+	door.LimitHost
+
+	sleep func()
+}
+
+func (l exceededLimits) Limits(wire.AppID) door.AppLimits { return l }
+func (l exceededLimits) Pace(context.Context, door.Use)   { l.sleep() }
+
+func (exceededLimits) Take(context.Context, door.Use) error {
+	return &wire.Error{Code: wire.CodeLimit, RetryAfter: time.Second}
+}
+
+func (l exceededLimits) Throttle(context.Context, wire.UserID) time.Duration {
+	l.sleep()
+	return 0
+}
+
+// Otherwise a few dozen sessions above their rate limit would take all permits of a busy node.
+func TestSlowedUserHoldsNoPermit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		load := admission.NewController(2, slog.New(slog.DiscardHandler))
+		for name, req := range map[string]*pb.Request{
+			"throttled": {N: 1, Op: &pb.Request_SendMessage{SendMessage: &pb.SendMessage{Conversation: "tea"}}},
+			"paced":     {Op: &pb.Request_Subscribe{Subscribe: &pb.Subscribe{}}},
+		} {
+			var last *admission.Permit
+			for range 5 {
+				time.Sleep(time.Second) // virtual time
+				load.Scheduler().Observe(time.Minute)
+				last, _ = load.Admit(t.Context(), admission.Request{App: "app"})
+			}
+			for !load.Overloaded() {
+				last, _ = load.Admit(t.Context(), admission.Request{App: "app"})
+			}
+			last.Release()
+			free := false
+			c := Of(req).newCall(protocol.Caller{App: "app", User: "ann"}, req)
+			c.Dispatcher = &Dispatcher{Context: t.Context(), Admission: load, Limits: exceededLimits{sleep: func() { free = !load.Overloaded() }}}
+			c.to = new(session.Session)
+			if _ = c.checkLimits(); !free {
+				t.Errorf("a %s request holds the last permit", name)
+			}
+		}
+	})
 }

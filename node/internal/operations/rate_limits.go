@@ -13,20 +13,24 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// checkLimits applies the app's rate limits and quotas, and refuses what it reserves for its back end.
+// checkLimits applies the node's admission control and the app's rate limits and quotas, and refuses what the app
+// reserves for its back end. A user who is being slowed down holds no permit meanwhile.
 func (c *call) checkLimits() error {
-	if c.limits = door.LimitsOf(c.Limits, c.caller.App); c.limits == nil {
-		return nil
-	}
+	c.limits = door.LimitsOf(c.Limits, c.caller.App)
 	s, ok := c.to.(*session.Session)
-	if !ok || c.caller.User == "" { // the back end, perhaps on behalf of a user
+	backEnd := !ok || c.caller.User == "" // perhaps on behalf of a user
+	if c.limits != nil && !backEnd && (c.op.Rate == Housekeeping || c.op.SessionOnly) { // released clients do not retry all of these
+		c.pace(s)
+		return c.checkOverload()
+	}
+	if err := c.checkOverload(); err != nil || c.limits == nil {
+		return err
+	}
+	if backEnd {
 		return protocol.WithOp(c.Op, c.limits.Take(c.Context, c.use()))
 	}
-	if c.op.Rate == Housekeeping || c.op.SessionOnly { // released clients do not retry all of these
-		c.pace(s)
-		return nil
-	}
 	if err := c.takeInOrder(&s.Holds); err != nil {
+		c.permit.Release()
 		if pause := c.limits.Throttle(c.Context, c.caller.User); pause > 0 {
 			s.ExtendHolds(pause)
 		}
