@@ -106,9 +106,12 @@ func TestOverloadShedsHeavyUsers(t *testing.T) {
 			t.Errorf("a stranger's merged mark: %v", err)
 		}
 
-		reply := leanEve.ask(&leanpb.GenericCommand{Cmd: leanpb.CommandType_direct.Enum(), DirectMessage: &leanpb.DirectCommand{Cid: &cid, Msg: new("heavy")}})
-		if !strings.Contains(reply.GetErrorMessage().GetDetail(), "overloaded") {
-			t.Errorf("a heavy LeanMessage user gets %v", reply)
+		began = time.Now()
+		for range 5 { // back to back, as if they had waited in the socket
+			reply := leanEve.ask(&leanpb.GenericCommand{Cmd: leanpb.CommandType_direct.Enum(), DirectMessage: &leanpb.DirectCommand{Cid: &cid, Msg: new("heavy")}})
+			if took := time.Since(began); !strings.Contains(reply.GetErrorMessage().GetDetail(), "overloaded") || took >= 10*time.Second {
+				t.Errorf("a heavy LeanMessage user gets %v after %v, want a refusal within the SDKs' timeout", reply, took)
+			}
 		}
 		if status := c.rest(n, "POST /1.1/classes/Note", "{}", nil); status != http.StatusTooManyRequests {
 			t.Errorf("a heavy caller of LeanCloud's REST API gets %d", status)

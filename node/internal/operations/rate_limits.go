@@ -18,7 +18,7 @@ import (
 func (c *call) checkLimits() error {
 	c.limits = door.LimitsOf(c.Limits, c.caller.App)
 	s, ok := c.to.(*session.Session)
-	backEnd := !ok || c.caller.User == "" // perhaps on behalf of a user
+	backEnd := !ok || c.caller.User == ""                                               // perhaps on behalf of a user
 	if c.limits != nil && !backEnd && (c.op.Rate == Housekeeping || c.op.SessionOnly) { // released clients do not retry all of these
 		c.pace(s)
 		return c.checkOverload()

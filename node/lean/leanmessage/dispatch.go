@@ -92,7 +92,7 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 		return
 	}
 	s.places <- struct{}{}
-	permit, e := c.awaitAdmission(s.door.opts.Admission, rate, in)
+	permit, e := s.awaitAdmission(c, rate, in)
 	if e != nil {
 		<-s.places
 		s.refuse(in, e)

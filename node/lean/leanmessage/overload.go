@@ -12,8 +12,17 @@ import (
 const overloadPatience = 3 * time.Second
 
 // awaitAdmission waits for a command's turn at the node's admission controller. The permit may be nil.
-func (c *client) awaitAdmission(controller *admission.Controller, rate rateClass, in *leanpb.GenericCommand) (*admission.Permit, *Error) {
-	r := admission.Request{App: c.app, User: c.user, Class: admission.Reads, Patience: overloadPatience}
+//
+// The commands behind it wait in the socket meanwhile, so they share its patience. Otherwise the fourth
+// would run after the SDK has reported a timeout.
+func (s *socket) awaitAdmission(c *client, rate rateClass, in *leanpb.GenericCommand) (*admission.Permit, *Error) {
+	controller, began := s.door.opts.Admission, time.Now()
+	spent := max(s.patientAt.Sub(began), 0)
+	defer func() {
+		now := time.Now()
+		s.patientAt = now.Add(min(spent+now.Sub(began), overloadPatience))
+	}()
+	r := admission.Request{App: c.app, User: c.user, Class: admission.Reads, Patience: overloadPatience - spent}
 	switch {
 	case in.GetCmd() == leanpb.CommandType_read, in.GetDirectMessage().GetTransient(): // these are only delayed
 		r.Class, r.Patience = admission.Signals, admission.MaxWait

@@ -41,6 +41,8 @@ type socket struct {
 	signedIn  bool // there was a session or a login
 	signedOff bool // it closes in some seconds, because somebody comes back too often
 
+	patientAt time.Time // from when a command has all of overloadPatience again; the reading goroutine's own
+
 	mu      sync.Mutex
 	clients []*client // in the order in which they opened; guarded by mu
 
