@@ -105,6 +105,19 @@ func isRegex(ops map[string]any) bool {
 	return ops["$regex"] != nil && (len(ops) == 1 || len(ops) == 2 && ops["$options"] != nil)
 }
 
+// hasKnownOperator tells a condition from a value. Stored objects can have other keys with a $, such as $ref.
+func hasKnownOperator(v any) bool {
+	object, _ := v.(map[string]any)
+	for key := range object {
+		switch key {
+		case "$eq", "$ne", "$lt", "$lte", "$gt", "$gte", "$in", "$nin", "$all", "$size", "$exists", "$regex", "$not",
+			"$elemMatch", "$nearSphere", "$within", "$inQuery", "$notInQuery", "$select", "$dontSelect":
+			return true
+		}
+	}
+	return false
+}
+
 func list(at path, op string, arg any) (condition, error) {
 	listed, ok := arg.([]any)
 	if !ok {
@@ -112,7 +125,7 @@ func list(at path, op string, arg any) (condition, error) {
 	}
 	f := &field{at: at, op: in, values: make([]any, len(listed))}
 	for i, v := range listed {
-		if ops, _ := v.(map[string]any); operators(ops) { // as a value it would match nothing, without an error
+		if hasKnownOperator(v) { // as a value it would match nothing, without an error
 			return nil, invalid("%s wants values, not operators; only $all also takes $regex", op)
 		}
 		var err error

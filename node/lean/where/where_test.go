@@ -15,7 +15,7 @@ const tea = `{
 	"objectId": "5a0000000000000000000001", "name": "Tea at five", "c": "ann", "m": ["ann", "bob"], "mu": [],
 	"lm": {"__type": "Date", "iso": "2020-05-26T06:42:31.492Z"}, "createdAt": "2020-05-01T00:00:00.000Z",
 	"attr": {"topic": "tea", "level": 3, "tags": ["hot", "dry"], "deep": {"er": true}, "none": null},
-	"tr": false, "place": {"__type": "GeoPoint", "latitude": 39.9, "longitude": 116.4},
+	"links": [{"$ref": "menu"}], "tr": false, "place": {"__type": "GeoPoint", "latitude": 39.9, "longitude": 116.4},
 	"guests": [{"name": "carl", "age": 30}, {"name": "dora", "age": 20}]
 }`
 
@@ -93,6 +93,9 @@ func TestLM028_Match(t *testing.T) {
 		{`{"m":{"$all":[{"$regex":"^an"},"bob"]}}`, true},
 		{`{"m":{"$all":[{"$regex":"^an"},"eve"]}}`, false},
 		{`{"m":{"$not":{"$all":[{"$regex":"^an"},"eve"]}}}`, true},
+		{`{"links":{"$all":[{"$ref":"menu"}]}}`, true}, // a value, although its key begins with $
+		{`{"links":{"$in":[{"$ref":"menu"}]}}`, true},
+		{`{"links":{"$nin":[{"$ref":"menu"}]}}`, false},
 		{`{"m":{"$size":2}}`, true},
 		{`{"m":{"$size":1}}`, false},
 		{`{"name":{"$size":1}}`, false},
