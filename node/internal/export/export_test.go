@@ -1,11 +1,15 @@
 package export
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
 	"github.com/quorate/quorate/node/internal/erasure"
+	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
 func TestEveryErasedClassIsExported(t *testing.T) {
@@ -20,6 +24,29 @@ func TestReadmeExplainsEverySection(t *testing.T) {
 	for _, section := range state.ExportSections() {
 		if !strings.Contains(string(readme), "\n"+section+".json ") && section != filesSection {
 			t.Errorf("readme.txt lacks %s.json", section)
+		}
+	}
+}
+
+func TestReportDoesNotIdentifyTheReporter(t *testing.T) {
+	pair := state.PairOf("ann", "bob")
+	for _, c := range []struct {
+		by    wire.UserID
+		in    wire.ConversationID
+		shown bool
+	}{{"bob", pair, false}, {"", pair, true}, {"bob", "tea", true}} {
+		value, err := json.Marshal(moderation.Report{By: c.by, Conversation: c.in, Message: moderation.Reported{ID: "m1", From: "ann", Text: "rude"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := reportRecord(&document.Document{Columns: []document.Column{{Name: moderation.ColumnReport, Value: value}}}, "ann").Encode()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for part, want := range map[string]bool{"report_about_you": true, "bob": false, string(c.in): c.shown, "m1": c.shown, "rude": c.shown} {
+			if strings.Contains(string(text), part) != want {
+				t.Errorf("a report by %q in %s is %s; want %q in it: %t", c.by, c.in, text, part, want)
+			}
 		}
 	}
 }

@@ -130,9 +130,11 @@ func reportRecord(d *document.Document, user wire.UserID) record.Record {
 	if report.By == user {
 		return record.Of("report_by_you", which...).With("user", m.From, "reason", report.Reason)
 	}
-	r := record.Of("report_about_you", which...)
-	if m.From == user {
-		r = r.With("text", m.Text, "body", record.Bytes(m.Bytes), "profile", report.User)
+	r := record.Of("report_about_you")
+	if report.By == "" || !state.IsPair(report.Conversation) { // in a direct chat, the message would identify the reporter
+		if r = r.With(which...); m.From == user {
+			r = r.With("text", m.Text, "body", record.Bytes(m.Bytes), "profile", report.User)
+		}
 	}
 	if report.Decision != nil {
 		r = r.With("verdict", report.Decision.Verdict, "decided", record.Time(report.Decision.At))
