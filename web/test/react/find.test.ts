@@ -557,7 +557,7 @@ describe.runIf(hasChromium)("finding", () => {
     const message = { text: "Sale" };
     await stage.api("announce", { account: "shop", everyone: true, message });
     await row("Announcements").click();
-    await shows(page, stored).toEqual(["Sale"]);
+    await shows(page, ".qr-system .qr-text").toEqual(["Sale"]);
     await marks(".qr-chat-row").toEqual([]);
     await page.locator(".qr-composer-denied").waitFor();
     await shows(page, ".qr-subtitle").toEqual([""]);
