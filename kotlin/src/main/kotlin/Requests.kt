@@ -352,8 +352,8 @@ public object Requests {
     /**
      * SearchDirectory finds the app's conversations whose policy is "listed", as non-members see
      * them. It leaves out those that have banned the caller. Each page reads all listed
-     * conversations, and fails with "limit" if one shard has more than 50,000 of the app's. One
-     * that is renamed or changes its size between two pages may be missed or repeated.
+     * conversations. One that is renamed or changes its size between two pages may be missed or
+     * repeated.
      */
     public val searchDirectory: RequestType<quorate.v1.SearchDirectory.Builder, quorate.v1.FoundGroups>
         get() = RequestType(OpCase.SEARCH_DIRECTORY, Order.FREE, quorate.v1.SearchDirectory.newBuilder()) {
@@ -373,7 +373,7 @@ public object Requests {
 
     /**
      * ListInviteLinks pages through a conversation's links. The app, owners, managers and roles
-     * with "approve" get all of them, and other members their own.
+     * with "approve" get all of them if they may create links, and other members their own.
      */
     public val listInviteLinks: ConversationRequest<quorate.v1.ListInviteLinks.Builder, quorate.v1.InviteLinkPage>
         get() = ConversationRequest(OpCase.LIST_INVITE_LINKS, Order.FREE, quorate.v1.ListInviteLinks.newBuilder()) {

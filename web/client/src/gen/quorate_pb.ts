@@ -6331,8 +6331,8 @@ export const GetMembersSchema: GenMessage<GetMembers> = /*@__PURE__*/
 
 /**
  * SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them. It leaves out those
- * that have banned the caller. Each page reads all listed conversations, and fails with "limit" if one shard has more
- * than 50,000 of the app's. One that is renamed or changes its size between two pages may be missed or repeated.
+ * that have banned the caller. Each page reads all listed conversations. One that is renamed or changes its size between
+ * two pages may be missed or repeated.
  *
  * @generated from message quorate.v1.SearchDirectory
  */
@@ -6505,7 +6505,7 @@ export const InviteLinkSchema: GenMessage<InviteLink> = /*@__PURE__*/
 
 /**
  * ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with "approve" get all of
- * them, and other members their own.
+ * them if they may create links, and other members their own.
  *
  * @generated from message quorate.v1.ListInviteLinks
  */

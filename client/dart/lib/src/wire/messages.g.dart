@@ -11525,9 +11525,8 @@ final class GetMembers extends ConversationOperation<MemberPage> {
 }
 
 /// SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them.
-/// It leaves out those that have banned the caller. Each page reads all listed conversations, and
-/// fails with "limit" if one shard has more than 50,000 of the app's. One that is renamed or
-/// changes its size between two pages may be missed or repeated.
+/// It leaves out those that have banned the caller. Each page reads all listed conversations. One
+/// that is renamed or changes its size between two pages may be missed or repeated.
 final class SearchDirectory extends Operation<FoundGroups> {
   const SearchDirectory({
     this.query = '',
@@ -11855,7 +11854,7 @@ final class InviteLink extends WireMessage {
 }
 
 /// ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with
-/// "approve" get all of them, and other members their own.
+/// "approve" get all of them if they may create links, and other members their own.
 final class ListInviteLinks extends ConversationOperation<InviteLinkPage> {
   const ListInviteLinks({
     this.conversation = '',

@@ -5170,9 +5170,8 @@ public struct GetMembers: WireMessage {
 }
 
 /// SearchDirectory finds the app's conversations whose policy is "listed", as non-members see them.
-/// It leaves out those that have banned the caller. Each page reads all listed conversations, and
-/// fails with "limit" if one shard has more than 50,000 of the app's. One that is renamed or
-/// changes its size between two pages may be missed or repeated.
+/// It leaves out those that have banned the caller. Each page reads all listed conversations. One
+/// that is renamed or changes its size between two pages may be missed or repeated.
 public struct SearchDirectory: WireMessage {
   /// Up to 10 words or "quoted phrases" that must all occur in the name, in at most 256 bytes;
   /// empty: any name.
@@ -5320,7 +5319,7 @@ public struct InviteLink: WireMessage {
 }
 
 /// ListInviteLinks pages through a conversation's links. The app, owners, managers and roles with
-/// "approve" get all of them, and other members their own.
+/// "approve" get all of them if they may create links, and other members their own.
 public struct ListInviteLinks: WireMessage {
   /// The conversation's id.
   public var conversation: String
