@@ -31,6 +31,7 @@ var unmarkedFields = map[string]string{
 	"send_message.poll.question": "a poll needs all its fields; see markTimed",
 	"send_message.poll.options":  "a poll needs all its fields; see markTimed",
 	"vote.id":                    "it names a poll",
+	"open_account_chat.account":  "it names a conversation",
 	"close_poll.id":              "it names a poll",
 	"begin_upload.key":           "only its hash is stored",
 	"begin_upload.content_type":  "it is a media type, stored with the name",
