@@ -198,6 +198,7 @@ func Run(ctx context.Context, cfg Config, env Env, ready func(*Node)) error {
 		err = nil // it was stopped while it opened
 	}
 	n.serving.Store(false)
+	defer n.peerTasks.Close() // peers are answered before the part that closes it is open
 	return errors.Join(n.recovery.Record(err), n.parts.close())
 }
 
