@@ -160,7 +160,8 @@ func TestReadMarksAndDrafts(t *testing.T) {
 		ann := s.user("ann", func(o *client.Options) {
 			o.Handlers.Cursor = func(c client.Cursor) { _, _ = fmt.Fprint(&moves, c.User, " ", c.Read) }
 		})
-		ben, second := s.user("ben"), s.user("ben").watching()
+		readsOnly := func(o *client.Options) { o.ManualDelivery = true }
+		ben, second := s.user("ben", readsOnly), s.user("ben", readsOnly).watching()
 		listed := func() int {
 			s.after(2 * time.Second)
 			return len(sure(ben.Chats().List(s.ctx, client.ChatQuery{})).Items)

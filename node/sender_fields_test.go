@@ -67,7 +67,7 @@ func senderFields() []fieldTrust {
 			claims:  "mentions mention_all client_id custom asks_receipts uncounted unlisted extensible forwarded priority poll platform",
 			checked: "body content_type elements reply thread",
 			servers: "id seq offset conversation from timestamp_millis targets edited_millis recalled transient thread_summary poll_results " +
-				"disappears_millis disappeared sender call editor reactions pinned streaming stream_end truncated",
+				"disappears_millis disappeared sender call editor reactions pinned streaming stream_end truncated account notify",
 		},
 	}
 }

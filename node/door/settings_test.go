@@ -48,7 +48,11 @@ func TestSettingsList(t *testing.T) {
 		if err := CheckSettings(map[string]string{s.Name: s.Default}); err != nil {
 			t.Errorf("the default cannot be set: %v", err)
 		}
-		if err := CheckSettings(map[string]string{s.Name: "nonsense"}); s.Values != anyText && (err == nil || !strings.Contains(err.Error(), s.Name)) {
+		nonsense := "nonsense"
+		if s.Name == settingExempt { // that is a user's id
+			nonsense = "bot,,"
+		}
+		if err := CheckSettings(map[string]string{s.Name: nonsense}); s.Values != anyText && (err == nil || !strings.Contains(err.Error(), s.Name)) {
 			t.Errorf("%s = nonsense: %v, want an error that names it", s.Name, err)
 		}
 		parsed := ParseSettings(map[string]string{s.Name: another(s)})
@@ -66,6 +70,8 @@ func another(s Setting) string {
 		return accountExamples[s.Name]
 	case s.Values == "on, off":
 		return "on"
+	case s.Name == settingExempt:
+		return "bot"
 	case s.Name == settingListers:
 		return onlyApp
 	case s.Name == settingJoin:
