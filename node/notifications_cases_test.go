@@ -273,6 +273,10 @@ var notifyExcuses = map[string][]string{
 	},
 	"It moves only the delivery cursor, which TestDeliveryReceipts covers.":        {"Request.mark_delivered"},
 	"It needs a code. Joining by a link adds a member, as answer_invitation does.": {"Request.join_by_link", "Request.revoke_invite_link"},
+	"Official accounts have chats of their own. TestAnnounceToAll and TestOfficialAccount cover their unread counts, and TestAnnouncementIsPushed their pushes.": {
+		"Request.announce",
+	},
+	"It creates an empty chat with an official account, and sends nothing.": {"Request.open_account_chat"},
 	"Only moderators get it.":  {"Request.report"},
 	"Only the sender gets it.": {"LogEntry.schedule_failed"},
 	"The log ends with it. The cases destroy groups and topics, but cannot read their logs afterwards.": {"LogEntry.destroyed"},

@@ -58,6 +58,7 @@ type modelMessage struct {
 	addressed  bool // it was news for Bob when it was sent
 	read       bool
 	readWhole  bool // Bob has read it, and not only the start of its stream
+	alerted    bool // it would have been pushed at the moment when it was sent
 	push       modelPush
 }
 
@@ -107,7 +108,9 @@ func (m *notifyModel) apply(who string, req *pb.Request) {
 	switch op := req.GetOp().(type) {
 	case *pb.Request_SendMessage:
 		if !op.SendMessage.GetTransient() {
-			m.receive(newModelMessage(who, op.SendMessage), false)
+			msg := newModelMessage(who, op.SendMessage)
+			m.receive(msg, false)
+			msg.alerted = !msg.streaming && m.alerts(msg)
 		}
 	case *pb.Request_ScheduleMessage:
 		if !m.dropsFrom(who) {
@@ -341,30 +344,43 @@ func (m *notifyModel) count(replies bool) (unread int, mentions []string) {
 	return unread, mentions
 }
 
+func (m *notifyModel) audible() bool { return !m.quiet && !m.ignoring && !m.foreground }
+
+func (m *notifyModel) wants(msg *modelMessage) bool { return m.concerns(msg) && !msg.readWhole }
+
+// alerts reports whether a complete message would be pushed now.
+func (m *notifyModel) alerts(msg *modelMessage) bool {
+	passes := !m.mentions && !m.archived || msg.named || msg.all || msg.name == "record"
+	cutOff := m.dropsFrom(msg.from) || msg.from == "ann" && m.banned
+	return m.wants(msg) && m.audible() && passes && !msg.silent && !cutOff
+}
+
+// overtaken reports whether a reply, edit or recall has cancelled a message's push within the second that a push
+// waits. A message stream does not wait, so it is right both with and without notify.
+func (m *notifyModel) overtaken(name string) bool {
+	return slices.ContainsFunc(m.messages, func(msg *modelMessage) bool { return msg.name == name && msg.alerted && !msg.push.sent })
+}
+
 // deliver sends and withdraws the pushes that a few seconds bring.
 func (m *notifyModel) deliver() {
-	audible := !m.quiet && !m.ignoring && !m.foreground
 	total, _ := m.count(false)
 	if m.place.topic || m.archived {
 		total = 0
 	}
 	for _, msg := range m.messages {
-		wanted := m.concerns(msg) && !msg.readWhole
-		audible := audible && (!m.mentions && !m.archived || msg.named || msg.all || msg.name == "record")
 		if !msg.push.decided && !msg.streaming {
-			cutOff := m.dropsFrom(msg.from) || msg.from == "ann" && m.banned
-			msg.push = modelPush{decided: true, sent: wanted && audible && !msg.silent && !cutOff, badge: fmt.Sprint(total)}
+			msg.push = modelPush{decided: true, sent: m.alerts(msg), badge: fmt.Sprint(total)}
 			if msg.keepsBadge {
 				msg.push.badge = "none"
 			}
 		}
-		msg.push.withdrawn = msg.push.withdrawn || msg.push.sent && !wanted
+		msg.push.withdrawn = msg.push.withdrawn || msg.push.sent && !m.wants(msg)
 	}
 	if c := m.call; c != nil {
 		if !c.push.decided {
-			c.push = modelPush{decided: true, sent: m.rings() && audible && !c.silent && !c.onlineOnly, badge: "none"}
+			c.push = modelPush{decided: true, sent: m.rings() && m.audible() && !c.silent && !c.onlineOnly, badge: "none"}
 		}
-		c.push.withdrawn = c.push.sent && (!m.rings() || !audible)
+		c.push.withdrawn = c.push.sent && (!m.rings() || !m.audible())
 	}
 }
 

@@ -46,9 +46,8 @@ func (c *notifyCase) view() notifyView {
 		chats, totals, ringing := c.desk.state()
 		c.viewChats(v, "watched", chats, totals)
 		v["ringing, watched"] = fmt.Sprint(ringing)
-		changed := slices.ContainsFunc(c.kind.first, func(s notifyStep) bool { return s.op == "edit_message" || s.op == "recall_message" })
-		if !c.state.reading && !c.model.foreground && !changed { // a stream does not wait, and knows nothing of devices
-			v["notifying, streamed"] = sortedText(pick(c.desk.notified(), c.messageName))
+		if !c.state.reading && !c.model.foreground { // a stream does not wait, and knows nothing of devices
+			v["notifying, streamed"] = sortedText(slices.DeleteFunc(pick(c.desk.notified(), c.messageName), c.model.overtaken))
 		}
 	}
 	c.viewPushes(v)

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -95,6 +96,33 @@ func (s *messageStream) readDeferred(ctx context.Context) error {
 		}
 		if err := s.flush(ctx); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// silenceBanned clears Notify of the streamed messages whose senders the app has banned, which are not pushed
+// either. Such a ban is in the sender's slot, so the conversation's shard cannot take it into account.
+func (s *messageStream) silenceBanned(ctx context.Context, ranges []state.LogRange, pages map[wire.ConversationID]*state.MessagePage) error {
+	bans, ok := s.Host.(capability.BanChecker)
+	if !ok {
+		return nil
+	}
+	banned := map[wire.UserID]bool{"": false} // the app itself
+	for _, r := range ranges {
+		messages := pages[r.Conversation].Complete
+		for i, m := range messages {
+			if !m.Notify || !m.Message.Is(state.TraitStreamed) {
+				continue
+			}
+			from := m.Message.From
+			if _, known := banned[from]; !known {
+				var err error
+				if banned[from], err = bans.IsBanned(ctx, s.App, from); err != nil {
+					return err
+				}
+			}
+			messages[i].Notify = !banned[from]
 		}
 	}
 	return nil

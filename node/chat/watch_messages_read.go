@@ -186,6 +186,9 @@ func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.Conv
 func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, rows map[wire.ConversationID]*state.ChatRow) (ends []*state.MessagePage, _ error) {
 	for size := 0; len(ranges) > 0; {
 		pages, err := readMessages(ctx, s.Client, ranges, s.complete)
+		if err == nil {
+			err = s.silenceBanned(ctx, ranges, pages)
+		}
 		if err != nil {
 			return nil, err
 		}

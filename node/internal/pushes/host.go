@@ -26,6 +26,7 @@ import (
 // Queries is what [Host] needs that may involve other nodes.
 type Queries interface {
 	door.Log
+	capability.BanChecker
 	Objects() data.Store
 	Devices(ctx context.Context, app wire.AppID, users []wire.UserID) (map[wire.UserID]presence.Devices, error)
 	Chat(caller protocol.Caller) chat.Client
@@ -136,10 +137,7 @@ func (h *Host) ProfileName(ctx context.Context, app wire.AppID, user wire.UserID
 
 // IsBanned reports whether the app has banned or erased a user.
 func (h *Host) IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error) {
-	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
-	defer cancel()
-	a, err := h.Queries().Ask(ctx, app, user, string(user), &ask.Request{Sessions: &ask.Sessions{}})
-	return err == nil && (a.Sessions.Banned || a.Sessions.Erased), err
+	return h.Queries().IsBanned(ctx, app, user)
 }
 
 // Broadcast implements [capability.BroadcastReader].

@@ -6,6 +6,7 @@ import (
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/apps"
+	"github.com/quorate/quorate/node/internal/capability"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/route"
@@ -22,7 +23,10 @@ func (c *Client) Chat(caller protocol.Caller) chat.Client {
 // view has no client that retries, and would hang behind a lost query.
 type chatHost struct{ *Client }
 
-var _ query.Host = chatHost{}
+var (
+	_ query.Host            = chatHost{}
+	_ capability.BanChecker = chatHost{}
+)
 
 func (h chatHost) Change(ctx context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)

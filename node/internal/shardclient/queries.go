@@ -37,6 +37,14 @@ func (c *Client) AskSlot(ctx context.Context, q route.Query, r *ask.Request) (*a
 	return response.Answer, err
 }
 
+// IsBanned reports whether the app has banned or erased a user.
+func (c *Client) IsBanned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+	defer cancel()
+	a, err := c.Ask(ctx, app, user, string(user), &ask.Request{Sessions: &ask.Sessions{}})
+	return err == nil && (a.Sessions.Banned || a.Sessions.Erased), err
+}
+
 // Divide implements [door.Log].
 func (c *Client) Divide(app wire.AppID, roots []string) [][]string {
 	return c.Queries().Divide(app, roots)
