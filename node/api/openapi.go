@@ -157,7 +157,12 @@ func valueSchema(f protoreflect.FieldDescriptor) object {
 	case protoreflect.MessageKind:
 		return ref("schemas", schemaName(f))
 	case protoreflect.EnumKind:
-		return ref("schemas", string(f.Enum().Name()))
+		named := ref("schemas", string(f.Enum().Name()))
+		if f.Enum().Name() == "Kind" && f.Parent().Name() != "CreateConversation" {
+			// The kinds of private chats with official accounts and of broadcasts have no names.
+			return object{"oneOf": []object{named, {"type": "integer", "minimum": 5, "maximum": 6}}}
+		}
+		return named
 	case protoreflect.BoolKind:
 		return object{"type": "boolean"}
 	case protoreflect.BytesKind:

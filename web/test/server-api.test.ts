@@ -76,7 +76,10 @@ function learnIds(recorded: Fields, live: Fields | undefined): void {
   for (const [key, value] of Object.entries(recorded)) {
     if (typeof value === "object")
       learnIds(value as Fields, live?.[key] as Fields);
-    else if (/^((file_|scheduled_)?id|invite_code)$/.test(key) && !ids.has(value))
+    else if (
+      /^((file_|scheduled_)?id|invite_code)$/.test(key) &&
+      !ids.has(value)
+    )
       ids.set(value, live?.[key]);
   }
 }
@@ -236,7 +239,7 @@ test("each example gets its response, and is refused without a required field or
   // webhooks.test.ts checks the schemas of what the cluster sends.
   expect(
     [...unchecked].filter(
-      (field) => !/^(Hook|Webhook|PushWebhook)/.test(field),
+      (field) => !/^(Hook|Webhook|PushWebhook|PeopleEvent)/.test(field),
     ),
   ).toEqual(["Failure.error", "Failure.code"]);
 });
