@@ -2,9 +2,12 @@ import {
   ScalarType,
   create,
   equals,
+  fromBinary,
+  toBinary,
   type DescField,
   type DescMessage,
 } from "@bufbuild/protobuf";
+import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
 import {
   MessageSchema,
   file_quorate,
@@ -45,6 +48,13 @@ function filled(schema: DescMessage, depth: number) {
   }
   return create(schema, fields);
 }
+
+test("the unpacked descriptor is what protobuf would decode", () => {
+  const bytes = toBinary(FileDescriptorProtoSchema, file_quorate.proto);
+  expect(file_quorate.proto).toEqual(
+    fromBinary(FileDescriptorProtoSchema, bytes),
+  );
+});
 
 test("every message of the protocol comes back from plain JSON", () => {
   for (const schema of file_quorate.messages)
