@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"slices"
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/internal/truncate"
@@ -44,10 +45,11 @@ type Stream struct {
 // that is stored, the same message goes on. If its text differs, or the message has timed out, that
 // message is recalled and a new one replaces it, which changes [Stream.Sent].
 func (v *Conversation) Stream(ctx context.Context, d Draft) (*Stream, error) {
-	first := string(d.Body)
+	text := slices.Clip(d.Body)
 	for _, e := range d.Elements {
-		first += e.Text
+		text = append(text, e.Text...)
 	}
+	first := string(text)
 	s := &Stream{length: len(first), replay: &replay{in: v, draft: d, written: first, first: first}}
 	if err := s.begin(ctx); err != nil {
 		return nil, err

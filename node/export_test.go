@@ -154,13 +154,13 @@ var notExported = map[string]string{
 func (r *markerRun) checkExport() {
 	all, missing := r.export(AppInfo{}, r.user, nil)
 	text, stored, exported := all.text(), map[string]string{}, map[string]string{}
-	note := func(found map[string]string, place string, data []byte) {
-		for _, match := range markerPattern.FindAllSubmatch(data, -1) {
+	note := func(found map[string]string, place string, content []byte) {
+		for _, match := range markerPattern.FindAllSubmatch(content, -1) {
 			found[r.sources[sure(strconv.Atoi(string(match[1])))]] = place
 		}
 	}
 	note(exported, "the export", []byte(text))
-	r.eachRow(r.nodes[0], func(place string, data []byte) { note(stored, place, data) })
+	r.eachRow(r.nodes[0], func(place string, row []byte) { note(stored, place, row) })
 	for source, place := range stored {
 		if mayRemain[source] == "" && (exported[source] == "") != (notExported[source] != "") {
 			r.t.Errorf("%s is in %s, and the export has it: %t, against notExported", source, place, exported[source] != "")

@@ -99,7 +99,7 @@ func TestPeopleEvents(t *testing.T) {
 		}
 		do := func(user, operation, body string) {
 			t.Helper()
-			s.same(s.outcomeFor(user, operation, body), "ok")
+			s.same(s.outcomeFor(user, operation, "%s", body), "ok")
 		}
 		phone := s.user("ann", onDevice("phone", "ios"))
 		want("user.online [user:ann]")

@@ -1,7 +1,6 @@
 package scale
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -135,7 +134,7 @@ func compareCommunities(t *testing.T, sizes ...int) {
 	for _, c := range all {
 		w.must("join again", join(c))
 	}
-	w.mustOperate(http.MethodPut, "/v1/app/push/apns", json.RawMessage(apple.Credentials("com.example.tea")))
+	w.mustOperate(http.MethodPut, "/v1/app/push/apns", apple.Credentials("com.example.tea"))
 	w.mustOperate(http.MethodPatch, "/v1/app", map[string]any{"settings": map[string]string{"push.notice": `{"alert":"New"}`}})
 	for _, c := range all { // a new sink begins by reading what is there
 		w.must("first push", send(hello)(c))

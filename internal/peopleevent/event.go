@@ -27,8 +27,10 @@ const (
 	SinkName = "people"
 	// Level is the format level from which shards record them.
 	Level = 22
-	// ReportClass is the class of the objects that are reports, and DecisionColumn has their decisions.
-	ReportClass, DecisionColumn = "_Report", "decision"
+	// ReportClass is the class of the objects that are reports.
+	ReportClass = "_Report"
+	// DecisionColumn has a report's decision.
+	DecisionColumn = "decision"
 
 	logPrefix = SinkName + ":"
 )

@@ -149,8 +149,8 @@ func (x *exportedRow) in(kind string, fields ...any) record.Record {
 	return r.With(fields...)
 }
 
-// read decodes the row's value, and reports whether it could.
-func (x *exportedRow) read(v formed) bool { return readRow(x.rows, x.value, v) }
+// read decodes the row's value. If that fails, so does the export.
+func (x *exportedRow) read(v formed) { readRow(x.rows, x.value, v) }
 
 func (x *exportedRow) lastNumber() uint64 { return kernel.LastNumber(x.key) }
 

@@ -95,15 +95,14 @@ type command interface {
 
 // New implements [kernel.Subjects].
 func (s *subjects) New(k kernel.Kind) kernel.Command {
-	switch k {
-	case kindSendMessage:
+	switch {
+	case k == kindSendMessage:
 		return &s.send
-	case kernel.KindDeliverOutbox:
-		if s.told != nil {
-			return &s.told.deliver
-		}
+	case k == kernel.KindDeliverOutbox && s.told != nil:
+		return &s.told.deliver
+	default:
+		return newCommand(k)
 	}
-	return newCommand(k)
 }
 
 // Apply implements [kernel.Subjects].

@@ -43,12 +43,7 @@ type Crew struct {
 // begin, because ctx ended before the first conversations were made.
 func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew, error) {
 	o = o.withDefaults()
-	c := &Crew{world: w, opts: o, rec: rec, board: newBoard()}
-	c.circle = newCircle(c)
-	c.phones = newPhoneLine(c)
-	c.stream = newStreamer(c)
-	c.timed = newTimedUser(c)
-	c.announcer = newAnnouncer(c)
+	c := newCrew(w, o, rec)
 	rng := rand.New(rand.NewPCG(o.Seed, 1))
 	mix := drawMix(rng)
 	for u := range o.Users {
@@ -101,6 +96,16 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	all.Wait()
 	c.devices = append(c.devices, watchers...)
 	return c, nil
+}
+
+func newCrew(w World, o Options, rec *history.Recorder) *Crew {
+	c := &Crew{world: w, opts: o, rec: rec, board: newBoard()}
+	c.circle = newCircle(c)
+	c.phones = newPhoneLine(c)
+	c.stream = newStreamer(c)
+	c.timed = newTimedUser(c)
+	c.announcer = newAnnouncer(c)
+	return c
 }
 
 // hireWatchers makes devices that do nothing but read the end of the hot

@@ -57,8 +57,7 @@ func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error)
 	if n > 0 && !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {
 		return &wire.Error{Code: wire.CodeUnavailable, Op: c.Op, Text: "the cluster is overloaded: try again", RetryAfter: backoff.Jitter(heldRetry)}
 	}
-	// Released clients do not retry all requests of these kinds, so they are only delayed.
-	if r.Class == admission.Signals || c.op.Rate == Housekeeping || c.op.SessionOnly || n > 0 && !s.Shed.HasRoom() {
+	if !c.mayBeRefused() || n > 0 && !s.Shed.HasRoom() {
 		r.Patience = admission.MaxWait
 		c.permit, _ = c.Admission.Admit(c.Context, r)
 		return nil
@@ -73,6 +72,11 @@ func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error)
 		s.Shed.Hold(laneOf(c.req), n, refusal.RetryAfter+overloadHold)
 	}
 	return protocol.WithOp(c.Op, err)
+}
+
+// mayBeRefused is false for the kinds of requests that released clients do not always retry. They are only delayed.
+func (c *call) mayBeRefused() bool {
+	return c.op.Rate != Housekeeping && !c.op.SessionOnly && !c.req.GetSendMessage().GetTransient()
 }
 
 func (c *call) admissionClass() admission.Class {
