@@ -281,6 +281,7 @@ test("the server needs no other field, except under a condition", async () => {
     "SearchMessages.query", // or senders, or types
     "SendMessage.elements", // or other content
     "SendMessage.poll",
+    "SetStatus.user", // for the app
     "SignOut.user", // for the app
   ]);
 });
