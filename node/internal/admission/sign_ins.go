@@ -21,8 +21,14 @@ type SignIns struct {
 // NewSignIns returns the admission of a node's sign-ins.
 func NewSignIns(c *Controller) *SignIns { return &SignIns{controller: c, waves: newWaves()} }
 
-// Admit is [Controller.Admit] for a sign-in.
-func (s *SignIns) Admit(ctx context.Context, app wire.AppID, user wire.UserID) (*Permit, error) {
+// Admit is AdmitUser for an unknown user. A release exports it through leanmessage.Options.
+func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ error) {
+	permit, err := s.AdmitUser(ctx, app, "")
+	return permit.Release, err
+}
+
+// AdmitUser is [Controller.Admit] for a sign-in.
+func (s *SignIns) AdmitUser(ctx context.Context, app wire.AppID, user wire.UserID) (*Permit, error) {
 	if s == nil {
 		return nil, nil //nolint:nilnil // a nil permit is valid
 	}

@@ -19,7 +19,7 @@ func TestSignInStorm(t *testing.T) {
 		for i := range 1000 { // far more than the node admits, and none ends by itself
 			storm.Go(func() {
 				time.Sleep(time.Duration(i) * time.Microsecond)
-				_, _ = signIns.Admit(t.Context(), testApp, "")
+				_, _ = signIns.Admit(t.Context(), testApp)
 			})
 		}
 		time.Sleep(100 * time.Millisecond) // until the storm is queued: the sign-ins of one wave have no order

@@ -125,7 +125,7 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	if err != nil {
 		return err
 	}
-	permit, err := s.door.opts.SignIns.Admit(ctx, s.tenant.Load().ID, who.user)
+	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, who.user)
 	if err != nil {
 		return err
 	}
