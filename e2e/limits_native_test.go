@@ -30,7 +30,7 @@ func escapedText(n int) string { return strings.Repeat("\x01", n) }
 func (l *limitsRun) nativeCases() []limitCase {
 	group := sync.OnceValue(func() nativeBody { return l.newOfPreset("PRESET_PUBLIC", 199) })
 	return slices.Concat(l.streamCases(group), l.pollCases(group), l.scheduleCases(group), l.forwardCases(group),
-		l.threadCases(group), l.topicCases(), l.callCases(), l.roomCases(), l.reportCases(group), l.inviteCases())
+		l.threadCases(group), l.topicCases(), l.callCases(), l.roomCases(), l.reportCases(group), l.inviteCases(), l.accountCases(), []limitCase{l.receiptCase()})
 }
 
 // nativeCase is a request of the owner that succeeds, with a given text in its answer.
@@ -301,4 +301,36 @@ func (l *limitsRun) addViewer(room, user string) {
 	c := sure(client.Dial(l.t.Context(), client.Options{Servers: []string{l.HTTP(1)}, App: wire.AppID(l.App.ID), Key: l.App.Key, User: wire.UserID(user)}))
 	l.t.Cleanup(func() { _ = c.Close() })
 	sure(c.Conversation(wire.ConversationID(room)).Subscribe(l.t.Context(), client.FromEnd))
+}
+
+// accountCases have an official account for each try, because the first message makes the users' private chats.
+func (l *limitsRun) accountCases() []limitCase {
+	users := longIDs("a", 500)
+	account := func() nativeBody {
+		return nativeBody{"account": l.must(native("create_conversation", "", nativeBody{"kind": "KIND_SYSTEM"}))["id"]}
+	}
+	announcement := func() nativeBody { return account().with("message", nativeBody{"text": strings.Repeat("t", 4000)}) }
+	asApp := func(operation, name string, body func() nativeBody) limitCase {
+		return limitCase{"POST /v1/" + operation, name, "200 ", l.builds(func() call { return native(operation, "", body()) })}
+	}
+	return []limitCase{
+		l.nativeCase("open_account_chat", "", account),
+		asApp("announce", "to chosen users", func() nativeBody { return announcement().with("users", users) }),
+		asApp("announce", "to everyone", func() nativeBody { return announcement().with("everyone", true) }),
+		asApp("get_reach", "of chosen users", func() nativeBody {
+			sent := announcement().with("users", users)
+			return nativeBody{"account": sent["account"], "id": l.must(native("announce", "", sent))["id"], "users": users}
+		}),
+	}
+}
+
+// receiptCase names the most conversations. The request only queues the receipts, so they need not exist.
+func (l *limitsRun) receiptCase() limitCase {
+	return l.nativeCase("mark_delivered", "", func() nativeBody {
+		seqs := nativeBody{}
+		for _, id := range longIDs("c", 100) {
+			seqs[id] = 1
+		}
+		return nativeBody{"seqs": seqs}
+	})
 }
