@@ -1,6 +1,7 @@
 package scale
 
 import (
+	"strings"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -33,7 +34,8 @@ type community struct {
 	visitor *client.Client
 }
 
-// work is the rows read, the rows written and the peer messages, of all nodes together.
+// work is the rows read, the rows written and the peer messages, of all nodes together. It leaves out the
+// messages of Raft and of liveness checks, whose random timers vary by more than an operation costs.
 type work [3]int64
 
 func (w *world) work() (sum work) {
@@ -44,7 +46,7 @@ func (w *world) work() (sum work) {
 		}
 	}
 	for kind, a := range w.counts().total().sent {
-		if kind != kindGossip {
+		if !strings.Contains(kind, "raft ") && kind != kindGossip && kind != "ping" && kind != "probe" {
 			sum[2] += a.messages
 		}
 	}
@@ -91,7 +93,7 @@ func compareCommunities(t *testing.T, sizes ...int) {
 			if i == 0 {
 				first = got
 			}
-			for k, noise := range (work{200, 30, 60}) { // of periodic jobs that fall into one window only
+			for k, noise := range (work{200, 30, 40}) { // of periodic jobs that fall into one window only
 				most := first[k] * 3 / 2
 				if perMember {
 					most = first[k] * int64(c.size) / int64(all[0].size)
