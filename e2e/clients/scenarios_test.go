@@ -126,10 +126,11 @@ func chatList(t *testing.T, a *actor) step {
 
 // delivery has a client receive a message in its chat list and one in a subscription, and read neither.
 func delivery(t *testing.T, a *actor) step {
-	delivered := func(t *testing.T) {
+	delivered := func(t *testing.T, receive func(wire.Seq)) {
 		t.Helper()
 		sent, err := a.talk.Send(t.Context(), client.Text("Did it arrive?"))
 		must(t, err)
+		receive(sent.Seq)
 		eventually(t, true, func() bool {
 			cursors, err := a.talk.Cursors(t.Context())
 			must(t, err)
@@ -139,10 +140,20 @@ func delivery(t *testing.T, a *actor) step {
 	lister := a.device("list")
 	lister.do(t, command{Op: "connect"})
 	lister.do(t, command{Op: "watch", Size: 2})
-	delivered(t)
+	delivered(t, func(wire.Seq) {})
 	lister.do(t, command{Op: "close"})
 	a.do(t, command{Op: "follow"})
-	return inRound(1, delivered)
+	return inRound(1, func(t *testing.T) {
+		t.Helper()
+		// After a failover, a subscription reads what it has missed only when it is asked for the next entry.
+		delivered(t, func(seq wire.Seq) {
+			for {
+				if m := a.do(t, command{Op: "next"}).Entry.Message; m != nil && m.Seq == seq {
+					return
+				}
+			}
+		})
+	})
 }
 
 func errorCodes(t *testing.T, a *actor) step {
