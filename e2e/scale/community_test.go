@@ -1,10 +1,10 @@
 package scale
 
 import (
-	"strings"
 	"fmt"
 	"net/http"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
