@@ -24,6 +24,7 @@ type actor struct {
 	login    login
 	peer     *client.Client       // another user, who causes and verifies changes
 	talk     *client.Conversation // the peer's handle of the conversation
+	opened   command              // a thin client's latest "open"
 }
 
 // try runs a command, by default in the actor's conversation.
@@ -36,7 +37,22 @@ func (a *actor) try(ctx context.Context, c command) reply {
 	if c.Op == "connect" {
 		c.Login = &a.login
 	}
+	if a.language.thin && (c.Op == "open" || c.Op == "timeline") {
+		return a.withoutTimeline(ctx, c)
+	}
 	return a.driver.do(ctx, c)
+}
+
+// withoutTimeline has a thin client read the history where others show a timeline.
+func (a *actor) withoutTimeline(ctx context.Context, c command) reply {
+	if c.Op == "open" {
+		a.opened = c
+		return reply{}
+	}
+	c.Op, c.Message, c.Size, c.Strong = "history", a.opened.Message, a.opened.Size, true
+	r := a.driver.do(ctx, c)
+	slices.Reverse(r.Messages)
+	return r
 }
 
 // expect runs a command that must fail with a code, or succeed if that is empty.

@@ -21,6 +21,7 @@ type language struct {
 	name  string   // for CLIENTS
 	title string   // its column in the manual; empty for a variant of another driver
 	lacks []string // the scenarios that do not run for it
+	thin  bool     // it has no store, and no views but the chat list and live rooms
 
 	// missing says why the driver cannot run here. It may be nil.
 	missing func() error
@@ -37,7 +38,12 @@ func register(l language) language {
 	return l
 }
 
-func (l language) runs(scenario string) bool { return !slices.Contains(l.lacks, scenario) }
+// thinLacks are the scenarios that test a store or a view itself. Others only read through a timeline: see [actor.withoutTimeline].
+var thinLacks = []string{"timeline", "timeline-at", "rejoin", "calls", "people", "store", "outbox", "refused", "owner", "damage"}
+
+func (l language) runs(scenario string) bool {
+	return !slices.Contains(l.lacks, scenario) && (!l.thin || !slices.Contains(thinLacks, scenario))
+}
 
 func needFile(path string) error {
 	if _, err := os.Stat(path); err != nil {
@@ -116,6 +122,7 @@ func guideBlocks(t *testing.T, page string) map[string][]string {
 
 // TestTable checks that the table, which the manual links to, says "yes" exactly where TestClients runs a scenario.
 func TestTable(t *testing.T) {
+	choose(t, strings.Join(thinLacks, ","), scenarioNames())
 	var columns []language
 	for _, l := range languages {
 		choose(t, strings.Join(l.lacks, ","), scenarioNames())
