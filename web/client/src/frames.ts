@@ -1,9 +1,4 @@
-import {
-  create,
-  fromBinary,
-  toBinary,
-  type MessageInitShape,
-} from "@bufbuild/protobuf";
+import type { MessageInitShape } from "@bufbuild/protobuf";
 import {
   BinaryReader,
   BinaryWriter,
@@ -11,6 +6,7 @@ import {
   configureTextEncoding,
   getTextEncoding,
 } from "@bufbuild/protobuf/wire";
+import { decode, encode } from "./codec.js";
 import {
   ClientFrameSchema,
   RequestSchema,
@@ -36,16 +32,14 @@ export const maxPayloadBytes = 16 * 1024 - 34;
 export function frame(
   body: MessageInitShape<typeof ClientFrameSchema>["body"],
 ): Uint8Array<ArrayBuffer> {
-  return new BinaryWriter()
-    .bytes(toBinary(ClientFrameSchema, create(ClientFrameSchema, { body })))
-    .finish();
+  return new BinaryWriter().bytes(encode(ClientFrameSchema, { body })).finish();
 }
 
 /** Encodes fields of a request. Two such encodings in a row are one of all their fields. */
 export function encodeRequest(
   fields: MessageInitShape<typeof RequestSchema>,
 ): Uint8Array {
-  return toBinary(RequestSchema, create(RequestSchema, fields));
+  return encode(RequestSchema, fields);
 }
 
 /** Frames a request whose operation was encoded when it was started. */
@@ -69,7 +63,7 @@ export function serverFrames(message: Uint8Array): ServerFrame[] {
   const reader = new BinaryReader(message);
   const frames = [];
   while (reader.pos < reader.len)
-    frames.push(fromBinary(ServerFrameSchema, reader.bytes()));
+    frames.push(decode(ServerFrameSchema, reader.bytes()));
   return frames;
 }
 

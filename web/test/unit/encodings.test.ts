@@ -15,6 +15,7 @@ import {
   toPlain,
 } from "@quorate/client";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { decode, encode } from "../../client/src/codec.js";
 import { decodeUtf8, encodeUtf8 } from "../../client/src/utf8.js";
 
 const samples: Partial<Record<ScalarType, unknown>> = {
@@ -54,6 +55,21 @@ test("the unpacked descriptor is what protobuf would decode", () => {
   expect(file_quorate.proto).toEqual(
     fromBinary(FileDescriptorProtoSchema, bytes),
   );
+});
+
+test("the codec agrees with protobuf's on every message, also one that is repeated or has an unknown field", () => {
+  for (const schema of file_quorate.messages)
+    for (const depth of [0, 1, 2]) {
+      const message = filled(schema, depth);
+      const bytes = toBinary(schema, message);
+      expect(encode(schema, message), schema.name).toEqual(bytes);
+      const more = Uint8Array.of(...bytes, 0xf8, 0x7f, 1, ...bytes);
+      const wanted = fromBinary(schema, more);
+      expect(decode(schema, more)).toStrictEqual(wanted);
+      expect(encode(schema, wanted)).toEqual(toBinary(schema, wanted));
+      if (bytes.length > 0)
+        expect(() => decode(schema, bytes.slice(0, -1))).toThrow();
+    }
 });
 
 test("every message of the protocol comes back from plain JSON", () => {
