@@ -289,7 +289,7 @@ swift-guide: build swift
 
 # One suite of scenarios with all clients, while nodes are killed.
 clients: build kotlin web/node_modules/.package-lock.json $(if $(shell command -v dart),$(BIN)/dart-driver) $(if $(shell command -v swift),swift)
-	$(GO) test -vet=off -count=1 -tags=e2e -run 'TestClients|TestTable|TestGoGuide' ./e2e/clients
+	$(GO) test -vet=off -count=1 -tags=e2e -run 'TestClients|TestPhones|TestTable|TestGoGuide' ./e2e/clients
 
 # What Compose and Helm render from deploy/, run as plain processes. It needs helm, Docker Compose, ip and user namespaces.
 containers: build

@@ -124,9 +124,15 @@ func equal[T any](t *testing.T, want, got T) {
 
 func eventually[T any](t *testing.T, want T, get func() T) {
 	t.Helper()
-	got := get()
+	converge(t, func() (T, T) { return want, get() })
+}
+
+// converge waits until two changing values are equal.
+func converge[T any](t *testing.T, get func() (want, got T)) {
+	t.Helper()
+	want, got := get()
 	pause := 20 * time.Millisecond
-	for deadline := time.Now().Add(stepTimeout()); !cmp.Equal(want, got, cmpopts.EquateEmpty()) && time.Now().Before(deadline); got = get() {
+	for deadline := time.Now().Add(stepTimeout()); !cmp.Equal(want, got, cmpopts.EquateEmpty()) && time.Now().Before(deadline); want, got = get() {
 		time.Sleep(pause)                          // between two looks at real processes
 		pause = min(2*pause, 500*time.Millisecond) // a hundred scenarios may be waiting
 	}

@@ -46,6 +46,10 @@ type login struct {
 	LifeSeconds int         `json:"lifeSeconds"`     // of its first token; later ones last an hour
 	Store       string      `json:"store,omitempty"` // a directory
 	Offline     bool        `json:"offline"`         // it never connects
+
+	Tokens     []string `json:"tokens,omitempty"` // what the token function returns; the last one repeats
+	Clock      int      `json:"clock"`            // seconds that the device's clock is fast
+	CacheBytes int      `json:"cacheBytes"`
 }
 
 // reply answers the command with its ID. Commands run concurrently.
@@ -66,8 +70,10 @@ type reply struct {
 	Chats     []string // "conversation unread"
 	Titles    []string // of the chats
 	Resets    int      // how many the chat list has had
-	Stale     bool     // the chat list is not current; Go has no such state
+	Stale     bool     // the view is not current; Go has no such state
 	Gap       bool
+	Read      int64 // bytes from the store
+	Written   int64
 }
 
 type message struct {

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/quorate/quorate/e2e"
@@ -26,14 +27,18 @@ func kotlin(name, title, classPathFile string) language {
 	}
 }
 
+// trustStores has a function for each CA that imports it once.
+var trustStores sync.Map
+
 // kotlinDriver uses TLS 1.2, like Android 9 and older.
 func kotlinDriver(t *testing.T, classPathFile, ca string) *exec.Cmd {
 	t.Helper()
 	classPath, err := os.ReadFile(classPathFile)
 	must(t, err)
-	trusted := filepath.Join(t.TempDir(), "trusted.p12")
-	keytool := exec.Command("keytool", "-importcert", "-noprompt", "-file", ca, "-keystore", trusted, "-storepass", "public")
-	if out, err := keytool.CombinedOutput(); err != nil {
+	trusted := ca + ".p12"
+	importCA, _ := trustStores.LoadOrStore(ca, sync.OnceValues(
+		exec.Command("keytool", "-importcert", "-noprompt", "-file", ca, "-keystore", trusted, "-storepass", "public").CombinedOutput))
+	if out, err := importCA.(func() ([]byte, error))(); err != nil {
 		t.Fatalf("import the cluster's CA: %v\n%s", err, out)
 	}
 	return exec.Command("java", "-Djavax.net.ssl.trustStore="+trusted, "-Djavax.net.ssl.trustStorePassword=public", "-Djdk.tls.client.protocols=TLSv1.2",

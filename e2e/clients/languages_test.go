@@ -21,6 +21,7 @@ type language struct {
 	name  string   // for CLIENTS
 	title string   // its column in the manual; empty for a variant of another driver
 	lacks []string // the scenarios that do not run for it
+	phone bool     // it also runs the [phoneScenarios], which need a store
 	thin  bool     // it has no store, and no views but the chat list and live rooms
 
 	// missing says why the driver cannot run here. It may be nil.
@@ -105,6 +106,9 @@ func scenarioNames() (names []string) {
 	for _, s := range scenarios {
 		names = append(names, s.name)
 	}
+	for _, s := range phoneScenarios {
+		names = append(names, s.name)
+	}
 	return names
 }
 
@@ -120,7 +124,7 @@ func guideBlocks(t *testing.T, page string) map[string][]string {
 	return blocks
 }
 
-// TestTable checks that the table, which the manual links to, says "yes" exactly where TestClients runs a scenario.
+// TestTable checks that the table, which the manual links to, says "yes" exactly where a scenario runs.
 func TestTable(t *testing.T) {
 	choose(t, strings.Join(thinLacks, ","), scenarioNames())
 	var columns []language
@@ -143,6 +147,9 @@ func TestTable(t *testing.T) {
 	row("---", func(language) string { return "---" })
 	for _, s := range scenarios {
 		row(s.feature, func(l language) string { return map[bool]string{true: "yes", false: "no"}[l.runs(s.name)] })
+	}
+	for _, s := range phoneScenarios {
+		row(s.feature, func(l language) string { return map[bool]string{true: "yes", false: "no"}[l.phone && l.runs(s.name)] })
 	}
 
 	const path = "testdata/scenarios.golden"

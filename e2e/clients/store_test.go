@@ -35,9 +35,14 @@ func (d storeDir) files() (paths []string) {
 
 // has reports whether a record has a message's text, as bytes or in base64.
 func (d storeDir) has(text string) bool {
+	forms := []string{text}
+	for skip := range 3 { // inside a record in base64, the text has any alignment
+		rest := text[skip:]
+		forms = append(forms, base64.StdEncoding.EncodeToString([]byte(rest[:len(rest)/3*3])))
+	}
 	return slices.ContainsFunc(d.files(), func(path string) bool {
 		data, _ := os.ReadFile(path)
-		return bytes.Contains(data, []byte(text)) || bytes.Contains(data, []byte(base64.StdEncoding.EncodeToString([]byte(text))))
+		return slices.ContainsFunc(forms, func(form string) bool { return bytes.Contains(data, []byte(form)) })
 	})
 }
 

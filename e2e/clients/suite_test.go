@@ -20,6 +20,8 @@ type suite struct {
 	tls     *tls.Config
 	pushes  *pushService
 	down    atomic.Int32 // the node of the latest fault
+
+	heavyUser heavyUser
 }
 
 // startSuite starts three nodes that serve clients only over TLS.
@@ -36,8 +38,9 @@ func (s *suite) liveURL() string { return s.cluster.HTTP(int(s.down.Load()+1) % 
 
 // options are those of a Go client that is not under test.
 func (s *suite) options(user wire.UserID) client.Options {
+	last := len(s.cluster.Nodes) - 1
 	return client.Options{
-		Servers: []string{s.cluster.HTTP(2), s.cluster.HTTP(1)}, TLS: s.tls, App: wire.AppID(s.cluster.App.ID), Key: s.cluster.App.Key, User: user,
+		Servers: []string{s.cluster.HTTP(last), s.cluster.HTTP(last / 2)}, TLS: s.tls, App: wire.AppID(s.cluster.App.ID), Key: s.cluster.App.Key, User: user,
 	}
 }
 
@@ -68,13 +71,19 @@ func (s *suite) startProcess(t *testing.T, l language) *process {
 // newActor connects a new user, who has a conversation with the peer.
 func (s *suite) newActor(t *testing.T, l language, d driver, peer *client.Client, role string) *actor {
 	t.Helper()
+	a := s.newUser(t, l, d, peer, role)
+	a.do(t, command{Op: "connect"})
+	return a
+}
+
+// newUser is like newActor, but does not connect.
+func (s *suite) newUser(t *testing.T, l language, d driver, peer *client.Client, role string) *actor {
+	t.Helper()
 	name := l.name + "-" + role
 	info, err := peer.Create(t.Context(), client.NewConversation{Members: []wire.UserID{wire.UserID(name)}, Join: client.InvitedJoins})
 	must(t, err)
-	a := &actor{suite: s, language: l, driver: d, name: name, peer: peer, talk: peer.Conversation(info.ID), login: login{
+	return &actor{suite: s, language: l, driver: d, name: name, peer: peer, talk: peer.Conversation(info.ID), login: login{
 		Server: s.cluster.HTTP(0), // it must learn the other nodes
 		CA:     s.ca, App: wire.AppID(s.cluster.App.ID), Key: s.cluster.App.Key, User: wire.UserID(name), LifeSeconds: 3600,
 	}}
-	a.do(t, command{Op: "connect"})
-	return a
 }
