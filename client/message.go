@@ -51,6 +51,9 @@ type Draft struct {
 	// The error's RetryAfter says for how long.
 	NoWait bool
 
+	// ReportDuplicate makes the send set [Sent.Duplicate]. Without it, a repeated send returns the same Sent as the first.
+	ReportDuplicate bool
+
 	Custom   []byte         // the app's, at most 2 KiB; in an edit, nil leaves it as it is
 	ReplyTo  wire.MessageID // a message that the user can read
 	Quote    string         // a part of its text, at most 512 bytes
@@ -71,12 +74,8 @@ type Sent struct {
 
 	// Duplicate means that nothing was stored now, and the other fields are those of an earlier send with
 	// the same client id or token. That may be this one, if it was retried after a lost response.
+	// It is set only with [Draft.ReportDuplicate].
 	Duplicate bool
-}
-
-// Equal reports whether both describe the same message. A duplicate equals its original.
-func (s Sent) Equal(other Sent) bool {
-	return s.ID == other.ID && s.Seq == other.Seq && s.Offset == other.Offset && s.Time.Equal(other.Time)
 }
 
 // Message is a message as it is now.
@@ -141,7 +140,7 @@ func (v *Conversation) Send(ctx context.Context, d Draft) (Sent, error) {
 	if err != nil {
 		return Sent{}, err
 	}
-	return v.sent(resp)
+	return v.sent(resp, d.ReportDuplicate)
 }
 
 // SendAsync is Send without waiting for the answer: done gets it, once. It
@@ -155,12 +154,13 @@ func (v *Conversation) SendAsync(ctx context.Context, d Draft, done func(Sent, e
 		done(Sent{}, err)
 		return
 	}
+	report := d.ReportDuplicate // so that the callback does not keep the draft
 	v.link.startAsync(ctx, v.sendCommand(payload, d), func(resp *pb.Response, err error) {
 		if err != nil {
 			done(Sent{}, err)
 			return
 		}
-		done(v.sent(resp))
+		done(v.sent(resp, report))
 	})
 }
 
@@ -172,7 +172,7 @@ func (v *Conversation) sendCommand(payload []byte, d Draft) command {
 	return cmd
 }
 
-func (v *Conversation) sent(resp *pb.Response) (Sent, error) {
+func (v *Conversation) sent(resp *pb.Response, reportDuplicate bool) (Sent, error) {
 	p := resp.GetSent()
 	if p == nil {
 		return Sent{}, wrongAnswer(opSend, resp)
@@ -180,7 +180,7 @@ func (v *Conversation) sent(resp *pb.Response) (Sent, error) {
 	v.link.seen.note(string(v.id), wire.Offset(p.GetOffset()))
 	return Sent{
 		ID: wire.MessageID(p.GetId()), Seq: wire.Seq(p.GetSeq()),
-		Offset: wire.Offset(p.GetOffset()), Time: timeOf(p.GetTimestampMillis()), Duplicate: p.GetDuplicate(),
+		Offset: wire.Offset(p.GetOffset()), Time: timeOf(p.GetTimestampMillis()), Duplicate: reportDuplicate && p.GetDuplicate(),
 	}, nil
 }
 

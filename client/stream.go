@@ -54,7 +54,7 @@ func (v *Conversation) Stream(ctx context.Context, d Draft) (*Stream, error) {
 	if err := s.begin(ctx); err != nil {
 		return nil, err
 	}
-	if !s.Duplicate || s.Ended {
+	if !s.replay.duplicate || s.Ended {
 		s.replay = nil
 	}
 	return s, nil

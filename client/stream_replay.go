@@ -16,12 +16,14 @@ type replay struct {
 	written string // by this writer, with the first text
 	stored  string
 	at      int // the position after it, which a word list may have made differ from its length
+
+	duplicate bool // the last send has found an earlier attempt
 }
 
 // begin sends the draft. If that is a duplicate, it finds the last attempt that can go on or has ended.
 func (s *Stream) begin(ctx context.Context) error {
 	for r := s.replay; ; {
-		if err := s.send(ctx); err != nil || !s.Duplicate {
+		if err := s.send(ctx); err != nil || !r.duplicate {
 			return err
 		}
 		resp, err := read(ctx, r.in.link, &pb.GetStream{Conversation: string(r.in.id), Id: string(s.ID)})
@@ -62,9 +64,10 @@ func (s *Stream) send(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sent, err := r.in.sent(resp)
+	sent, err := r.in.sent(resp, r.draft.ReportDuplicate)
 	if err == nil {
 		s.Sent, s.ref, s.Previous, r.stored, r.at = sent, r.in.Message(sent.ID), "", r.first, len(r.first)
+		r.duplicate = resp.GetSent().GetDuplicate()
 	}
 	return err
 }

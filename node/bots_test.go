@@ -167,7 +167,9 @@ func TestSendsOfABot(t *testing.T) {
 		s.ok(errors.Join(now(ann, pair), now(ann, pair)))
 		s.refused(now(ann, pair), wire.CodeLimit)
 
-		first, second := bot.send(pair, client.Draft{Body: []byte("a"), ClientID: "x"}), bot.send(pair, client.Draft{Body: []byte("b"), ClientID: "x"})
+		first := bot.send(pair, client.Draft{Body: []byte("a"), ClientID: "x", ReportDuplicate: true})
+		second := bot.send(pair, client.Draft{Body: []byte("b"), ClientID: "x", ReportDuplicate: true})
+		s.same(bot.send(pair, client.Draft{Body: []byte("a"), ClientID: "x"}) == first, true) // as released programs expect
 		s.says("false true true", first.Duplicate, second.Duplicate, first.ID == second.ID)
 		_, answer := s.call(AppInfo{}, "bot", "send_message", `{"conversation":"`+string(pair)+`","text":"c","client_id":"x"}`)
 		s.same(strings.Contains(strings.ReplaceAll(answer, " ", ""), `"duplicate":true`), true)
