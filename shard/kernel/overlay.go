@@ -209,7 +209,11 @@ func (o *overlay) clear() {
 	clear(o.tables[:])
 	o.sorted, o.cuts = o.sorted[:0], o.cuts[:0]
 	o.count, o.hashed, o.indexed, o.bytes = 0, 0, 0, 0
-	o.arena.clear()
+	if o.arena.clear() {
+		for _, rows := range o.rows {
+			clear(rows) // or they would keep the dropped chunks alive
+		}
+	}
 }
 
 // clearIndexes takes time for the rows of this batch, not for the size that an earlier one has left.
@@ -227,15 +231,19 @@ func (o *overlay) clearIndexes() {
 	}
 }
 
-// arena holds bytes that are dropped together.
+// arena holds bytes that are dropped together. It keeps the memory that its recent batches needed.
+// If it kept that of the largest ever, each replica's memory would rise with its uptime.
 type arena struct {
 	chunks [][]byte
 	used   int // chunks in use; the last of them is being filled
+
+	batches, peak int // since the last trim, and the most chunks that they used
 }
 
 const (
 	arenaChunk = 16 << 10
-	keptChunks = 48 // whose memory is kept by clear
+	keptChunks = 48 // whose memory is kept by clear, at most
+	trimAfter  = 64 // batches
 )
 
 // keep copies a value into the arena. The copy is never nil.
@@ -258,6 +266,7 @@ func (a *arena) next(size int) {
 		a.chunks[a.used] = make([]byte, 0, max(arenaChunk, size))
 	}
 	a.used++
+	a.peak = max(a.peak, a.used)
 }
 
 // arenaEnd is how far an arena is filled.
@@ -280,10 +289,14 @@ func (a *arena) truncate(e arenaEnd) {
 	}
 }
 
-func (a *arena) clear() {
-	if len(a.chunks) > keptChunks {
-		clear(a.chunks[keptChunks:])
-		a.chunks = a.chunks[:keptChunks]
+// clear ends a batch, and reports whether the arena has fewer chunks now.
+func (a *arena) clear() (trimmed bool) {
+	keep := keptChunks
+	if a.batches++; a.batches == trimAfter {
+		keep, a.batches, a.peak = min(keep, a.peak), 0, 0
+	}
+	if trimmed = len(a.chunks) > keep; trimmed {
+		a.chunks = slices.Delete(a.chunks, keep, len(a.chunks))
 	}
 	for i := range a.chunks {
 		if cap(a.chunks[i]) > arenaChunk {
@@ -293,4 +306,5 @@ func (a *arena) clear() {
 		a.chunks[i] = a.chunks[i][:0]
 	}
 	a.used = 0
+	return trimmed
 }
