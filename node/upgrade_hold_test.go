@@ -9,6 +9,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/propose"
 )
 
@@ -133,5 +134,34 @@ func TestLateRollbackIsRefused(t *testing.T) {
 		n.tune = func(env *Env) { env.DiskOp = func() { t.Error("the node has opened its stores") } }
 		c.start(n)
 		wantRefusal()
+	})
+}
+
+// While an upgrade is held, the requests and fields that an older node would not know are refused with the reason.
+func TestNewRequestsWaitForTheUpgrade(t *testing.T) {
+	const held = 21
+	requests := map[string]string{
+		"set_notify": `{"conversations":["C"],"notify":"NOTIFY_MENTIONS"}`,
+		"list_chats": `{"archive":"ARCHIVE_FILTER_ONLY"}`,
+	}
+	play(t, func(s *stage) {
+		s.setHold("on")
+		s.recordLevel(held, s.nodes...)
+		s.wantLevel(held, true)
+		for _, op := range operations.All() {
+			body, user := requests[op.Name], "cal"
+			if op.Level > held && !op.SessionOnly {
+				body = sampleRequests[op.Name]
+			}
+			if op.Callers == operations.AppOnly {
+				user = ""
+			}
+			if body == "" {
+				continue
+			}
+			if outcome, answer := s.call(AppInfo{}, user, op.Name, body); outcome != "unavailable" || !strings.Contains(answer, "upgrade") {
+				s.t.Errorf("%s: %s", op.Name, answer)
+			}
+		}
 	})
 }
