@@ -5,11 +5,12 @@ import {
   type Chat,
   type Message,
 } from "@quorate/client";
-import { memo, useEffect, useState, type ReactNode } from "react";
+import { memo, useEffect, useMemo, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
 import { UnreadMarks } from "./find/unread-marks.js";
 import { Guard } from "./guard.js";
-import { useFolderChats } from "./hooks/find/folders.js";
+import { isAnnouncements } from "./hooks/announcements.js";
+import { useArchivedChats, useFolderChats } from "./hooks/find/folders.js";
 import { mentionCount } from "./hooks/find/inbox.js";
 import { useLatestTopic } from "./hooks/find/topics.js";
 import { isMarkedUnread } from "./hooks/find/unread-mark.js";
@@ -48,13 +49,44 @@ export function ChatList(props: ChatListProps): ReactNode {
   );
 }
 
+/** The chats outside the archive, and a button that switches to those inside. */
 function AllChats(props: ChatListProps): ReactNode {
+  const { strings } = useConfig();
   const { chats, current, more, loadMore } = useChats();
+  const items = useMemo(() => chats.filter((chat) => !chat.archived), [chats]);
+  const archive = useArchivedChats();
+  const [inArchive, setInArchive] = useState(false);
+  const hasArchive = archive.items.length > 0;
+  if (inArchive && !hasArchive && !archive.loading) setInArchive(false);
   return (
-    <Rows
-      {...props}
-      pages={{ items: chats, loading: !current, more, loadMore }}
-    />
+    <>
+      {hasArchive && (
+        <button
+          type="button"
+          className="qr-menu-item qr-archive"
+          aria-pressed={inArchive}
+          onClick={() => setInArchive(!inArchive)}
+        >
+          <Icon name={inArchive ? "back" : "archive"} />
+          <b>{strings.archived}</b>
+          <UnreadMarks
+            muted
+            unread={archive.items.reduce(
+              (sum, chat) => sum + Number(chat.unread),
+              0,
+            )}
+            mentioned={archive.items.some(mentionCount)}
+          />
+        </button>
+      )}
+      <Rows
+        key={`${inArchive}`}
+        {...props}
+        pages={
+          inArchive ? archive : { items, loading: !current, more, loadMore }
+        }
+      />
+    </>
   );
 }
 
@@ -155,15 +187,27 @@ export function isMuted({ notify }: Pick<Chat, "notify">): boolean {
   return notify === Notify.QUIET || notify === Notify.NOTHING;
 }
 
+/** Reports whether a chat's ordinary messages notify nobody. Unless it is muted, mentions and calls still do. */
+export function isQuiet(
+  chat: Pick<Chat, "notify"> & { archived?: boolean },
+): boolean {
+  return isMuted(chat) || chat.notify === Notify.MENTIONS || !!chat.archived;
+}
+
 type Titled = Pick<Chat, "conversation" | "title"> &
-  Partial<Pick<Chat, "peerErased">>;
+  Partial<Pick<Chat, "peerErased" | "account">>;
 
 /** Returns a chat's title. The cluster gives a group without a name its id as the title. */
 export function titleOf(
-  { conversation, title, peerErased }: Titled,
+  { conversation, title, peerErased, account }: Titled,
   strings: Strings,
 ): string {
   if (peerErased) return strings.noticeErased ?? title;
+  if (account && account !== conversation)
+    return strings.privateTitle?.(title) ?? title;
+  // An app may have given it another name.
+  if (isAnnouncements(conversation) && title === "Announcements")
+    return strings.announcements ?? title;
   return title === conversation && /^[0-9a-f]{24,}$/.test(title)
     ? strings.unnamedGroup
     : title;
@@ -179,7 +223,7 @@ export function ChatAvatar({
   const online = usePerson(chat.peer)?.presence?.online === Online.YES;
   return (
     <Avatar
-      id={chat.peer || chat.conversation}
+      id={chat.peer || chat.account || chat.conversation}
       name={titleOf(chat, strings)}
       url={chat.avatar}
       group={!chat.peer && !chat.peerErased}
@@ -232,7 +276,13 @@ export const ChatRow = memo(function ChatRow({
           <b className="qr-chat-title" dir="auto">
             {titleOf(chat, strings)}
           </b>
+          {(chat.account || isAnnouncements(conversation)) && (
+            <Icon name="announcement" label={strings.officialAccount} />
+          )}
           {isMuted(chat) && <Icon name="muted" label={strings.muted} />}
+          {chat.notify === Notify.MENTIONS && (
+            <Icon name="mentionList" label={strings.notifyMentions} />
+          )}
           {chat.pinned && <Icon name="pin" label={strings.pinned} />}
           {chat.activeMillis > 0n && (
             <small>{formats.recent(chat.activeMillis)}</small>
@@ -259,7 +309,7 @@ export const ChatRow = memo(function ChatRow({
             threads={chat.unreadThreads}
             topics={chat.unreadTopics}
             marked={isMarkedUnread(chat)}
-            muted={isMuted(chat)}
+            muted={isQuiet(chat)}
           />
         </span>
       </span>

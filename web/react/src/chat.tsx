@@ -23,6 +23,8 @@ export interface ChatProps extends Omit<ChatRootProps, "children"> {
   /** The id of the open conversation, or "" for none. Without this prop, the component keeps track of it. */
   conversation?: string;
   onConversationChange?: (conversation: string) => void;
+  /** The code of an invite link that the user has opened. A dialog offers to join. */
+  invite?: string;
   /** Shown above the chat list. */
   header?: ReactNode;
   /** Shown below the chat list. */
@@ -56,6 +58,7 @@ function Layout({
   header,
   footer,
   tabs,
+  invite,
 }: ChatProps): ReactNode {
   const { strings, Contacts, AccountSettings } = useConfig();
   const [chosen, setChosen] = useState<{ id: string; at?: MessageTarget }>({
@@ -144,7 +147,23 @@ function Layout({
             </div>
           )}
         </div>
+        {invite && <OpenedInvite key={invite} code={invite} />}
       </Profiles>
     </NavigationContext.Provider>
+  );
+}
+
+function OpenedInvite({ code }: { code: string }): ReactNode {
+  const { InvitePreview } = useConfig();
+  const { openChat } = useNavigation();
+  const [open, setOpen] = useState(true);
+  return (
+    open && (
+      <InvitePreview
+        code={code}
+        onJoined={openChat}
+        onClose={() => setOpen(false)}
+      />
+    )
   );
 }

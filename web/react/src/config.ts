@@ -2,6 +2,7 @@ import { createContext, useContext } from "react";
 import type { ActionsComponents } from "./actions/props.js";
 import type { CallSettings, CallsComponents } from "./calls/props.js";
 import type { ComposeComponents } from "./compose/props.js";
+import type { DiscoverComponents } from "./discover/props.js";
 import type { FindComponents } from "./find/props.js";
 import type { MediaComponents } from "./media/props.js";
 import type { PeopleComponents } from "./people/props.js";
@@ -17,6 +18,7 @@ export interface Components
     Partial<ActionsComponents>,
     Partial<CallsComponents>,
     Partial<ComposeComponents>,
+    Partial<DiscoverComponents>,
     Partial<FindComponents>,
     Partial<MediaComponents>,
     Partial<PeopleComponents> {}
@@ -28,6 +30,7 @@ export interface Config extends Required<Components>, CallSettings {
   reactions: readonly string[];
   backButton: boolean;
   linkPreview?: LoadLinkPreview;
+  inviteUrl?: (code: string) => string;
   mediaUrl?: (url: string) => string | undefined;
   uploadAvatar?: (photo: Blob) => Promise<string>;
 }

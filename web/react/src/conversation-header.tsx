@@ -1,19 +1,12 @@
-import {
-  Join,
-  Kind,
-  Notify,
-  Role,
-  communityOf,
-  type Chat,
-} from "@quorate/client";
-import type { ReactNode } from "react";
-import { ChatAvatar, isMuted, titleOf } from "./chat-list.js";
+import { Join, Kind, Role, communityOf, type Chat } from "@quorate/client";
+import { useState, type ReactNode } from "react";
+import { ChatAvatar, titleOf } from "./chat-list.js";
 import { useConfig } from "./config.js";
 import { Menu, MenuItem } from "./dialog.js";
+import { QuietItems } from "./find/quiet-items.js";
 import { isAnnouncements } from "./hooks/announcements.js";
 import { useChatFields } from "./hooks/chats.js";
 import { useConnection, useName, usePerson, useTyping } from "./hooks/index.js";
-import { requireAll } from "./hooks/people/action.js";
 import { useRights } from "./hooks/people/rights.js";
 import { useSession } from "./hooks/provider.js";
 import { IconButton } from "./icon.js";
@@ -31,6 +24,8 @@ const shownFields = [
   "avatar",
   "pinned",
   "notify",
+  "archived",
+  "account",
   "memberCount",
 ] as const;
 
@@ -41,7 +36,8 @@ export function ConversationHeader({
   onSearch,
   onMembers,
 }: ConversationHeaderProps): ReactNode {
-  const { CallButtons, strings } = useConfig();
+  const { CallButtons, NotificationDialog, strings } = useConfig();
+  const [muting, setMuting] = useState(false);
   const { client, report } = useSession();
   const chat = useChatFields(conversation, shownFields);
   const rights = useRights(conversation);
@@ -92,7 +88,7 @@ export function ConversationHeader({
         )}
         {onMembers &&
           (chat
-            ? !chat.peer && !isAnnouncements(conversation)
+            ? !chat.peer && !chat.account && !isAnnouncements(conversation)
             : chat === null && rights.role !== Role.UNSPECIFIED) && (
             <span className="qr-with-badge">
               <IconButton
@@ -130,24 +126,22 @@ export function ConversationHeader({
                 }
               />
             )}
-            {!isAnnouncements(conversation) && (
+            <QuietItems chat={chat}>
               <MenuItem
-                icon={isMuted(chat) ? "bell" : "muted"}
-                label={isMuted(chat) ? strings.unmute : strings.mute}
-                onClick={() =>
-                  void client
-                    .call("setNotify", {
-                      conversations,
-                      notify: isMuted(chat) ? Notify.ALL : Notify.QUIET,
-                    })
-                    .then(requireAll)
-                    .catch(report)
-                }
+                icon="clock"
+                label={strings.chatNotifications}
+                onClick={() => setMuting(true)}
               />
-            )}
+            </QuietItems>
           </Menu>
         )}
       </div>
+      {muting && (
+        <NotificationDialog
+          conversation={conversation}
+          onClose={() => setMuting(false)}
+        />
+      )}
       <GroupBars conversation={conversation} />
     </>
   );
@@ -155,7 +149,7 @@ export function ConversationHeader({
 
 function useSubtitle(
   conversation: string,
-  chat?: Pick<Chat, "peer" | "peerErased" | "memberCount"> | null,
+  chat?: Pick<Chat, "peer" | "peerErased" | "memberCount" | "account"> | null,
 ): string {
   const { strings, formats } = useConfig();
   const { status } = useConnection();
@@ -169,6 +163,10 @@ function useSubtitle(
   if (typist) return strings.typing(typist, typists.length - 1);
   if (community) return parent ? titleOf(parent, strings) : "";
   if (chat?.peerErased || isAnnouncements(conversation)) return "";
+  if (chat?.account)
+    return chat.account === conversation
+      ? strings.officialAccount
+      : strings.privateAccountChat;
   if (!chat?.peer) return chat ? strings.memberCount(chat.memberCount) : "";
   return presenceText(presence, strings, formats);
 }

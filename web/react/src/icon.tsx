@@ -2,6 +2,7 @@ import type { ComponentProps, ReactNode } from "react";
 import { actionsIcons } from "./actions/icons.js";
 import { callsIcons } from "./calls/icons.js";
 import { composeIcons } from "./compose/icons.js";
+import { discoverIcons } from "./discover/icons.js";
 import { findIcons } from "./find/icons.js";
 import { mediaIcons } from "./media/icons.js";
 import { peopleIcons } from "./people/icons.js";
@@ -12,6 +13,7 @@ const paths = {
   ...actionsIcons,
   ...callsIcons,
   ...composeIcons,
+  ...discoverIcons,
   ...findIcons,
   ...mediaIcons,
   ...peopleIcons,

@@ -10,6 +10,8 @@ export * from "./calls/components.js";
 export type * from "./calls/props.js";
 export * from "./compose/components.js";
 export type * from "./compose/props.js";
+export * from "./discover/components.js";
+export type * from "./discover/props.js";
 export * from "./find/components.js";
 export type * from "./find/props.js";
 export * from "./media/components.js";

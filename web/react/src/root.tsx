@@ -9,6 +9,7 @@ import {
 import * as actions from "./actions/components.js";
 import * as callParts from "./calls/components.js";
 import * as compose from "./compose/components.js";
+import * as discover from "./discover/components.js";
 import * as find from "./find/components.js";
 import * as media from "./media/components.js";
 import * as people from "./people/components.js";
@@ -73,6 +74,8 @@ export interface ChatRootProps extends CallSettings {
    * so readers contact no host. By default the user's messages have none.
    */
   linkPreview?: LoadLinkPreview;
+  /** Returns the app's URL for an invite link, whose page passes the code to `Chat` as `invite`. By default users share the bare code. */
+  inviteUrl?: (code: string) => string;
   /** Whether the browser's Back button closes dialogs, panels and the chat. Default: true in `Chat`, and false in `ChatRoot`. */
   backButton?: boolean;
   /** Replaces the content after the user's login was ended. Default: in `Chat` its header and footer. */
@@ -85,6 +88,7 @@ const defaults: Required<Components> = {
   ...actions,
   ...callParts,
   ...compose,
+  ...discover,
   ...find,
   ...media,
   ...people,
@@ -124,6 +128,7 @@ export function Root({
   components,
   reactions = defaultReactions,
   mediaUrl,
+  inviteUrl,
   uploadAvatar,
   linkPreview,
   backButton = false,
@@ -147,6 +152,7 @@ export function Root({
       reactions,
       backButton,
       mediaUrl,
+      inviteUrl,
       linkPreview,
       uploadAvatar,
       calls,
@@ -160,6 +166,7 @@ export function Root({
       reactions,
       backButton,
       mediaUrl,
+      inviteUrl,
       uploadAvatar,
       linkPreview,
       calls,

@@ -111,7 +111,7 @@ export async function photograph(page: Page, name: string): Promise<void> {
     return;
   const before = page.viewportSize()!;
   for (const [device, width, height] of [
-    ["desk", 1180, 760],
+    ["desk", 1280, 760],
     ["phone", 390, 760],
   ] as const) {
     await page.setViewportSize({ width, height });

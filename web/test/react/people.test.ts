@@ -274,6 +274,7 @@ describe.runIf(hasChromium)("people and groups", () => {
     await bob.call("setRole", { user: ann.client.user, role: Role.MEMBER });
     await shows(page, ".qr-members button:not(.qr-row)").toEqual([
       "Add people",
+      "Invite",
       "Group settings",
       "My nickname",
       "Leave group",

@@ -2,6 +2,7 @@ import type { Message } from "@quorate/client";
 import { useEffect, useReducer, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { denialText, errorText } from "../error-text.js";
+import { accountOf } from "../hooks/announcements.js";
 import { useChat } from "../hooks/chats.js";
 import { useDisappearing } from "../hooks/compose/disappearing.js";
 import type { PendingEdit } from "../hooks/compose/edits.js";
@@ -10,7 +11,7 @@ import { useScheduled } from "../hooks/compose/scheduled.js";
 import type { ComposerState } from "../hooks/composer.js";
 import { useConnection } from "../hooks/connection.js";
 import { useContactActions } from "../hooks/people/contact.js";
-import type { Denial } from "../hooks/people/rights.js";
+import { useRights, type Denial } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { Icon, IconButton } from "../icon.js";
 import { findLinks } from "../message/links.js";
@@ -226,10 +227,12 @@ export function Denied({
   denial: Denial;
   text: string;
 }): ReactNode {
-  const { strings, formats } = useConfig();
+  const { strings, formats, AccountActions } = useConfig();
+  const official = accountOf(useRights(conversation).info) === conversation;
   return (
     <div className="qr-composer-denied">
       <p role="status">{denialText(denial, strings, formats)}</p>
+      {official && <AccountActions account={conversation} />}
       {denial.reason === "blocked" && <Unblock conversation={conversation} />}
       {text.trim() && (
         <details>

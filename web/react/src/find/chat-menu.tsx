@@ -1,11 +1,15 @@
-import { useState, type ReactNode } from "react";
-import { isMuted, titleOf } from "../chat-list.js";
+import { useState, type MouseEvent, type ReactNode } from "react";
+import { titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { Confirm, Dialog, MenuItem } from "../dialog.js";
 import { isAnnouncements } from "../hooks/announcements.js";
 import { useChatActions } from "../hooks/find/chat-actions.js";
 import { isMarkedUnread } from "../hooks/find/unread-mark.js";
 import type { ChatMenuProps } from "./props.js";
+import { QuietItems } from "./quiet-items.js";
+
+/** The click on an item that leads to another dialog must not close the menu. */
+const keepOpen = (event: MouseEvent) => event.stopPropagation();
 
 /** The menu of a row in the chat list, and the dialogs that it leads to. */
 export function ChatMenu({
@@ -14,10 +18,14 @@ export function ChatMenu({
   onDeleted,
   onClose,
 }: ChatMenuProps): ReactNode {
-  const { strings, FolderEditor } = useConfig();
+  const { strings, FolderEditor, NotificationDialog } = useConfig();
   const actions = useChatActions(chat.conversation);
-  const [next, setNext] = useState<"folders" | "clear" | "delete">();
+  const [next, setNext] = useState<"notify" | "folders" | "clear" | "delete">();
   const title = titleOf(chat, strings);
+  if (next === "notify")
+    return (
+      <NotificationDialog conversation={chat.conversation} onClose={onClose} />
+    );
   if (next === "folders")
     return <FolderEditor conversation={chat.conversation} onClose={onClose} />;
   if (next === "clear")
@@ -40,7 +48,6 @@ export function ChatMenu({
         onClose={onClose}
       />
     );
-  const muted = isMuted(chat);
   const own = !isAnnouncements(chat.conversation);
   const unread =
     chat.unread > 0n ||
@@ -53,23 +60,21 @@ export function ChatMenu({
         label={chat.pinned ? strings.unpin : strings.pin}
         onClick={() => void actions.setPinned(!chat.pinned)}
       />
-      {own && (
-        <MenuItem
-          icon={muted ? "bell" : "muted"}
-          label={muted ? strings.unmute : strings.mute}
-          onClick={() => void actions.setMuted(!muted)}
-        />
-      )}
+      <QuietItems chat={chat}>
+        <div className="qr-menu-group" onClick={keepOpen}>
+          <MenuItem
+            icon="clock"
+            label={strings.chatNotifications}
+            onClick={() => setNext("notify")}
+          />
+        </div>
+      </QuietItems>
       <MenuItem
         icon={unread ? "checks" : "markUnread"}
         label={unread ? strings.markRead : strings.markUnread}
         onClick={() => void (unread ? actions.markRead : actions.markUnread)()}
       />
-      {/* These lead to another dialog, so their clicks must not close the menu. */}
-      <div
-        className="qr-menu-group"
-        onClick={(event) => event.stopPropagation()}
-      >
+      <div className="qr-menu-group" onClick={keepOpen}>
         <MenuItem
           icon="folder"
           label={strings.folders}

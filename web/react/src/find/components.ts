@@ -15,6 +15,9 @@ export const FolderEditor = /* @__PURE__ */ screen("FolderEditor");
 /** The unread messages that mention the user. */
 export const MentionList = /* @__PURE__ */ screen("MentionList");
 
+/** A dialog in which the user mutes a chat, for a time or except for mentions. */
+export const NotificationDialog = /* @__PURE__ */ screen("NotificationDialog");
+
 /** The chats, people and messages that a search has found. */
 export const SearchResults = /* @__PURE__ */ screen("SearchResults");
 

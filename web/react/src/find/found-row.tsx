@@ -1,8 +1,11 @@
-import { Online, type Chat, type Person } from "@quorate/client";
+import { Online, type Chat, type Info, type Person } from "@quorate/client";
 import type { ReactNode } from "react";
 import { ChatAvatar, titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
+import { isAnnouncements } from "../hooks/announcements.js";
 import { nameOf } from "../hooks/people/contact.js";
+import { groupProperties } from "../hooks/people/group-properties.js";
+import { groupSummary } from "../people/group-card.js";
 import { findMatches } from "../search-matches.js";
 
 /** How much of a text is shown before its first match, and from there on, in characters. */
@@ -55,8 +58,40 @@ export function ChatLabel({
         <small dir="auto">
           {chat.peer
             ? strings.directChat
-            : strings.memberCount(chat.memberCount)}
+            : chat.account || isAnnouncements(chat.conversation)
+              ? strings.officialAccount
+              : strings.memberCount(chat.memberCount)}
         </small>
+      </span>
+    </>
+  );
+}
+
+/** The same for a group that the user may not have joined. Default of `detail`: its kind and size. */
+export function GroupLabel({
+  info,
+  query = "",
+  detail,
+}: {
+  info: Info;
+  query?: string;
+  detail?: string;
+}): ReactNode {
+  const { strings, Avatar } = useConfig();
+  const name = info.name || strings.unnamedGroup;
+  return (
+    <>
+      <Avatar
+        id={info.id}
+        name={name}
+        url={groupProperties(info).avatar}
+        group
+      />
+      <span className="qr-row-body">
+        <b dir="auto">
+          <Highlight text={name} query={query} />
+        </b>
+        <small dir="auto">{detail ?? groupSummary(info, strings)}</small>
       </span>
     </>
   );

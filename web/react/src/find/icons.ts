@@ -1,5 +1,6 @@
 /** SVG paths in a 24 by 24 box. */
 export const findIcons = {
+  archive: "M3 4h18v5H3zM5 9v11h14V9M10 13h4",
   clearChat: "M9 20h11M9 20l-5-5L14 4l7 7-8 9M8.5 10l7 7",
   folder: "M3 7q0-2 2-2h4l2 3h8q2 0 2 2v7q0 2-2 2H5q-2 0-2-2z",
   hitUp: "M6 14.5l6-6 6 6",

@@ -8,6 +8,7 @@ export interface FindComponents {
   ChatPicker: ComponentType<ChatPickerProps>;
   FolderEditor: ComponentType<FolderEditorProps>;
   MentionList: ComponentType<MentionListProps>;
+  NotificationDialog?: ComponentType<NotificationDialogProps>;
   SearchResults: ComponentType<SearchResultsProps>;
   ThreadList: ComponentType<ThreadListProps>;
   ThreadNotice: ComponentType<ThreadNoticeProps>;
@@ -51,6 +52,12 @@ export interface FolderEditorProps {
 export interface MentionListProps {
   /** Pass `at` to a `ConversationView` to show the message. */
   onSelect: (conversation: string, at: MessageTarget) => void;
+}
+
+/** The props of `NotificationDialog`. */
+export interface NotificationDialogProps {
+  conversation: string;
+  onClose: () => void;
 }
 
 /** The props of `SearchResults`. */

@@ -1,14 +1,16 @@
-import type { Chat, Message, Person } from "@quorate/client";
+import type { Chat, Info, Message, Person } from "@quorate/client";
 import { useEffect, useRef, useState, type ReactNode } from "react";
-import { useStrings } from "../config.js";
+import { useConfig, useStrings } from "../config.js";
+import { useDirectory } from "../hooks/discover/directory.js";
+import { inviteCodeOf } from "../hooks/discover/invites.js";
 import { useChatSearch } from "../hooks/find/chat-search.js";
 import { useSession } from "../hooks/provider.js";
 import { useSearch } from "../hooks/search.js";
-import { IconButton } from "../icon.js";
+import { Icon, IconButton } from "../icon.js";
 import { useNavigation } from "../navigation.js";
 import { PagedList } from "../paged-list.js";
 import { spellingsOf } from "../search-matches.js";
-import { ChatLabel, PersonLabel } from "./found-row.js";
+import { ChatLabel, GroupLabel, PersonLabel } from "./found-row.js";
 import { MessageRow } from "./message-row.js";
 import type { SearchResultsProps } from "./props.js";
 
@@ -38,11 +40,16 @@ function Everywhere({
   onSelect,
   onSelectChat,
 }: SearchResultsProps): ReactNode {
-  const strings = useStrings();
+  const { strings, JoinDialog, InvitePreview } = useConfig();
   const { client, report } = useSession();
   const { openProfile } = useNavigation();
   const names = useChatSearch(onSelectChat ? query : "");
   const messages = useSearch(query);
+  const groups = useDirectory((onSelectChat && query) || undefined);
+  const code = onSelectChat && inviteCodeOf(query);
+  /** A group, or the code of an invite link. */
+  const [joining, setJoining] = useState<Info | string>();
+  const join = { onJoined: onSelectChat, onClose: () => setJoining(undefined) };
   const [expanded, setExpanded] = useState<readonly string[]>([]);
   const [current, setCurrent] = useState<string>();
 
@@ -106,28 +113,54 @@ function Everywhere({
       />
     ),
   });
+  const groupEntries = groups.items
+    .filter(({ id }) => !names.chats.some((chat) => chat.conversation === id))
+    .map((info) =>
+      found(
+        `group ${info.id}`,
+        () => setJoining(info),
+        <GroupLabel info={info} query={query} />,
+      ),
+    );
+  const inviteLabel = (
+    <>
+      <Icon name="inviteLink" />
+      <b>{strings.inviteLink}</b>
+    </>
+  );
   const entries = [
+    ...(code ? [found("invite", () => setJoining(code), inviteLabel)] : []),
     ...section(strings.chats, names.chats.map(chatEntry)),
     ...section(strings.foundPeople, names.people.map(personEntry)),
+    ...section(strings.directory, groupEntries),
     ...(onSelectChat && messages.items.length > 0
       ? [heading(strings.messages)]
       : []),
     ...messages.items.map(messageEntry),
   ];
   return (
-    <PagedList
-      key={query}
-      {...messages}
-      items={entries}
-      loading={messages.loading || names.loading}
-      error={messages.error ?? names.error}
-      label={strings.results}
-      empty={onSelectChat ? strings.nothingFound : strings.noResults}
-      note={names.partial ? strings.moreMatches : undefined}
-      keyOf={({ key }) => key}
-    >
-      {({ node }) => node}
-    </PagedList>
+    <>
+      <PagedList
+        key={query}
+        {...messages}
+        items={entries}
+        loading={messages.loading || names.loading || groups.loading}
+        error={messages.error ?? names.error ?? groups.error}
+        label={strings.results}
+        empty={onSelectChat ? strings.nothingFound : strings.noResults}
+        note={names.partial || groups.more ? strings.moreMatches : undefined}
+        keyOf={({ key }) => key}
+      >
+        {({ node }) => node}
+      </PagedList>
+      {typeof joining === "string" ? (
+        <InvitePreview code={joining} {...join} />
+      ) : (
+        joining && (
+          <JoinDialog conversation={joining.id} info={joining} {...join} />
+        )
+      )}
+    </>
   );
 }
 

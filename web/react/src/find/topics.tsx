@@ -1,6 +1,6 @@
 import type { Topic } from "@quorate/client";
 import { useEffect, useRef, useState, type ReactNode } from "react";
-import { isMuted, useBadge } from "../chat-list.js";
+import { isQuiet, useBadge } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { Confirm, Menu, MenuItem } from "../dialog.js";
 import { useChat } from "../hooks/chats.js";
@@ -58,7 +58,7 @@ export function TopicBar(props: TopicListProps): ReactNode {
             <UnreadMarks
               unread={Number(chat.unread)}
               mentioned={chat.mentions.length > 0}
-              muted={isMuted(chat)}
+              muted={isQuiet(chat)}
             />
           ),
         )}
@@ -100,7 +100,7 @@ function TopicMarks({
       unread={unread}
       mentioned={(unread > 0 && topic.mentioned) || topic.mentionedThreads > 0}
       threads={topic.unreadThreads}
-      muted={isMuted(topic)}
+      muted={isQuiet(topic)}
     />
   );
 }

@@ -7,6 +7,7 @@ import { useMarkAllRead, type ReadScope } from "../hooks/find/chat-actions.js";
 import { useFolders } from "../hooks/find/folders.js";
 import { mentionCount } from "../hooks/find/inbox.js";
 import { useSession } from "../hooks/provider.js";
+import { IconButton } from "../icon.js";
 import type { MessageTarget } from "../navigation.js";
 import { Search } from "../search.js";
 import { TabBadge, type SidebarView } from "../sidebar.js";
@@ -26,6 +27,7 @@ export function useFindViews(
       actions: (
         <>
           <ListMenu scope="all" withFolders />
+          <DirectoryButton onJoined={open} />
           <NewChat onCreated={open} />
         </>
       ),
@@ -65,6 +67,25 @@ function Count({ of }: { of: "chats" | "threads" | "mentions" }): ReactNode {
       : Number(list.totals?.[of === "chats" ? "loud" : "unreadThreads"] ?? 0),
   );
   return <TabBadge count={count} />;
+}
+
+function DirectoryButton({
+  onJoined,
+}: {
+  onJoined: (conversation: string) => void;
+}): ReactNode {
+  const { strings, Directory } = useConfig();
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <IconButton
+        icon="directory"
+        label={strings.directory}
+        onClick={() => setOpen(true)}
+      />
+      {open && <Directory onJoined={onJoined} onClose={() => setOpen(false)} />}
+    </>
+  );
 }
 
 function ListMenu({

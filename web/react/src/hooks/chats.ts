@@ -101,12 +101,13 @@ export function useChatFields<K extends keyof Chat = keyof Chat>(
   const read = useMemo(() => {
     const chat = value?.chats[0];
     if (!chat || !topic) return chat;
-    const { last, unread, readSeq, notify } = topic;
+    const { last, unread, readSeq, notify, quietUntilMillis } = topic;
     return {
       ...chat,
       ...(readSeq >= chat.readSeq && { last, unread, readSeq }),
       title: topic.conversation!.name || chat.title,
       notify,
+      quietUntilMillis,
     };
   }, [value, topic]);
   return listed ?? read ?? (value || error ? null : undefined);

@@ -6,6 +6,7 @@ export * from "./core.js";
 export * from "./actions/index.js";
 export * from "./calls/index.js";
 export * from "./compose/index.js";
+export * from "./discover/index.js";
 export * from "./find/index.js";
 export * from "./media/index.js";
 export * from "./people/index.js";

@@ -1,6 +1,7 @@
 import { actionsEn } from "./actions.js";
 import { callsEn } from "./calls.js";
 import { composeEn } from "./compose.js";
+import { discoverEn } from "./discover.js";
 import { findEn } from "./find.js";
 import { mediaEn } from "./media.js";
 import { peopleEn } from "./people.js";
@@ -146,6 +147,7 @@ export const en = {
   ...actionsEn,
   ...callsEn,
   ...composeEn,
+  ...discoverEn,
   ...findEn,
   ...mediaEn,
   ...peopleEn,

@@ -1,6 +1,7 @@
 import { actionsZh } from "./actions.js";
 import { callsZh } from "./calls.js";
 import { composeZh } from "./compose.js";
+import { discoverZh } from "./discover.js";
 import { findZh } from "./find.js";
 import { mediaZh } from "./media.js";
 import { peopleZh } from "./people.js";
@@ -11,6 +12,7 @@ export const zh: AllStrings = {
   ...actionsZh,
   ...callsZh,
   ...composeZh,
+  ...discoverZh,
   ...findZh,
   ...mediaZh,
   ...peopleZh,

@@ -2,6 +2,7 @@ import { StreamEnd, type Message } from "@quorate/client";
 import { memo, useState, type ReactNode } from "react";
 import { hueOf } from "../avatar.js";
 import { useConfig } from "../config.js";
+import { PostHeader } from "../discover/post-header.js";
 import { useUser } from "../hooks/index.js";
 import { Icon } from "../icon.js";
 import { useNavigation } from "../navigation.js";
@@ -32,6 +33,7 @@ export const MessageView = memo(function MessageView(
   if (!from)
     return (
       <div className="qr-system">
+        <PostHeader conversation={conversation} message={message} />
         {content}
         {message.editor && <EditorNote message={message} />}
         <Chips {...props} />

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useStrings } from "../config.js";
+import { useInvitations } from "../hooks/discover/invitations.js";
 import {
   useJoinRequests,
   useRequestCount,
@@ -8,7 +9,7 @@ import {
 import { useSession } from "../hooks/provider.js";
 import { TabBadge } from "../sidebar.js";
 
-/** Counts the requests that wait for the user, and tells them when one of their own to join a group is declined. */
+/** Counts the requests and invitations that wait for the user, and tells them when one of their own to join a group is declined. */
 export function RequestBadge(): ReactNode {
   const strings = useStrings();
   const { client, error } = useSession();
@@ -27,7 +28,7 @@ export function RequestBadge(): ReactNode {
         ),
       );
   });
-  return <TabBadge count={useRequestCount()} />;
+  return <TabBadge count={useRequestCount() + useInvitations().items.length} />;
 }
 
 /** Counts the requests to join one group. The user must be allowed to decide on them. */

@@ -1,7 +1,13 @@
-import { Relation, type JoinRequest, type Person } from "@quorate/client";
+import {
+  Relation,
+  type Invitation,
+  type JoinRequest,
+  type Person,
+} from "@quorate/client";
 import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { Dialog, MenuItem } from "../dialog.js";
+import { useInvitations } from "../hooks/discover/invitations.js";
 import { nameOf, useContactActions } from "../hooks/people/contact.js";
 import { useContacts, useJoinRequests } from "../hooks/people/requests.js";
 import { useSession } from "../hooks/provider.js";
@@ -9,7 +15,11 @@ import { useNavigation } from "../navigation.js";
 import { PagedList } from "../paged-list.js";
 import { Button } from "./form.js";
 import { PersonRow } from "./person-row.js";
-import { FriendRequestRow, JoinRequestRow } from "./request-rows.js";
+import {
+  FriendRequestRow,
+  InvitationRow,
+  JoinRequestRow,
+} from "./request-rows.js";
 
 export function Contacts(): ReactNode {
   const { strings, UserPicker, JoinDialog } = useConfig();
@@ -63,6 +73,7 @@ export function Contacts(): ReactNode {
 function FriendList(): ReactNode {
   const strings = useStrings();
   const requests = useContacts(Relation.REQUESTS);
+  const invitations = useInvitations();
   const joins = useJoinRequests();
   const friends = useContacts();
   // The cluster orders by id. To order by name, all of the at most 3,000 friends are needed.
@@ -77,6 +88,10 @@ function FriendList(): ReactNode {
           key: `request ${request.user}`,
           request,
         })),
+        ...invitations.items.map((invitation) => ({
+          key: `invitation ${invitation.conversation}`,
+          invitation,
+        })),
         ...joins.items.map((join) => ({
           key: `join ${join.conversation}\n${join.user}`,
           join,
@@ -87,12 +102,13 @@ function FriendList(): ReactNode {
       ] as {
         key: string;
         request?: Person;
+        invitation?: Invitation;
         join?: JoinRequest;
         friend?: Person;
       }[],
-    [requests.items, joins.items, friends.items],
+    [requests.items, invitations.items, joins.items, friends.items],
   );
-  const lists = [requests, joins, friends];
+  const lists = [requests, invitations, joins, friends];
   return (
     <PagedList
       label={strings.friends}
@@ -105,9 +121,14 @@ function FriendList(): ReactNode {
       empty={strings.noFriends}
       keyOf={({ key }) => key}
     >
-      {({ request, join, friend }) =>
+      {({ request, invitation, join, friend }) =>
         request ? (
           <FriendRequestRow person={request} />
+        ) : invitation ? (
+          <InvitationRow
+            invitation={invitation}
+            onFailed={invitations.reload}
+          />
         ) : join ? (
           <JoinRequestRow request={join} />
         ) : (

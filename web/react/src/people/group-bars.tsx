@@ -1,4 +1,4 @@
-import { Join } from "@quorate/client";
+import { Join, Kind } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { groupProperties } from "../hooks/people/group-properties.js";
@@ -39,7 +39,11 @@ export function GroupBars({
           className="qr-button qr-primary qr-join-group"
           onClick={() => setJoining(true)}
         >
-          {join === Join.ANYONE ? strings.joinGroup : strings.askToJoin}
+          {rights.info?.kind === Kind.SYSTEM
+            ? strings.subscribe
+            : join === Join.ANYONE
+              ? strings.joinGroup
+              : strings.askToJoin}
         </button>
       )}
       {joining && (

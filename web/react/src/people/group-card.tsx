@@ -1,7 +1,21 @@
-import { Kind, type Info } from "@quorate/client";
+import { Kind, Preset, type Info } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { groupProperties } from "../hooks/people/group-properties.js";
+import type { AllStrings } from "../locales/en.js";
+
+/** Returns a group's kind, if that is special, and its size. */
+export function groupSummary(
+  { kind, policy, memberCount }: Info,
+  strings: AllStrings,
+): string {
+  if (kind === Kind.ROOM) return strings.kindLive;
+  if (kind === Kind.SYSTEM) return strings.officialAccount;
+  const size = strings.memberCount(memberCount);
+  return policy?.preset === Preset.COMMUNITY
+    ? `${strings.kindCommunity} · ${size}`
+    : size;
+}
 
 /** A group's photo and name, with a line below it. Default: its size. */
 export function GroupCard({
@@ -23,13 +37,7 @@ export function GroupCard({
       />
       <div className="qr-row-body">
         <b dir="auto">{name}</b>
-        {children ?? (
-          <small>
-            {info.kind === Kind.ROOM
-              ? strings.kindLive
-              : strings.memberCount(info.memberCount)}
-          </small>
-        )}
+        {children ?? <small>{groupSummary(info, strings)}</small>}
       </div>
     </div>
   );

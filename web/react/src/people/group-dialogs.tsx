@@ -12,7 +12,7 @@ import { PersonRow } from "./person-row.js";
 import type { GroupSettingsProps as Props } from "./props.js";
 import { JoinRequestRow } from "./request-rows.js";
 
-/** Adds users to a group. They become members at once: the cluster has no pending invitations. */
+/** Adds users to a group. They become members at once, without being asked. */
 export function AddMembersDialog({ conversation, onClose }: Props): ReactNode {
   const { strings, UserPicker } = useConfig();
   const { add } = useGroupActions(conversation);

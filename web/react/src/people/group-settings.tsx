@@ -144,7 +144,11 @@ function SettingsForm({
               onChange={(join) =>
                 changePolicy(
                   configures
-                    ? { join, findable: join !== Join.INVITED }
+                    ? {
+                        join,
+                        findable: join !== Join.INVITED,
+                        ...(policy.listed && { listed: join !== Join.INVITED }),
+                      }
                     : { join },
                 )
               }
@@ -166,6 +170,13 @@ function SettingsForm({
               onChange={(slowSeconds) => changePolicy({ slowSeconds })}
             />
           </>
+        )}
+        {configures && !info.unique && (
+          <CheckField
+            label={strings.listGroup}
+            checked={policy.listed}
+            onChange={(listed) => changePolicy({ listed })}
+          />
         )}
         {rights.may("mute") && (
           <CheckField

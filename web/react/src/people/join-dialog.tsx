@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { Dialog } from "../dialog.js";
 import { useRecentRooms } from "../hooks/calls/recent-rooms.js";
+import { inviteCodeOf } from "../hooks/discover/invites.js";
 import { useFindGroup, useGroupActions } from "../hooks/people/group.js";
 import { useRights } from "../hooks/people/rights.js";
 import { Button, FormDialog, TextField } from "./form.js";
@@ -11,12 +12,15 @@ import type { JoinDialogProps } from "./props.js";
 
 export function JoinDialog({
   conversation = "",
+  info: known,
   ...props
 }: JoinDialogProps): ReactNode {
-  const strings = useStrings();
+  const { strings, InvitePreview } = useConfig();
   const find = useFindGroup();
-  const [found, setFound] = useState<Info>();
+  const [found, setFound] = useState(known);
+  const [code, setCode] = useState<string>();
   const info = useRights(conversation).info ?? found;
+  if (code) return <InvitePreview code={code} {...props} />;
   if (info) return <JoinForm info={info} {...props} />;
   return (
     <FormDialog
@@ -24,6 +28,8 @@ export function JoinDialog({
       action={strings.lookUp}
       onSubmit={async (field) => {
         const info = await find(field("id"));
+        const code = inviteCodeOf(field("id"));
+        if (!info && code) return setCode(code);
         if (!info) throw new Error(strings.noSuchGroup);
         setFound(info);
       }}
@@ -37,7 +43,7 @@ export function JoinDialog({
         required
         autoCapitalize="none"
       />
-      <small>{strings.groupIdHint}</small>
+      <small>{`${strings.groupIdHint} ${strings.pasteInviteLink}`}</small>
       {!conversation && <RecentRooms {...props} />}
     </FormDialog>
   );
@@ -81,9 +87,11 @@ function JoinForm({
   const inside = !!useRights(info.id).member || info.kind === Kind.ROOM;
   const asks = !inside && info.policy?.join === Join.APPROVAL;
   const closed = !inside && !asks && info.policy?.join !== Join.ANYONE;
+  const official = info.kind === Kind.SYSTEM;
+  const label = official ? strings.officialAccount : strings.findGroup;
   if (closed || (pending && !inside))
     return (
-      <Dialog label={strings.findGroup} onClose={onClose}>
+      <Dialog label={label} onClose={onClose}>
         <GroupCard info={info} />
         <p role="status">
           {closed ? strings.errorInvitationOnly : strings.joinPending}
@@ -97,13 +105,15 @@ function JoinForm({
     );
   return (
     <FormDialog
-      label={strings.findGroup}
+      label={label}
       action={
         inside
           ? strings.openGroup
           : asks
             ? strings.askToJoin
-            : strings.joinGroup
+            : official
+              ? strings.subscribe
+              : strings.joinGroup
       }
       onSubmit={async (field) => {
         if (!inside && (await join(field("note"))).pending)

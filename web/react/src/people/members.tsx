@@ -38,11 +38,18 @@ export function Members({
 }: MembersProps): ReactNode {
   // A topic has the members of its community.
   const conversation = communityOf(opened) ?? opened;
-  const { strings, GroupSettings } = useConfig();
+  const { strings, GroupSettings, InviteDialog } = useConfig();
   const rights = useRights(conversation);
   const actions = useGroupActions(conversation);
   const [dialog, open] = useState<
-    "add" | "requests" | "settings" | "nickname" | "bans" | "leave" | "dissolve"
+    | "add"
+    | "invite"
+    | "requests"
+    | "settings"
+    | "nickname"
+    | "bans"
+    | "leave"
+    | "dissolve"
   >();
   const onClose = () => open(undefined);
   const { info, member } = rights;
@@ -51,6 +58,8 @@ export function Members({
   const room = info?.kind === Kind.ROOM;
   const dissolve = room ? strings.deleteRoom : strings.dissolve;
   const exit = dialog === "leave" ? strings.leave : dissolve;
+  const joinable =
+    policy?.join === Join.ANYONE || policy?.join === Join.APPROVAL;
   const stays = rights.denial("leave")?.reason === "ownerStays";
   return (
     <div className="qr-column qr-members">
@@ -68,6 +77,13 @@ export function Members({
               icon="addPerson"
               label={strings.invitePeople}
               onClick={() => open("add")}
+            />
+          )}
+          {(rights.may("invite") || (joinable && rights.may("approve"))) && (
+            <MenuItem
+              icon="inviteLink"
+              label={strings.invite}
+              onClick={() => open("invite")}
             />
           )}
           {rights.may("approve") && policy?.join === Join.APPROVAL && (
@@ -120,6 +136,9 @@ export function Members({
       </div>
       {dialog === "add" && (
         <AddMembersDialog conversation={conversation} onClose={onClose} />
+      )}
+      {dialog === "invite" && (
+        <InviteDialog conversation={conversation} onClose={onClose} />
       )}
       {dialog === "requests" && (
         <JoinRequestsDialog conversation={conversation} onClose={onClose} />

@@ -1,4 +1,4 @@
-import type { Member } from "@quorate/client";
+import type { Info, Member } from "@quorate/client";
 import type { ComponentType } from "react";
 import type { ReportTarget } from "../hooks/people/contact.js";
 import type { GroupKind } from "../hooks/people/create.js";
@@ -27,6 +27,8 @@ export interface GroupSettingsProps {
 export interface JoinDialogProps {
   /** The group to join. Without it, the dialog asks for an id. */
   conversation?: string;
+  /** What is known of that group already. */
+  info?: Info;
   /** Called when the user is a member, or can enter the room. */
   onJoined?: (conversation: string) => void;
   onClose: () => void;

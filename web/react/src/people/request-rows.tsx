@@ -1,31 +1,32 @@
-import type { JoinRequest, Person } from "@quorate/client";
+import type { Invitation, JoinRequest, Person } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useStrings } from "../config.js";
+import { GroupLabel } from "../find/found-row.js";
 import { useChatFields } from "../hooks/chats.js";
+import { useInviteActions } from "../hooks/discover/invites.js";
+import { useName } from "../hooks/people.js";
 import { useAction } from "../hooks/people/action.js";
 import { useContactActions } from "../hooks/people/contact.js";
 import { useGroupActions } from "../hooks/people/group.js";
+import { useSession } from "../hooks/provider.js";
+import { useNavigation } from "../navigation.js";
 import { Button, ErrorNote } from "./form.js";
 import { PersonRow } from "./person-row.js";
 
-/** A user, what they ask for, and a button for each answer. */
+/** Who asks for what, and a button for each answer. */
 function Request({
-  user,
-  person,
-  detail,
+  from,
   note,
   answers,
 }: {
-  user: string;
-  person?: Person;
-  detail: string;
+  from: ReactNode;
   note?: string;
   answers: [text: string, work: () => Promise<unknown>, className?: string][];
 }): ReactNode {
   const { busy, error, run } = useAction();
   return (
     <div className="qr-request">
-      <PersonRow user={user} person={person} detail={detail} />
+      {from}
       {note && <p dir="auto">{note}</p>}
       <ErrorNote error={error} />
       <div className="qr-buttons">
@@ -51,9 +52,13 @@ export function FriendRequestRow({ person }: { person: Person }): ReactNode {
   const { received, sent } = person.contact ?? {};
   return (
     <Request
-      user={person.user}
-      person={person}
-      detail={received ? strings.wantsFriendship : strings.requestSent}
+      from={
+        <PersonRow
+          user={person.user}
+          person={person}
+          detail={received ? strings.wantsFriendship : strings.requestSent}
+        />
+      }
       note={(received ?? sent)?.text}
       answers={
         received
@@ -80,12 +85,50 @@ export function JoinRequestRow({
   const title = useChatFields(conversation, titleField)?.title;
   return (
     <Request
-      user={user}
-      detail={strings.wantsToJoin(title ?? "")}
+      from={<PersonRow user={user} detail={strings.wantsToJoin(title ?? "")} />}
       note={text}
       answers={[
         [strings.acceptRequest, () => decide(user, true), "qr-primary"],
         [strings.declineRequest, () => decide(user, false)],
+      ]}
+    />
+  );
+}
+
+/** An invitation to a group. No event reports that one has expired, so a failed answer calls `onFailed`. */
+export function InvitationRow({
+  invitation: { conversation, group, by, text },
+  onFailed,
+}: {
+  invitation: Invitation;
+  onFailed: () => void;
+}): ReactNode {
+  const strings = useStrings();
+  const { report } = useSession();
+  const { openChat } = useNavigation();
+  const { answer } = useInviteActions(conversation);
+  const detail = strings.invitedBy(useName(by));
+  const decide = (accept: boolean) =>
+    answer(accept).then(
+      () => accept && openChat?.(conversation),
+      (error) => {
+        report(error);
+        onFailed();
+      },
+    );
+  return (
+    <Request
+      from={
+        <div className="qr-person">
+          <span className="qr-row">
+            <GroupLabel info={group!} detail={detail} />
+          </span>
+        </div>
+      }
+      note={text}
+      answers={[
+        [strings.acceptRequest, () => decide(true), "qr-primary"],
+        [strings.declineRequest, () => decide(false)],
       ]}
     />
   );

@@ -1,4 +1,10 @@
-import { Shelf, compareChats, type Chat, type Params } from "@quorate/client";
+import {
+  ArchiveFilter,
+  Shelf,
+  compareChats,
+  type Chat,
+  type Params,
+} from "@quorate/client";
 import { useCallback, useEffect, useMemo } from "react";
 import { useChats } from "../chats.js";
 import { usePages, type Pages } from "../pages.js";
@@ -56,19 +62,34 @@ export function useFolders(): Folders {
 
 /** Follows the chats in a folder. The loaded part of the chat list is shown at once, also offline. */
 export function useFolderChats(folder: string): Pages<Chat> {
+  return useSelectedChats(folder);
+}
+
+/** Follows the archived chats, which `useChats` has too. Those that it has loaded are shown at once, also offline. */
+export function useArchivedChats(): Pages<Chat> {
+  return useSelectedChats();
+}
+
+const isIn = (chat: Chat, folder?: string) =>
+  folder === undefined ? chat.archived : chat.folders.includes(folder);
+
+/** Follows a folder, or without one the archive. */
+function useSelectedChats(folder?: string): Pages<Chat> {
   const { client, chats: list } = useSession();
-  const { chats: loaded } = useChats();
+  const { chats: loaded, more, current: known } = useChats();
   const pages = usePages(
     useCallback(
       async (after: string, signal: AbortSignal) => {
+        if (!more) return { items: [], next: "" }; // the list has all chats
+        const archive = folder === undefined ? ArchiveFilter.ONLY : undefined;
         const { chats, next } = await client.call(
           "listChats",
-          { folder, after, limit: 50 },
+          { folder, archive, after, limit: 50 },
           { signal },
         );
         return { items: chats, next };
       },
-      [client, folder],
+      [client, folder, more],
     ),
   );
   const { items, reload } = pages;
@@ -79,18 +100,18 @@ export function useFolderChats(folder: string): Pages<Chat> {
     () =>
       client.on("chats", ({ reset, gone, chats }) => {
         const moved = (chat: Chat) =>
-          chat.folders.includes(folder) !== has(chat.conversation);
-        if (reset || gone.some(has) || chats.some(moved)) reload();
+          isIn(chat, folder) !== has(chat.conversation);
+        if (more && (reset || gone.some(has) || chats.some(moved))) reload();
       }),
-    [client, folder, has, reload],
+    [client, folder, more, has, reload],
   );
   const current = useMemo(() => {
     const byId = new Map<string, Chat>();
     for (const chat of [...items, ...loaded])
       byId.set(chat.conversation, list.get(chat.conversation) ?? chat);
     return [...byId.values()]
-      .filter((chat) => chat.folders.includes(folder))
+      .filter((chat) => isIn(chat, folder))
       .sort(compareChats);
   }, [items, loaded, list, folder]);
-  return { ...pages, items: current };
+  return { ...pages, items: current, loading: pages.loading || !known };
 }

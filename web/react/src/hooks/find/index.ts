@@ -5,7 +5,13 @@ export {
   type ReadScope,
 } from "./chat-actions.js";
 export { useChatSearch, type ChatSearch } from "./chat-search.js";
-export { useFolderChats, useFolders, type Folders } from "./folders.js";
+export { useChatSettings, type ChatSettings } from "./chat-settings.js";
+export {
+  useArchivedChats,
+  useFolderChats,
+  useFolders,
+  type Folders,
+} from "./folders.js";
 export { useFollowedThreads, useMentions } from "./inbox.js";
 export {
   useFollowThread,

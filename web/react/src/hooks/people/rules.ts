@@ -10,6 +10,7 @@ import {
   type Member,
   type Message,
 } from "@quorate/client";
+import { accountOf } from "../announcements.js";
 
 /** The fields of a policy that name a rank, with the permission by which a custom role grants the same. */
 export const permissions = {
@@ -136,9 +137,7 @@ export class Rights {
       case "pin":
         return unless(this.#has("pin")) ?? this.denial("react");
       case "call":
-        return (
-          unless(member && info.kind !== Kind.SYSTEM) ?? this.denial("send")
-        );
+        return unless(member && !accountOf(info)) ?? this.denial("send");
       case "disappear":
         return unless(direct || this.#has("change")) ?? this.denial("speak");
       case "change":
