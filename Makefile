@@ -68,7 +68,7 @@ lint: $(TOOLS)/golangci-lint
 	GOGC=400 GOMEMLIMIT=8GiB $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
-	shellcheck e2e/drill/*.sh .ci/path/npm .ci/build .ci/run .ci/test
+	shellcheck e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/run .ci/test
 
 # Fails if the exported Go API of a release is broken, or has an unplanned new name. It needs the git history.
 RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed
@@ -261,6 +261,22 @@ kotlin/target/installed: wire/quorate.proto kotlin/pom.xml $(shell find kotlin/s
 kotlin-guide: build kotlin
 	$(GO) test -vet=off -count=1 -tags=e2e -run TestKotlinGuide ./e2e/clients
 
+# The C# client: dotnet format, the .NET analyzers and unit tests. It needs the .NET 10 SDK, and nothing from NuGet.
+.PHONY: csharp csharp-guide
+csharp_tests := client/csharp/.build/bin/Quorate.Tests/debug/Quorate.Tests.dll
+csharp: $(csharp_tests) $(BIN)/vectors.tsv
+	.ci/dotnet format whitespace --verify-no-changes --folder client/csharp --exclude client/csharp/.build
+	.ci/dotnet $^
+
+clients: $(if $(shell command -v dotnet),$(csharp_tests))
+$(csharp_tests): $(wildcard $(addprefix client/csharp/,*.csproj *.props */*.cs* */*/*.cs))
+	.ci/dotnet build client/csharp/Tests~ -p:Lint=true
+	@touch $@
+
+# The program of the C# guide, in a new project outside the checkout.
+csharp-guide: build $(csharp_tests)
+	$(GO) test -vet=off -count=1 -tags=e2e -run TestCSharpGuide ./e2e/clients
+
 # The Dart client: format, analysis and unit tests. It needs the Dart SDK, and nothing from pub.dev.
 DART := dart --suppress-analytics
 dart: $(BIN)/vectors.tsv
@@ -382,4 +398,4 @@ $(BIN)/vectors.tsv: wire/quorate.proto $(wildcard internal/clientgen/*.go)
 	$(GO) run ./internal/clientgen -vectors $@
 
 clean:
-	rm -rf $(BIN) dist kotlin/target .build
+	rm -rf $(BIN) dist kotlin/target .build client/csharp/.build

@@ -24,6 +24,8 @@ type File struct {
 //
 //nolint:gochecknoglobals // a lookup table
 var backends = map[string]func(*Schema) []File{
+	"csharp": csharpFiles,
+
 	"dart": dartFiles,
 
 	"kotlin": kotlinFiles,

@@ -1,0 +1,24 @@
+using System;
+
+namespace Quorate
+{
+    /// <summary>A WebSocket. The client disposes it once, which must abort it without blocking or throwing.</summary>
+    public interface ISocket : IDisposable
+    {
+        /// <summary>Queues a binary message without blocking. It is called only after <see cref="ISocketListener.OnOpen"/>.</summary>
+        void Send(byte[] message);
+    }
+
+    /// <summary>Takes a socket's events, in order, on any thread.</summary>
+    public interface ISocketListener
+    {
+        /// <summary>Reports that the handshake has succeeded.</summary>
+        void OnOpen();
+
+        /// <summary>Hands over a whole binary message. The socket must not reuse the array.</summary>
+        void OnMessage(byte[] message);
+
+        /// <summary>Reports a close with its status, or a failure with status 0.</summary>
+        void OnClose(int status, Exception? cause = null);
+    }
+}

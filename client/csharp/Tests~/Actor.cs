@@ -1,0 +1,156 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
+using Fields = System.Collections.Generic.Dictionary<string, object?>;
+
+namespace Quorate.Tests;
+
+/// <summary>One client of the driver, and what earlier commands have opened.</summary>
+internal sealed class Actor : IDisposable
+{
+    private readonly Client _client;
+    private readonly ConcurrentDictionary<string, Subscription> _logs = new();
+    private ChatList _chats = null!;
+    private MessageFeed _messages = null!;
+    private LiveRoom _room = null!;
+    private string _streaming = "";
+    private int _tokens, _resets;
+
+    public Actor(string device, Login login) => _client = new(new()
+    {
+        Servers = { login.Server },
+        App = login.App,
+        User = login.Expected,
+        Device = device,
+        Tag = login.Tag,
+        Token = _ => Task.FromResult(++_tokens == 1
+            ? AccessToken.Sign(login.App, login.User, login.Key, TimeSpan.FromSeconds(login.LifeSeconds))
+            : AccessToken.Sign(login.App, login.LaterUser.Length > 0 ? login.LaterUser : login.User, login.Key)),
+    });
+
+    public void Dispose() => _client.Dispose();
+
+    public async Task ExecuteAsync(Command c, Fields reply)
+    {
+        var id = c.Conversation;
+        await (c.Op switch
+        {
+            "connect" => ConnectAsync(),
+            "status" => _client.Error is { } error ? throw error : Task.CompletedTask,
+            "close" => _client.CloseAsync(),
+            "create" => _client.CallAsync(new CreateConversation { Id = id, Members = c.Users ?? [], Join = Join.Invited }),
+            "edit" => _client.CallAsync(new EditMessage { Conversation = id, Id = c.Message, Body = Encoding.UTF8.GetBytes(c.Text) }),
+            "recall" => _client.CallAsync(new RecallMessage { Conversation = id, Id = c.Message }),
+            "react" => _client.CallAsync(new React { Conversation = id, Id = c.Message, Emoji = c.Text }),
+            "append" or "end" => _client.CallAsync(new AppendMessage { Conversation = id, Id = _streaming, Text = c.Text, End = c.Op == "end" }),
+            "setAttribute" => _client.CallAsync(new SetAttributes { Conversation = id, Changes = { new() { Key = c.Message, Value = c.Text } } }),
+            "addToCounter" => _client.CallAsync(new ChangeCounters { Conversation = id, Add = { [c.Message] = c.Size } }),
+            "setPush" => _client.CallAsync(new SetDevice { Id = c.Client, Service = "webhook", Token = c.Text }),
+            "removePush" => _client.CallAsync(new RemoveDevice { Id = c.Client }),
+            "foreground" => _client.CallAsync(new SetForeground { Foreground = c.On }),
+            "send" or "stream" or "upload" => SendAsync(c, reply),
+            _ => ReadAsync(c, reply),
+        });
+        (reply["node"], reply["tokens"]) = (_client.Node, _tokens);
+    }
+
+    private static object? Show(Message? m) =>
+        m == null ? null : new { m.Id, m.Seq, m.Offset, m.From, Time = m.TimestampMillis, Body = m.Text, Edited = m.EditedMillis, m.Recalled, m.Streaming };
+
+    private static string KindOf(LogEntry entry) => entry switch
+    {
+        { Message: not null } => "message",
+        { Edited: not null } => "edited",
+        { Recalled: not null } => "recalled",
+        { Created: not null } => "created",
+        { MembersAdded: not null } => "added",
+        _ => "other",
+    };
+
+    private async Task ConnectAsync()
+    {
+        try
+        {
+            await _client.ConnectAsync();
+        }
+        catch (QuorateException)
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    private async Task SendAsync(Command c, Fields reply)
+    {
+        var id = c.Conversation;
+        if (c.Op == "stream")
+        {
+            _streaming = (await _client.CallAsync(new SendMessage { Conversation = id, Body = Encoding.UTF8.GetBytes(c.Text), Streaming = true })).Id;
+        }
+        else if (c.Op == "upload")
+        {
+            var content = Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat(c.Text, c.Size)));
+            var element = await _client.UploadAsync(id, "data.bin", new MemoryStream(content));
+            await _client.CallAsync(new SendMessage { Conversation = id, Elements = { element } });
+            reply["text"] = element.File!.FileId;
+        }
+        else
+        {
+            var sent = await Task.WhenAll(c.Texts!.Select(text => c.Message.Length == 0
+                ? _client.SendAsync(id, text)
+                : _client.CallAsync(new SendMessage { Conversation = id, Thread = c.Message, Elements = { new() { Text = text } } })));
+            reply["messages"] = sent.Select(one => new { one.Id, one.Seq, one.Offset, Time = one.TimestampMillis });
+        }
+    }
+
+    private async Task ReadAsync(Command c, Fields reply)
+    {
+        switch (c.Op)
+        {
+            case "history":
+                var query = new History { Conversation = c.Conversation, Limit = (uint)c.Size, Thread = c.Message };
+                var page = await (c.Strong ? _client.CallAsync(query) : _client.HistoryAsync(query));
+                (reply["messages"], reply["more"], reply["last"], reply["lastSeq"]) = (page.Messages.Select(Show), page.More, page.LastOffset, page.LastSeq);
+                break;
+            case "follow":
+                _logs[c.Conversation] = await _client.SubscribeAsync(c.Conversation, 0);
+                break;
+            case "next":
+                var e = await _logs[c.Conversation].NextAsync();
+                reply["entry"] = new { e.Offset, e.Actor, Kind = KindOf(e), e.MembersAdded?.Users, Message = Show(e.Message ?? e.Edited ?? e.Recalled) };
+                break;
+            case "watch":
+                _chats = await _client.OpenChatsAsync(c.Size);
+                _chats.Reset += () => _resets++;
+                break;
+            case "chats":
+                await _chats.LoadMoreAsync();
+                reply["chats"] = _chats.Chats.Select(chat => $"{chat.Conversation} {chat.Unread}");
+                (reply["titles"], reply["resets"], reply["stale"]) = (_chats.Chats.Select(chat => chat.Title), _resets, !_chats.IsCurrent);
+                break;
+            case "messages":
+                reply["text"] = (_messages = await _client.OpenMessagesAsync(c.Text)).Cursor;
+                break;
+            case "batch":
+                var batch = await _messages.NextAsync();
+                (reply["messages"], reply["text"], reply["gap"]) = (batch.Messages.Select(Show), batch.Cursor, batch.Gap);
+                break;
+            case "closeMessages":
+                _messages.Dispose();
+                break;
+            case "download":
+                var content = new MemoryStream();
+                await _client.DownloadAsync(c.Conversation, c.Text, content);
+                reply["text"] = Convert.ToHexStringLower(SHA256.HashData(content.ToArray()));
+                break;
+            case "openRoom":
+                _room = await _client.OpenRoomAsync(c.Conversation);
+                break;
+            case "room":
+                reply["texts"] = _room.Attributes.Values.Select(one => $"{one.Key}={one.Value}").Concat(_room.Counters.Select(one => $"{one.Key}#{one.Value}"));
+                break;
+            default:
+                throw new NotSupportedException("unknown operation " + c.Op);
+        }
+    }
+}

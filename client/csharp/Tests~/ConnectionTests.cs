@@ -1,0 +1,149 @@
+using System.Collections.Concurrent;
+using static Quorate.Tests.FakeCluster;
+
+namespace Quorate.Tests;
+
+internal static class ConnectionTests
+{
+    public static void AnOutageCostsOneToken()
+    {
+        using var f = new FakeCluster { IsDown = _ => true };
+        f.Fails(ErrorCode.Unavailable, f.Client.ConnectAsync(), 31_000);
+        f.IsDown = url => url.Host[0] == 'a';
+        f.Advance(5000);
+        Assert.Equal(("b", 1), (f.Client.Node, f.Tokens));
+    }
+
+    public static void ARefusedTokenIsReplacedOnce()
+    {
+        using var cached = new FakeCluster { Refuse = hello => hello.Token == "secret1" ? Error(ErrorCode.Unauthenticated) : null };
+        _ = cached.Client.ConnectAsync();
+        cached.Advance(2000);
+        Assert.Equal(("a", 2), (cached.Client.Node, cached.Tokens));
+        using var wrong = new FakeCluster { Refuse = _ => Error(ErrorCode.Unauthenticated), IsDown = url => url.Host[0] == 'a' };
+        wrong.Fails(ErrorCode.Unauthenticated, wrong.Client.ConnectAsync(), 5000);
+    }
+
+    public static void AFailingTokenFunctionBacksOff()
+    {
+        var calls = 0;
+        using var f = new FakeCluster(options => options.Token = _ => throw new IOException($"secret {++calls}"));
+        f.Fails(ErrorCode.Unavailable, f.Client.ConnectAsync(), 30_500);
+        Assert.Equal(true, calls is 5 or 6);
+    }
+
+    public static void AnEndedLoginStaysEnded()
+    {
+        using var f = new FakeCluster();
+        var sent = f.Client.SendAsync("c", "secret");
+        f.Advance();
+        f.Send(new() { Closing = new() { Code = (uint)ErrorCode.Unauthenticated, Ended = EndReason.Kicked } });
+        Assert.Equal(EndReason.Kicked, f.Fails(ErrorCode.Unauthenticated, sent, 5000).Info!.Ended);
+        Assert.Equal((1, 0), (f.Tokens, f.OpenSockets));
+    }
+
+    public static void EachKindOfLossRepeatsCommandsInOrder()
+    {
+        Action<FakeCluster>[] losses = [
+            f => f.Listener.OnClose(1001),
+            f => f.Listener.OnMessage([5, 1]),
+            f => f.Listener.OnMessage(new byte[Session.MaxUnreadBytes]),
+            f => f.Send(new() { Goaway = new() { WaitMillis = 50 } }),
+            f => f.IsSilent = true,
+            f => f.Client.Reconnect(),
+        ];
+        foreach (var lose in losses)
+        {
+            using var f = new FakeCluster();
+            var draft = new SendMessage { Conversation = "c", ClientId = "x" };
+            var first = f.Client.CallAsync(draft);
+            draft.ClientId = "y";
+            _ = f.Client.CallAsync(draft);
+            Assert.Items("0 0", f.Requests().Select(r => r.AgeMillis));
+            var typing = f.Client.CallAsync(new SendMessage { Conversation = "c", Transient = true });
+            Assert.Equal(0UL, f.Requests().Single().N);
+            f.Welcome.ServerMillis = 90_000_000; // the device has slept
+            lose(f);
+            var again = f.Requests(13_000);
+            Assert.Items("(1, x, 90000000) (2, y, 90000000)", again.Select(r => (r.N, r.SendMessage!.ClientId, r.AgeMillis)));
+            Assert.Equal(("b", 1), (f.Client.Node, f.Tokens));
+            f.Fails(ErrorCode.Unavailable, typing);
+            f.Answer(new() { Error = Error(ErrorCode.TooOld) }, again[0]);
+            Assert.Equal(true, f.Fails(ErrorCode.TooOld, first).Unheard);
+        }
+    }
+
+    public static void ARateLimitHoldsItsConversation()
+    {
+        using var f = new FakeCluster();
+        var waits = new List<double>();
+        f.Client.Refused += error => waits.Add(error.RetryAfter.TotalSeconds);
+        _ = f.Client.SendAsync("c", "secret");
+        f.Answer(new() { Error = Error(ErrorCode.Limit, 5000) });
+        _ = (f.Client.SendAsync("c", "later"), f.Client.SendAsync("other", "free"));
+        Assert.Equal("other", f.Requests(4990).Single().SendMessage!.Conversation);
+        var retry = f.Answer(new() { Sent = new() }, f.Requests(10).Single());
+        Assert.Equal((1UL, 0U, 2UL), (retry.N, retry.AgeMillis, f.Requests().Single().N));
+        Assert.Items("5", waits);
+    }
+
+    public static void CallsAreBoundedAndCancellable()
+    {
+        using var f = new FakeCluster(options => options.MaxPending = 300);
+        using var cancel = new CancellationTokenSource();
+        f.Fails(ErrorCode.Invalid, f.Client.CallAsync(new AddMembers { Users = { null! } }));
+        var calls = Enumerable.Range(0, 301).Select(i => f.Client.SendAsync("c", "x", i == 0 ? cancel.Token : default)).ToList();
+        Assert.Equal(255, f.Requests().Length);
+        f.Fails(ErrorCode.Limit, calls[300]);
+        cancel.Cancel();
+        Assert.Equal((256UL, true), (f.Requests().Single().N, calls[0].IsCanceled));
+        var closed = f.Client.CloseAsync();
+        f.Fails(ErrorCode.Closed, calls[1], 2000);
+        Assert.Equal(true, closed.IsCompletedSuccessfully);
+    }
+
+    public static void ANewSessionGetsTheRoomAndPeopleAndKeepsTls()
+    {
+        using var f = new FakeCluster(options => options.Servers.RemoveAt(1));
+        f.Welcome.Nodes.Add(new() { Http = "http://plain.invalid" });
+        _ = (f.Client.CallAsync(new EnterRoom { Conversation = "lobby" }), f.Client.CallAsync(new WatchPeople { Add = { "bob" } }));
+        foreach (var request in f.Requests()) f.Answer(new() { Done = new() }, request);
+        f.Client.Reconnect();
+        Assert.Items("lobby bob", f.Requests(100).Select(r => r.EnterRoom?.Conversation ?? r.WatchPeople!.Add.Single()));
+        Assert.Equal("a", f.Client.Node);
+    }
+
+    public static void AThrowingHandlerIsReported()
+    {
+        using var f = new FakeCluster();
+        f.Client.Connected += () => throw new IOException("secret");
+        _ = f.Client.SendAsync("c", "x");
+        Assert.Equal((1, 1), (f.Requests().Length, f.Failures.RemoveAll(error => error.InnerException is IOException)));
+    }
+
+    public static void EventsRunOnTheCallersContext()
+    {
+        var context = new MainThread();
+        SynchronizationContext.SetSynchronizationContext(context);
+        try
+        {
+            using var f = new FakeCluster(options => options.Polled = false);
+            SynchronizationContext? seen = null;
+            f.Client.Connected += () => seen = SynchronizationContext.Current;
+            var connected = f.Client.ConnectAsync();
+            while (context.Steps.TryDequeue(out var step)) step();
+            Assert.Equal((true, true), (seen == context, connected.IsCompletedSuccessfully));
+        }
+        finally
+        {
+            SynchronizationContext.SetSynchronizationContext(null);
+        }
+    }
+
+    private sealed class MainThread : SynchronizationContext
+    {
+        public ConcurrentQueue<Action> Steps { get; } = new();
+
+        public override void Post(SendOrPostCallback d, object? state) => Steps.Enqueue(() => d(state));
+    }
+}

@@ -1,0 +1,99 @@
+using System.Net;
+
+namespace Quorate.Tests;
+
+internal static class ReceivingTests
+{
+    public static void ASubscriptionFillsGapsAndSendsOneReceipt()
+    {
+        using var f = new FakeCluster { Welcome = { ReceiptDelayMillis = 500 } };
+        var opening = f.Client.SubscribeAsync("c");
+        f.Answer(Subscribed(1));
+        var log = f.Result(opening);
+        f.Fails(ErrorCode.Exists, f.Client.SubscribeAsync("c"));
+        f.Push(new() { Logs = { Batch(0, 2), Batch(1, 2), Batch(3, 4) } });
+        var entries = Enumerable.Range(0, 4).Select(_ => log.NextAsync()).ToList();
+        Assert.Equal(2UL, f.Answer(new() { Log = Batch(2, 4) }).ReadLog!.After);
+        Assert.Items("c2 c3 c4", entries[..3].Select(f.Result).Select(entry => entry.Message!.Conversation + entry.Offset));
+        Assert.Items("[c, 4]", f.Requests(500).Single().MarkDelivered!.Seqs);
+        _ = f.Client.HistoryAsync(new() { Conversation = "c" });
+        Assert.Equal(4UL, f.Requests().Single().History!.AtLeastOffset);
+
+        log.Dispose();
+        f.Fails(ErrorCode.Closed, entries[3]);
+        _ = f.Client.SubscribeAsync("c", log.Position);
+        Assert.Equal(true, f.Answer(new() { Done = new() }).Unsubscribe != null);
+        Assert.Equal(4UL, f.Requests().Single().Subscribe!.Positions[0].After);
+    }
+
+    public static void ASlowReaderPausesTheMessageStream()
+    {
+        using var f = new FakeCluster();
+        var opening = f.Client.OpenMessagesAsync();
+        var number = f.Answer(new() { Done = new() }).WatchMessages!.Stream;
+        for (var i = 1; i <= 6; i++) f.Push(new() { Messages = new() { Stream = number, Cursor = $"{i}", Messages = { new() { Body = new byte[1 << 20] } } } });
+        Assert.Equal(true, f.Answer(new() { Done = new() }).WatchMessages!.Stop);
+        Assert.Items("1 2 3 4", Enumerable.Range(0, 4).Select(_ => f.Result(f.Result(opening).NextAsync()).Cursor));
+        Assert.Equal("4", f.Requests().Single().WatchMessages!.Resume);
+    }
+
+    public static void AnOlderPageBringsNoChatBack()
+    {
+        using var f = new FakeCluster();
+        var opening = f.Client.OpenChatsAsync(1);
+        f.Answer(new() { Done = new() });
+        f.Push(new() { Chats = new() { Reset = true, Next = "more", Chats = { new() { Conversation = "c" } } } });
+        var list = f.Result(opening);
+        _ = list.LoadMoreAsync();
+        f.Push(new() { Chats = new() { Gone = { "b" } } });
+        f.Answer(new() { Chats = new() { Chats = { new() { Conversation = "b" }, new() { Conversation = "a" } } } });
+        Assert.Items("c a", list.Chats.Select(chat => chat.Conversation));
+    }
+
+    public static void ARoomStartsOver()
+    {
+        using var f = new FakeCluster();
+        var seqs = new List<ulong>();
+        var opening = f.Client.OpenRoomAsync("c", message => seqs.Add(message.Seq));
+        f.Answer(new() { Room = new() { Offset = 1 } });
+        f.Answer(Subscribed(1));
+        f.Push(new() { Logs = { Batch(8, 9) } });
+        f.Answer(new() { Error = FakeCluster.Error(ErrorCode.StartOver) });
+        f.Answer(new() { Done = new() });
+        f.Answer(new() { Room = new() { Offset = 9, Counters = { ["likes"] = 7 } } }, f.Requests(100).Single());
+        f.Answer(Subscribed(9));
+        f.Push(new() { Logs = { Batch(9, 10) } });
+        Assert.Equal(7, f.Result(opening).Counters["likes"]);
+        Assert.Items("10", seqs);
+    }
+
+    public static void ADownloadResumesThroughAProxyThatIgnoresRanges()
+    {
+        var content = new byte[1_500_000];
+        new Random(1).NextBytes(content);
+        using var f = new FakeCluster(options => options.HttpHandler = new Proxy(content));
+        using var copy = new MemoryStream();
+        var done = f.Client.DownloadAsync("c", "file", copy);
+        var link = new Response { FileLinks = new() { Links = { new() { Original = new() { Url = "/file", Size = (ulong)content.Length } } } } };
+        f.Answer(link);
+        f.Answer(link, f.Requests(100).Single());
+        Assert.Equal((true, true), (done.IsCompletedSuccessfully, content.SequenceEqual(copy.ToArray())));
+    }
+
+    private static Response Subscribed(ulong after) => new() { Subscribed = new() { Logs = { new() { After = after, Last = after } } } };
+
+    private static LogBatch Batch(ulong after, ulong upto)
+    {
+        var batch = new LogBatch { Log = new() { Conversation = "c" }, After = after, Upto = upto };
+        while (++after <= upto) batch.Entries.Add(new() { Offset = after, Message = new() { From = "bob", Seq = after } });
+        return batch;
+    }
+
+    private sealed class Proxy(byte[] content) : HttpMessageHandler
+    {
+        private int _requests;
+
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+            Task.FromResult(new HttpResponseMessage(++_requests == 2 ? HttpStatusCode.BadGateway : HttpStatusCode.OK) { Content = new ByteArrayContent(content) });
+    }
+}
