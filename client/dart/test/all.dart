@@ -1,6 +1,8 @@
 /// Runs the unit tests: `dart --enable-asserts test/all.dart VECTORS [FILTER]`.
 library;
 
+import 'action_tests.dart';
+import 'cache_tests.dart';
 import 'codec_tests.dart';
 import 'connection_tests.dart';
 import 'log_tests.dart';
@@ -11,6 +13,8 @@ import 'store_tests.dart';
 import 'view_tests.dart';
 
 Future<void> main(List<String> arguments) async {
+  actionTests();
+  cacheTests();
   codecTests(arguments.first);
   connectionTests();
   logTests();

@@ -152,6 +152,37 @@ void connectionTests() {
     expect(((await client.states.last as Ended).error.ended, tokens), (EndReason.kicked, 3));
   });
 
+  test('a token is kept through an outage, and replaced once after a refusal', () async {
+    final codes = [Code.unavailable, Code.unavailable, Code.unauthenticated, Code.unauthenticated];
+    final node = FakeNode()
+      ..refuse = (hello) => ErrorInfo(code: codes.removeAt(0).index, text: hello.token);
+    final logs = <ClientLog>[];
+    var tokens = 0;
+    final client = node.client(token: () => 'secret${++tokens}', onLog: logs.add);
+    expect(await codeOf(client.ready), Code.unauthenticated);
+    expect(node.hellos.map((hello) => hello.token), ['secret1', 'secret1', 'secret1', 'secret2']);
+    expect((logs.last, '$logs'.contains('secret')), ('error ended code=unauthenticated', false));
+  });
+
+  test('a client in the background parks until the app wants something', () async {
+    final node = FakeNode()..refuse = (_) => ErrorInfo(code: Code.unavailable.index);
+    final events = <String>[];
+    final client = runZoned(
+      () => node.client(onLog: (record) => events.add(record.event)),
+      zoneSpecification: ZoneSpecification(
+        createTimer: (_, parent, zone, time, f) =>
+            parent.createTimer(zone, time.inSeconds <= 2 ? Duration.zero : time, f),
+      ),
+    );
+    unawaited(client.setForeground(false));
+    await eventually(() => (events.lastOrNull, node.hellos.length), ('parked', 10));
+    node
+      ..refuse = ((_) => null)
+      ..respond = (_) => _done;
+    await client.conversation('c').markRead(1);
+    expect(node.hellos.length, 11);
+  });
+
   test("another user's token is not sent", () async {
     final node = FakeNode();
     final client = node.client(user: 'tom', token: () => tokenOf('jerry'));

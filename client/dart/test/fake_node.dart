@@ -48,6 +48,8 @@ final class FakeNode implements Transport {
   Client client({
     String? user,
     Store? store,
+    int cacheBytes = 1 << 20,
+    void Function(ClientLog)? onLog,
     FutureOr<String> Function()? token,
     List<String> servers = const ['https://one'],
     Duration silence = const Duration(seconds: 10),
@@ -58,6 +60,9 @@ final class FakeNode implements Transport {
       token: token ?? () => tokenOf(user ?? 'tom'),
       user: user,
       store: store,
+      cacheBytes: cacheBytes,
+      onLog: onLog,
+      logLevel: ClientLogLevel.debug,
       silence: silence,
     );
     final client = clientWithTransport(options, this);

@@ -5,6 +5,7 @@ import 'package:quorate/quorate.dart';
 import 'package:quorate/src/store/formats.dart';
 import 'package:quorate/src/wire/message.dart';
 
+import 'fake_chats.dart';
 import 'fake_node.dart';
 import 'runner.dart';
 
@@ -90,11 +91,50 @@ void outboxTests() {
   test('a message that the cluster may have forgotten is not sent', () async {
     final store = MemoryStore();
     const draft = SendMessage(conversation: 'c', clientId: 'x');
-    final content = encodeUnsent((draft: draft, millis: 1, failure: null, files: []));
+    final content = encodeUnsent((
+      draft: draft,
+      millis: 1,
+      sentMillis: 1,
+      failure: null,
+      files: [],
+    ));
     await store.put('unsent-1', encodeEnvelope((owner: null, content: content)));
     final (client, sent) = online(store);
     await client.outbox.flush();
     expect((client.outbox.state.unsent.single.failure!.code, sent.length), (Code.tooOld, 0));
+  });
+
+  test('a message that has never left does not age', () async {
+    final (store, node) = (MemoryStore(), FakeNode());
+    await queue(store, ['a']);
+    node.welcome = node.welcome.copyWith(serverMillis: 1 << 50);
+    node.client(store: store);
+    expect((await node.next()).sendMessage!.text, 'a');
+  });
+
+  test('a sent message is in one place, whether its entry or its response is first', () async {
+    for (final order in [
+      [0, 1],
+      [1, 0],
+    ]) {
+      final node = nodeWith(0);
+      final client = node.client(store: MemoryStore());
+      final timeline = await loaded(client);
+      final Unsent(:clientId, :millis) = await client.outbox.send('c', 'a');
+      final request = await node.next();
+      final own = message(1).copyWith(from: 'tom', clientId: clientId, timestampMillis: millis);
+      final log = batch(0, 1).copyWith(entries: [LogEntry(offset: 1, message: own)]);
+      final steps = [
+        () => node.reply(request, const Response(sent: Sent(offset: 1))),
+        () => node.push(Events(logs: [log])),
+      ];
+      for (final step in order) {
+        steps[step]();
+        await settle();
+        expect(timeline.state.messages.length + client.outbox.state.unsent.length, 1);
+      }
+      await client.outbox.flush();
+    }
   });
 
   test('a discarded message is not sent, at whatever step it is', () async {

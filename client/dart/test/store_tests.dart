@@ -1,7 +1,9 @@
 import 'dart:io';
+import 'dart:isolate';
 import 'dart:typed_data';
 
 import 'package:quorate/quorate.dart';
+import 'package:quorate/src/ids.dart';
 import 'package:quorate/src/store/formats.dart';
 import 'package:quorate/src/wire/message.dart';
 
@@ -24,7 +26,28 @@ Future<void> _storeTimeline(Store store) async {
   await client.close();
 }
 
+Future<bool> _lockInIsolate(String path) => Isolate.run(FileStore(Directory(path)).tryLock);
+
 void storeTests() {
+  test('a second client on a store is refused before it signs in', () async {
+    final (files, memory, node) = (_fileStore(), MemoryStore(), FakeNode());
+    final first = [offline(files), offline(memory)];
+    await Future.wait(first.map((client) => client.outbox.flush()));
+    expect(await _lockInIsolate(files.directory.path), false);
+    for (final second in [
+      node.client(store: FileStore(files.directory)),
+      node.client(store: memory),
+    ]) {
+      expect((await thrownBy<QuorateException>(second.ready)).op, 'store.lock');
+    }
+    expect(node.hellos.length, 0);
+    first.last.close().ignore();
+    await node.client(store: memory).ready();
+    await first.first.close();
+    expect(await _lockInIsolate(files.directory.path), true);
+    await node.client(store: files).ready(); // the lock has ended with its isolate
+  });
+
   test('the file store keeps its format, and notices any damage', () async {
     final store = _fileStore();
     expect((await store.keys(), await store.get('a')), (<String>[], null));
@@ -58,17 +81,31 @@ void storeTests() {
     final unsent = encodeUnsent((
       draft: draft,
       millis: 1,
+      sentMillis: 3,
       failure: const ErrorInfo(),
       files: [file],
     ));
-    expect(unsent, [10, 3, 10, 1, 99, 16, 1, 26, 0, 34, 9, 10, 1, 102, 16, 2, 26, 0, 34, 0]);
-    final timeline = encodeTimeline((
+    expect(unsent, [10, 3, 10, 1, 99, 16, 1, 26, 0, 34, 9, 10, 1, 102, 16, 2, 26, 0, 34, 0, 40, 3]);
+    const head = (
       conversation: 'c',
-      messages: [const Message(seq: 1)],
+      pages: ['p'],
       more: true,
       offset: 2,
-    ));
-    expect(timeline, [10, 1, 99, 18, 2, 16, 1, 24, 1, 32, 2]);
+      isPartial: false,
+      opened: 3,
+      bytes: 4,
+      dueMillis: 5,
+      droppedMillis: 6,
+    );
+    expect(hex(encodeHead(head)), '0a01631201701801200228003003380440054806');
+    expect(decodeHead(encodeHead(head)), head);
+    expect(hex(encodePage([const Message(seq: 1)])), '12021001');
+    const list = (version: 1, count: 2, totals: Totals(), more: true, cursor: 'c');
+    expect(hex(encodeChatsHead(list)), '080110021a0020012a0163');
+    expect(hex(encodeChatRow((version: 1, chat: const Chat()))), '08011200');
+    const action = (request: MoveCursor(readSeq: 1), millis: 2, done: Done());
+    expect(hex(encodeAction(action)), '0a05c20102100110021a00');
+    expect((hex(encodeSkew(1)), decodeSkew(encodeSkew(-1))), ('0801', -1));
     expect(encodeEnvelope((owner: (app: 'a', user: 'u'), content: Uint8List(1))), [
       10,
       1,
@@ -152,6 +189,7 @@ void storeTests() {
     const head = Unread(conversation: 'c', error: ErrorInfo());
     node
       ..reply(await node.next(), const Response(unreads: Unreads(unreads: [head])))
+      ..fail(await node.next(), Code.notMember)
       ..fail(await node.next(), Code.notMember);
     await settle();
     await client.close();

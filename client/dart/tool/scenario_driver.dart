@@ -10,7 +10,11 @@ import 'dart:io';
 
 import 'package:quorate/quorate.dart';
 import 'package:quorate/src/ids.dart';
+import 'package:quorate/src/options.dart';
 import 'package:quorate/src/sha256.dart';
+import 'package:quorate/src/waiting.dart';
+
+import 'metered_store.dart';
 
 typedef Json = Map<String, Object?>;
 
@@ -49,6 +53,9 @@ Future<void> main() async {
 final class Actor {
   Actor(String device, this._login) {
     final store = _login.text('store');
+    final cacheBytes = _login.number('cacheBytes');
+    _setClock(_login.number('clock'));
+    _store = MeteredStore(FileStore(Directory(store)));
     client = Client(
       ClientOptions(
         servers: [_login.text('server')],
@@ -57,8 +64,13 @@ final class Actor {
         user: _login.text('expected'),
         device: device,
         tag: _login.text('tag'),
-        store: store.isEmpty ? null : FileStore(Directory(store)),
-        securityContext: SecurityContext()..setTrustedCertificates(_login.text('ca')),
+        store: store.isEmpty ? null : _store,
+        cacheBytes: cacheBytes == 0 ? defaultCacheBytes : cacheBytes,
+        onLog: (record) => _logged.add('$record'),
+        logLevel: ClientLogLevel.debug,
+        securityContext: _login.text('ca').isEmpty
+            ? null
+            : (SecurityContext()..setTrustedCertificates(_login.text('ca'))),
       ),
     );
     client.errors.listen((error) => _problems.add(error.message));
@@ -67,6 +79,8 @@ final class Actor {
 
   final Fields _login;
   late final Client client;
+  late final MeteredStore _store;
+  final _logged = <String>[];
   int tokens = 0;
   int _resets = 0;
   final _problems = <String>[];
@@ -81,6 +95,8 @@ final class Actor {
 
   String _fetchToken() {
     if (_login.flag('offline')) throw const SocketException('offline');
+    final given = _login.list('tokens');
+    if (given.isNotEmpty) return given.elementAtOrNull(tokens++) ?? given.last;
     final isFirst = ++tokens == 1;
     final later = _login.text('laterUser');
     return signToken(
@@ -97,7 +113,7 @@ final class Actor {
     final outbox = client.outbox;
     switch (c.text('op')) {
       case 'connect':
-        if (!_login.flag('offline')) await _connect();
+        if (!_login.flag('offline') && _login.list('tokens').isEmpty) await _connect();
       case 'status':
         if (client.error case final error?) throw error;
       case 'close':
@@ -149,8 +165,28 @@ final class Actor {
       case 'jump':
         await _timeline.jumpTo(TimelineTarget.id(id));
       case 'timeline':
-        final TimelineState(:messages, :more, :moreNewer) = _timeline.state;
-        return {'messages': _messages(messages), 'more': more, 'moreNewer': moreNewer};
+        final TimelineState(:messages, :more, :moreNewer, :loaded) = _timeline.state;
+        return {
+          'messages': _messages(messages),
+          'more': more,
+          'moreNewer': moreNewer,
+          'stale': !loaded,
+          'texts': [
+            for (final one in outbox.state.unsent)
+              if (one.conversation == _timeline.conversation.id) one.draft.text,
+          ],
+        };
+      case 'closeTimeline':
+        _timeline.close();
+      case 'rows':
+        return {
+          'texts': [
+            for (final Chat(:conversation, :unread, :pinned, :notify, :draft, :last)
+                in _chats.state.chats)
+              '$conversation|$unread|$pinned|${notify == Notify.quiet}|$draft|${last?.text ?? ''}',
+          ],
+          'stale': !_chats.state.current,
+        };
       case 'watch':
         _chats = ChatList(client, pageSize: size);
       case 'chats':
@@ -261,8 +297,18 @@ final class Actor {
         await client.call(RemoveDevice(id: c.text('client')));
       case 'foreground':
         await client.setForeground(c.flag('on'));
-      case final op:
-        throw UnsupportedError('unknown operation $op');
+      case 'clock':
+        _setClock(size);
+      case 'disk':
+        _store
+          ..isFull = c.flag('on')
+          ..writesUntilExit = size;
+      case 'usage':
+        return {'read': _store.read, 'written': _store.written};
+      case 'logs':
+        return {'texts': _logged};
+      default:
+        await outbox.perform(_actionOf(c));
     }
     return const {};
   }
@@ -275,6 +321,24 @@ final class Actor {
       rethrow;
     }
   }
+}
+
+void _setClock(int seconds) => wallClock = () => DateTime.now().add(Duration(seconds: seconds));
+
+Operation<Done> _actionOf(Fields c) {
+  final (chat, id) = (c.text('conversation'), c.text('message'));
+  final (text, on) = (c.text('text'), c.flag('on'));
+  return switch (c.text('op')) {
+    'queueRead' => MoveCursor(conversation: chat, readSeq: c.number('size')),
+    'queueReact' => React(conversation: chat, id: id, emoji: text, remove: !on),
+    'queueEdit' => EditMessage(conversation: chat, id: id, body: utf8.encode(text)),
+    'queueRecall' => RecallMessage(conversation: chat, id: id),
+    'queueHide' => HideMessages(conversation: chat, ids: [id]),
+    'queuePin' => SetChats(conversations: [chat], pinned: on),
+    'queueMute' => SetNotify(conversations: [chat], notify: on ? Notify.quiet : Notify.all),
+    'queueDraft' => SetChats(conversations: [chat], draft: text),
+    final op => throw UnsupportedError('unknown operation $op'),
+  };
 }
 
 List<Json> _messages(Iterable<Message> messages) => [

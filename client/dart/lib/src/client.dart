@@ -9,8 +9,10 @@ import 'connection/transport.dart';
 import 'conversation.dart';
 import 'exception.dart';
 import 'options.dart';
+import 'store/actions.dart';
+import 'store/cache.dart';
 import 'store/outbox.dart';
-import 'store/stored_timelines.dart';
+import 'store/overlay.dart';
 import 'views/people_watch.dart';
 import 'wire/message.dart';
 
@@ -31,7 +33,11 @@ final class Client {
   Client(ClientOptions options)
     : this._(Core(options, WebSocketTransport(options.securityContext)));
 
-  Client._(this._core) : outbox = openOutbox(_core), _storedTimelines = StoredTimelines(_core);
+  Client._(Core core) : this._withCache(core, Cache(core));
+
+  Client._withCache(this._core, this._cache) : _actions = Actions(_core, _cache) {
+    _outbox = openOutbox(_core, _cache, _actions);
+  }
 
   /// Signs in, and completes when a node has agreed. It fails like [ready].
   static Future<Client> connect(
@@ -49,15 +55,17 @@ final class Client {
   }
 
   final Core _core;
-  final StoredTimelines _storedTimelines;
+  final Cache _cache;
+  final Actions _actions;
+  late final Outbox _outbox;
   late final _peopleWatch = PeopleWatch(_core);
 
   /// The page sizes of the open chat lists, which share the session's one watch.
   final _chatListSizes = <int>[];
   Future<void>? _closed;
 
-  /// Sends messages that survive a restart of the app, if there is a [ClientOptions.store].
-  final Outbox outbox;
+  /// Sends messages and actions that survive a restart, if there is a [ClientOptions.store].
+  Outbox get outbox => _outbox;
 
   /// The state of the connection.
   ClientState get state => _core.state.value;
@@ -122,8 +130,15 @@ final class Client {
   /// ```
   ///
   /// A refusal is a [QuorateException]. There is no timeout but that of [cancel].
-  Future<R> call<R extends WireMessage>(Operation<R> request, {Cancellation? cancel}) =>
-      _core.call(request, cancel: cancel);
+  ///
+  /// With a store, the requests that [Outbox.perform] lists show in the views at once, and the next
+  /// client sends them if this one ends first. A refusal or a cancellation undoes them.
+  Future<R> call<R extends WireMessage>(Operation<R> request, {Cancellation? cancel}) {
+    if (request is! SetForeground) _core.unpark();
+    return _core.records.hasStore && targetsOf(request) != null
+        ? _actions.call(request as Operation<Done>, cancel) as Future<R>
+        : _core.call(request, cancel: cancel);
+  }
 
   /// Returns a handle. Nothing is sent.
   Conversation conversation(String id) => Conversation(this, id);
@@ -164,11 +179,11 @@ final class Client {
 
   /// Says whether the user is looking at the app. It holds across reconnects.
   ///
-  /// A device in the background gets push notifications. Going there also writes
-  /// pending data to the store, and coming back ends a wait between reconnects.
+  /// A device in the background gets push notifications. Going there also writes pending data to
+  /// the store. Without a network, the client then dials only for a new call, and every five
+  /// minutes. Coming back replaces a lost or stale connection at once.
   /// It never fails, so a lifecycle callback need not await it: see [errors].
   Future<void> setForeground(bool foreground) async {
-    if (!foreground) _core.records.flush();
     await _core.background.attempt(
       'set the foreground state',
       () => call(SetForeground(foreground: foreground)),
@@ -183,20 +198,16 @@ final class Client {
   /// Ends the client and its views, and waits for the store's writes.
   ///
   /// The device stays signed in. Pending calls fail with [Code.closed].
-  Future<void> close() => _closed ??= _close();
-
-  Future<void> _close() async {
-    await _core.close();
-    await outbox.settled;
-    await _core.records.idle;
-  }
+  Future<void> close() => _closed ??= _core.close();
 }
 
 /// What the views of one client share.
 extension ClientInternals on Client {
   Core get core => _core;
 
-  StoredTimelines get storedTimelines => _storedTimelines;
+  Cache get cache => _cache;
+
+  Actions get actions => _actions;
 
   PeopleWatch get peopleWatch => _peopleWatch;
 

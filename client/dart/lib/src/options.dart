@@ -1,8 +1,11 @@
 import 'dart:async';
 import 'dart:io';
 
+import 'log.dart';
 import 'store/store.dart';
 import 'wire/message.dart';
+
+const defaultCacheBytes = 32 << 20;
 
 /// Where and as whom a client signs in.
 final class ClientOptions {
@@ -18,6 +21,9 @@ final class ClientOptions {
     this.tag = '',
     this.will,
     this.store,
+    this.cacheBytes = defaultCacheBytes,
+    this.onLog,
+    this.logLevel = ClientLogLevel.info,
     this.securityContext,
     this.silence = const Duration(seconds: 10),
     this.attemptTimeout = const Duration(seconds: 10),
@@ -34,9 +40,9 @@ final class ClientOptions {
 
   /// Fetches an access token from the app's server.
   ///
-  /// It is called at the start, before the last token expires, and again if it throws. To end the
-  /// client instead, throw a `QuorateException` with [Code.unauthenticated] during a sign-in. The
-  /// client waits for it, so give its request a timeout.
+  /// It is called at the start, before the last token expires, after a token was refused, and with
+  /// a backoff if it throws. To end the client instead, throw a `QuorateException` with
+  /// [Code.unauthenticated] during a sign-in. The client waits for it, so give it a timeout.
   final FutureOr<String> Function() token;
 
   /// The user whom the app expects. Another user's token or store ends the client.
@@ -64,8 +70,19 @@ final class ClientOptions {
 
   /// Keeps the chat list, timelines and the outbox between runs.
   ///
-  /// It belongs to one user, and to one client at a time.
+  /// It belongs to one user, and to one client at a time. A second one ends with [Code.conflict].
   final Store? store;
+
+  /// How much of the [store] the chat list and the timelines may take. The outbox does not count.
+  ///
+  /// The default is 32 MiB. The timelines that were opened longest ago are evicted first.
+  final int cacheBytes;
+
+  /// Receives the client's log. What it throws is ignored.
+  final void Function(ClientLog)? onLog;
+
+  /// The lowest level that [onLog] receives.
+  final ClientLogLevel logLevel;
 
   /// The certificates to trust, for a private CA. By default they are the system's.
   final SecurityContext? securityContext;

@@ -3,16 +3,19 @@ import 'dart:math';
 
 import 'cancellation.dart';
 
+export 'system/system.dart' show steadyMillis;
+
 final _random = Random();
 
-/// Ages are measured in wall time, because the monotonic clock stands still while a phone sleeps.
-int nowMillis() => DateTime.now().millisecondsSinceEpoch;
+/// The device's clock. Tests replace it.
+DateTime Function() wallClock = DateTime.now;
 
-/// Returns the pause after so many failures in a row.
-///
-/// It doubles from 20 ms to 2 s, and half of it is random.
-Duration backoff(int failures) {
-  final most = min(20 << (failures - 1).clamp(0, 7), 2000);
+/// Reads the device's clock, which can jump. Durations need `steadyMillis`.
+int nowMillis() => wallClock().millisecondsSinceEpoch;
+
+/// Returns the pause after so many failures in a row. It doubles, and half of it is random.
+Duration backoff(int failures, {int firstMillis = 20, int maxMillis = 2000}) {
+  final most = min(firstMillis << (failures - 1).clamp(0, 16), maxMillis);
   return Duration(milliseconds: most ~/ 2 + _random.nextInt(most ~/ 2 + 1));
 }
 

@@ -1,8 +1,10 @@
 import 'dart:io';
 
+import '../background.dart';
 import '../cancellation.dart';
 import '../exception.dart';
 import '../ids.dart';
+import '../log.dart';
 import '../options.dart';
 import '../waiting.dart';
 import '../wire/message.dart';
@@ -16,16 +18,24 @@ import 'transport.dart';
 /// Clients that are admitted and dropped must not flood the cluster.
 const _lastingMillis = 5000;
 
+/// After so many failures in a row, which outlast a failover, a client in the background parks.
+const _backgroundAttempts = 10;
+
+/// A hidden desktop app is never suspended, and must come back by itself.
+const _parkedPause = Duration(minutes: 5);
+
 /// Opens sessions, one at a time.
 final class Connector {
   /// The last argument hears of each attempt that will be repeated.
-  Connector(this._options, this._transport, this._identity, this._lifetime, this._onFailure)
-    : _servers = Servers(_options.servers),
+  Connector(this._options, this._transport, this._identity, this._tasks, this._onFailure)
+    : _lifetime = _tasks.lifetime,
+      _servers = Servers(_options.servers),
       background = _options.background;
 
   final ClientOptions _options;
   final Transport _transport;
   final Identity _identity;
+  final Background _tasks;
   final Cancellation _lifetime;
   final void Function(QuorateException) _onFailure;
   final Servers _servers;
@@ -33,6 +43,13 @@ final class Connector {
   final _hurry = Condition();
   Welcome? _last;
   int _failures = 0;
+  int _tokenFailures = 0;
+
+  /// The app's token, until a node has accepted or refused it.
+  String? _appToken;
+
+  /// Whether one of the app's tokens was refused since the last session.
+  bool _wasRefused = false;
 
   /// Whether the next session starts in the background.
   bool background;
@@ -43,17 +60,20 @@ final class Connector {
   /// The session that is signing in.
   Session? attempt;
 
+  bool get isParked => background && _failures >= _backgroundAttempts;
+
   /// Tries the servers round after round, until one admits the client or refuses it for good.
   Future<Session> connect([Session? lost]) async {
     if (lost != null) {
-      _failures = nowMillis() - lost.beganMillis >= _lastingMillis ? 0 : _failures + 1;
+      _failures = steadyMillis() - lost.beganMillis >= _lastingMillis ? 0 : _failures + 1;
     }
     var hint = lost?.ended?.retryAfter ?? Duration.zero;
     for (;;) {
       for (final server in _serversAfter(lost)) {
         if (hint > Duration.zero) await pause(hint, _lifetime);
         if (_failures > 0 || hint > Duration.zero) {
-          await _hurry.wait(_lifetime, timeout: backoff(_failures));
+          if (isParked) _tasks.log(ClientLogLevel.info, 'parked');
+          await _hurry.wait(_lifetime, timeout: isParked ? _parkedPause : _backoff(_failures));
         }
         try {
           return await _open(server);
@@ -69,7 +89,7 @@ final class Connector {
 
   /// Ends the backoff, because the network or the app's state has changed.
   void hurry() {
-    _failures = 0;
+    _failures = _tokenFailures = 0;
     _hurry.notify();
   }
 
@@ -87,7 +107,7 @@ final class Connector {
           // The old session still serves.
         }
       }
-      await pause(backoff(round), old.scope).onError<QuorateException>((_, _) {});
+      await pause(_backoff(round), old.scope).onError<QuorateException>((_, _) {});
     }
     return null;
   }
@@ -95,12 +115,18 @@ final class Connector {
   /// Calls the app's token function. Closing does not wait for it.
   Future<String> fetchToken() async {
     _lifetime.throwIfCancelled();
+    _tasks.log(ClientLogLevel.debug, 'token.fetch');
     try {
       return await _lifetime.race(Future.sync(_options.token));
     } on Object catch (error) {
       throw wrapError(error, Code.unavailable, 'the token function has failed');
     }
   }
+
+  /// The app's back end gets longer pauses than the cluster.
+  Duration _backoff(int failures) => _tokenFailures > 0
+      ? backoff(_tokenFailures, firstMillis: 500, maxMillis: 30000)
+      : backoff(failures);
 
   List<Uri> _serversAfter(Session? session) {
     if (session != null) _servers.learn(session.server, session.nodes);
@@ -114,14 +140,31 @@ final class Connector {
       if (!error.needsToken) rethrow;
       sessionToken = '';
     }
-    final String token;
+    for (;;) {
+      // The first token may come from the app's cache, and a kept one may have expired since.
+      final isLastTry = _wasRefused && _appToken == null;
+      final token = _appToken ??= await _fetchForSignIn();
+      try {
+        return await _signIn(server, token);
+      } on QuorateException catch (error) {
+        if (!error.needsToken) rethrow;
+        _appToken = null;
+        _wasRefused = true;
+        if (isLastTry) rethrow;
+      }
+    }
+  }
+
+  Future<String> _fetchForSignIn() async {
     try {
-      token = await fetchToken();
+      _tokenFailures++;
+      final token = await fetchToken();
+      _tokenFailures = 0;
       _identity.checkToken(token);
+      return token;
     } finally {
       _identity.settle();
     }
-    return _signIn(server, token);
   }
 
   Future<Session> _signIn(Uri server, String token) async {
@@ -133,6 +176,8 @@ final class Connector {
       attempt = null;
     }
     _identity.checkUser(session.welcome.user);
+    _appToken = null;
+    _wasRefused = false;
     _last = session.welcome;
     sessionToken = session.welcome.sessionToken;
     return session;

@@ -5,6 +5,7 @@ import '../background.dart';
 import '../cancellation.dart';
 import '../exception.dart';
 import '../ids.dart';
+import '../log.dart';
 import '../options.dart';
 import '../store/records.dart';
 import '../streams.dart';
@@ -16,6 +17,7 @@ import 'deliveries.dart';
 import 'identity.dart';
 import 'link.dart';
 import 'message_watch.dart';
+import 'server_clock.dart';
 import 'servers.dart';
 import 'session.dart';
 import 'subscription.dart';
@@ -31,37 +33,45 @@ const _maxRefreshRetryMillis = 60000;
 
 /// Takes a client from session to session, and passes on their events.
 final class Core {
-  Core(this.options, Transport transport) {
+  Core(this.options, Transport transport) : background = Background(options) {
     if (options.silence <= Duration.zero ||
         options.attemptTimeout <= Duration.zero ||
-        options.maxPending <= 0) {
+        options.maxPending <= 0 ||
+        options.cacheBytes <= 0) {
       throw const QuorateException(
         Code.invalid,
-        'silence, attemptTimeout and maxPending must be positive',
+        'silence, attemptTimeout, maxPending and cacheBytes must be positive',
       );
     }
     _connector = Connector(
       options,
       transport,
       _identity,
-      lifetime,
+      background,
       (error) => state.value = Disconnected(error),
+    );
+    _clock = ServerClock(records, background);
+    state.changes.listen(lifetime, _logState);
+    refusals.listen(
+      lifetime,
+      (error) => background.logError(ClientLogLevel.debug, 'request.retry', error),
     );
     // The app's token function must not run inside the constructor.
     scheduleMicrotask(_run);
   }
 
   final ClientOptions options;
-  final background = Background();
+  final Background background;
   final state = Observable<ClientState>(const Disconnected());
   late final link = Link(
     options.maxPending,
+    serverMillis: () => serverMillis,
     onSuccess: _keepForNextSession,
     onRefused: refusals.emit,
   );
   late final subscriptions = Subscriptions(link);
   late final messageWatch = MessageWatch(link);
-  late final records = Records(options.store, _identity, background);
+  late final records = Records(options.store, _identity, background, _end);
 
   late final refusals = Signal<QuorateException>(lifetime);
   late final transients = Signal<Message>(lifetime);
@@ -75,9 +85,9 @@ final class Core {
   late final Connector _connector;
   late final Deliveries _deliveries = Deliveries(link, lifetime);
   final _watches = Watches();
-  final _sinceWelcome = Stopwatch()..start();
-  int _welcomeMillis = nowMillis();
-  int _clockOffset = 0;
+  late final ServerClock _clock;
+  Future<void>? _storeClosed;
+  bool _hasWatchedChats = false;
   bool _isClosing = false;
   String device = '';
   String httpBase = '';
@@ -88,14 +98,10 @@ final class Core {
 
   String? get node => link.session?.welcome.node;
 
-  int get serverMillis => nowMillis() + _clockOffset;
-
-  /// Like [serverMillis], but setting the device's clock does not move it.
-  ///
-  /// It may fall behind during sleep.
-  int get monotonicServerMillis => _welcomeMillis + _sinceWelcome.elapsedMilliseconds;
+  int get serverMillis => _clock.millis;
 
   Future<void> ready(Duration timeout) async {
+    unpark();
     final waiting = Cancellation.after(timeout).child();
     state.changes.listen(waiting, (next) {
       if (next is! Disconnected) waiting.cancel();
@@ -122,16 +128,30 @@ final class Core {
       case final CreateConversation create when create.id.isEmpty && !create.unique:
         operation = create.copyWith(id: newConversationId()) as Operation<R>;
       case SetForeground(:final foreground):
-        _connector.background = !foreground;
-        if (foreground) _connector.hurry();
-        if (foreground && (link.session?.isStale ?? false)) reconnect();
+        _setForeground(foreground);
       case WatchChats():
+        _hasWatchedChats = true;
         _watches.resume.clear();
     }
     final result = await link.call(operation, cancel: cancel);
     if (result is! MessagePage) return result;
     final messages = [for (final message in result.messages) message.within(request.target)];
     return result.copyWith(messages: messages) as R;
+  }
+
+  /// Watches the chats from the cursor of a stored list.
+  ///
+  /// Returns null after an earlier watch, whose events could not be told from those of this one.
+  Future<Done>? resumeChats(WatchChats watch, List<Chat> held, String cursor) {
+    if (_hasWatchedChats) return null;
+    _hasWatchedChats = true;
+    _watches.resume.note(ChatsChanged(reset: true, chats: held, cursor: cursor));
+    return link.call(_watches.resume.watch(watch));
+  }
+
+  /// Lets a client in the background dial again, because the app wants something.
+  void unpark() {
+    if (_connector.isParked) _connector.hurry();
   }
 
   void reconnect() {
@@ -149,10 +169,36 @@ final class Core {
       // The node ends a lost session by itself.
     }
     _end(closedByCaller);
+    await _storeClosed;
   }
+
+  void _setForeground(bool foreground) {
+    final wasHidden = _connector.background;
+    _connector.background = !foreground;
+    if (!foreground) {
+      _clock.save();
+      unawaited(records.flush());
+    } else if (link.session?.isStale ?? wasHidden) {
+      reconnect();
+    } else {
+      _connector.hurry();
+    }
+  }
+
+  void _logState(ClientState next) => switch (next) {
+    Connected(:final node) => background.log(ClientLogLevel.info, 'connected', {'node': node}),
+    Disconnected(:final error) => background.logError(ClientLogLevel.info, 'disconnected', error!),
+    Ended(:final error) => background.logError(
+      error == closedByCaller ? ClientLogLevel.info : ClientLogLevel.error,
+      'ended',
+      error,
+    ),
+  };
 
   Future<void> _run() async {
     try {
+      // A second client must not sign in, which could take the tag of the first.
+      if (records.hasStore) await background.attempt('lock the store', records.lock);
       var session = await _connector.connect();
       await background.attempt('read the store', records.claim);
       for (;;) {
@@ -178,9 +224,7 @@ final class Core {
     final Session(:welcome, :scope) = session;
     device = welcome.device;
     httpBase = httpBaseOf(session.server);
-    if (welcome.serverMillis != 0) _clockOffset = welcome.serverMillis - session.beganMillis;
-    _welcomeMillis = serverMillis;
-    _sinceWelcome.reset();
+    if (welcome.serverMillis != 0) _clock.set(welcome.serverMillis, at: session.beganMillis);
     _deliveries.welcome = welcome;
     link.begin(session);
     subscriptions.begin(scope);
@@ -255,6 +299,8 @@ final class Core {
       ..close();
     subscriptions.end(reason);
     messageWatch.end(reason);
+    _clock.save();
     lifetime.cancel(reason);
+    _storeClosed = records.close();
   }
 }

@@ -44,6 +44,7 @@ final class PendingCall extends LinkedListEntry<PendingCall> {
     this.payload,
     this.lane, {
     required this.bound,
+    required this.serial,
     this.notAfterMillis,
     this.giveUp,
   }) : number = operation.countingLog == null ? 0 : ++lane.lastNumber;
@@ -54,6 +55,7 @@ final class PendingCall extends LinkedListEntry<PendingCall> {
   final List<int> payload;
   final Lane lane;
   final bool bound;
+  final bool serial;
   final int? notAfterMillis;
   final bool Function(QuorateException)? giveUp;
 
@@ -95,12 +97,13 @@ final class Lane {
       return calls.any((call) => call.inFlight) ? null : oldest;
     }
     final call = calls.where((call) => !call.inFlight).firstOrNull;
-    return call != null && call.number - oldest.number < _window ? call : null;
+    if (call == null || call.serial && call != oldest) return null;
+    return call.number - oldest.number < _window ? call : null;
   }
 
   /// Holds the lane for at least that long.
   void pauseFor(Duration time, void Function() resume) {
-    final ends = nowMillis() + time.inMilliseconds;
+    final ends = steadyMillis() + time.inMilliseconds;
     if (_pause != null && ends <= _pauseEndsMillis) return;
     endPause();
     _pauseEndsMillis = ends;

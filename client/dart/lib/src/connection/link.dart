@@ -40,9 +40,15 @@ List<int> encodeOperation(Operation<WireMessage> operation) {
 
 /// Carries calls over one session after another, until each has its response.
 final class Link {
-  Link(this._maxPending, {required this.onSuccess, required this.onRefused});
+  Link(
+    this._maxPending, {
+    required this.serverMillis,
+    required this.onSuccess,
+    required this.onRefused,
+  });
 
   final int _maxPending;
+  final int Function() serverMillis;
 
   /// Also hears of calls that were cancelled.
   final void Function(Operation<WireMessage>, Response) onSuccess;
@@ -73,14 +79,18 @@ final class Link {
   /// fails with the session. After [notAfterMillis], a call fails with
   /// [Code.tooOld] instead of being written. [giveUp] selects temporary refusals
   /// that fail the call, without a retry.
+  ///
+  /// A [serial] call is an action of the outbox, which limits their number. It waits for the
+  /// responses to the earlier calls of its lane. It may run twice, so it never becomes too old.
   Future<R> call<R extends WireMessage>(
     Operation<R> operation, {
     Cancellation? cancel,
     bool bound = false,
+    bool serial = false,
     int? notAfterMillis,
     bool Function(QuorateException)? giveUp,
   }) async {
-    _admit(operation, bound);
+    _admit(operation, bound, serial);
     cancel?.throwIfCancelled();
     final payload = encodeOperation(operation);
     final lane = _lanes[operation.laneKey];
@@ -89,6 +99,7 @@ final class Link {
       payload,
       lane,
       bound: bound,
+      serial: serial,
       notAfterMillis: notAfterMillis,
       giveUp: giveUp,
     );
@@ -114,7 +125,7 @@ final class Link {
 
   void begin(Session next) {
     session = next;
-    _succeededMillis = nowMillis();
+    _succeededMillis = steadyMillis();
     for (final call in _pending) {
       _wake(call.lane);
     }
@@ -161,14 +172,14 @@ final class Link {
       onSuccess(call.operation, response);
       if (_remove(call)) call.response.complete(response);
     }
-    _succeededMillis = nowMillis();
+    _succeededMillis = steadyMillis();
     if (call.isProbe) call.lane.refusals = 0;
   }
 
-  void _admit(Operation<WireMessage> operation, bool bound) {
+  void _admit(Operation<WireMessage> operation, bool bound, bool serial) {
     if (ended case final error?) throw error;
     final op = operation.rules.name;
-    if (!bound && _pending.length >= _maxPending) {
+    if (!bound && !serial && _pending.length >= _maxPending) {
       throw QuorateException(Code.limit, '$_maxPending calls are pending already', op: op);
     }
     if ((bound || operation.isOnce) && session == null) {
@@ -184,11 +195,11 @@ final class Link {
     final longer = error.retryAfter > wait ? error.retryAfter : wait;
     if (longer > Duration.zero) lane.pauseFor(longer, () => _wake(lane));
     if (error.retryAfter > Duration.zero) {
-      _succeededMillis = nowMillis(); // the node works, and another would say the same
+      _succeededMillis = steadyMillis(); // the node works, and another would say the same
       // No copy has run, so waiting does not make the command too old.
       if (!call.isRepeated) call.firstWrittenMillis = null;
     }
-    if (error.code == Code.closed || nowMillis() - _succeededMillis > _unhealthyMillis) {
+    if (error.code == Code.closed || steadyMillis() - _succeededMillis > _unhealthyMillis) {
       session?.leave(Duration.zero);
     }
     onRefused(error);
@@ -229,10 +240,10 @@ final class Link {
   }
 
   void _write(Session session, PendingCall call) {
-    final now = nowMillis();
+    final now = serverMillis();
     if (now > (call.notAfterMillis ?? now)) return _fail(call, _tooOld);
     final first = call.firstWrittenMillis;
-    final age = first == null ? 0 : (now - first).clamp(1, 0xffffffff);
+    final age = first == null ? 0 : (now - first).clamp(1, call.serial ? 1 : 0xffffffff);
     call
       ..isRepeated = first != null
       ..firstWrittenMillis = first ?? now

@@ -62,7 +62,7 @@ final class Session {
   Future<void> get leaving => _leaving.future;
 
   /// The node has not been heard for longer than pings allow, so the app was suspended.
-  bool get isStale => nowMillis() - _heardMillis > _heartbeatMillis;
+  bool get isStale => steadyMillis() - _heardMillis > _heartbeatMillis;
 
   int get _heartbeatMillis => welcome.heartbeatMillis > 0 ? welcome.heartbeatMillis : 30000;
 
@@ -109,7 +109,7 @@ final class Session {
 
   void write(ClientFrame frame) {
     if (ended != null) return;
-    _wroteMillis = nowMillis();
+    _wroteMillis = steadyMillis();
     try {
       _connection?.send((Writer()..bytes(frame.toBytes())).toBytes());
     } on Object catch (error) {
@@ -148,7 +148,7 @@ final class Session {
   void _fail(Object error) => end(networkError(error, 'connection to ${nameOf(server)}'));
 
   void _read(Object? message) {
-    _heardMillis = nowMillis();
+    _heardMillis = steadyMillis();
     _quietTicks = 0;
     _ticksSincePing = null;
     try {
@@ -166,7 +166,7 @@ final class Session {
       case ServerFrame(welcome: final received?) when !_welcomed.isCompleted:
         welcome = received;
         nodes = received.nodes;
-        beganMillis = nowMillis();
+        beganMillis = steadyMillis();
         _welcomed.complete();
       case ServerFrame(:final ping?):
         write(ClientFrame(pong: Pong(nonce: ping.nonce)));
@@ -187,7 +187,7 @@ final class Session {
       _ticksSincePing = ticks + 1;
       if (ticks + 1 >= _ticksOfSilence - 1) end(_silent);
     } else if (++_quietTicks > maxQuietTicks ||
-        nowMillis() - _wroteMillis >= _heartbeatMillis / 2) {
+        steadyMillis() - _wroteMillis >= _heartbeatMillis / 2) {
       _ticksSincePing = 0;
       write(const ClientFrame(ping: Ping()));
     }

@@ -2,6 +2,7 @@ import 'dart:io';
 import 'dart:typed_data';
 
 import '../ids.dart';
+import '../system/system.dart';
 import 'store.dart';
 
 const _formatVersion = 1;
@@ -16,13 +17,30 @@ final _validKey = RegExp(r'^[a-z0-9-]{1,100}$');
 ///
 /// A record is written to a temporary file, synced and renamed, so a crash leaves
 /// the old record or the new one. A checksum reveals damage. Other files are left alone.
-final class FileStore extends Store {
-  /// Creates a store. The first write creates the [directory].
+final class FileStore extends Store implements LockableStore {
+  /// Creates a store. Its first client or write creates the [directory].
   FileStore(this.directory);
 
   /// Where the files are.
   final Directory directory;
   Future<void>? _swept;
+  void Function()? _unlock;
+
+  @override
+  Future<bool> tryLock() async {
+    try {
+      await directory.create(recursive: true);
+      return _unlock == null && (_unlock = tryLockFile(_file('lock'))) != null;
+    } on FileSystemException {
+      return true; // a disk that is full or has no locks can still be read
+    }
+  }
+
+  @override
+  Future<void> unlock() async {
+    _unlock?.call();
+    _unlock = null;
+  }
 
   @override
   Future<List<String>> keys() async => [

@@ -7,6 +7,8 @@ library;
 import 'dart:typed_data';
 
 import '../connection/identity.dart';
+import '../connection/link.dart';
+import '../views/disappearing.dart';
 import '../wire/codec.dart';
 import '../wire/message.dart';
 
@@ -14,14 +16,54 @@ import '../wire/message.dart';
 typedef Envelope = ({Owner? owner, Uint8List content});
 
 /// The newest messages of a conversation, oldest first. They reflect its log up to the offset.
-typedef TimelineRecord = ({String conversation, List<Message> messages, bool more, int offset});
+final class TimelineRecord {
+  TimelineRecord(
+    this.messages, {
+    required this.more,
+    required this.offset,
+    this.isPartial = false,
+    this.droppedMillis = 0,
+  });
+
+  final List<Message> messages;
+  final bool more;
+  final int offset;
+
+  /// Whether replies in threads may be missing.
+  final bool isPartial;
+
+  /// The latest time of disappearance among the messages that the device has deleted by itself.
+  final int droppedMillis;
+}
+
+/// A [TimelineRecord] with the ids of its pages. `dueMillis` is its next disappearance, or 0.
+typedef TimelineHead = ({
+  String conversation,
+  List<String> pages,
+  bool more,
+  int offset,
+  bool isPartial,
+  int opened,
+  int bytes,
+  int dueMillis,
+  int droppedMillis,
+});
+
+typedef ChatsHead = ({int version, int count, Totals totals, bool more, String cursor});
+
+typedef ChatRow = ({int version, Chat chat});
+
+/// What the user has done and when, with the response once there is one.
+typedef ActionRecord = ({Operation<Done> request, int millis, Done? done});
 
 /// A message that the cluster has not acknowledged.
 ///
 /// The draft has its conversation and client id. A file's content is in records of its own.
+/// `sentMillis` is the cluster's time of its first transmission, or 0 before that.
 typedef UnsentRecord = ({
   SendMessage draft,
   int millis,
+  int sentMillis,
   ErrorInfo? failure,
   List<FileRecord> files,
 });
@@ -46,26 +88,130 @@ Envelope decodeEnvelope(Uint8List bytes) {
   );
 }
 
-Uint8List encodeTimeline(TimelineRecord record) {
-  final writer = Writer()..tag(bytesTag(1)).string(record.conversation);
-  for (final message in record.messages) {
+Uint8List encodePage(List<Message> messages) {
+  final writer = Writer();
+  for (final message in messages) {
     writer.tag(bytesTag(2)).bytes(message.toBytes());
   }
-  writer
-    ..tag(varintTag(3)).boolean(record.more)
-    ..tag(varintTag(4)).int64(record.offset);
   return writer.toBytes();
 }
 
-TimelineRecord decodeTimeline(Uint8List bytes) {
+List<Message> decodePage(Uint8List bytes) => _Fields(bytes).all(2).map(Message.fromBytes).toList();
+
+/// Returns the head for a timeline of an earlier version, whose record is also its only page.
+TimelineHead decodeWholeTimeline(Uint8List bytes) {
   final fields = _Fields(bytes);
   return (
     conversation: fields.string(1),
-    messages: fields.all(2).map(Message.fromBytes).toList(),
+    pages: [''],
     more: fields.number(3) != 0,
     offset: fields.number(4),
+    isPartial: true,
+    opened: 0,
+    bytes: bytes.length,
+    dueMillis: nextDue(decodePage(bytes)) ?? 0,
+    droppedMillis: 0,
   );
 }
+
+Uint8List encodeHead(TimelineHead head) {
+  final writer = Writer()..tag(bytesTag(1)).string(head.conversation);
+  for (final id in head.pages) {
+    writer.tag(bytesTag(2)).string(id);
+  }
+  writer
+    ..tag(varintTag(3)).boolean(head.more)
+    ..tag(varintTag(4)).int64(head.offset)
+    ..tag(varintTag(5)).boolean(head.isPartial)
+    ..tag(varintTag(6)).int64(head.opened)
+    ..tag(varintTag(7)).int64(head.bytes)
+    ..tag(varintTag(8)).int64(head.dueMillis)
+    ..tag(varintTag(9)).int64(head.droppedMillis);
+  return writer.toBytes();
+}
+
+TimelineHead decodeHead(Uint8List bytes) {
+  final fields = _Fields(bytes);
+  return (
+    conversation: fields.string(1),
+    pages: fields.all(2).map(decodeText).toList(),
+    more: fields.number(3) != 0,
+    offset: fields.number(4),
+    isPartial: fields.number(5) != 0,
+    opened: fields.number(6),
+    bytes: fields.number(7),
+    dueMillis: fields.number(8),
+    droppedMillis: fields.number(9),
+  );
+}
+
+Uint8List encodeChatsHead(ChatsHead head) {
+  final writer = Writer()
+    ..tag(varintTag(1)).int64(head.version)
+    ..tag(varintTag(2)).int64(head.count)
+    ..tag(bytesTag(3)).bytes(head.totals.toBytes())
+    ..tag(varintTag(4)).boolean(head.more)
+    ..tag(bytesTag(5)).string(head.cursor);
+  return writer.toBytes();
+}
+
+ChatsHead decodeChatsHead(Uint8List bytes) {
+  final fields = _Fields(bytes);
+  return (
+    version: fields.number(1),
+    count: fields.number(2),
+    totals: Totals.fromBytes(fields.one(3)),
+    more: fields.number(4) != 0,
+    cursor: fields.string(5),
+  );
+}
+
+Uint8List encodeChatRow(ChatRow row) {
+  final writer = Writer()
+    ..tag(varintTag(1)).int64(row.version)
+    ..tag(bytesTag(2)).bytes(row.chat.toBytes());
+  return writer.toBytes();
+}
+
+ChatRow decodeChatRow(Uint8List bytes) {
+  final fields = _Fields(bytes);
+  return (version: fields.number(1), chat: Chat.fromBytes(fields.one(2)));
+}
+
+Uint8List encodeAction(ActionRecord record) {
+  final writer = Writer()
+    ..tag(bytesTag(1)).bytes(encodeOperation(record.request))
+    ..tag(varintTag(2)).int64(record.millis);
+  if (record.done case final done?) writer.tag(bytesTag(3)).bytes(done.toBytes());
+  return writer.toBytes();
+}
+
+ActionRecord decodeAction(Uint8List bytes) {
+  final fields = _Fields(bytes);
+  return (
+    request: decodeActionRequest(fields.one(1)),
+    millis: fields.number(2),
+    done: fields.all(3).map(Done.fromBytes).lastOrNull,
+  );
+}
+
+Operation<Done> decodeActionRequest(List<int> bytes) {
+  final request = Request.fromBytes(bytes);
+  return request.moveCursor ??
+      request.react ??
+      request.editMessage ??
+      request.recallMessage ??
+      request.hideMessages ??
+      request.setChats ??
+      request.setNotify ??
+      request.archiveChats ??
+      (throw const FormatException('the action is damaged, or was written by a newer version'));
+}
+
+/// The skew is the cluster's time less the device's.
+Uint8List encodeSkew(int millis) => (Writer()..tag(varintTag(1)).int64(millis)).toBytes();
+
+int decodeSkew(Uint8List bytes) => _Fields(bytes).number(1);
 
 Uint8List encodeUnsent(UnsentRecord record) {
   final writer = Writer()
@@ -80,6 +226,7 @@ Uint8List encodeUnsent(UnsentRecord record) {
       ..tag(bytesTag(4)).bytes(file.media.toBytes());
     writer.tag(bytesTag(4)).bytes(fields.toBytes());
   }
+  writer.tag(varintTag(5)).int64(record.sentMillis);
   return writer.toBytes();
 }
 
@@ -88,6 +235,8 @@ UnsentRecord decodeUnsent(Uint8List bytes) {
   return (
     draft: SendMessage.fromBytes(fields.one(1)),
     millis: fields.number(2),
+    // Earlier versions did not record whether they had sent it.
+    sentMillis: fields.number(5, absent: fields.number(2)),
     failure: fields.all(3).map(ErrorInfo.fromBytes).lastOrNull,
     files: [
       for (final file in fields.all(4).map(_Fields.new))
@@ -126,7 +275,7 @@ final class _Fields {
 
   String string(int field) => decodeText(one(field));
 
-  int number(int field) => _numbers[field] ?? _missing(field);
+  int number(int field, {int? absent}) => _numbers[field] ?? absent ?? _missing(field);
 
   Never _missing(int field) =>
       throw FormatException('the record is damaged: it lacks field $field');

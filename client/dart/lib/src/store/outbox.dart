@@ -10,8 +10,11 @@ import '../file_source.dart';
 import '../ids.dart';
 import '../streams.dart';
 import '../transfer.dart';
+import '../views/open_views.dart';
 import '../waiting.dart';
 import '../wire/message.dart';
+import 'actions.dart';
+import 'cache.dart';
 import 'formats.dart';
 import 'stored_files.dart';
 
@@ -26,7 +29,7 @@ const _prefix = 'unsent-';
 /// An id begins with this many hex digits, which give the order.
 const _orderDigits = 12;
 
-/// A message that the cluster has not acknowledged.
+/// A message on its way. It leaves the outbox at the moment when a timeline shows it.
 final class Unsent {
   Unsent._(_Item item)
     : draft = item.record.draft,
@@ -62,10 +65,13 @@ final class Unsent {
 /// What an [Outbox] holds.
 final class OutboxState {
   /// Creates a state.
-  const OutboxState({this.unsent = const [], this.loaded = false});
+  const OutboxState({this.unsent = const [], this.actions = const [], this.loaded = false});
 
-  /// What is not acknowledged, oldest first, including what has failed.
+  /// The messages to show below a timeline, oldest first, including those that have failed.
   final List<Unsent> unsent;
+
+  /// The actions that the cluster has not answered, oldest first. See [Outbox.perform].
+  final List<Operation<Done>> actions;
 
   /// Whether the messages of earlier runs have been read from the store.
   final bool loaded;
@@ -85,6 +91,12 @@ final class _Item {
   /// Stops the storing or the sending. It is null while neither runs.
   Cancellation? work;
 
+  /// It only waits for the timelines to get it.
+  bool isAcknowledged = false;
+
+  /// A timeline has shown it, possibly before the acknowledgement.
+  bool hasArrived = false;
+
   /// Its snapshot, until it changes.
   Unsent? shown;
 
@@ -96,12 +108,7 @@ final class _Item {
   };
 }
 
-Outbox openOutbox(Core core) => Outbox._(core);
-
-extension OutboxInternals on Outbox {
-  /// Completes when the changes that have begun are over.
-  Future<void> get settled => Future.wait(_changes.toList());
-}
+Outbox openOutbox(Core core, Cache cache, Actions actions) => Outbox._(core, cache, actions);
 
 /// Stores each message before it sends it.
 ///
@@ -109,22 +116,30 @@ extension OutboxInternals on Outbox {
 /// duplicates by their client id. The messages of a conversation go in order, and
 /// one that was refused does not hold up the others.
 final class Outbox {
-  Outbox._(this._core) : _files = StoredFiles(_core.records) {
+  Outbox._(this._core, this._cache, this._actions) : _files = StoredFiles(_core.records) {
     _core.lifetime.onCancel((_) => _state.close());
     _core.background.spawn('read the outbox', _load);
     // A store that has failed may have recovered.
     _core.state.changes.listen(_core.lifetime, (_) {
-      if (_loading == null && _core.link.ended == null) {
-        _core.background.spawn('read the outbox', _load);
-      }
+      if (_core.link.ended != null) return;
+      _core.background.spawn('read the outbox', _load);
+      unawaited(_actions.load());
+      _changed.notify();
+    });
+    _actions.changes.listen(_core.lifetime, (_) {
+      if (state.loaded) _update();
+    });
+    _cache.views.published.listen(_core.lifetime, (timeline) {
+      if (state.loaded && _noteArrivals(timeline)) _update();
     });
   }
 
   final Core _core;
+  final Cache _cache;
+  final Actions _actions;
   final StoredFiles _files;
   final _state = Observable(const OutboxState());
   final _changed = Condition();
-  final _changes = <Future<void>>{};
 
   /// By client id, oldest first.
   final _items = <String, _Item>{};
@@ -160,7 +175,9 @@ final class Outbox {
     final id = (++_lastOrder).toRadixString(16).padLeft(_orderDigits, '0') + randomHex(8);
     final record = (
       draft: message,
-      millis: nowMillis(),
+      millis: _core.serverMillis,
+      // One that leaves at once needs no second write.
+      sentMillis: _core.node != null && files.isEmpty && _sending.isEmpty ? _core.serverMillis : 0,
       failure: null,
       files: [
         for (final FileSource(:name, :size, :contentType, :media) in files)
@@ -172,10 +189,21 @@ final class Outbox {
     return Unsent._(item);
   });
 
-  /// Waits until each message is acknowledged or has failed, including those of earlier runs.
+  /// Queues an action, and completes when it is in the store. If the store fails, so does this call.
+  ///
+  /// The actions are [MoveCursor], [React], [EditMessage], [RecallMessage], [HideMessages],
+  /// [SetChats], [SetNotify] and [ArchiveChats]. Views show them at once, and they are sent in
+  /// order. One that is refused is undone, and reported to the client's `errors`.
+  Future<void> perform(Operation<Done> request) {
+    _core.unpark();
+    return _actions.perform(request);
+  }
+
+  /// Waits until each message and action has arrived or failed, including those of earlier runs.
   Future<void> flush({Cancellation? cancel}) => _core.lifetime.within(cancel, (both) async {
+    _core.unpark();
     await both.race(_load());
-    while (_items.values.any((item) => item.failure == null)) {
+    while (_items.values.any((item) => item.failure == null) || _actions.unanswered.isNotEmpty) {
       await _changed.wait(both);
     }
   });
@@ -190,7 +218,13 @@ final class Outbox {
     try {
       if (item.unreadable != null) return await _reread(item);
       final old = item.record;
-      final record = (draft: old.draft, millis: nowMillis(), failure: null, files: old.files);
+      final record = (
+        draft: old.draft,
+        millis: _core.serverMillis,
+        sentMillis: 0,
+        failure: null,
+        files: old.files,
+      );
       await _core.records.put(item.key, encodeUnsent(record));
       item.record = record;
     } finally {
@@ -210,6 +244,7 @@ final class Outbox {
       // The next run would send it, so the app must still see it.
       item
         ..record = _failed(item.record, error)
+        ..isAcknowledged = false
         ..work = null;
       _update(item);
       rethrow;
@@ -220,22 +255,18 @@ final class Outbox {
   /// Runs a change once the store is read.
   Future<T> _change<T>(Future<T> Function() change) async {
     _core.lifetime.throwIfCancelled();
-    return _track(_load().then((_) => change()));
+    _core.unpark();
+    return _core.records.track(_load().then((_) => change()));
   }
 
-  /// Closing the client waits for the work, so that the next client finds the store at rest.
-  Future<T> _track<T>(Future<T> work) {
-    final over = work.then<void>((_) {}, onError: (Object _) {});
-    _changes.add(over);
-    return work.whenComplete(() => _changes.remove(over));
-  }
-
-  Future<void> _load() => _loading ??= _track(_readAll()).onError<Object>((error, trace) {
-    _loading = null;
-    Error.throwWithStackTrace(error, trace);
-  });
+  Future<void> _load() =>
+      _loading ??= _core.records.track(_readAll()).onError<Object>((error, trace) {
+        _loading = null;
+        Error.throwWithStackTrace(error, trace);
+      });
 
   Future<void> _readAll() async {
+    await _actions.load();
     final ids = [
       for (final key in await _core.records.keys(_prefix)) key.substring(_prefix.length),
     ];
@@ -248,12 +279,14 @@ final class Outbox {
         // It becomes a failed message, so that the user learns of the loss.
         final draft = SendMessage(clientId: _prefix + id);
         _add(
-          _Item(id, (draft: draft, millis: 0, failure: null, files: []), [])..unreadable = error,
+          _Item(id, (draft: draft, millis: 0, sentMillis: 0, failure: null, files: []), [])
+            ..unreadable = error,
         );
         _core.background.errors.emit(error);
       }
     }
     await _core.background.attempt('clean the store', () => _files.sweep(ids.toSet()));
+    _cache.views.timelines.forEach(_noteArrivals);
     _update();
   }
 
@@ -305,34 +338,68 @@ final class Outbox {
     await _core.background.attempt('delete a stored file', () => _files.delete(item.id));
   }
 
+  /// Returns whether the timeline has taken over a message.
+  bool _noteArrivals(OpenTimeline timeline) {
+    if (_items.isEmpty) return false;
+    var found = false;
+    for (final message in timeline.messages) {
+      final item = _items[message.clientId];
+      if (item == null || item.hasArrived || message.from != _core.user) continue;
+      final UnsentRecord(:draft, :sentMillis) = item.record;
+      // An app may use a client id again once the cluster has forgotten it.
+      final since = (sentMillis == 0 ? _core.serverMillis : sentMillis) - _maxAgeMillis;
+      if (draft.conversation == timeline.conversation && message.timestampMillis >= since) {
+        found = item.hasArrived = true;
+        if (item.failure != null) {
+          _core.background.spawn('update the outbox', () => discard(draft.clientId));
+        }
+      }
+    }
+    return found;
+  }
+
   /// Publishes the state, and starts the first message of each conversation.
   void _update([_Item? changed]) {
     changed?.shown = null;
     if (_core.lifetime.isCancelled) return;
     final busy = {for (final item in _sending) item.record.draft.conversation};
-    for (final item in _items.values) {
+    for (final item in _items.values.where((item) => !item.isAcknowledged)) {
       if (item.failure == null && busy.add(item.record.draft.conversation) && item.work == null) {
         final work = item.work = _core.lifetime.child();
         _sending.add(item);
-        _core.background.spawn('update the outbox', () => _track(_deliver(item, work)));
+        _core.background.spawn(
+          'update the outbox',
+          () => _core.records.track(_deliver(item, work)),
+        );
       }
     }
-    final unsent = _items.values.map((item) => item.shown ??= Unsent._(item));
-    _state.value = OutboxState(unsent: List.unmodifiable(unsent), loaded: true);
+    final unsent = _items.values
+        .where((item) => !item.hasArrived)
+        .map((item) => item.shown ??= Unsent._(item));
+    _state.value = OutboxState(
+      unsent: List.unmodifiable(unsent),
+      actions: List.unmodifiable(_actions.unanswered),
+      loaded: true,
+    );
     _changed.notify();
   }
 
   Future<void> _deliver(_Item item, Cancellation work) async {
     QuorateException? failure;
     try {
-      final deadline = item.record.millis + _maxAgeMillis;
-      await _core.link.call(await _uploadFiles(item, work), cancel: work, notAfterMillis: deadline);
+      final message = await _uploadFiles(item, work);
+      final deadline = await _markSent(item, work) + _maxAgeMillis;
+      final sent = await _core.link.call(message, cancel: work, notAfterMillis: deadline);
+      _sending.remove(item..isAcknowledged = true);
+      _update();
+      await _cache.reach(message.conversation, sent.offset, work);
     } on Object catch (error) {
-      failure = wrapError(error, Code.internal, 'send the message');
+      if (!item.hasArrived) failure = wrapError(error, Code.internal, 'send the message');
     }
     // If the store fails below, the next run sends the message again, which is harmless.
     try {
       if (failure == null) {
+        await _core.records.flush(); // the stored timeline has it first
         await _core.records.delete(item.key);
       } else if (!work.isCancelled) {
         await _core.records.put(item.key, encodeUnsent(_failed(item.record, failure)));
@@ -350,9 +417,27 @@ final class Outbox {
     }
   }
 
+  /// Returns the time of the first transmission. Until then it cannot be doubled, and does not age.
+  Future<int> _markSent(_Item item, Cancellation work) async {
+    final UnsentRecord(:draft, :millis, :sentMillis, :files) = item.record;
+    if (sentMillis != 0) return sentMillis;
+    while (_core.node == null) {
+      await _changed.wait(work);
+    }
+    work.throwIfCancelled();
+    final now = _core.serverMillis;
+    item.record = (draft: draft, millis: millis, sentMillis: now, failure: null, files: files);
+    // A full store must not stop the outbox, since sending is what empties it.
+    await _core.background.attempt(
+      'update the outbox',
+      () => _core.records.put(item.key, encodeUnsent(item.record)),
+    );
+    return now;
+  }
+
   /// Returns the draft with its files.
   Future<SendMessage> _uploadFiles(_Item item, Cancellation work) async {
-    final (:draft, :millis, :files, failure: _) = item.record;
+    final UnsentRecord(:draft, :millis, :files) = item.record;
     final total = files.fold(0, (sum, file) => sum + file.size);
     final elements = [...draft.elements];
     var done = 0;
@@ -391,6 +476,7 @@ SendMessage _complete(String conversation, String text, SendMessage draft, List<
 UnsentRecord _failed(UnsentRecord record, QuorateException error) => (
   draft: record.draft,
   millis: record.millis,
+  sentMillis: record.sentMillis,
   failure: ErrorInfo(code: error.code.index, text: error.message, op: error.op),
   files: record.files,
 );

@@ -9,6 +9,7 @@ import '../waiting.dart';
 import '../wire/message.dart';
 import 'formats.dart';
 import 'store.dart';
+import 'store_lock.dart';
 
 /// How long changes of cached records are gathered, to spare the device's flash memory.
 const _writeDelay = Duration(milliseconds: 500);
@@ -17,22 +18,31 @@ const _writeDelay = Duration(milliseconds: 500);
 /// user.
 const _tokenWait = Duration(seconds: 1);
 
+/// Estimates what a record takes beside its content: its key and its envelope.
+const recordOverhead = 160;
+
 /// A client's access to its store: one call at a time, in order. Without a store it keeps nothing.
 ///
 /// Every record names its owner, so that damage to one record never passes the
 /// others to another user. Failures are [QuorateException]s.
 final class Records {
-  Records(this._store, this._identity, this._background) {
-    _background.lifetime.onCancel((_) => flush());
-  }
+  Records(this._store, this._identity, this._background, this._end)
+    : _lock = _store == null ? null : StoreLock(_store);
 
   final Store? _store;
   final Identity _identity;
   final Background _background;
+  final void Function(QuorateException) _end;
+  final StoreLock? _lock;
   final _mutex = Mutex();
+  final _lockMutex = Mutex();
+  final _cacheMutex = Mutex();
 
-  /// The encoders of cached records that wait to be written. Null deletes one.
-  final _dirty = <String, Uint8List Function()?>{};
+  /// Keeps a deletion from overtaking a write that is making room.
+  final _outboxMutex = Mutex();
+  final _tracked = <Future<void>>{};
+  final _saves = <Future<void> Function()>{};
+  bool? _wasLocked;
   Timer? _timer;
 
   /// What the first successful look at the store has found.
@@ -40,8 +50,35 @@ final class Records {
 
   bool get hasStore => _store != null;
 
-  /// Completes when the calls so far are over.
-  Future<void> get idle => _mutex.idle;
+  /// Evicts a part of the cache, or returns false if it is empty.
+  Future<bool> Function() makeRoom = () async => false;
+
+  /// Ends the client if another one is using the store.
+  Future<void> lock() => _lockMutex.run(() async {
+    if (_wasLocked ??= await _lock?.acquire() ?? true) return;
+    _end(storeInUse);
+    throw storeInUse;
+  });
+
+  /// Makes [close] wait for work, so that the next client finds the store at rest.
+  Future<T> track<T>(Future<T> work) {
+    final over = work.then<void>((_) {}, onError: (Object _) {});
+    _tracked.add(over);
+    return work.whenComplete(() => _tracked.remove(over));
+  }
+
+  /// Finishes the writes of a client that has ended, and releases the store.
+  Future<void> close() async {
+    await flush();
+    while (_tracked.isNotEmpty) {
+      await Future.wait(_tracked.toList());
+    }
+    await _outboxMutex.idle;
+    await _cacheMutex.idle;
+    if (_lock != null) {
+      await _background.attempt('unlock the store', () => _mutex.run(_lock.release));
+    }
+  }
 
   /// Ends the client if the store is another user's.
   ///
@@ -65,46 +102,65 @@ final class Records {
         return decode(content);
       });
 
-  Future<void> put(String key, Uint8List content) =>
-      _access('write $key to the store', (store) => _put(store, key, content));
+  /// Writes a record of the outbox. Stores do not say why they fail, so any failure evicts.
+  Future<void> put(String key, Uint8List content) => _outboxMutex.run(() async {
+    for (;;) {
+      try {
+        return await putCached(key, content);
+      } on QuorateException {
+        if (!await makeRoom().onError<QuorateException>((_, _) => false)) rethrow;
+      }
+    }
+  });
 
-  Future<void> delete(String key) =>
-      _access('delete $key from the store', (store) => store.delete(key));
+  /// Deletes a record of the outbox.
+  Future<void> delete(String key) => _outboxMutex.run(() => deleteCached(key));
 
-  /// Returns a cached record. One that cannot be read is reported, and counts as absent.
-  Future<T?> cached<T extends Object>(String key, T Function(Uint8List) decode) =>
-      _background.attempt<T?>('read the store', () async {
-        if (_dirty[key] case final encode?) return decode(encode());
-        if (_dirty.containsKey(key)) return null;
-        try {
-          return await get(key, decode);
-        } on QuorateException catch (error) {
-          if (error.cause is FormatException && !_dirty.containsKey(key)) cache(key, null);
-          rethrow;
-        }
-      });
+  Future<void> putCached(String key, Uint8List content) =>
+      _write('write $key to the store', (store) => _put(store, key, content));
 
-  /// Writes or deletes a record that the cluster can replace: soon, and at the latest when the
-  /// client ends.
-  void cache(String key, Uint8List Function()? encode) {
+  Future<void> deleteCached(String key) =>
+      _write('delete $key from the store', (store) => store.delete(key));
+
+  /// Deletes a record that is of no use. A failure is reported.
+  Future<void> discard(String key) =>
+      _background.attempt('clean the store', () => deleteCached(key));
+
+  /// Returns a cached record. A damaged one is reported, and deleted.
+  Future<T?> cached<T extends Object>(String key, T Function(Uint8List) decode) async {
+    try {
+      return await get(key, decode);
+    } on QuorateException catch (error) {
+      if (error.cause is! FormatException) rethrow;
+      _background.errors.emit(error);
+      await discard(key);
+      return null;
+    }
+  }
+
+  /// Runs work on the cache, whose changes take several calls, after the earlier work.
+  Future<T> exclusive<T>(Future<T> Function() work) => _cacheMutex.run(work);
+
+  /// Runs a save of the cache once, as [exclusive] work: soon, and at the latest in [close].
+  void later(Future<void> Function() save) {
     if (_store == null || _background.lifetime.isCancelled) return;
-    _dirty[key] = encode;
+    _saves.add(save);
     _timer ??= Timer(_writeDelay, flush);
   }
 
-  /// Starts to write the cached records.
-  void flush() {
+  /// Runs the waiting saves. Failures are reported.
+  Future<void> flush() => exclusive(() async {
     _timer?.cancel();
     _timer = null;
-    _dirty
-      ..forEach(
-        (key, encode) => _background.spawn(
-          'write to the store',
-          () => encode == null ? delete(key) : put(key, encode()),
-        ),
-      )
-      ..clear();
-  }
+    final saves = _saves.toList();
+    _saves.clear();
+    for (final save in saves) {
+      await _background.attempt('write to the store', save);
+    }
+  });
+
+  Future<void> _write(String doing, Future<void> Function(Store) use) =>
+      _access<void>(doing, (store) => _lock!.isHeld ? use(store) : throw closedByCaller);
 
   Future<void> _put(Store store, String key, Uint8List content) =>
       store.put(key, encodeEnvelope((owner: _identity.owner, content: content)));
@@ -123,6 +179,7 @@ final class Records {
   }
 
   Future<void> _admit(Store store) async {
+    await lock();
     if (_found == null && _identity.owner == null) {
       await _background.lifetime
           .within(Cancellation.after(_tokenWait), (wait) => wait.race(_identity.settled))
@@ -130,7 +187,7 @@ final class Records {
     }
     final (:owner, :isMarked) = _found ??= await _findOwner(store);
     if (owner != null) _identity.checkStore(owner);
-    if (isMarked || _identity.owner == null) return;
+    if (isMarked || _identity.owner == null || !_lock!.isHeld) return;
     // A full store can still be read.
     await _background.attempt('write to the store', () async {
       await _put(store, ownerKey, Uint8List(0));

@@ -34,6 +34,17 @@ abstract class Store {
   }
 }
 
+/// A store that keeps out the clients of other isolates and processes.
+///
+/// A store that wraps a `FileStore` should implement it, and pass both calls on.
+abstract interface class LockableStore implements Store {
+  /// Takes the lock, or returns false if it is taken. It must not outlive its process.
+  Future<bool> tryLock();
+
+  /// Releases the lock.
+  Future<void> unlock();
+}
+
 /// A store that lasts as long as the program, as for tests.
 final class MemoryStore extends Store {
   final _records = <String, Uint8List>{};

@@ -25,7 +25,7 @@ List<Message> applyEntry(List<Message> messages, LogEntry entry, String user) {
       change(recalled.seq, (_) => recalled).where((message) => !message.disappeared),
       {recalled.seq},
     ),
-    LogEntry(:final reacted?) => change(reacted.seq, (old) => _react(old, reacted, byUser)),
+    LogEntry(:final reacted?) => change(reacted.seq, (old) => withReaction(old, reacted, byUser)),
     LogEntry(threadChanged: ThreadChanged(:final seq, :final summary)) => change(
       seq,
       (old) => old.copyWith(threadSummary: () => summary),
@@ -40,6 +40,24 @@ List<Message> applyEntry(List<Message> messages, LogEntry entry, String user) {
   };
 }
 
+/// Whether the user may see other messages after an entry.
+bool changesAccess(LogEntry entry, String user) =>
+    entry.policyChanged != null ||
+    entry.destroyed != null ||
+    ((entry.membersAdded ?? entry.membersRemoved)?.users.contains(user) ?? false);
+
+/// Whether the messages must be read again. With [more], there are older ones.
+bool rewrites(LogEntry entry, List<Message> messages, {required bool more}) {
+  final range = entry.rewritten;
+  return range != null && (!more || range.uptoSeq >= (messages.firstOrNull?.seq ?? 0));
+}
+
+/// Whether an entry leaves nothing before the messages.
+bool removesOlder(LogEntry entry, List<Message> messages) {
+  final (trimmed, first) = (entry.trimmed?.uptoSeq, messages.firstOrNull?.seq);
+  return entry.cleared != null || trimmed != null && first != null && trimmed + 1 >= first;
+}
+
 /// Quotes go with their message, without an entry of their own.
 List<Message> withoutQuotesOf(Iterable<Message> messages, Set<int> seqs) => [
   for (final message in messages)
@@ -49,7 +67,7 @@ List<Message> withoutQuotesOf(Iterable<Message> messages, Set<int> seqs) => [
       message,
 ];
 
-Message _react(Message message, Reacted change, bool byUser) {
+Message withReaction(Message message, Reacted change, bool byUser) {
   final reactions = {for (final reaction in message.reactions) reaction.emoji: reaction};
   final own = byUser ? !change.removed : reactions[change.emoji]?.own ?? false;
   reactions[change.emoji] = Reaction(emoji: change.emoji, count: change.count, own: own);

@@ -65,9 +65,8 @@ final class Calls extends Live<CallsState> {
   /// In the order of their last change.
   final _calls = <String, Call>{};
 
-  /// When each ring is over, by [_clock] and by the wall clock.
-  final _ends = <String, ({int monotonic, int wall})>{};
-  final _clock = Stopwatch()..start();
+  /// When each ring is over, by [steadyMillis].
+  final _ends = <String, int>{};
   Timer? _timer;
   int _failures = 0;
 
@@ -132,26 +131,24 @@ final class Calls extends Live<CallsState> {
     _publish();
   }
 
-  ({int monotonic, int wall}) _endOf(Call call) {
-    // The call has started, even if the monotonic clock has fallen behind.
-    final now = max(core.monotonicServerMillis, call.startedMillis);
-    final left = call.deadlineMillis + _graceMillis - now;
-    return (monotonic: _clock.elapsedMilliseconds + left, wall: nowMillis() + left);
-  }
+  /// Returns a time of [steadyMillis].
+  int _endOf(Call call) =>
+      steadyMillis() +
+      call.deadlineMillis +
+      _graceMillis -
+      max<int>(core.serverMillis, call.startedMillis);
 
   /// Returns whether a ring has ended.
   bool _endOverdue() {
     _timer?.cancel();
-    final (count, elapsed) = (_ends.length, _clock.elapsedMilliseconds);
+    final (count, elapsed) = (_ends.length, steadyMillis());
     _ends.removeWhere((id, end) {
-      // Only the wall clock counts a sleep, but it can also be set. So it decides only while no
-      // node can.
-      final isOver = elapsed >= end.monotonic || core.node == null && nowMillis() >= end.wall;
+      final isOver = elapsed >= end;
       if (isOver) _calls[id] = _timedOut(_calls.remove(id)!);
       return isOver;
     });
     if (_ends.isNotEmpty && !scope.isCancelled) {
-      final left = _ends.values.map((end) => end.monotonic - elapsed).fold(_checkMillis, min);
+      final left = _ends.values.map((end) => end - elapsed).fold(_checkMillis, min);
       _timer = Timer(Duration(milliseconds: left), () {
         if (_endOverdue()) _publish();
       });

@@ -4,21 +4,14 @@ import '../cancellation.dart';
 import '../client.dart';
 import '../connection/client_state.dart';
 import '../exception.dart';
+import '../store/overlay.dart';
+import '../store/stored_chats.dart';
 import '../wire/message.dart';
+import 'chat_order.dart';
 import 'disappearing.dart';
 import 'live.dart';
 
-const _key = 'chats';
-const _maxSaved = 200;
 const _maxPage = 100;
-
-/// Orders chats as the cluster does: pinned ones first, then the later activity, then the higher
-/// id.
-int compareChats(Chat a, Chat b) {
-  if (a.pinned != b.pinned) return a.pinned ? -1 : 1;
-  final byActivity = b.activeMillis.compareTo(a.activeMillis);
-  return byActivity != 0 ? byActivity : b.conversation.compareTo(a.conversation);
-}
 
 /// What a [ChatList] shows.
 final class ChatListState {
@@ -56,42 +49,61 @@ ChatListState _stale(ChatListState state, QuorateException? error) => ChatListSt
 
 /// What is known since the cluster last reset the list.
 final class _Listing {
-  _Listing(this.next, this.last);
+  _Listing(this.next, this.last, {required this.more});
 
   /// Null marks a chat that is gone, so that an older page does not bring it back.
   final chats = <String, Chat?>{};
 
-  /// Where the next page begins, and the last chat before it as it was then.
+  /// Where the next page begins. A stored list does not know, and pages from the top.
   String next;
+
+  /// The list has no gaps up to this chat, as it was then.
   Chat? last;
+  bool more;
   Totals totals = const Totals();
-  int pages = 1;
+  String cursor = '';
   bool isRefilling = true;
   bool isCurrent = true;
   Future<void>? loading;
+
+  /// A chat beyond the loaded pages waits for those before it.
+  bool covers(Chat chat) => !more || last == null || compareChats(chat, last!) <= 0;
+
+  Iterable<Chat> get top => chats.values.nonNulls.where(covers);
 }
 
 /// The user's chats, in order and current.
 final class ChatList extends Live<ChatListState> {
   /// Opens the list. A page has up to 100 chats.
   ChatList(Client client, {int pageSize = 50})
-    : _pageSize = checkPageSize(pageSize, _maxPage),
+    : _client = client,
+      _pageSize = checkPageSize(pageSize, _maxPage),
       super(client, const ChatListState(), stopped: _stale) {
+    client.cache.views.setList(this, (chats: const [], isCurrent: false));
+    scope.onCancel((_) => client.cache.views.remove(this));
     spawn('watch chats', () => _watch(client.chatListSizes));
   }
 
+  final Client _client;
   final int _pageSize;
-  late final _disappearing = DueTimer(core, scope, () => _publish(state));
+  late final _disappearing = DueTimer(core, scope, _saveAndPublish);
+
+  /// As the cluster has it: without the user's actions, and with previews whose time is over.
+  ChatsRecord? _record;
   _Listing? _listing;
-  int _wantedPages = 1;
+
+  /// Whether the first event continues the stored list, unless it is a reset.
+  bool _isResuming = false;
+  late int _wanted = _pageSize;
+  QuorateException? _error;
 
   /// Adds the next page, unless one is on its way or the list has not come from the cluster yet.
   ///
   /// If the cluster resets the list meanwhile, the page comes with a later state.
   Future<void> loadMore() async {
     final list = _listing;
-    if (list == null || list.next.isEmpty) return;
-    _wantedPages = max(_wantedPages, list.pages + 1);
+    if (list == null || !list.more) return;
+    _wanted = max(_wanted, list.top.length + 1);
     await unlessClosed(_loadPage(list));
   }
 
@@ -99,30 +111,35 @@ final class ChatList extends Live<ChatListState> {
       list.loading ??= _readPage(list).whenComplete(() => list.loading = null);
 
   Future<void> _readPage(_Listing list) async {
-    final page = await core.call(
-      ListChats(after: list.next, limit: _pageSize),
-      cancel: scope,
-    );
-    for (final chat in page.chats) {
-      list.chats.putIfAbsent(chat.conversation, () => chat); // events are newer than pages
+    for (final before = list.last; list.more && list.last == before;) {
+      final page = await core.call(
+        ListChats(after: list.next, limit: _pageSize),
+        cancel: scope,
+      );
+      for (final chat in page.chats) {
+        list.chats.putIfAbsent(chat.conversation, () => chat); // events are newer than pages
+      }
+      if (page.chats.lastOrNull case final last? when before == null || !list.covers(last)) {
+        list.last = last;
+      }
+      list
+        ..next = page.next
+        ..more = page.next.isNotEmpty;
     }
-    list
-      ..next = page.next
-      ..last = page.chats.lastOrNull ?? list.last
-      ..pages += 1;
     _showListing(list);
   }
 
   Future<void> _watch(List<int> pageSizes) async {
-    if (await core.records.cached(_key, ChatPage.fromBytes) case final saved?) {
-      _publish(ChatListState(chats: saved.chats, totals: saved.totals ?? const Totals()));
-    }
+    await _client.actions.load();
+    final saved = _record = await _client.cache.chats.get();
     scope.throwIfCancelled();
+    if (saved != null) _saveAndPublish();
     core.chats.listen(scope, _take);
+    _client.actions.changes.listen(scope, (_) => _publish());
     core.state.changes.listen(scope, (connection) {
       if (connection is! Disconnected) return;
       _listing?.isCurrent = false;
-      if (state.current) show(_stale(state, null));
+      if (state.current) _publish();
     });
     pageSizes.add(_pageSize);
     scope.onCancel((_) {
@@ -132,29 +149,50 @@ final class ChatList extends Live<ChatListState> {
     });
     try {
       // Every list gets the reset, so its page must fill the longest.
-      await core.call(WatchChats(limit: pageSizes.reduce(max)));
+      final watch = WatchChats(limit: pageSizes.reduce(max));
+      final resumed = saved == null || saved.cursor.isEmpty || saved.chats.isEmpty
+          ? null
+          : core.resumeChats(watch, saved.chats, saved.cursor);
+      _isResuming = resumed != null;
+      await (resumed ?? core.call(watch));
     } on QuorateException catch (error) {
-      show(_stale(state, error));
+      _error = error;
+      _publish();
     }
   }
 
   void _take(ChatsChanged change) {
-    if (change.reset) _listing = _Listing(change.next, change.chats.lastOrNull);
+    final old = _listing;
+    if (change.reset) {
+      _listing = _Listing(change.next, change.chats.lastOrNull, more: change.next.isNotEmpty);
+    } else if (_record case final saved? when old == null && _isResuming) {
+      _listing = _Listing('', saved.chats.last, more: saved.more)
+        ..chats.addAll({for (final chat in saved.chats) chat.conversation: chat})
+        ..totals = saved.totals;
+    }
     final list = _listing;
     if (list == null) return; // the event belongs to an earlier watch
+    _error = null;
     // A resumed watch begins without a reset.
     list
       ..isCurrent = true
+      ..cursor = change.cursor
       ..chats.addAll({for (final chat in change.chats) chat.conversation: chat})
       ..chats.addAll({for (final id in change.gone) id: null})
       ..totals = change.totals ?? list.totals;
-    change.reset ? spawn('reload the chat list', () => _refill(list)) : _showListing(list);
+    list == old ? _showListing(list) : spawn('reload the chat list', () => _refill(list));
   }
 
-  /// Makes the list as long as it was before a reset, so that it does not shrink under the reader.
+  /// Reads as far as the list went before a reset, so that it does not shrink under the reader.
   Future<void> _refill(_Listing list) async {
+    final shown = _record?.chats ?? const <Chat>[];
+    bool isShort() =>
+        list.top.length < _wanted ||
+        shown.isNotEmpty &&
+            !list.covers(shown.last) &&
+            list.top.length < shown.length + maxStoredChats;
     try {
-      while (list == _listing && list.next.isNotEmpty && list.pages < _wantedPages) {
+      while (list == _listing && list.more && isShort()) {
         await _loadPage(list);
       }
     } finally {
@@ -164,42 +202,39 @@ final class ChatList extends Live<ChatListState> {
 
   void _showListing(_Listing list) {
     if (list != _listing || list.isRefilling) return;
-    // A chat beyond the loaded pages waits for those before it.
-    final last = list.next.isEmpty ? null : list.last;
-    final chats = list.chats.values.nonNulls.where(
-      (chat) => last == null || compareChats(chat, last) <= 0,
+    _record = (
+      chats: list.top.toList()..sort(compareChats),
+      totals: list.totals,
+      more: list.more,
+      cursor: list.cursor,
     );
-    _publish(
-      ChatListState(
-        chats: chats.toList()..sort(compareChats),
-        totals: list.totals,
-        more: list.next.isNotEmpty,
-        current: list.isCurrent,
-      ),
-    );
+    _saveAndPublish();
   }
 
-  /// Empties the previews whose time is over.
-  ///
-  /// With a connection, the cluster then sends the right ones.
-  void _publish(ChatListState next) {
+  void _saveAndPublish() {
+    if (!scope.isCancelled) _client.cache.chats.put(_record!);
+    _publish();
+  }
+
+  void _publish() {
     if (scope.isCancelled) return;
-    final now = core.serverMillis;
-    final chats = List<Chat>.unmodifiable(
-      next.chats.map((chat) => isDue(chat.last, now) ? chat.copyWith(last: () => null) : chat),
-    );
-    _disappearing.set(nextDue(chats.map((chat) => chat.last).nonNulls));
-    core.records.cache(
-      _key,
-      ChatPage(chats: chats.take(_maxSaved).toList(), totals: next.totals).toBytes,
+    final (list, now, views) = (_listing, core.serverMillis, _client.cache.views);
+    final isCurrent = _error == null && list != null && list.isCurrent && !list.isRefilling;
+    final live = [...?_record?.chats.map((chat) => withoutDuePreview(chat, now))];
+    _disappearing.set(nextDue(live.map((chat) => chat.last).nonNulls));
+    _error == null ? views.setList(this, (chats: live, isCurrent: isCurrent)) : views.remove(this);
+    final (chats, totals) = overlayChats(
+      live,
+      _record?.totals ?? const Totals(),
+      _client.actions.all,
     );
     show(
       ChatListState(
-        chats: chats,
-        totals: next.totals,
-        more: next.more,
-        current: next.current,
-        error: next.error,
+        chats: List.unmodifiable(chats),
+        totals: totals,
+        more: list != null && (_record?.more ?? false),
+        current: isCurrent,
+        error: _error,
       ),
     );
   }

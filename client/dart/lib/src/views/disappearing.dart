@@ -29,6 +29,10 @@ List<Message> withoutDue(List<Message> messages, int millis) {
   return withoutQuotesOf(messages.where((message) => !gone.contains(message.seq)), gone);
 }
 
+/// With a connection, the cluster then sends the right preview.
+Chat withoutDuePreview(Chat chat, int millis) =>
+    isDue(chat.last, millis) ? chat.copyWith(last: () => null) : chat;
+
 /// Calls back at a time of the cluster's clock, with or without a connection.
 final class DueTimer {
   DueTimer(this._core, this._scope, this._onDue) {

@@ -19,7 +19,9 @@ final class HistoryReader {
   final String _thread;
   final bool _withoutReplies;
 
-  bool selects(Message message) => _thread.isEmpty && !_withoutReplies || message.thread == _thread;
+  bool get selectsAll => _thread.isEmpty && !_withoutReplies;
+
+  bool selects(Message message) => selectsAll || message.thread == _thread;
 
   /// Reads back from before a sequence number, or from the end, until it has [enough] (newest
   /// first).

@@ -3,14 +3,18 @@ import 'dart:math';
 
 import '../cancellation.dart';
 import '../client.dart';
+import '../connection/client_state.dart';
 import '../connection/subscription.dart';
 import '../conversation.dart';
 import '../exception.dart';
 import '../ids.dart';
+import '../store/formats.dart';
+import '../store/overlay.dart';
 import '../store/stored_timelines.dart';
 import '../waiting.dart';
 import '../wire/message.dart';
 import 'apply_entry.dart';
+import 'catch_up.dart';
 import 'disappearing.dart';
 import 'history_reader.dart';
 import 'live.dart';
@@ -53,11 +57,20 @@ final class Timeline extends Live<TimelineState> {
     TimelineTarget? at,
   }) : _pageSize = checkPageSize(pageSize, maxPage),
        _history = HistoryReader(conversation, pageSize, thread, withoutReplies),
-       _stored = thread.isEmpty ? conversation.client.storedTimelines : null,
+       _stored = thread.isEmpty ? conversation.client.cache.timelines : null,
        _target = at,
        super(conversation.client, const TimelineState(), stopped: _stopped) {
     _streams = StreamReader(core, conversation.id, scope, _publish);
     _receipts = ReceiptCounts(core, conversation.id, scope, _publish);
+    _client.actions.changes.listen(scope, (ids) {
+      if (ids.contains(conversation.id)) _publish();
+    });
+    // A session corrects the clock, by which messages are hidden.
+    core.state.changes.listen(scope, (connection) {
+      if (connection is Connected && nextDue(_messages) != null) _saveAndPublish();
+    });
+    _register(const []);
+    scope.onCancel((_) => _client.cache.views.remove(this));
     spawn('follow the conversation', _run);
   }
 
@@ -74,6 +87,8 @@ final class Timeline extends Live<TimelineState> {
   /// Is held during each read of a page and each entry, so that no page misses an entry.
   final _mutex = Mutex();
   final _published = Condition();
+
+  /// As the cluster has them: without the user's actions, and with those whose time is over.
   List<Message> _messages = const [];
   bool _more = false;
   int? _newerFrom;
@@ -83,11 +98,19 @@ final class Timeline extends Live<TimelineState> {
   int? _position;
   late int _capacity = _pageSize + _maxGrowth;
 
+  /// What the store had, until the first load.
+  TimelineRecord? _restored;
+
+  /// The chat list's last message, if the stored timeline lacks it. It shows until the first load.
+  Message? _preview;
+
   /// Where the next load opens.
   TimelineTarget? _target;
   Cancellation? _jump;
   Future<void>? _loadingOlder;
   Future<void>? _loadingNewer;
+
+  Client get _client => conversation.client;
 
   /// Adds a page of older messages, unless one is on its way or the state is not loaded.
   Future<void> loadOlder() async {
@@ -197,30 +220,44 @@ final class Timeline extends Live<TimelineState> {
     try {
       await _restore();
       for (var round = 1; ; round++) {
-        final began = nowMillis();
+        final began = steadyMillis();
         await _loadAndFollow();
-        if (nowMillis() - began >= _steadyMillis) round = 1;
+        if (steadyMillis() - began >= _steadyMillis) round = 1;
         await pause(backoff(round), scope);
       }
     } on QuorateException catch (error) {
       _error = error;
       _publish();
-    } finally {
-      _stored?.release(this);
     }
   }
 
   Future<void> _restore() async {
-    final saved = await (_stored?..claim(this, conversation.id))?.get(conversation.id);
-    if (saved == null) return;
-    final messages = saved.messages.where(_history.selects).toList();
-    if (_target case final target?) {
-      if (TimelineState(messages: messages, more: saved.more).find(target) == null) return;
-    }
+    if (_stored == null || !core.records.hasStore) return;
+    await _client.actions.load();
+    final saved = _restored = await _stored.open(conversation.id);
+    final chats = (await _client.cache.chats.get())?.chats;
+    final last = chats?.where((chat) => chat.conversation == conversation.id).firstOrNull?.last;
+    final messages = [...?saved?.messages.where(_history.selects)];
+    final isNew =
+        last != null &&
+        _history.selects(last) &&
+        last.offset > (saved?.offset ?? 0) &&
+        last.seq > (messages.lastOrNull?.seq ?? 0);
+    final preview = isNew ? last.within(conversation.id) : null;
+    if (saved == null && preview == null) return;
+    final more = saved?.more ?? preview!.seq > 1;
+    if (!_hasTarget([...messages, ?preview], more)) return;
     _messages = messages;
-    _more = saved.more;
+    _preview = preview;
+    _more = more;
+    _capacity += messages.length;
     _publish();
   }
+
+  bool _hasTarget(List<Message> messages, bool more) => switch (_target) {
+    final target? => TimelineState(messages: messages, more: more).find(target) != null,
+    null => true,
+  };
 
   /// Returns when the messages must be read again, which also tells whether the user still may.
   Future<void> _loadAndFollow() async {
@@ -237,22 +274,15 @@ final class Timeline extends Live<TimelineState> {
     _error = error;
     _messages = const [];
     _more = false;
-    _position = _newerFrom = null;
-    _stored?.delete(conversation.id);
+    _position = _newerFrom = _preview = null;
+    _stored?.put(conversation.id, null);
     _publish();
   }
 
   Future<void> _load() => _mutex.run(() async {
-    Span span;
-    TimelineTarget? target;
-    do {
-      target = _target;
-      final seq = target == null ? null : await _seqOf(target, scope);
-      if (target != null && seq == null) core.background.errors.emit(_noSuchMessage);
-      span = await (seq == null ? _readHeld() : _history.around(seq, scope));
-    } while (target != _target);
-    if (target != null) _capacity = span.messages.length + _maxGrowth;
-    _target = _error = null;
+    final span = await _catchUp() ?? await _readAtTarget();
+    if (_position == null) _capacity = max(span.messages.length, _pageSize) + _maxGrowth;
+    _target = _error = _preview = null;
     _messages = span.messages;
     _more = span.more;
     _newerFrom = span.newerFrom;
@@ -261,10 +291,44 @@ final class Timeline extends Live<TimelineState> {
     _saveAndPublish();
   });
 
-  /// Reads the last page, and as many more as it takes to replace the messages that were loaded
-  /// before.
+  /// Continues from the stored messages, if the log allows it and they include the target.
+  Future<Span?> _catchUp() async {
+    final saved = _restored;
+    _restored = null;
+    if (saved == null || saved.isPartial && _history.selectsAll) return null;
+    final record = await catchUp(core, conversation.id, saved, scope);
+    if (record == null) return null;
+    var (messages, more) = (record.messages.where(_history.selects).toList(), record.more);
+    if (more && messages.isEmpty) return null;
+    if (more && messages.length < _pageSize) {
+      final older = await _history.before(
+        messages.first.seq,
+        scope,
+        limit: _pageSize - messages.length,
+      );
+      (messages, more) = ([...older.messages, ...messages], older.more);
+    }
+    if (!_hasTarget(messages, more)) return null;
+    return (messages: messages, more: more, newerFrom: null, offset: record.offset);
+  }
+
+  Future<Span> _readAtTarget() async {
+    if (_messages.isNotEmpty && _target != null) {
+      final span = await _readHeld();
+      if (_hasTarget(span.messages, span.more)) return span;
+    }
+    for (;;) {
+      final target = _target;
+      final seq = target == null ? null : await _seqOf(target, scope);
+      if (target != null && seq == null) core.background.errors.emit(_noSuchMessage);
+      final span = await (seq == null ? _readHeld() : _history.around(seq, scope));
+      if (target == _target) return span;
+    }
+  }
+
+  /// Reads the last page, and as many more as it takes to replace the messages that are shown.
   Future<Span> _readHeld() async {
-    final held = _position == null ? const <Message>[] : _messages;
+    final held = _messages;
     final oldest = held.firstOrNull?.seq ?? double.infinity;
     final span = await _history.before(
       _newerFrom,
@@ -311,7 +375,7 @@ final class Timeline extends Live<TimelineState> {
       feed.onServed = onServed..call();
       for (;;) {
         final entry = await feed.next(cancel: scope);
-        if (_changesAccess(entry)) return;
+        if (changesAccess(entry, core.user)) return;
         if (entry.offset <= (_position ?? 0)) continue;
         if (!await _mutex.run(() async => _apply(entry))) {
           await _load();
@@ -326,24 +390,16 @@ final class Timeline extends Live<TimelineState> {
     }
   }
 
-  bool _changesAccess(LogEntry entry) =>
-      entry.policyChanged != null ||
-      ((entry.membersAdded ?? entry.membersRemoved)?.users.contains(core.user) ?? false);
-
   /// Returns false if the entry has rewritten messages, which must be read again.
   bool _apply(LogEntry entry) {
-    final first = _messages.firstOrNull?.seq;
-    if (entry.rewritten case final range? when !_more || range.uptoSeq >= (first ?? 0)) {
-      return false;
-    }
+    if (rewrites(entry, _messages, more: _more)) return false;
     _position = entry.offset;
     if (entry.message case final message? when _newerFrom != null || !_history.selects(message)) {
+      _register(state.messages);
+      _save();
       return true;
     }
-    final trimmed = entry.trimmed?.uptoSeq;
-    if (entry.cleared != null || trimmed != null && first != null && trimmed + 1 >= first) {
-      _more = false;
-    }
+    if (removesOlder(entry, _messages)) _more = false;
     _messages = applyEntry(_messages, entry, core.user);
     if (_messages.length > _capacity) {
       _messages = _messages.sublist(_messages.length - _capacity);
@@ -355,29 +411,49 @@ final class Timeline extends Live<TimelineState> {
 
   void _saveAndPublish() {
     _publish();
-    final position = _position;
-    if (position == null || scope.isCancelled) return;
-    if (_newerFrom == null) {
-      _stored
-        ?..claim(this, conversation.id)
-        ..put(conversation.id, _messages, more: _more, offset: position);
-      return;
-    }
-    // The store keeps the newest messages. Away from them, its record is checked like that of a
-    // closed timeline.
-    _stored?.release(this);
+    _save();
     // An empty list cannot be scrolled to load more.
-    if (_messages.isEmpty) spawn('load newer messages', loadNewer);
+    if (_newerFrom != null && state.messages.isEmpty) spawn('load newer messages', loadNewer);
+  }
+
+  /// The store keeps the newest messages. Away from them, it catches up as for a closed timeline.
+  void _save() {
+    final position = _position;
+    if (position == null || _newerFrom != null || scope.isCancelled) return;
+    _stored?.put(
+      conversation.id,
+      TimelineRecord(_messages, more: _more, offset: position, isPartial: !_history.selectsAll),
+    );
+  }
+
+  void _register(List<Message> messages) {
+    if (_error != null || scope.isCancelled) return _client.cache.views.remove(this);
+    _client.cache.views.setTimeline(this, (
+      conversation: conversation.id,
+      messages: messages,
+      offset: _position ?? 0,
+      isSaving: _stored != null && _newerFrom == null,
+    ));
+  }
+
+  /// Whether the messages have yet to get an action from the log.
+  bool _lacks(ActionRecord action) {
+    final offset = action.done?.offset ?? 0;
+    return action.request.target == conversation.id && (offset == 0 || offset > (_position ?? 0));
   }
 
   void _publish() {
     if (scope.isCancelled) return;
-    _messages = _streams.extend(withoutDue(_messages, core.serverMillis));
-    _receipts.dropBefore(_messages.firstOrNull?.seq);
-    _disappearing.set(nextDue(_messages));
+    _messages = _streams.extend(_messages);
+    final live = withoutDue([..._messages, ?_preview], core.serverMillis);
+    _receipts.dropBefore(live.firstOrNull?.seq);
+    _disappearing.set(nextDue(live));
+    _register(live);
     show(
       TimelineState(
-        messages: UnmodifiableListView(_messages),
+        messages: UnmodifiableListView(
+          _client.actions.all.where(_lacks).fold<List<Message>>(live, overlayMessages),
+        ),
         more: _more,
         moreNewer: _newerFrom != null,
         loaded: _position != null,

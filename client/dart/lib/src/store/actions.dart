@@ -1,0 +1,247 @@
+import 'dart:async';
+import 'dart:math';
+
+import '../cancellation.dart';
+import '../connection/core.dart';
+import '../connection/link.dart';
+import '../exception.dart';
+import '../streams.dart';
+import '../wire/message.dart';
+import 'cache.dart';
+import 'formats.dart';
+import 'overlay.dart';
+
+const _prefix = 'action-';
+const _orderDigits = 12;
+const _maxActions = 10000;
+
+/// How long a current list may take to show an action. It never does if a later one has undone it.
+const _listMillis = 3000;
+
+enum _Stage { storing, ready, started }
+
+final class _Action {
+  _Action(this.key, this.record, this.stage, {this.isRestored = false});
+
+  final String key;
+  final bool isRestored;
+  ActionRecord record;
+  _Stage stage;
+
+  /// They are null unless a caller waits for the response.
+  Completer<Done>? response;
+  Cancellation? cancel;
+
+  List<String> get targets => targetsOf(record.request)!;
+}
+
+/// Keeps what the user does besides sending: read marks, reactions, edits, deletions and settings.
+///
+/// An action is shown, stored and sent. Once acknowledged, it is marked as done, so that a restart
+/// does not repeat it over another device's change. It goes when the views and the cache have it
+/// from the cluster, and after the earlier actions of its chats, so that nothing flickers.
+final class Actions {
+  Actions(this._core, this._cache);
+
+  final Core _core;
+  final Cache _cache;
+  final _actions = <_Action>{};
+
+  /// The versions that edits have shown before the cluster chose the real ones, oldest first.
+  final _provisional = <(String id, int millis)>{};
+  Future<void>? _loading;
+  bool _isLoaded = false;
+  int _lastOrder = 0;
+
+  /// The conversations whose actions have changed.
+  late final changes = Signal<List<String>>(_core.lifetime);
+
+  /// Oldest first.
+  Iterable<ActionRecord> get all => _actions.map((action) => action.record);
+
+  Iterable<Operation<Done>> get unanswered =>
+      all.where((action) => action.done == null).map((action) => action.request);
+
+  /// Reads and sends the actions of earlier runs. A failure is reported, and the next call retries.
+  Future<void> load() => _loading ??= _core.records.track(() async {
+    await _core.background.attempt('read the outbox', _readAll);
+    if (!_isLoaded) _loading = null;
+  }());
+
+  /// Sends an action while it is being stored, so that it keeps its place among other calls.
+  Future<Done> call(Operation<Done> request, Cancellation? cancel) => _core.records.track(() async {
+    _core.lifetime.throwIfCancelled();
+    if (!_isLoaded) await load();
+    cancel?.throwIfCancelled();
+    if (!_isLoaded || _isCovered(request)) return _core.call(request, cancel: cancel);
+    final response = Completer<Done>();
+    final action = _create(request, _Stage.ready)
+      ..response = response
+      ..cancel = cancel;
+    _core.background.spawn('store an action', () => _store(action));
+    _update(action.targets);
+    return response.future;
+  }());
+
+  /// Stores an action, and then sends it.
+  Future<void> perform(Operation<Done> request) => _core.records.track(() async {
+    _core.lifetime.throwIfCancelled();
+    if (!_isLoaded) await load();
+    if (!_isLoaded) throw const QuorateException(Code.internal, 'the store cannot be read');
+    final action = _create(request, _Stage.storing);
+    _update(action.targets);
+    try {
+      await _store(action);
+    } on QuorateException {
+      await _remove(action);
+      rethrow;
+    }
+    _update((action..stage = _Stage.ready).targets);
+  }());
+
+  /// A scroll listener marks the same message many times.
+  bool _isCovered(Operation<Done> request) =>
+      request is MoveCursor &&
+      _actions.any(
+        (action) => switch (action.record.request) {
+          MoveCursor(:final conversation, :final readSeq) when action.cancel == null =>
+            conversation == request.conversation && readSeq >= request.readSeq,
+          _ => false,
+        },
+      );
+
+  _Action _create(Operation<Done> request, _Stage stage) {
+    final op = request.rules.name;
+    if (targetsOf(request) == null) {
+      throw QuorateException(Code.invalid, '$op cannot be queued: send it with call', op: op);
+    }
+    if (_actions.length >= _maxActions) {
+      throw QuorateException(Code.limit, 'the outbox has $_maxActions actions already', op: op);
+    }
+    var copy = decodeActionRequest(encodeOperation(request)); // the app may change its lists later
+    if (copy is EditMessage && _provisional.contains((copy.id, copy.ifEditedMillis ?? 0))) {
+      copy = copy.copyWith(ifEditedMillis: () => null);
+    }
+    final key = _prefix + (++_lastOrder).toRadixString(16).padLeft(_orderDigits, '0');
+    return _add(_Action(key, (request: copy, millis: _core.serverMillis, done: null), stage));
+  }
+
+  _Action _add(_Action action) {
+    _actions.add(action);
+    if (action.record.request case EditMessage(:final id)) {
+      _provisional.add((id, action.record.millis));
+      if (_provisional.length > _maxActions) _provisional.remove(_provisional.first);
+    }
+    return action;
+  }
+
+  Future<void> _readAll() async {
+    final found = <_Action>[];
+    for (final key in await _core.records.keys(_prefix)) {
+      _lastOrder = max(_lastOrder, int.tryParse(key.substring(_prefix.length), radix: 16) ?? 0);
+      try {
+        final record = await _core.records.get(key, decodeAction);
+        if (record != null) found.add(_Action(key, record, _Stage.ready, isRestored: true));
+      } on QuorateException catch (error) {
+        if (error.cause is! FormatException) rethrow;
+        _core.background.errors.emit(error);
+        await _core.records.discard(key);
+      }
+    }
+    _isLoaded = true;
+    if (found.isNotEmpty) _update([for (final action in found) ..._add(action).targets]);
+  }
+
+  Future<void> _store(_Action action) => _core.records.put(action.key, encodeAction(action.record));
+
+  Future<void> _remove(_Action action) {
+    _actions.remove(action);
+    _update(action.targets);
+    return _core.records
+        .delete(action.key)
+        .onError<QuorateException>((error, _) => _core.background.errors.emit(error));
+  }
+
+  /// Starts the actions that are ready, in order, and tells the views.
+  void _update(List<String> conversations) {
+    for (final action in _actions.takeWhile((action) => action.stage != _Stage.storing)) {
+      if (action.stage == _Stage.started) continue;
+      action.stage = _Stage.started;
+      _core.background.spawn('send an action', () => _core.records.track(_run(action)));
+    }
+    changes.emit(conversations);
+    _cache.views.changed.notify();
+  }
+
+  Future<void> _run(_Action action) async {
+    if (action.record.done == null) {
+      try {
+        await _acknowledge(action, await _send(action));
+      } on Exception catch (error) {
+        action.response?.completeError(error);
+        if (error == _core.link.ended) return; // the next client sends it
+        await _remove(action);
+        if (action.response == null) rethrow;
+        return;
+      }
+    }
+    await _handOver(action);
+    await _remove(action);
+  }
+
+  Future<Done> _send(_Action action) async {
+    final request = action.record.request;
+    try {
+      return await _core.link.call(request, cancel: action.cancel, serial: true);
+    } on QuorateException catch (error) {
+      final mayHaveRun = action.isRestored || error.unheard;
+      if (request is! EditMessage || error.code != Code.conflict || !mayHaveRun) rethrow;
+      // An edit whose response was lost conflicts with itself. A later one may have run by now.
+      final edits = all.map((one) => one.request).whereType<EditMessage>().toList();
+      final query = GetMessages(conversation: request.conversation, ids: [request.id]);
+      final found = await _core.call(query, cancel: action.cancel);
+      bool isOwn(Message message) =>
+          edits.any((edit) => edit.id == message.id && hasContent(message, edit));
+      if (!found.messages.any(isOwn)) rethrow;
+      return const Done();
+    }
+  }
+
+  Future<void> _acknowledge(_Action action, Done done) async {
+    action.record = (request: action.record.request, millis: action.record.millis, done: done);
+    _update(action.targets);
+    action.response?.complete(done);
+    for (final info in done.skipped.map((one) => one.error).nonNulls) {
+      if (action.response == null) _core.background.errors.emit(QuorateException.fromInfo(info));
+    }
+    await _store(action).onError<QuorateException>((_, _) => _core.records.discard(action.key));
+  }
+
+  Future<void> _handOver(_Action action) async {
+    final (record, views) = (action.record, _cache.views);
+    bool isFirst() =>
+        _actions.firstWhere((one) => one == action || one.targets.any(action.targets.contains)) ==
+        action;
+    bool areCurrent() => views.lists.every((list) => list.isCurrent);
+
+    if (record.request.rules.order == Order.conversation) {
+      await _cache.reach(record.request.target, record.done!.offset, _core.lifetime);
+    }
+    await views.until(
+      () =>
+          isFirst() &&
+          areCurrent() &&
+          views.lists.every((list) => chatsReflect(list.chats, record)),
+      _core.lifetime,
+      isLive: areCurrent,
+      timeoutMillis: _listMillis,
+    );
+    while (!isFirst()) {
+      await views.changed.wait(_core.lifetime);
+    }
+    await _cache.chats.get();
+    if (views.lists.isEmpty) _cache.chats.apply(record);
+    _core.lifetime.throwIfCancelled();
+    await _core.records.flush();
+  }
+}

@@ -1,0 +1,150 @@
+import 'package:quorate/quorate.dart';
+import 'package:quorate/src/wire/message.dart';
+
+import 'fake_chats.dart';
+import 'fake_node.dart';
+import 'outbox_tests.dart';
+import 'runner.dart';
+
+const _like = React(conversation: 'c', id: 'm1', emoji: '+');
+
+final _chats = ChatsChanged(
+  reset: true,
+  totals: const Totals(unread: 3, loud: 3),
+  chats: [
+    const Chat(conversation: 'd'),
+    Chat(conversation: 'c', unread: 3, notify: Notify.all, last: message(3)),
+  ],
+);
+
+void actionTests() {
+  test('actions show after a restart, go in order, and a refused one is undone', () async {
+    final (store, node) = (MemoryStore(), nodeWith(3));
+    var client = node.client(store: store);
+    await loaded(client);
+    await watched(node, client, _chats);
+    await client.close();
+
+    client = offline(store);
+    client.conversation('c')
+      ..markRead(2).ignore()
+      ..markRead(2).ignore()
+      ..edit(message(1), 'new').ignore()
+      ..recall('m3').ignore()
+      ..call(const HideMessages(ids: ['m2'])).ignore();
+    await client.outbox.perform(const SetChats(conversations: ['c'], pinned: true, draft: 'hm'));
+    await client.close();
+
+    client = node.client(store: store);
+    final list = ChatList(client);
+    final timeline = await loaded(client);
+    await settle();
+    Iterable<String?> texts() => timeline.state.messages.map((one) => one.text);
+    final Chat(:unread, :draft, :last) = list.state.chats.first;
+    expect((unread, draft, last!.recalled, list.state.totals.loud), (1, 'hm', true, 1));
+    expect(
+      [texts(), client.outbox.state.actions.length],
+      [
+        ['new', null],
+        5,
+      ],
+    );
+    expect(node.requests.any((one) => one.recallMessage != null), false);
+    node.fail(node.requests.singleWhere((one) => one.editMessage != null), Code.muted);
+    expect((await client.errors.first).code, Code.muted);
+    expect(
+      [texts(), node.requests.last.recallMessage?.id],
+      [
+        ['', null],
+        'm3',
+      ],
+    );
+  });
+
+  test('an acknowledged action shows until its entry comes, and is not repeated', () async {
+    final (store, node) = (MemoryStore(), nodeWith(3));
+    final first = node.client(store: store);
+    await loaded(first);
+    await first.outbox.perform(_like);
+    node.reply(await node.next(), const Response(done: Done(offset: 4)));
+    await first.outbox.flush();
+    await first.close();
+    final timeline = await loaded(node.client(store: store));
+    await settle();
+    expect((timeline.state.messages.first.reactions.single.count, node.requests.length), (1, 0));
+    const entry = LogEntry(
+      offset: 4,
+      actor: 'tom',
+      reacted: Reacted(seq: 1, emoji: '+', count: 2),
+    );
+    node.push(
+      Events(
+        logs: [
+          batch(3, 4).copyWith(entries: [entry]),
+        ],
+      ),
+    );
+    await settle();
+    expect(timeline.state.messages.first.reactions.single.count, 2);
+    expect((await store.keys()).any((key) => key.startsWith('action')), false);
+  });
+
+  test('a list does not flicker while it gets the events of two settings', () async {
+    final node = FakeNode()..respond = (request) => request.setChats == null ? null : done;
+    final client = node.client(store: MemoryStore());
+    final (list, _) = await watched(node, client, _chats);
+    for (final pinned in [true, false]) {
+      await client.call(SetChats(conversations: ['d'], pinned: pinned));
+    }
+    // The last event is another device's.
+    for (final (pinned, shown) in [(true, false), (false, false), (true, true)]) {
+      node.push(
+        Events(
+          chats: ChatsChanged(
+            chats: [Chat(conversation: 'd', pinned: pinned)],
+          ),
+        ),
+      );
+      await settle();
+      expect(list.state.chats.first.pinned, shown);
+    }
+  });
+
+  test('an edit conflicts neither with its lost copy nor with the edit before it', () async {
+    final node = nodeWith(1);
+    final timeline = await loaded(node.client(store: MemoryStore()));
+    final edits = [
+      for (final text in ['a', 'b'])
+        timeline.conversation.edit(timeline.state.messages.single, text),
+    ];
+    expect((await node.next()).editMessage!.ifEditedMillis, 0);
+    node.disconnect();
+    node.fail(await node.next(), Code.conflict);
+    await settle();
+    final second = node.requests.singleWhere((one) => one.editMessage != null);
+    expect(second.editMessage!.ifEditedMillis, null);
+    final read = node.requests.singleWhere((one) => one.getMessages != null);
+    node
+      ..reply(second, done)
+      ..reply(
+        read,
+        Response(
+          messages: MessagePage(messages: [message(1, text: 'b')]),
+        ),
+      );
+    await Future.wait(edits);
+  });
+
+  test('an action that is cancelled, impossible or not stored leaves nothing', () async {
+    final (store, cancel) = (FlakyStore(), Cancellation());
+    final client = offline(store);
+    final cancelled = thrownBy<CancelledException>(() => client.call(_like, cancel: cancel));
+    await eventually(() => client.outbox.state.actions, [_like]);
+    cancel.cancel();
+    await cancelled;
+    expect(await codeOf(() => client.outbox.perform(const ClearHistory())), Code.invalid);
+    store.fails = (call, _) => call == 'put';
+    expect(await codeOf(() => client.outbox.perform(_like)), Code.internal);
+    expect((client.outbox.state.actions.length, await store.keys()), (0, ['owner']));
+  });
+}
