@@ -82,7 +82,9 @@ describe.runIf(hasChromium)("the demo chat", () => {
     await shows(tom, ".qr-subtitle").toEqual(["Online"]);
     await enter(tom, "Hello!");
     await shows(jerry, ".qr-badge").toEqual(["1"]);
-    await shows(tom, ".qr-status").toEqual([expect.stringMatching(/Sent$/)]);
+    await shows(tom, ".qr-status").toEqual([
+      expect.stringMatching(/Delivered$/),
+    ]);
     await openChat(jerry, "tom");
     await shows(jerry, stored).toEqual(["Hello!"]);
     await shows(jerry, ".qr-badge").toEqual([]);

@@ -133,9 +133,14 @@ describe.runIf(runs)("the tutorial", () => {
     await click(bob, "Start");
     await say(bob, "Hello, Ann");
     await ann.locator(".qr-chat-row", { hasText: "Hello, Ann" }).click();
-    await ann
-      .locator(".qr-composer input[type=file]")
-      .setInputFiles(path.join(web, "../cmd/quorate/dev_sample.jpg"));
+    await ann.waitForURL(/chat=/);
+    await reloadPage(ann); // the chat stays open
+    await click(ann, "Attach");
+    const [chooser] = await Promise.all([
+      ann.waitForEvent("filechooser"),
+      click(ann, "Attach files"),
+    ]);
+    await chooser.setFiles(path.join(web, "../cmd/quorate/dev_sample.jpg"));
     await click(ann, "Send");
     await expect
       .poll(() =>
@@ -242,6 +247,8 @@ describe.runIf(runs)("the tutorial", () => {
     expect(shown).toMatchObject({ title: "bob", body: '喝茶吗? "Tea" at 5' });
     await ann.goto(new URL(shown.url, reader.url).href);
     await ann.locator(".qr-message", { hasText: "喝茶吗" }).waitFor();
+    await ann.locator("textarea").press("Escape");
+    await ann.waitForURL(reader.url);
   });
 
   test("signing out ends the device's login, even with a node down", async () => {
@@ -333,10 +340,11 @@ describe.runIf(runs)("the tutorial", () => {
     await lost.context().close();
   });
 
-  test("the page builds without the keys", async () => {
-    const built = await reader.type(
-      "npx vite build; cat dist/sw.js dist/assets/*.js",
+  test("the page builds without warnings and without the keys", async () => {
+    expect(await reader.type("npx vite build 2>&1")).not.toMatch(
+      /warn|use client|\(!\)/i,
     );
+    const built = await reader.type("cat dist/sw.js dist/assets/*.js");
     expect(built).toContain("Turn on notifications");
     for (const key of [cluster.app.key, cluster.app.master_key])
       expect(built.includes(key)).toBe(false);

@@ -1,4 +1,5 @@
 import { throwIfAborted } from "./abort.js";
+import { browserLabel } from "./browser-label.js";
 import { Dialer } from "./dialer.js";
 import {
   QuorateError,
@@ -159,7 +160,7 @@ export class Connector {
       tag,
       will,
       instance: this.#instance,
-      agent: "quorate-ts",
+      agent: this.options.agent || browserLabel() || "quorate-ts",
       reconnect: this.#signedInBefore && !!tag, // who has taken the tag meanwhile keeps it
     });
     const late = setTimeout(

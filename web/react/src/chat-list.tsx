@@ -7,7 +7,8 @@ import {
 } from "@quorate/client";
 import { memo, useEffect, useMemo, useState, type ReactNode } from "react";
 import { useConfig } from "./config.js";
-import { UnreadMarks } from "./find/unread-marks.js";
+import { RefusedBar } from "./find/refused-bar.js";
+import { UnreadMarks, unsentLabels } from "./find/unread-marks.js";
 import { Guard } from "./guard.js";
 import { isAnnouncements } from "./hooks/announcements.js";
 import { useArchivedChats, useFolderChats } from "./hooks/find/folders.js";
@@ -19,13 +20,15 @@ import {
   useConnection,
   useDraft,
   usePerson,
+  useUnsentWork,
   useUser,
+  type UnsentWork,
 } from "./hooks/index.js";
 import type { Pages } from "./hooks/pages.js";
 import { useStable } from "./hooks/resource.js";
 import { Icon, IconButton } from "./icon.js";
 import type { Strings } from "./locales/en.js";
-import { previewOf } from "./message/preview.js";
+import { directionOf, usePreview } from "./message/preview.js";
 import { useEditorNote, useSender } from "./message/sender.js";
 import { useNavigation } from "./navigation.js";
 import { PagedList } from "./paged-list.js";
@@ -112,6 +115,7 @@ function Rows({
   );
   return (
     <>
+      {!ended && <RefusedBar onSelect={select} />}
       <PagedList
         {...pages}
         label={strings.chats}
@@ -260,8 +264,14 @@ export const ChatRow = memo(function ChatRow({
 }: ChatRowProps): ReactNode {
   const { strings, formats } = useConfig();
   const { conversation, last } = chat;
-  const draft = useDraft(conversation).text.trim();
+  const work = useRowWork(conversation, selected);
   const unread = useBadge(chat, selected);
+  // A draft in a thread or a topic does not hide a new message.
+  const previewed =
+    work &&
+    (work.state !== "draft" ||
+      (work.conversation === conversation && !work.thread) ||
+      unread + chat.unreadTopics === 0);
   return (
     <button
       type="button"
@@ -289,21 +299,18 @@ export const ChatRow = memo(function ChatRow({
           )}
         </span>
         <span className="qr-line">
-          <span className="qr-preview" dir="auto">
-            {draft && !selected ? (
-              <Preview
-                label={strings.draft}
-                danger
-                text={draft.slice(0, previewLength)}
-              />
-            ) : chat.unreadTopics > 0 ||
-              (!last && chat.preset === Preset.COMMUNITY) ? (
-              <CommunityPreview chat={chat} />
-            ) : (
-              <MessagePreview message={last} direct={!!chat.peer} />
-            )}
-          </span>
+          {previewed ? (
+            <WorkPreview work={work} />
+          ) : chat.unreadTopics > 0 ||
+            (!last && chat.preset === Preset.COMMUNITY) ? (
+            <CommunityPreview chat={chat} />
+          ) : (
+            <MessagePreview message={last} direct={!!chat.peer} />
+          )}
           <UnreadMarks
+            unsent={
+              previewed && work.state === "draft" ? undefined : work?.state
+            }
             unread={unread}
             mentioned={mentionCount(chat) > 0}
             threads={chat.unreadThreads}
@@ -317,18 +324,53 @@ export const ChatRow = memo(function ChatRow({
   );
 });
 
+/** Returns the unsent work to show in a row. The open chat's row leaves out what the user is typing or has just sent. */
+function useRowWork(
+  conversation: string,
+  selected: boolean,
+): UnsentWork | undefined {
+  const text = useDraft(conversation).text.trim().slice(0, previewLength);
+  const work = useUnsentWork(conversation);
+  const connected = useConnection().status === "connected";
+  if (work?.state === "refused") return work;
+  if (work?.state === "waiting")
+    return selected && connected ? undefined : work;
+  if (selected) return work?.thread ? work : undefined;
+  return text ? { conversation, thread: "", state: "draft", text } : work;
+}
+
+/** The state and the text of unsent work, as a row's preview. */
+export function WorkPreview({
+  work: { state, thread, text },
+}: {
+  work: UnsentWork;
+}): ReactNode {
+  const { strings } = useConfig();
+  const label = strings[unsentLabels[state]];
+  return (
+    <Preview
+      label={thread ? `${strings.thread} · ${label}` : label}
+      danger={state !== "waiting"}
+      text={text}
+      dir={directionOf(text)}
+    />
+  );
+}
+
 /** Each text that changes has its own element, because a page translator replaces text nodes. */
 function Preview({
   label,
   danger,
   text,
+  dir,
 }: {
   label: string;
   danger?: boolean;
   text: string;
+  dir: string;
 }): ReactNode {
   return (
-    <>
+    <span className="qr-preview" dir={dir}>
       {label && (
         <span>
           <bdi className={danger ? "qr-danger" : undefined}>{label}</bdi>
@@ -336,7 +378,7 @@ function Preview({
         </span>
       )}
       <span>{text}</span>
-    </>
+    </span>
   );
 }
 
@@ -351,26 +393,20 @@ function MessagePreview({
 }): ReactNode {
   const { strings } = useConfig();
   const user = useUser();
+  const preview = usePreview(message, previewLength);
   const name = useSender(message);
   const sender =
     useEditorNote(message) ||
     (message?.from === user ? strings.you : direct ? "" : name);
   return (
-    <Preview
-      label={[topic, sender].filter(Boolean).join(" · ")}
-      text={
-        message
-          ? previewOf(message, strings, previewLength)
-          : strings.noMessages
-      }
-    />
+    <Preview label={[topic, sender].filter(Boolean).join(" · ")} {...preview} />
   );
 }
 
 /** A chat's last message is never that of a topic. */
 function CommunityPreview({ chat }: { chat: Chat }): ReactNode {
   const topic = useLatestTopic(chat.conversation);
-  if (topic === undefined && !chat.last) return null;
+  if (topic === undefined && !chat.last) return <span className="qr-preview" />;
   return topic?.last &&
     topic.last.timestampMillis >= (chat.last?.timestampMillis ?? 0n) ? (
     <MessagePreview

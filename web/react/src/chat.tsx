@@ -1,5 +1,6 @@
 import { communityOf } from "@quorate/client";
 import { useEffect, useMemo, useRef, useState, type ReactNode } from "react";
+import { AlertHost } from "./alerts/host.js";
 import { useConfig } from "./config.js";
 import { ConversationView } from "./conversation-view.js";
 import { useFindViews } from "./find/views.js";
@@ -119,6 +120,7 @@ function Layout({
   ];
   return (
     <NavigationContext.Provider value={navigation}>
+      <AlertHost />
       <Profiles>
         <div className="qr-layout" data-open={open !== ""}>
           <nav ref={sidebar} className="qr-sidebar" aria-label={strings.chats}>

@@ -1,12 +1,14 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
-import { Input, isTouchScreen } from "./compose/input.js";
+import { Input } from "./compose/input.js";
 import { Denied, Notices, PendingEditNote, Status } from "./compose/notices.js";
 import { useConfig } from "./config.js";
 import { Menu, MenuItem } from "./dialog.js";
+import { useEditLast } from "./hooks/compose/edit-last.js";
 import { useComposer } from "./hooks/index.js";
 import { useAttachments } from "./hooks/media/attachments.js";
 import { IconButton } from "./icon.js";
 import { onEscape } from "./keyboard.js";
+import { isTouchScreen } from "./layout.js";
 import { canRecord } from "./voice-recorder.js";
 import type { ComposerProps } from "./props.js";
 
@@ -34,6 +36,7 @@ function OpenComposer({
     ? { ...state, canSubmit: false, submit: () => {} }
     : state;
   const attachments = useAttachments(conversation, thread);
+  const editLast = useEditLast(conversation, thread);
   const { text, editing, denial, saveDraft } = composer;
   const subject = (editing ?? composer.replyTo)?.id;
   // The user can write on while slow mode counts down.
@@ -102,6 +105,7 @@ function OpenComposer({
         label={thread ? strings.replyInThread : strings.message}
         field={input}
         onFiles={attachments.add}
+        onEditLast={editLast}
       />
       {!editing && hasDraft && (
         <IconButton

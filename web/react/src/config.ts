@@ -29,6 +29,7 @@ export interface Config extends Required<Components>, CallSettings {
   formats: Formats;
   reactions: readonly string[];
   backButton: boolean;
+  alerts?: boolean;
   linkPreview?: LoadLinkPreview;
   inviteUrl?: (code: string) => string;
   mediaUrl?: (url: string) => string | undefined;

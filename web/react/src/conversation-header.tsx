@@ -88,7 +88,10 @@ export function ConversationHeader({
         )}
         {onMembers &&
           (chat
-            ? !chat.peer && !chat.account && !isAnnouncements(conversation)
+            ? !chat.peer &&
+              !chat.peerErased &&
+              !chat.account &&
+              !isAnnouncements(conversation)
             : chat === null && rights.role !== Role.UNSPECIFIED) && (
             <span className="qr-with-badge">
               <IconButton

@@ -6,10 +6,18 @@ import { Icon, IconButton, type IconName } from "./icon.js";
 import { moveFocus } from "./keyboard.js";
 import { showModal } from "./layout.js";
 
+/** A position in the viewport. */
+export interface Point {
+  x: number;
+  y: number;
+}
+
 interface DialogProps {
   label: string;
   /** Makes it a popup next to this element, without a heading. */
   anchor?: HTMLElement;
+  /** Puts the popup's corner at this point of the viewport instead. */
+  at?: Point;
   className?: string;
   onClose: () => void;
   children: ReactNode;
@@ -19,6 +27,7 @@ interface DialogProps {
 export function Dialog({
   label,
   anchor,
+  at,
   className = "",
   onClose,
   children,
@@ -37,14 +46,14 @@ export function Dialog({
     dialog
       .querySelector<HTMLElement>(".qr-field input, .qr-search input")
       ?.focus();
-    const move = () => anchor && place(dialog, anchor);
+    const move = () => anchor && place(dialog, anchor, at);
     move();
     addEventListener("resize", move);
     return () => {
       removeEventListener("resize", move);
       close();
     };
-  }, [anchor]);
+  }, [anchor, at]);
   return (
     <dialog
       ref={ref}
@@ -58,6 +67,11 @@ export function Dialog({
       onKeyDown={(event) => {
         event.stopPropagation();
         if (anchor) moveFocus(event, "button");
+      }}
+      onContextMenu={(event) => {
+        if (!at) return;
+        event.preventDefault();
+        if (event.target === ref.current) onClose();
       }}
       onInput={({ target }) => {
         const field = target as HTMLInputElement;
@@ -84,9 +98,11 @@ export function Dialog({
   );
 }
 
-function place(popup: HTMLElement, anchor: HTMLElement): void {
+function place(popup: HTMLElement, anchor: HTMLElement, at?: Point): void {
   const gap = 6;
-  const { left, width, top, bottom } = anchor.getBoundingClientRect();
+  const { left, width, top, bottom } = at
+    ? { left: at.x, width: popup.offsetWidth, top: at.y, bottom: at.y }
+    : anchor.getBoundingClientRect();
   const { offsetWidth, offsetHeight } = popup;
   const fitsBelow = bottom + offsetHeight + 2 * gap < innerHeight;
   const within = (x: number, from: number, to: number) =>

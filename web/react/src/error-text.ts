@@ -52,22 +52,39 @@ const forbidden: [RegExp, Text][] = [
 /** The codes that say too little without the cluster's own text. */
 const detailed = ["internal", "invalid", "limit", "unauthenticated"];
 
+type TimeFormat = Pick<Formats, "format">;
+
+const systemFormat: TimeFormat = {
+  format: (_, millis) => new Date(Number(millis)).toLocaleString(),
+};
+
 /** Describes a refusal, or the `failure` of an unsent message, in the user's language. Any other error keeps its message. */
-export function errorText(error: unknown, strings: AllStrings): string {
+export function errorText(
+  error: unknown,
+  strings: AllStrings,
+  formats = systemFormat,
+): string {
   const {
     code,
     message = String(error),
     ended = EndReason.UNSPECIFIED,
     retryAfterMillis,
     skipped,
+    ban,
   } = Object(error) as {
     code?: Code;
     message?: string;
     ended?: EndReason;
     retryAfterMillis?: number;
+    ban?: { reason: string; untilMillis: number };
     /** The users for whom a request was refused. */
     skipped?: [string, Error][];
   };
+  if (ban)
+    return strings.accountBanned(
+      ban.untilMillis ? formats.format("full", ban.untilMillis) : "",
+      ban.reason,
+    );
   if (skipped)
     return skipped
       .map(([user, error]) => `${user}: ${errorText(error, strings)}`)
@@ -105,12 +122,11 @@ const byReason: Record<Exclude<Denial["reason"], "slowMode">, Text> = {
 
 /** Says in the user's language why they may not do something. For slow mode it has the seconds that are left now. */
 export function denialText(
-  { reason, until }: Denial,
+  { reason, until, peerErased }: Denial,
   strings: AllStrings,
-  formats: Pick<Formats, "format"> = {
-    format: (_, millis) => new Date(Number(millis)).toLocaleString(),
-  },
+  formats = systemFormat,
 ): string {
+  if (peerErased) return strings.deniedPeerErased;
   if (reason === "slowMode")
     return strings.deniedSlowMode(
       Math.max(1, Math.ceil((until! - Date.now()) / 1000)),

@@ -28,3 +28,13 @@ export function moveFocus(event: KeyboardEvent, selector: string): void {
   next.focus({ preventScroll: true });
   scrollIntoView(next);
 }
+
+/** Reports whether a key begins a text. A space does not: it presses buttons and scrolls. Windows reports AltGr as Ctrl+Alt. */
+export function isCharacter({
+  key,
+  ctrlKey,
+  altKey,
+  metaKey,
+}: Pick<KeyboardEvent, "key" | "ctrlKey" | "altKey" | "metaKey">): boolean {
+  return /^(\S|Dead|Process)$/u.test(key) && !metaKey && ctrlKey === altKey;
+}

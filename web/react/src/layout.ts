@@ -34,3 +34,8 @@ export function showModal(dialog: HTMLDialogElement): () => void {
     opener?.focus();
   };
 }
+
+/** On a touch screen Enter begins a new line, and the focus would bring up the keyboard. */
+export function isTouchScreen(): boolean {
+  return hasLayout() && matchMedia("(pointer: coarse)").matches;
+}

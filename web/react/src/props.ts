@@ -84,6 +84,8 @@ export interface MessageViewProps {
   quoted?: Message;
   /** How many have read it, if it is the user's own. */
   receipt?: Receipt;
+  /** Whether it is the user's own, and has reached a device of every other member. */
+  delivered?: boolean;
   /** Whether it closely follows a message of the same sender. */
   continued?: boolean;
   /** Whether it is in a direct chat, which needs no names or avatars. */

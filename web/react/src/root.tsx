@@ -7,6 +7,8 @@ import {
   type ReactNode,
 } from "react";
 import * as actions from "./actions/components.js";
+import { AlertHost } from "./alerts/host.js";
+import { isAway, onAwayChange } from "./attention.js";
 import * as callParts from "./calls/components.js";
 import * as compose from "./compose/components.js";
 import * as discover from "./discover/components.js";
@@ -20,6 +22,7 @@ import { ChatRow } from "./chat-list.js";
 import { Composer } from "./composer.js";
 import {
   ConfigContext,
+  useConfig,
   useStrings,
   type Components,
   type Config,
@@ -78,6 +81,11 @@ export interface ChatRootProps extends CallSettings {
   inviteUrl?: (code: string) => string;
   /** Whether the browser's Back button closes dialogs, panels and the chat. Default: true in `Chat`, and false in `ChatRoot`. */
   backButton?: boolean;
+  /**
+   * Lets users turn on sounds and desktop notifications for messages, in `AccountSettings`. Those use the client's
+   * only message stream, so give this to one root, and do not call `client.messages` yourself.
+   */
+  alerts?: boolean;
   /** Replaces the content after the user's login was ended. Default: in `Chat` its header and footer. */
   whenSignedOut?: ReactNode;
   className?: string;
@@ -107,12 +115,13 @@ const defaultReactions = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
 const bannerDelayMillis = 2000;
 const toastMillis = 10_000;
 
-/** Gives the components inside it their theme and language, shows errors, and tells the cluster when the page is hidden. */
+/** Gives the components inside it their theme and language, shows errors, and tells the cluster when the user is away. */
 export function ChatRoot({ children, ...props }: ChatRootProps): ReactNode {
   // It may be a widget on a page that has its own history and its own call screens.
   const calls = props.calls ?? !!props.callMedia;
   return (
     <Root {...props} calls={calls}>
+      <AlertHost />
       <Profiles>
         <Guard>{children}</Guard>
       </Profiles>
@@ -132,6 +141,7 @@ export function Root({
   uploadAvatar,
   linkPreview,
   backButton = false,
+  alerts,
   whenSignedOut,
   calls,
   callMedia,
@@ -150,6 +160,7 @@ export function Root({
       strings: withDefaults(strings, chinese ? zh : en),
       formats,
       reactions,
+      alerts,
       backButton,
       mediaUrl,
       inviteUrl,
@@ -164,6 +175,7 @@ export function Root({
       strings,
       formats,
       reactions,
+      alerts,
       backButton,
       mediaUrl,
       inviteUrl,
@@ -209,15 +221,18 @@ export function Root({
   );
 }
 
-/** A hidden page gets push notifications although it is connected. */
+/** A user who is away gets push notifications although the page is connected. */
 function useForeground(): void {
   const { client, report } = useSession();
   useEffect(() => {
-    const update = () =>
-      void client.setForeground(!document.hidden).catch(report);
-    if (document.hidden) update();
-    document.addEventListener("visibilitychange", update);
-    return () => document.removeEventListener("visibilitychange", update);
+    let away = false;
+    const update = () => {
+      if (away === isAway()) return;
+      away = !away;
+      client.setForeground(!away).catch(report);
+    };
+    update();
+    return onAwayChange(update);
   }, [client, report]);
 }
 
@@ -241,7 +256,7 @@ function useNetworkLost(): boolean {
 }
 
 function ConnectionBanner(): ReactNode {
-  const strings = useStrings();
+  const { strings, formats } = useConfig();
   const { status, error } = useConnection();
   const lost = useNetworkLost() && status === "connected";
   const waiting = lost || status === "connecting";
@@ -255,7 +270,7 @@ function ConnectionBanner(): ReactNode {
     <div role="status">
       {status === "ended" && (
         <p className="qr-banner">
-          {strings.signedOut(errorText(error, strings))}
+          {strings.signedOut(errorText(error, strings, formats))}
         </p>
       )}
       {overdue && lost && <p className="qr-banner">{strings.reconnecting}</p>}

@@ -122,6 +122,7 @@ function App({
           dir={dir}
           linkPreview={previews ? linkPreview : undefined}
           calls={calls}
+          alerts
           components={components}
         />
       )}

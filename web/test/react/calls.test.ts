@@ -262,8 +262,7 @@ describe.runIf(hasChromium)("calls and live rooms", () => {
     const { id } = await bob.call("startCall", {});
     await state.toEqual([1, "📞 Bob is calling", "Bob is calling"]);
     await page.keyboard.type("still typing \n");
-    expect(await ring(page).count()).toBe(1);
-    await page.keyboard.press("Escape");
+    await button(page, "Silence").click();
     await state.toEqual([0, "Kit"]);
     await check(page, "silenced");
     await button(page, "Decline").click();

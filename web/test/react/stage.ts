@@ -92,8 +92,8 @@ export class Stage {
   }
 
   /** Calls the server API as the app. */
-  api(route: string, body: unknown): Promise<void> {
-    return this.#cluster.admin("POST", route, body);
+  api(route: string, body: unknown, method = "POST"): Promise<void> {
+    return this.#cluster.admin(method, route, body);
   }
 
   /** Signs a new user in from Node.js, until the test ends. */

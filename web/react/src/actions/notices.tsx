@@ -3,6 +3,7 @@ import { Fragment, useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
 import { dayOf } from "../formats.js";
 import type { Notice } from "../hooks/actions/notice.js";
+import { erased } from "../hooks/people-watcher.js";
 import { useName } from "../hooks/people.js";
 import { useUser } from "../hooks/provider.js";
 import type { AllStrings } from "../locales/en.js";
@@ -13,8 +14,6 @@ import type { NoticesProps } from "./props.js";
 const maxUncollapsed = 3;
 /** How many more each click shows. */
 const expandStep = 50;
-/** The id that the cluster puts in the place of an erased user's. */
-const erased = "\x1aerased";
 
 /** The notices between two messages. A long run is collapsed. */
 export function Notices({ notices, previousMillis }: NoticesProps): ReactNode {
@@ -79,7 +78,7 @@ function NoticeLine({ notice }: { notice: Notice }): ReactNode {
 function useNoticeName(id = ""): string {
   const strings = useStrings();
   const user = useUser();
-  const name = useName(id === user || id === erased ? "" : id);
+  const name = useName(id === user ? "" : id);
   if (id === erased) return strings.noticeErased;
   return id === user ? strings.you : isolate(name);
 }

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { usePinned } from "../hooks/actions/pinned.js";
 import { IconButton } from "../icon.js";
-import { previewOf } from "../message/preview.js";
+import { PreviewText } from "../message/preview.js";
 import { useNavigation } from "../navigation.js";
 import type { PinnedBarProps } from "./props.js";
 
@@ -30,7 +30,7 @@ export function PinnedBar({ conversation }: PinnedBarProps): ReactNode {
         }}
       >
         <b>{strings.pinnedPosition(back + 1, pinned.length)}</b>
-        <span dir="auto">{previewOf(message, strings)}</span>
+        <PreviewText message={message} />
       </button>
       <IconButton
         icon="pin"

@@ -5,7 +5,7 @@ import { Dialog } from "../dialog.js";
 import { useMessageActions } from "../hooks/message-actions.js";
 import { useRights } from "../hooks/people/rights.js";
 import { IconButton } from "../icon.js";
-import { previewOf } from "../message/preview.js";
+import { usePreview } from "../message/preview.js";
 import { SenderName } from "../message/sender.js";
 import { useNavigation } from "../navigation.js";
 import type { PinnedListProps } from "./props.js";
@@ -33,7 +33,7 @@ function PinnedRow({
   const { showMessage } = useNavigation();
   const { togglePin } = useMessageActions(conversation, message);
   const mayUnpin = useRights(conversation).may("pin");
-  const preview = previewOf(message, strings);
+  const { text: preview, dir } = usePreview(message);
   return (
     <li>
       <button
@@ -51,7 +51,7 @@ function PinnedRow({
             </b>
             <small>{formats.recent(message.timestampMillis)}</small>
           </span>
-          <span className="qr-snippet" dir="auto">
+          <span className="qr-snippet" dir={dir}>
             {preview}
           </span>
         </span>

@@ -1,10 +1,9 @@
-import { CallState } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
 import { useStartCall } from "../hooks/calls/calls.js";
 import { useUser } from "../hooks/provider.js";
 import { Icon } from "../icon.js";
-import { callSummary } from "../message/preview.js";
+import { callSummary, hasMissed } from "../message/preview.js";
 import { useCallKind } from "./buttons.js";
 import type { CallRecordProps } from "./props.js";
 
@@ -16,18 +15,12 @@ export function CallRecord({ conversation, call }: CallRecordProps): ReactNode {
   const start = useStartCall();
   const [picking, setPicking] = useState(false);
   const { caller, invitees, video } = call;
-  const own = invitees.find((one) => one.user === user);
-  const missed =
-    own?.state === CallState.TIMED_OUT || own?.state === CallState.CANCELLED;
+  const missed = hasMissed(call, user);
   return (
     <div className="qr-card qr-call-record" data-missed={missed || undefined}>
       <Icon name={video ? "callCamera" : "call"} />
       <div>
-        <p>
-          {missed
-            ? `${video ? strings.videoCall : strings.voiceCall} · ${strings.callMissed}`
-            : callSummary(own ? { ...call, invitees: [own] } : call, strings)}
-        </p>
+        <p>{callSummary(call, strings, user)}</p>
         {kind && (
           <button
             type="button"

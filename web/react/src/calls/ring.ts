@@ -1,4 +1,6 @@
 import { useEffect } from "react";
+import { notify } from "../alerts/notification.js";
+import { isAway, onAwayChange } from "../attention.js";
 
 /** The frequencies in Hz, and the start and length in seconds of each beep. A pattern repeats after `period` seconds. */
 const tones = {
@@ -12,7 +14,7 @@ const volume = 0.12;
 const fadeSeconds = 0.02;
 
 /** A call must still work where the browser has no audio, or refuses one more context. */
-function openAudio(): AudioContext | undefined {
+export function openAudio(): AudioContext | undefined {
   try {
     return new AudioContext();
   } catch {
@@ -54,7 +56,7 @@ export function useTone(name: keyof typeof tones | undefined): void {
 
 const flashMillis = 1000;
 
-/** While the page is hidden, flashes its title, and shows a notification if the app has that permission. */
+/** While the user is away, flashes the page's title, and shows a notification if the app has that permission. */
 export function useHiddenAlert(
   title: string | undefined,
   body: string,
@@ -71,7 +73,7 @@ export function useHiddenAlert(
       flashed = undefined;
     };
     const flash = () => {
-      if (flashed !== undefined || !document.hidden) return restore();
+      if (flashed !== undefined || !isAway()) return restore();
       own = document.title;
       document.title = `📞 ${title}`;
       flashed = document.title;
@@ -79,36 +81,18 @@ export function useHiddenAlert(
     const update = () => {
       flash();
       notification?.close();
-      notification = document.hidden ? notify(title, body, tag) : undefined;
+      notification = isAway()
+        ? notify(title, { body, tag, requireInteraction: true })
+        : undefined;
     };
     update();
     const timer = setInterval(flash, flashMillis);
-    document.addEventListener("visibilitychange", update);
+    const stop = onAwayChange(update);
     return () => {
-      document.removeEventListener("visibilitychange", update);
+      stop();
       clearInterval(timer);
       restore();
       notification?.close();
     };
   }, [title, body, tag]);
-}
-
-/** Several tabs show one notification, because they use the same tag. */
-function notify(
-  title: string,
-  body: string,
-  tag: string,
-): Notification | undefined {
-  try {
-    if (Notification.permission !== "granted") return undefined;
-    const shown = new Notification(title, {
-      body,
-      tag,
-      requireInteraction: true,
-    });
-    shown.onclick = () => focus();
-    return shown;
-  } catch {
-    return undefined; // phones have notifications only in a service worker
-  }
 }

@@ -240,3 +240,5 @@ function neighbour(button: HTMLElement, key: string): HTMLElement | undefined {
     ? (own[at + 1] ?? after[0])
     : (own[at - 1] ?? before.at(-1));
 }
+
+export { emojiSuggester } from "./emoji-search.js";

@@ -1,3 +1,5 @@
+import type { LocalRecords } from "../hooks/local-records.js";
+import type { EmojiSuggestion } from "./emoji-suggestions.js";
 import { emojiGroups } from "./gen/emoji.js";
 
 /** An emoji with its names. */
@@ -7,6 +9,8 @@ export interface Emoji {
   light: string;
   en: string;
   zh: string;
+  /** Its shortcodes on GitHub, such as "tada". */
+  codes: string[];
   /** Names and keywords in lower case, each after a space. */
   words: string;
 }
@@ -14,12 +18,19 @@ export interface Emoji {
 /** All emoji, in Unicode's groups and order. */
 export const groups: readonly Emoji[][] = emojiGroups.map((group) =>
   group.split("\n").map((line) => {
-    const [plain = "", light = "", en = "", zh = "", keywords] =
-      line.split("|");
-    const words = ` ${plain} ${en} ${zh} ${keywords} `
-      .toLowerCase()
-      .replace(/[:,“”]/g, "");
-    return { plain, light, en, zh, words };
+    const [
+      plain = "",
+      light = "",
+      en = "",
+      zh = "",
+      keywords,
+      shortcodes = "",
+    ] = line.split("|");
+    const words =
+      ` ${plain} ${en} ${zh} ${keywords} ${shortcodes.replaceAll("_", " ")} `
+        .toLowerCase()
+        .replace(/[:,“”]/g, "");
+    return { plain, light, en, zh, words, codes: shortcodes.split(" ") };
   }),
 );
 
@@ -35,7 +46,7 @@ export function withTone({ plain, light }: Emoji, tone: number): string {
     : plain;
 }
 
-/** Returns the emoji that match all words of a query: exact names first, then whole words, then the rest. */
+/** Returns the emoji that match all words of a query: exact shortcodes and names first, then whole words, then the rest. */
 export function searchEmoji(query: string): Emoji[] {
   const terms = query
     .toLowerCase()
@@ -46,15 +57,33 @@ export function searchEmoji(query: string): Emoji[] {
   const needles = terms.map((term) =>
     /^[!-~]/.test(term) ? ` ${term}` : term,
   );
-  const rank = ({ en, zh, words }: Emoji) =>
-    en.toLowerCase() === phrase || zh === phrase
-      ? 0
-      : ` ${en} `.includes(` ${phrase} `)
-        ? 1
-        : terms.every((term) => words.includes(` ${term} `))
-          ? 2
-          : 3;
+  const rank = ({ en, zh, words, codes }: Emoji) =>
+    codes.includes(query)
+      ? -1
+      : en.toLowerCase() === phrase || zh === phrase
+        ? 0
+        : ` ${en} `.includes(` ${phrase} `)
+          ? 1
+          : terms.every((term) => words.includes(` ${term} `))
+            ? 2
+            : 3;
   return all
     .filter(({ words }) => needles.every((needle) => words.includes(needle)))
     .sort((a, b) => rank(a) - rank(b));
+}
+
+const maxSuggestions = 12;
+
+/** Returns a function that finds the best emoji for a word, named in that word's language. */
+export async function emojiSuggester(
+  records: LocalRecords,
+): Promise<(query: string) => EmojiSuggestion[]> {
+  const { tone = 0 } = (await records.get<{ tone: number }>("emoji")) ?? {};
+  return (query) =>
+    searchEmoji(query)
+      .slice(0, maxSuggestions)
+      .map((one) => ({
+        emoji: withTone(one, tone),
+        name: /^[!-~]/.test(query) ? one.en : one.zh,
+      }));
 }

@@ -8,16 +8,14 @@ import {
   type RefObject,
 } from "react";
 import { useConfig } from "../config.js";
-import type { Mentionable } from "../hooks/compose/mention-text.js";
 import { useMentionSuggestions } from "../hooks/compose/mentions.js";
 import type { ComposerState } from "../hooks/composer.js";
+import { useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
 import { isComposing } from "../keyboard.js";
-import { hasLayout } from "../layout.js";
-
-/** On a touch screen Enter begins a new line, and the focus would bring up the keyboard. */
-export const isTouchScreen = () =>
-  hasLayout() && matchMedia("(pointer: coarse)").matches;
+import { hasLayout, isTouchScreen } from "../layout.js";
+import { EmojiSuggestions, useEmojiSuggestions } from "./emoji-suggestions.js";
+import { useTypingAnywhere } from "./typing-anywhere.js";
 
 /** The text field of a composer, with the pickers for mentions and emoji. */
 export function Input({
@@ -25,11 +23,13 @@ export function Input({
   label,
   field,
   onFiles,
+  onEditLast,
 }: {
   composer: ComposerState;
   label: string;
   field: RefObject<HTMLTextAreaElement | null>;
   onFiles: (files: File[]) => void;
+  onEditLast: () => void;
 }): ReactNode {
   const { strings, EmojiPicker, MentionPicker } = useConfig();
   const { text } = composer;
@@ -37,41 +37,58 @@ export function Input({
   /** It is 0 without the focus, which hides the suggestions. */
   const [caret, setCaret] = useState(0);
   const [emojiButton, setEmojiButton] = useState<HTMLElement>();
+  const replace = (start: number, end: number, inserted: string) => {
+    const input = field.current!;
+    input.focus();
+    input.setSelectionRange(start, end);
+    // The command is deprecated, but every other way to change the text clears the browser's undo history.
+    if (!document.execCommand?.("insertText", false, inserted)) {
+      input.setRangeText(inserted, start, end, "end");
+      composer.setText(input.value);
+    }
+    setCaret(input.selectionEnd);
+  };
+  const insert = useStable((inserted: string) => {
+    const input = field.current;
+    if (input && inserted)
+      replace(input.selectionStart, input.selectionEnd, inserted);
+  });
   const mentions = useMentionSuggestions(
     composer,
     caret,
     strings.mentionAllLabel,
+    replace,
   );
-  const { suggestions, active } = mentions;
-  const suggestion = suggestions[active];
-  const nextCaret = useRef<number>(undefined);
+  const emoji = useEmojiSuggestions(text, caret, replace);
+  const picker = [mentions, emoji].find((one) => one.suggestions.length > 0);
   useLayoutEffect(() => fitHeight(field.current), [field, text]);
+  // The field is inert until the emoji dialog has closed, and React drops an input event while it commits.
+  const picked = useRef<string[]>([]);
   useLayoutEffect(() => {
-    const at = nextCaret.current;
-    if (at === undefined || emojiButton) return;
-    nextCaret.current = undefined;
-    field.current?.setSelectionRange(at, at);
-    field.current?.focus();
-    setCaret(at);
-  }, [field, text, caret, emojiButton]);
-  const mention = (one: Mentionable) =>
-    setCaret((nextCaret.current = mentions.pick(one)));
-  const insert = (emoji: string) => {
-    const { selectionStart, selectionEnd } = field.current!;
-    const before = text.slice(0, selectionStart) + emoji;
-    composer.setText(before + text.slice(selectionEnd));
-    nextCaret.current = before.length;
-  };
+    if (!emojiButton)
+      queueMicrotask(() => insert(picked.current.splice(0).join("")));
+  }, [emojiButton, insert]);
+  useTypingAnywhere(field, (data) =>
+    meansFiles(data)
+      ? onFiles([...data.files])
+      : insert(data.getData("text/plain")),
+  );
+  const pick = () =>
+    picker === mentions
+      ? mentions.pick(mentions.suggestions[mentions.active]!)
+      : emoji.pick(emoji.suggestions[emoji.active]!);
   const onKeyDown = (event: KeyboardEvent) => {
-    const { key, shiftKey } = event;
+    const { key, shiftKey, altKey, ctrlKey, metaKey } = event;
     if (shiftKey || isComposing(event)) return;
-    if (!suggestion) {
-      if (key !== "Enter" || isTouchScreen()) return;
-      composer.submit();
-    } else if (key === "Enter" || key === "Tab") mention(suggestion);
-    else if (key === "ArrowDown") mentions.move(1);
-    else if (key === "ArrowUp") mentions.move(-1);
-    else if (key === "Escape") mentions.dismiss();
+    if (!picker) {
+      if (key === "Enter" && !isTouchScreen()) composer.submit();
+      else if (key === "ArrowUp" && !(text || altKey || ctrlKey || metaKey))
+        onEditLast();
+      else return;
+    } else if (key === "Enter" || key === "Tab") pick();
+    else if (key === "ArrowDown") picker.move(1);
+    else if (key === "ArrowUp") picker.move(-1);
+    else if (key === "Escape") picker.dismiss();
     else return;
     event.preventDefault();
     event.stopPropagation();
@@ -86,8 +103,8 @@ export function Input({
         placeholder={label}
         aria-invalid={composer.excess > 0}
         aria-autocomplete="list"
-        aria-controls={suggestion && id}
-        aria-activedescendant={suggestion && `${id}-${active}`}
+        aria-controls={picker && id}
+        aria-activedescendant={picker && `${id}-${picker.active}`}
         value={text}
         onChange={({ target }) => {
           composer.setText(target.value);
@@ -98,20 +115,20 @@ export function Input({
         onKeyDown={onKeyDown}
         onPaste={(event) => {
           const { clipboardData: data } = event;
-          // Office programs copy a picture of the text along with it.
-          if (data.getData("text/plain") || data.files.length === 0) return;
+          if (!meansFiles(data)) return;
           event.preventDefault();
           onFiles([...data.files]);
         }}
       />
-      {suggestion && (
+      {picker === mentions && (
         <MentionPicker
           id={id}
-          suggestions={suggestions}
-          active={active}
-          onPick={mention}
+          suggestions={mentions.suggestions}
+          active={mentions.active}
+          onPick={mentions.pick}
         />
       )}
+      {picker === emoji && <EmojiSuggestions id={id} {...emoji} />}
       <IconButton
         icon="react"
         label={strings.emoji}
@@ -122,11 +139,26 @@ export function Input({
       {emojiButton && (
         <EmojiPicker
           anchor={emojiButton}
-          onPick={insert}
+          onPick={(one) => picked.current.push(one)}
           onClose={() => setEmojiButton(undefined)}
         />
       )}
     </>
+  );
+}
+
+/** Office programs copy a picture along with a text. Browsers and file managers copy an address or a name along with a file. */
+function meansFiles(data: DataTransfer): boolean {
+  const files = [...data.files];
+  const text = data.getData("text/plain").trim();
+  const namesFile = (line: string) =>
+    /^(https?|file|blob|data):\S+$/.test(line) ||
+    files.some(({ name }) => line.endsWith(name));
+  return (
+    files.length > 0 &&
+    (!text ||
+      (!data.types.includes("text/rtf") &&
+        text.split(/[\r\n]+/).every(namesFile)))
   );
 }
 

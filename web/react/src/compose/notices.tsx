@@ -15,7 +15,7 @@ import { useRights, type Denial } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { Icon, IconButton } from "../icon.js";
 import { findLinks } from "../message/links.js";
-import { previewOf } from "../message/preview.js";
+import { PreviewText } from "../message/preview.js";
 import { useAuthor } from "../message/sender.js";
 
 interface Place {
@@ -90,7 +90,7 @@ function Subject({
       <Icon name={editing ? "edit" : "reply"} />
       <span className="qr-row-body" role="status">
         <b>{editing ? strings.editing : strings.replyingTo(sender)}</b>
-        <small dir="auto">{previewOf(message, strings)}</small>
+        <PreviewText message={message} as="small" />
       </span>
       <IconButton icon="close" label={strings.cancel} onClick={onCancel} />
     </div>

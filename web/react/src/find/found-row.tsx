@@ -56,7 +56,7 @@ export function ChatLabel({
           <Highlight text={titleOf(chat, strings)} query={query} />
         </b>
         <small dir="auto">
-          {chat.peer
+          {chat.peer || chat.peerErased
             ? strings.directChat
             : chat.account || isAnnouncements(chat.conversation)
               ? strings.officialAccount

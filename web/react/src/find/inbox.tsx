@@ -1,12 +1,14 @@
-import type { Thread } from "@quorate/client";
+import { communityOf, type Thread } from "@quorate/client";
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { useFollowedThreads, useMentions } from "../hooks/find/inbox.js";
 import { useUnreadThreads } from "../hooks/find/threads.js";
+import { useNavigation } from "../navigation.js";
 import { PagedList } from "../paged-list.js";
 import { MessageRow } from "./message-row.js";
 import type { MentionListProps, ThreadListProps } from "./props.js";
 import { UnreadMarks } from "./unread-marks.js";
+import { UnsentList } from "./unsent-list.js";
 
 /** The threads that the user follows, with their unread counts. */
 export function ThreadList({
@@ -23,6 +25,7 @@ export function ThreadList({
 function Followed({ onSelect }: ThreadListProps): ReactNode {
   const strings = useStrings();
   const [unread, setUnread] = useState(false);
+  const { openChat } = useNavigation();
   const threads = useFollowedThreads({ unread });
   return (
     <>
@@ -39,6 +42,12 @@ function Followed({ onSelect }: ThreadListProps): ReactNode {
           </button>
         ))}
       </div>
+      <UnsentList
+        filter={({ conversation, thread }) =>
+          !!(thread || (openChat && communityOf(conversation)))
+        }
+        onSelect={(id, at) => (at ? onSelect(id, at) : openChat?.(id))}
+      />
       <PagedList
         key={String(unread)}
         {...threads}

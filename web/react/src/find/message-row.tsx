@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { ChatAvatar, titleOf } from "../chat-list.js";
 import { useConfig } from "../config.js";
 import { useChatFields, useConversationInfo } from "../hooks/chats.js";
-import { previewOf } from "../message/preview.js";
+import { usePreview } from "../message/preview.js";
 import { useAuthor } from "../message/sender.js";
 import { Highlight } from "./found-row.js";
 
@@ -47,6 +47,7 @@ export function MessageRow({
   const community = communityOf(conversation);
   const chat = useChatFields(community ?? conversation, shownFields);
   const author = useAuthor(message);
+  const preview = usePreview(message, Infinity);
   const sender = bySender && message.from;
   return (
     <button
@@ -68,16 +69,13 @@ export function MessageRow({
           </b>
           <small>{formats.recent(millis)}</small>
         </span>
-        <span className="qr-snippet" dir="auto">
+        <span className="qr-snippet" dir={preview.dir}>
           {message.from && !sender && (
             <span>
               <bdi>{author}</bdi>:{" "}
             </span>
           )}
-          <Highlight
-            text={text ?? previewOf(message, strings, Infinity)}
-            query={query}
-          />
+          <Highlight text={text ?? preview.text} query={query} />
         </span>
         {children}
       </span>
@@ -85,7 +83,8 @@ export function MessageRow({
   );
 }
 
-function TopicName({ topic }: { topic: string }): ReactNode {
+/** Follows the name of a topic's community. */
+export function TopicName({ topic }: { topic: string }): ReactNode {
   const name = useConversationInfo(topic).info?.name;
   return <span>{name && ` › ${name}`}</span>;
 }

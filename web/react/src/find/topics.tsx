@@ -7,8 +7,9 @@ import { useChat } from "../hooks/chats.js";
 import { useTopicActions, useTopics } from "../hooks/find/topics.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
+import { useUnsentWork } from "../hooks/unsent-work.js";
 import { Icon, IconButton } from "../icon.js";
-import { previewOf } from "../message/preview.js";
+import { usePreview } from "../message/preview.js";
 import { useAuthor } from "../message/sender.js";
 import { useNavigation } from "../navigation.js";
 import { PagedList } from "../paged-list.js";
@@ -23,6 +24,7 @@ export function TopicBar(props: TopicListProps): ReactNode {
   const { openPanel } = useNavigation();
   const { topics } = useTopics(community);
   const chat = useChat(community);
+  const work = useUnsentWork(community, "");
   const strip = useRef<HTMLDivElement>(null);
   const known = topics.some(
     ({ conversation }) => conversation!.id === selected,
@@ -56,6 +58,7 @@ export function TopicBar(props: TopicListProps): ReactNode {
           strings.generalTopic,
           chat && selected !== community && (
             <UnreadMarks
+              unsent={work?.state}
               unread={Number(chat.unread)}
               mentioned={chat.mentions.length > 0}
               muted={isQuiet(chat)}
@@ -95,8 +98,11 @@ function TopicMarks({
   selected?: string;
 }): ReactNode {
   const unread = useBadge(topic, topic.conversation!.id === selected);
+  const { id } = topic.conversation!;
+  const work = useUnsentWork(id);
   return (
     <UnreadMarks
+      unsent={id === selected ? undefined : work?.state}
       unread={unread}
       mentioned={(unread > 0 && topic.mentioned) || topic.mentionedThreads > 0}
       threads={topic.unreadThreads}
@@ -210,9 +216,10 @@ function TopicRow({
   selected,
   onSelect,
 }: Omit<TopicListProps, "community"> & { topic: Topic }): ReactNode {
-  const { strings, formats } = useConfig();
+  const { formats } = useConfig();
   const { id, name } = topic.conversation!;
   const { last } = topic;
+  const { text, dir } = usePreview(last);
   const author = useAuthor(last);
   return (
     <button
@@ -228,13 +235,13 @@ function TopicRow({
           {last && <small>{formats.recent(last.timestampMillis)}</small>}
         </span>
         <span className="qr-line">
-          <span className="qr-preview" dir="auto">
+          <span className="qr-preview" dir={dir}>
             {author && (
               <span>
                 <bdi>{author}</bdi>:{" "}
               </span>
             )}
-            <span>{last ? previewOf(last, strings) : strings.noMessages}</span>
+            <span>{text}</span>
           </span>
           <TopicMarks topic={topic} selected={selected} />
         </span>

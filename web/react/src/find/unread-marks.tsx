@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useStrings } from "../config.js";
+import type { UnsentWork } from "../hooks/unsent-work-list.js";
 import { Icon } from "../icon.js";
 
 interface UnreadMarksProps {
@@ -11,7 +12,21 @@ interface UnreadMarksProps {
   /** The user has marked it as unread. */
   marked?: boolean;
   muted?: boolean;
+  unsent?: UnsentWork["state"];
 }
+
+const unsentIcons = {
+  refused: "warning",
+  waiting: "clock",
+  draft: "edit",
+} as const;
+
+/** The keys of the texts for the states of unsent work. */
+export const unsentLabels = {
+  refused: "unsentRefused",
+  waiting: "unsentWaiting",
+  draft: "draft",
+} as const;
 
 /** The badges of a chat, a topic or a thread. */
 export function UnreadMarks({
@@ -21,6 +36,7 @@ export function UnreadMarks({
   topics = 0,
   marked,
   muted,
+  unsent,
 }: UnreadMarksProps): ReactNode {
   const strings = useStrings();
   const mark = (className: string, label: string, content?: ReactNode) => (
@@ -35,6 +51,12 @@ export function UnreadMarks({
   );
   return (
     <>
+      {unsent &&
+        mark(
+          `qr-work qr-work-${unsent}`,
+          strings[unsentLabels[unsent]],
+          <Icon name={unsentIcons[unsent]} />,
+        )}
       {mentioned && mark("qr-mention", strings.mentioned, "@")}
       {threads > 0 &&
         mark(

@@ -7,6 +7,7 @@ export {
   type ComposerState,
 } from "./composer.js";
 export { useConnection, type Connection } from "./connection.js";
+export { useDelivered } from "./delivered.js";
 export type { DraftState } from "./drafts.js";
 export { useFileLink, type FileLinkState } from "./file-link.js";
 export { useMarkRead } from "./mark-read.js";
@@ -34,4 +35,6 @@ export {
   useUploadProgress,
   type UnsentActions,
 } from "./unsent.js";
+export { useUnsentWork } from "./unsent-work.js";
+export type { UnsentWork } from "./unsent-work-list.js";
 export { isMarkdown, sourceOf } from "./text.js";

@@ -1,4 +1,10 @@
-import type { Chat, ChatList, Client, Message } from "@quorate/client";
+import {
+  communityOf,
+  type Chat,
+  type ChatList,
+  type Client,
+  type Message,
+} from "@quorate/client";
 import { Cell } from "./cell.js";
 import type { LinkPreview } from "./compose/link-preview.js";
 import type { MentionLabel } from "./compose/mention-text.js";
@@ -28,6 +34,12 @@ export interface DraftState {
 const keyOf = (conversation: string, thread: string) =>
   `draft ${thread} ${conversation}`;
 
+/** The record that lists the drafts of threads and topics. No chat row would load those, and a store cannot list its keys. */
+const indexKey = "draft index";
+type Index = [conversation: string, thread: string][];
+/** Older drafts stay, but show only once their thread or topic is opened. */
+const maxIndexed = 200;
+
 /** Returns the typed part of a draft, for comparisons. */
 const typedIn = (draft?: DraftState) =>
   JSON.stringify([draft?.text ?? "", draft?.edit?.text]);
@@ -52,6 +64,8 @@ interface StoredDraft {
   refreshDue?: boolean;
   /** Whether the last write has failed. */
   failed: boolean;
+  /** Whether the index has it, as far as this tab knows. */
+  indexed?: boolean;
 }
 
 /**
@@ -71,6 +85,7 @@ export class Drafts {
   #keepsDrafts = false;
   #stopTimer?: () => void;
   #closed = false;
+  #indexing = Promise.resolve();
 
   constructor(
     private readonly client: Client,
@@ -81,6 +96,7 @@ export class Drafts {
     chats.subscribe(() => {
       for (const id of this.#syncs.keys()) this.#pull(id).catch(report);
     });
+    this.#loadIndexed().catch(this.#fail);
     globalThis.addEventListener?.("focus", this.#refreshAll);
   }
 
@@ -92,6 +108,14 @@ export class Drafts {
 
   get(conversation: string, thread: string): DraftState | undefined {
     return this.#all.get().get(keyOf(conversation, thread));
+  }
+
+  /** Returns the drafts that are loaded. */
+  list(): (DraftState & { conversation: string; thread: string })[] {
+    return [...this.#stored.values()].flatMap(({ conversation, thread }) => {
+      const draft = this.get(conversation, thread);
+      return draft ? { ...draft, conversation, thread } : [];
+    });
   }
 
   /** Reads a draft from the store, once. It never rejects. */
@@ -138,6 +162,33 @@ export class Drafts {
         this.update(conversation, "", { savingMillis: undefined });
     }
     this.#pull(conversation).catch(this.report);
+  }
+
+  async #loadIndexed(): Promise<void> {
+    for (const place of (await this.records.get<Index>(indexKey)) ?? []) {
+      this.#recordOf(...place).indexed ??= true;
+      void this.load(...place);
+    }
+  }
+
+  #index(record: StoredDraft, draft?: DraftState): void {
+    const { conversation, thread } = record;
+    const wanted = !!draft?.text && !!(thread || communityOf(conversation));
+    if (wanted === !!record.indexed) return;
+    record.indexed = wanted;
+    // The record also has the drafts of other tabs.
+    this.#indexing = this.#indexing
+      .then(async () => {
+        const index = ((await this.records.get<Index>(indexKey)) ?? []).filter(
+          (one) => one[0] !== conversation || one[1] !== thread,
+        );
+        if (wanted) index.push([conversation, thread]);
+        await this.records.set(
+          indexKey,
+          index.length > 0 ? index.slice(-maxIndexed) : undefined,
+        );
+      })
+      .catch(this.#fail);
   }
 
   #recordOf(conversation: string, thread: string): StoredDraft {
@@ -210,6 +261,7 @@ export class Drafts {
       const draft = this.get(conversation, thread);
       const needed = needsRecord(thread, draft);
       record.typed = typedIn(draft);
+      this.#index(record, draft);
       await this.records.set(key, needed ? draft : undefined);
       this.#failing = record.failed = false;
       if (needed && !this.#keepsDrafts) await this.#read(key);
@@ -240,6 +292,7 @@ export class Drafts {
   readonly #refreshAll = (): void => {
     for (const record of this.#stored.values())
       this.#refresh(record).catch(this.#fail);
+    this.#loadIndexed().catch(this.#fail);
   };
 
   /** Takes over what the user has typed or sent in another tab, unless this one has changes that are not stored. */
@@ -259,6 +312,7 @@ export class Drafts {
   #adopt(record: StoredDraft, stored?: DraftState, newer?: DraftState): void {
     const { conversation, thread } = record;
     record.typed = typedIn(stored);
+    this.#index(record, stored);
     // A page that unloads may save its text in the cluster without recording that.
     const saved = stored?.saved === stored?.text ? stored?.saved : undefined;
     this.#replace(conversation, thread, { ...stored, saved, ...newer });

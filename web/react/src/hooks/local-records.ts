@@ -1,4 +1,5 @@
 import { ownedStore, type Client, type Store } from "@quorate/client";
+import { Cell } from "./cell.js";
 
 /**
  * What the kit keeps on this device, such as drafts. The records are in the table "chats", because
@@ -6,6 +7,8 @@ import { ownedStore, type Client, type Store } from "@quorate/client";
  */
 export class LocalRecords {
   readonly #store: Store;
+  /** The records that `useStored` has read or written. */
+  readonly shown = new Cell<ReadonlyMap<string, unknown>>(new Map());
 
   /** Nothing is written after `isClosed`, when the app may have cleared the store. */
   constructor(

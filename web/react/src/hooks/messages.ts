@@ -58,7 +58,7 @@ export function useMessages(
   conversation: string,
   { thread, at, pageSize }: MessagesOptions = {},
 ): Messages {
-  const { client, store, report } = useSession();
+  const { client, store, openLists, report } = useSession();
   const start = useStable(() => at);
   const opened = useResource(
     useCallback(() => {
@@ -75,15 +75,27 @@ export function useMessages(
         if (!closed && error !== timeline.error) report(error);
       };
       timeline.on("error", fail);
+      const place = `${thread ?? ""} ${conversation}`;
+      openLists.set(place, timeline);
       return {
         timeline,
         fail,
         close() {
           closed = true;
+          if (openLists.get(place) === timeline) openLists.delete(place);
           timeline.close();
         },
       };
-    }, [client, store, report, conversation, thread, start, pageSize]),
+    }, [
+      client,
+      store,
+      openLists,
+      report,
+      conversation,
+      thread,
+      start,
+      pageSize,
+    ]),
   );
   const snapshot = useSnapshot(opened?.timeline);
   const unsent = useUnsent(conversation, thread ?? "", snapshot.messages);

@@ -1,5 +1,8 @@
 import type { People } from "@quorate/client";
 
+/** The id that the cluster puts in the place of an erased user's. No request takes it. */
+export const erased = "\x1aerased";
+
 /** How many users stay watched after their last component has gone, so that scrolling causes few requests. */
 const maxIdle = 200;
 
@@ -12,6 +15,7 @@ export class PeopleWatcher {
 
   /** Watches a user until the returned function is called. */
   retain(user: string): () => void {
+    if (user === erased) return () => {};
     const counts = this.#counts;
     if (!counts.has(user)) this.#timer ??= setTimeout(() => this.#flush(), 0);
     counts.set(user, (counts.get(user) ?? 0) + 1);

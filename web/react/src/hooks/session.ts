@@ -7,6 +7,7 @@ import {
   QuorateError,
   type Client,
   type Store,
+  type Timeline,
 } from "@quorate/client";
 import { CallManager } from "./calls/call-manager.js";
 import { Cell } from "./cell.js";
@@ -16,6 +17,7 @@ import { Drafts } from "./drafts.js";
 import { LinkCache } from "./link-cache.js";
 import { LocalRecords } from "./local-records.js";
 import { PendingFiles } from "./media/pending-files.js";
+import { UnsentWorkList } from "./unsent-work-list.js";
 import { viewStore } from "./view-store.js";
 import { PendingWrites } from "./pending-writes.js";
 import { PeopleWatcher } from "./people-watcher.js";
@@ -52,6 +54,9 @@ export class Session {
   readonly drafts: Drafts;
   readonly edits: Edits;
   readonly pendingFiles: PendingFiles;
+  readonly unsentWork: UnsentWorkList;
+  /** The timelines that `useMessages` shows, by their thread, a space and their conversation. */
+  readonly openLists = new Map<string, Timeline>();
   readonly writes = new PendingWrites();
   /** How many forwards are running. They are not stored. */
   readonly forwards = new Cell(0);
@@ -88,6 +93,7 @@ export class Session {
       isClosed,
       this.report,
     );
+    this.unsentWork = new UnsentWorkList(this);
     this.#stopWarning = warnBeforeUnload(this, !(store instanceof MemoryStore));
     this.people = new PeopleWatcher(new People(client));
     this.userLog = new UserLog(client, this.report);

@@ -3,6 +3,9 @@ export const peopleEn = {
   // Why something is not offered
   deniedGone: "This chat no longer exists.",
   deniedNotMember: "You are not a member of this chat.",
+  deniedPeerErased: "This account was deleted.",
+  accountBanned: (until: string, reason: string) =>
+    `Your account is banned${until && ` until ${until}`}.${reason && ` Reason: ${reason}`}`,
   deniedBanned: "You are banned from this chat.",
   deniedBlocked: "You have blocked this user.",
   deniedMuted: "You are muted in this chat.",
@@ -101,6 +104,13 @@ export const peopleEn = {
   devices: "Devices",
   refreshDevices: "Refresh devices",
   noDevices: "No devices are listed",
+  alerts: "Notifications",
+  alertSound: "Play a sound",
+  alertDesktop: "Show desktop notifications",
+  alertsBlocked:
+    "Allow notifications in your browser's settings for this site.",
+  webBrowser: "Browser",
+  signedInAt: (when: string) => `Signed in ${when}`,
   thisDevice: "This device",
   signOutDevice: "Sign out",
   signOutOthers: "Sign out all other devices",
@@ -207,6 +217,9 @@ export const peopleEn = {
 export const peopleZh: typeof peopleEn = {
   deniedGone: "该会话已不存在。",
   deniedNotMember: "你不是该会话的成员。",
+  deniedPeerErased: "对方账号已注销。",
+  accountBanned: (until, reason) =>
+    `你的账号已被封禁${until && `至 ${until}`}。${reason && `原因：${reason}`}`,
   deniedBanned: "你已被该会话封禁。",
   deniedBlocked: "你已将对方加入黑名单。",
   deniedMuted: "你已被禁言。",
@@ -299,6 +312,12 @@ export const peopleZh: typeof peopleEn = {
   devices: "登录设备",
   refreshDevices: "刷新设备列表",
   noDevices: "没有设备记录",
+  alerts: "新消息通知",
+  alertSound: "播放提示音",
+  alertDesktop: "显示桌面通知",
+  alertsBlocked: "请在浏览器的网站设置中允许通知。",
+  webBrowser: "浏览器",
+  signedInAt: (when) => `登录时间：${when}`,
   thisDevice: "当前设备",
   signOutDevice: "下线",
   signOutOthers: "下线其他所有设备",

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from "react";
 import { useStrings } from "../config.js";
 import { useUser, type Messages } from "../hooks/index.js";
-import { previewOf } from "../message/preview.js";
+import { PreviewText } from "../message/preview.js";
 import { SenderName } from "../message/sender.js";
 
 /** Of a burst of messages, only the newest are read out. */
@@ -37,7 +37,7 @@ export function Announcer({
           <p key={message.id}>
             <SenderName message={message} />
             {message.from && ": "}
-            {previewOf(message, strings)}
+            <PreviewText message={message} />
           </p>
         ))}
       </div>

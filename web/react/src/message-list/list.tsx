@@ -1,4 +1,4 @@
-import { Preset, type Chat, type TimelineTarget } from "@quorate/client";
+import { Kind, Preset, type Chat, type TimelineTarget } from "@quorate/client";
 import {
   forwardRef,
   memo,
@@ -11,12 +11,14 @@ import {
   type ReactNode,
 } from "react";
 import type { CustomContainerComponentProps } from "virtua";
-import { useConfig, useStrings } from "../config.js";
+import { useConfig } from "../config.js";
 import { errorText } from "../error-text.js";
 import { useChatFields } from "../hooks/chats.js";
 import { useNotices } from "../hooks/actions/notices.js";
 import { useSelection } from "../hooks/actions/selection.js";
-import { useChat, useMarkRead, useMessages } from "../hooks/index.js";
+import { useDelivered } from "../hooks/delivered.js";
+import { useMarkRead, useMessages } from "../hooks/index.js";
+import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { useResource, useStable } from "../hooks/resource.js";
 import { IconButton } from "../icon.js";
@@ -28,6 +30,7 @@ import { usePosition } from "./positions.js";
 import { RowElements } from "./row.js";
 import { indexAt, isUnsent, messageAt } from "./rows.js";
 import { useScroll } from "./scroll.js";
+import { UnreadBelow } from "./unread-below.js";
 import { VisibilityTracker } from "./visibility.js";
 
 /** The props of `MessageList`. */
@@ -46,7 +49,7 @@ export interface MessageListProps {
 const highlightMillis = 2500;
 const bufferPixels = 600;
 const maxKeptRows = 60;
-const fieldsAfterStart = ["peer", "preset"] as const;
+const fieldsAfterStart = ["peer", "peerErased", "preset"] as const;
 
 /** A virtualised list of messages. It loads pages as the user scrolls, and marks as read what was on screen. */
 export function MessageList(props: MessageListProps): ReactNode {
@@ -64,6 +67,7 @@ function FromFirstUnread(props: MessageListProps): ReactNode {
     props.conversation,
     start && fieldsAfterStart,
   );
+  const room = useRights(props.conversation).info?.kind === Kind.ROOM;
   if (!start && current && chat !== undefined)
     setStart(
       chat?.unread && !props.thread
@@ -76,7 +80,8 @@ function FromFirstUnread(props: MessageListProps): ReactNode {
       {...props}
       firstUnread={start?.unread}
       marksRead={!!start}
-      direct={!!chat?.peer}
+      direct={!!(chat?.peer || chat?.peerErased)}
+      room={room}
       community={chat?.preset === Preset.COMMUNITY}
     />
   );
@@ -86,6 +91,7 @@ interface OpenListProps extends MessageListProps {
   firstUnread?: { seq: bigint };
   marksRead: boolean;
   direct: boolean;
+  room: boolean;
   community: boolean;
 }
 
@@ -97,6 +103,7 @@ const OpenList = memo(function OpenList({
   onOpenThread,
   firstUnread,
   marksRead,
+  room,
   direct,
   community,
 }: OpenListProps): ReactNode {
@@ -112,7 +119,11 @@ const OpenList = memo(function OpenList({
     timeline,
     !at && !left && !firstUnread,
     position.set,
+    room,
   );
+  const { user } = useSession();
+  const wrote = !room && timeline.messages.some(({ from }) => from === user);
+  const isDelivered = useDelivered(wrote ? conversation : "");
   const notices = useNotices(thread ? "" : conversation, timeline);
   const { selected, toggle, clear } = useSelection(timeline.messages);
   const endSelection = () => {
@@ -213,6 +224,7 @@ const OpenList = memo(function OpenList({
               selected: selected?.some(({ id }) => id === message?.id),
               quoted: messageAt(rows, message?.reply?.seq),
               receipt: message && timeline.receipt(message.id),
+              delivered: message && isDelivered(message),
               direct,
               firstUnread:
                 !!message &&
@@ -239,7 +251,12 @@ const OpenList = memo(function OpenList({
       )}
       {!scroll.atEnd && rows.length > 0 && (
         <div className="qr-to-end">
-          {!thread && <UnreadCount conversation={conversation} />}
+          <UnreadBelow
+            conversation={conversation}
+            thread={thread}
+            messages={timeline.messages}
+            onJump={show}
+          />
           <IconButton
             icon="down"
             label={strings.jumpToLatest}
@@ -265,18 +282,6 @@ const Rows = forwardRef<HTMLDivElement, CustomContainerComponentProps>(
     );
   },
 );
-
-function UnreadCount({ conversation }: { conversation: string }): ReactNode {
-  const strings = useStrings();
-  const unread = Number(useChat(conversation)?.unread ?? 0);
-  return (
-    unread > 0 && (
-      <span className="qr-count" role="img" aria-label={strings.unread(unread)}>
-        {unread}
-      </span>
-    )
-  );
-}
 
 /** Calls back when the user sends a message to the conversation or thread. */
 function useOnSend(

@@ -6,12 +6,12 @@ import {
   type ReactElement,
   type ReactNode,
 } from "react";
-import { useConfig, useStrings } from "../config.js";
+import { useConfig } from "../config.js";
 import { dayOf } from "../formats.js";
 import { useUser, type Notice } from "../hooks/index.js";
 import { useStable } from "../hooks/resource.js";
 import { MessageBoundary } from "../message/boundary.js";
-import { previewOf } from "../message/preview.js";
+import { usePreview } from "../message/preview.js";
 import { UnsentView } from "../message/unsent.js";
 import type { MessageViewProps } from "../props.js";
 import { Divider } from "./divider.js";
@@ -143,12 +143,12 @@ function Checkbox({
   autoFocus?: boolean;
   onToggle?: (message: Message) => void;
 }): ReactNode {
-  const strings = useStrings();
+  const { text } = usePreview(message, 80);
   return (
     <label className="qr-select">
       <input
         type="checkbox"
-        aria-label={previewOf(message, strings, 80)}
+        aria-label={text}
         checked={checked}
         autoFocus={autoFocus}
         onChange={() => onToggle?.(message)}

@@ -44,6 +44,7 @@ export function useScroll(
   timeline: Messages,
   startsAtEnd: boolean,
   onMove: (position: Position | undefined) => void,
+  room: boolean,
 ) {
   const { messages, unsent, moreNewer } = timeline;
   const scroller = useRef<HTMLDivElement>(null);
@@ -73,7 +74,7 @@ export function useScroll(
     unmeasured: false,
   }).current;
 
-  const absence = useAbsence(messages);
+  const absence = useAbsence(messages, room);
 
   /** Scrolls to the end, but stops following where the first missed message would leave the screen. */
   const follow = (element: HTMLElement, handle: VirtualizerHandle) => {

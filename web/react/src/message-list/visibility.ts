@@ -1,4 +1,5 @@
 import type { Message } from "@quorate/client";
+import { isAway, onAwayChange } from "../attention.js";
 import { Throttle } from "../hooks/throttle.js";
 
 /** A message counts as seen if it is on screen at two checks in a row, so scrolling past it does not count. */
@@ -9,7 +10,7 @@ const reportMillis = 1000;
 const enoughPixels = 120;
 const threshold = [0, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.35, 0.5];
 
-/** Reports the messages that have been on screen in a visible page. */
+/** Reports the messages that have been on screen while the user was at the page. */
 export class VisibilityTracker {
   /** jsdom has none. There, every rendered row counts as on screen. */
   readonly #observer =
@@ -24,9 +25,10 @@ export class VisibilityTracker {
   #timer?: ReturnType<typeof setTimeout>;
   readonly #seen: Message[] = [];
   readonly #reports = new Throttle(() => this.#report(), reportMillis);
+  readonly #stopListening: () => void;
 
   constructor(private readonly onSeen: (messages: Message[]) => void) {
-    document.addEventListener("visibilitychange", this.#onVisibilityChange);
+    this.#stopListening = onAwayChange(this.#onVisibilityChange);
   }
 
   /** Watches a row until it was seen, or until the returned function is called. */
@@ -44,7 +46,7 @@ export class VisibilityTracker {
     this.#observer?.disconnect();
     if (this.#reports.cancel()) this.#report();
     clearTimeout(this.#timer);
-    document.removeEventListener("visibilitychange", this.#onVisibilityChange);
+    this.#stopListening();
   }
 
   #forget(row: Element): void {
@@ -74,7 +76,7 @@ export class VisibilityTracker {
   }
 
   #schedule(): void {
-    if (this.#candidates.size > 0 && !document.hidden)
+    if (this.#candidates.size > 0 && !isAway())
       this.#timer ??= setTimeout(() => this.#check(), checkMillis);
   }
 
@@ -83,7 +85,7 @@ export class VisibilityTracker {
     for (const [row, wasVisible] of this.#candidates) {
       // In the narrow layout a panel hides the list, which keeps its geometry.
       const visible =
-        !document.hidden && getComputedStyle(row).visibility === "visible";
+        !isAway() && getComputedStyle(row).visibility === "visible";
       this.#candidates.set(row, visible);
       if (!visible || !wasVisible) continue;
       this.#seen.push(this.#messages.get(row)!());

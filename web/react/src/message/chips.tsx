@@ -1,25 +1,31 @@
 import { useState, type ReactNode } from "react";
 import { useConfig, useStrings } from "../config.js";
-import { UnreadMarks } from "../find/unread-marks.js";
+import { UnreadMarks, unsentLabels } from "../find/unread-marks.js";
 import { useThreadUnread } from "../hooks/find/threads.js";
-import { useMessageActions } from "../hooks/index.js";
+import {
+  useMessageActions,
+  useUnsentWork,
+  type UnsentWork,
+} from "../hooks/index.js";
 import { useRights } from "../hooks/people/rights.js";
 import { Icon } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
 
-/** What is below a bubble: reactions, the thread, and the button that stops a stream. Only these subscribe to anything. */
+/** What is below a bubble: reactions, the thread, and the button that stops a stream. */
 export function Chips(props: MessageViewProps): ReactNode {
   const { conversation, message, onOpenThread } = props;
   const strings = useStrings();
   const { stop } = useMessageActions(conversation, message);
   const replies = Number(message.threadSummary?.replies ?? 0);
-  if (message.reactions.length === 0 && replies === 0 && !message.streaming)
+  const unsent = useUnsentWork(conversation, message.id)?.state;
+  const threaded = replies > 0 || !!unsent;
+  if (message.reactions.length === 0 && !threaded && !message.streaming)
     return null;
   return (
     <div className="qr-chips">
       {message.reactions.length > 0 && <Reactions {...props} />}
-      {replies > 0 && onOpenThread && (
-        <ThreadChip {...props} replies={replies} />
+      {threaded && onOpenThread && (
+        <ThreadChip {...props} replies={replies} unsent={unsent} />
       )}
       {message.streaming && (
         <button type="button" className="qr-chip" onClick={stop}>
@@ -70,8 +76,12 @@ function ThreadChip({
   conversation,
   message,
   replies,
+  unsent,
   onOpenThread,
-}: MessageViewProps & { replies: number }): ReactNode {
+}: MessageViewProps & {
+  replies: number;
+  unsent?: UnsentWork["state"];
+}): ReactNode {
   const strings = useStrings();
   const unread = useThreadUnread(conversation, message.id);
   return (
@@ -81,7 +91,12 @@ function ThreadChip({
       onClick={() => onOpenThread?.(message.id)}
     >
       <Icon name="chat" />
-      <bdi>{strings.replies(replies)}</bdi>
+      {replies > 0 && <bdi>{strings.replies(replies)}</bdi>}
+      {unsent && (
+        <bdi className={unsent === "waiting" ? undefined : "qr-danger"}>
+          {strings[unsentLabels[unsent]]}
+        </bdi>
+      )}
       <UnreadMarks {...unread} />
     </button>
   );

@@ -1,12 +1,19 @@
 import type { Message } from "@quorate/client";
 import { createElement, type ReactNode } from "react";
 import { useStrings } from "../config.js";
+import { erased } from "../hooks/people-watcher.js";
 import { useName } from "../hooks/people.js";
+
+function useShownName(user?: string): string {
+  const { noticeErased } = useStrings();
+  const name = useName(user);
+  return user === erased ? noticeErased : name;
+}
 
 /** Returns the name that a message's sender had then. Some messages, such as call records, have none: they get the present name. */
 export function useSender(message?: Message): string {
   const stored = message?.sender?.nickname || message?.sender?.name;
-  const present = useName(stored ? "" : message?.from);
+  const present = useShownName(stored ? "" : message?.from);
   return stored || present;
 }
 
@@ -14,7 +21,7 @@ export function useSender(message?: Message): string {
 export function useEditorNote(message?: Message): string {
   const { editedBy } = useStrings();
   const editor = message?.recalled ? "" : message?.editor;
-  const name = useName(editor);
+  const name = useShownName(editor);
   return editor ? editedBy(name) : "";
 }
 

@@ -1,6 +1,7 @@
 import type { Message } from "@quorate/client";
 import type { ReactNode } from "react";
 import { useMentionSpans } from "../hooks/compose/mentions.js";
+import { erased } from "../hooks/people-watcher.js";
 import { useUser } from "../hooks/provider.js";
 import { useNavigation } from "../navigation.js";
 import { findLinks } from "./links.js";
@@ -108,7 +109,7 @@ function MentioningText({ message, text }: MessageTextProps): ReactNode {
       children: text.slice(start, end),
     };
     const node =
-      user && openProfile ? (
+      user && user !== erased && openProfile ? (
         <button
           key={start}
           type="button"

@@ -1,17 +1,21 @@
 import { useRef, useState, type ReactNode } from "react";
 import { useConfig } from "../config.js";
-import { Confirm, Menu, MenuItem } from "../dialog.js";
+import { Confirm, Dialog, Menu, MenuItem } from "../dialog.js";
 import { useAllowedActions } from "../hooks/actions/allowed.js";
 import { sourceOf, useMessageActions } from "../hooks/index.js";
 import { useSession } from "../hooks/provider.js";
 import { IconButton, type IconName } from "../icon.js";
 import type { MessageViewProps } from "../props.js";
+import type { ContextMenu } from "./context-menu.js";
 
 type DialogName =
   "emoji" | "forward" | "reactors" | "readers" | "report" | "remove" | "hide";
 
 /** The actions on a message that the user may take. Only those of the focused message are tab stops. */
-export function Toolbar(props: MessageViewProps): ReactNode {
+export function Toolbar({
+  menu,
+  ...props
+}: MessageViewProps & { menu?: ContextMenu }): ReactNode {
   const { conversation, message, focused, direct, onOpenThread, onSelect } =
     props;
   const { strings, reactions } = useConfig();
@@ -36,6 +40,55 @@ export function Toolbar(props: MessageViewProps): ReactNode {
       onClick={typeof action === "string" ? () => setDialog(action) : action}
     />
   );
+  const quickReactions = (
+    <>
+      {reactions.map((emoji) => (
+        <button
+          key={emoji}
+          type="button"
+          onClick={() => actions.toggleReaction(emoji)}
+        >
+          {emoji}
+        </button>
+      ))}
+      <IconButton
+        icon="down"
+        label={strings.moreReactions}
+        onClick={() => setDialog("emoji")}
+      />
+    </>
+  );
+  const items = (
+    <>
+      {onOpenThread &&
+        may.replyInThread &&
+        item("chat", strings.replyInThread, () => onOpenThread(message.id))}
+      {text &&
+        navigator.clipboard &&
+        item("copy", strings.copy, () => {
+          navigator.clipboard.writeText(text).catch(report);
+        })}
+      {may.forward && item("forward", strings.forward, "forward")}
+      {onSelect &&
+        item("select", strings.selectMessage, () => onSelect(message))}
+      {may.pin &&
+        (message.pinned
+          ? item("unpin", strings.unpinMessage, actions.togglePin)
+          : item("pin", strings.pinMessage, actions.togglePin))}
+      {may.edit && item("edit", strings.edit, actions.edit)}
+      {message.reactions.length > 0 &&
+        item("react", strings.reactorList, "reactors")}
+      {may.listReaders &&
+        !direct &&
+        item("checks", strings.readerList, "readers")}
+      {may.report && item("flag", strings.reportMessage, "report")}
+      {may.recall &&
+        (own
+          ? item("recall", strings.recall, actions.recall, true)
+          : item("recall", strings.removeMessage, "remove", true))}
+      {may.hide && item("trash", strings.deleteForMe, "hide", true)}
+    </>
+  );
   return (
     <div ref={toolbar} className="qr-toolbar">
       {may.react && (
@@ -45,20 +98,7 @@ export function Toolbar(props: MessageViewProps): ReactNode {
           className="qr-emoji-picker qr-quick-reactions"
           tabIndex={tabIndex}
         >
-          {reactions.map((emoji) => (
-            <button
-              key={emoji}
-              type="button"
-              onClick={() => actions.toggleReaction(emoji)}
-            >
-              {emoji}
-            </button>
-          ))}
-          <IconButton
-            icon="down"
-            label={strings.moreReactions}
-            onClick={() => setDialog("emoji")}
-          />
+          {quickReactions}
         </Menu>
       )}
       {may.reply && (
@@ -70,34 +110,17 @@ export function Toolbar(props: MessageViewProps): ReactNode {
         />
       )}
       <Menu icon="more" label={strings.moreActions} tabIndex={tabIndex}>
-        {onOpenThread &&
-          may.replyInThread &&
-          item("chat", strings.replyInThread, () => onOpenThread(message.id))}
-        {text &&
-          navigator.clipboard &&
-          item("copy", strings.copy, () => {
-            navigator.clipboard.writeText(text).catch(report);
-          })}
-        {may.forward && item("forward", strings.forward, "forward")}
-        {onSelect &&
-          item("select", strings.selectMessage, () => onSelect(message))}
-        {may.pin &&
-          (message.pinned
-            ? item("unpin", strings.unpinMessage, actions.togglePin)
-            : item("pin", strings.pinMessage, actions.togglePin))}
-        {may.edit && item("edit", strings.edit, actions.edit)}
-        {message.reactions.length > 0 &&
-          item("react", strings.reactorList, "reactors")}
-        {may.listReaders &&
-          !direct &&
-          item("checks", strings.readerList, "readers")}
-        {may.report && item("flag", strings.reportMessage, "report")}
-        {may.recall &&
-          (own
-            ? item("recall", strings.recall, actions.recall, true)
-            : item("recall", strings.removeMessage, "remove", true))}
-        {may.hide && item("trash", strings.deleteForMe, "hide", true)}
+        {items}
       </Menu>
+      {menu && (
+        <Dialog label={strings.moreActions} {...menu}>
+          {may.react && (
+            <div className="qr-menu-reactions">{quickReactions}</div>
+          )}
+          {may.reply && item("reply", strings.reply, actions.reply)}
+          {items}
+        </Dialog>
+      )}
       {dialog && (
         <ToolbarDialog
           {...props}

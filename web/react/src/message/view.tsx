@@ -7,7 +7,8 @@ import { useUser } from "../hooks/index.js";
 import { Icon } from "../icon.js";
 import { useNavigation } from "../navigation.js";
 import { Chips } from "./chips.js";
-import { previewOf } from "./preview.js";
+import { useContextMenu } from "./context-menu.js";
+import { PreviewText, directionOf } from "./preview.js";
 import { useAuthor, useEditorNote, useSender } from "./sender.js";
 import { Toolbar } from "./toolbar.js";
 import type { MessageViewProps } from "../props.js";
@@ -20,6 +21,7 @@ export const MessageView = memo(function MessageView(
     props;
   // A toolbar in every row would be a fifth of the cost of a new message.
   const [hovered, setHovered] = useState(false);
+  const [menu, menuHandlers] = useContextMenu();
   const { strings, Avatar, MessageContent } = useConfig();
   const { openProfile } = useNavigation();
   const { from, reply, recalled } = message;
@@ -84,7 +86,7 @@ export const MessageView = memo(function MessageView(
             <bdi className={`qr-sender ${hueOf(from)}`}>{sender}</bdi>
           ))}
         <div className="qr-bubble-row">
-          <div className="qr-bubble">
+          <div className="qr-bubble" {...(!recalled && menuHandlers)}>
             {message.forwarded && !recalled && (
               <small className="qr-forwarded">{strings.forwarded}</small>
             )}
@@ -96,17 +98,21 @@ export const MessageView = memo(function MessageView(
               >
                 {/* The row keeps its height when the quoted message is loaded later. */}
                 <b dir="auto">{quotedSender || strings.reply}</b>
-                <span dir="auto">
-                  {quoted
-                    ? previewOf(quoted, strings)
-                    : reply.quote || strings.earlierMessage}
-                </span>
+                {quoted ? (
+                  <PreviewText message={quoted} />
+                ) : (
+                  <span dir={directionOf(reply.quote)}>
+                    {reply.quote || strings.earlierMessage}
+                  </span>
+                )}
               </button>
             )}
             {content}
             <Meta {...props} own={own} />
           </div>
-          {!recalled && (hovered || focused) && <Toolbar {...props} />}
+          {!recalled && (hovered || focused || menu) && (
+            <Toolbar {...props} menu={menu} />
+          )}
         </div>
         <Chips {...props} />
       </div>
@@ -125,6 +131,7 @@ function EditorNote({ message }: { message: Message }): ReactNode {
 function Meta({
   message,
   receipt,
+  delivered,
   own,
 }: MessageViewProps & { own: boolean }): ReactNode {
   const { strings, formats } = useConfig();
@@ -132,7 +139,7 @@ function Meta({
   const { read = 0, audience = 0 } = receipt ?? {};
   const status =
     read === 0
-      ? strings.sent
+      ? strings[delivered ? "delivered" : "sent"]
       : audience === 1
         ? strings.seen
         : strings.seenBy(read, audience);
@@ -170,9 +177,10 @@ function Meta({
         <span
           className="qr-status"
           title={status}
+          data-seen={read > 0 || undefined}
           data-count={read > 0 && audience > 1 ? read : undefined}
         >
-          <Icon name={read > 0 ? "checks" : "check"} />
+          <Icon name={read > 0 || delivered ? "checks" : "check"} />
           <span className="qr-sr-only">{status}</span>
         </span>
       )}

@@ -1,5 +1,6 @@
 import { Audience, Befriend, type Device } from "@quorate/client";
-import { useEffect, useState, type ReactNode } from "react";
+import { useState, type ReactNode } from "react";
+import { AlertSettings } from "../alerts/settings.js";
 import { useConfig } from "../config.js";
 import {
   useDevices,
@@ -7,9 +8,9 @@ import {
   type ProfileChanges,
 } from "../hooks/people/account.js";
 import { useAction } from "../hooks/people/action.js";
-import { useSession } from "../hooks/provider.js";
-import type { Session } from "../hooks/session.js";
+import { useStored } from "../hooks/stored.js";
 import { Icon, IconButton } from "../icon.js";
+import { describeDevice } from "./device-name.js";
 import {
   Button,
   ErrorNote,
@@ -24,54 +25,41 @@ export function AccountSettings(): ReactNode {
   return (
     <div className="qr-account-settings">
       <ProfileForm />
+      {useConfig().alerts && <AlertSettings />}
       <DeviceList />
     </div>
   );
 }
 
-/** What the user has typed outlives the form, which a switch of tabs unmounts. */
-const unsaved = new WeakMap<Session, ProfileChanges>();
-
 function ProfileForm(): ReactNode {
   const { strings } = useConfig();
   const { person, save } = useOwnProfile();
   const { busy, error, run } = useAction();
-  const session = useSession();
-  const [changes, setChanges] = useState<ProfileChanges>(
-    unsaved.get(session) ?? {},
-  );
+  // What the user has typed outlives the form, which a switch of tabs unmounts.
+  const [unsaved, setUnsaved] = useStored<ProfileChanges>("profile");
   const [saved, setSaved] = useState<ProfileChanges>();
-  useEffect(() => {
-    unsaved.set(session, saved === changes ? {} : changes);
-  }, [session, saved, changes]);
   const [seen, setSeen] = useState(person);
   // The saved values stand in until the cluster has sent the new profile.
   if (seen !== person) {
     setSeen(person);
-    if (saved === changes) {
-      const none = {};
-      setChanges(none);
-      setSaved(none);
-    }
+    if (saved) setSaved({});
   }
   if (!person) return <p className="qr-hint">{strings.loading}</p>;
   const { user, profile, presence } = person;
-  const shown = { ...profile, status: presence?.status, ...changes };
+  const shown = { ...profile, status: presence?.status, ...saved, ...unsaved };
   const change = (fields: ProfileChanges) =>
-    setChanges((earlier) => ({ ...earlier, ...fields }));
+    setUnsaved((earlier) => ({ ...earlier, ...fields }));
   return (
     <form
       className="qr-form"
       aria-label={strings.profile}
       onSubmit={(event) => {
         event.preventDefault();
-        run(
-          async () => {
-            await save(changes);
-            if (unsaved.get(session) === changes) unsaved.delete(session);
-          },
-          () => setSaved(changes),
-        );
+        run(async () => {
+          await save(unsaved ?? {});
+          setSaved({ ...saved, ...unsaved });
+          setUnsaved((now) => (now === unsaved ? undefined : now));
+        });
       }}
     >
       <PhotoField
@@ -115,7 +103,7 @@ function ProfileForm(): ReactNode {
       />
       <ErrorNote error={error} />
       <div className="qr-buttons">
-        <small role="status">{saved === changes && strings.changesSaved}</small>
+        <small role="status">{saved && !unsaved && strings.changesSaved}</small>
         <Button type="submit" className="qr-primary" aria-disabled={busy}>
           {strings.save}
         </Button>
@@ -127,7 +115,7 @@ function ProfileForm(): ReactNode {
 function DeviceList(): ReactNode {
   const { strings, formats } = useConfig();
   const { items, loading, error, reload, signOut } = useDevices();
-  const [ending, setEnding] = useState<Parameters<typeof signOut>[0]>();
+  const [ending, setEnding] = useState<Device | "others">();
   const stateOf = ({ current, connected, lastLoginMillis }: Device) =>
     current
       ? strings.thisDevice
@@ -148,14 +136,21 @@ function DeviceList(): ReactNode {
         <div key={device.name} className="qr-row qr-device">
           <Icon name="device" />
           <span className="qr-row-body">
-            <b dir="auto">{device.name}</b>
-            <small>{`${device.platform} · ${stateOf(device)}`}</small>
+            <b dir="auto">{describeDevice(device, strings).title}</b>
+            <small>
+              {[describeDevice(device, strings).detail, stateOf(device)]
+                .filter(Boolean)
+                .join(" · ")}
+            </small>
+            <small>
+              {strings.signedInAt(formats.recent(device.signedInMillis))}
+            </small>
           </span>
           {!device.current && (
             <IconButton
               icon="close"
-              label={`${strings.signOutDevice} ${device.name}`}
-              onClick={() => setEnding({ device: device.name })}
+              label={`${strings.signOutDevice} ${describeDevice(device, strings).title}`}
+              onClick={() => setEnding(device)}
             />
           )}
         </div>
@@ -165,19 +160,24 @@ function DeviceList(): ReactNode {
         <small>{strings.noDevices}</small>
       )}
       {items.length > 1 && items.some(({ current }) => current) && (
-        <Button
-          className="qr-danger"
-          onClick={() => setEnding({ others: true })}
-        >
+        <Button className="qr-danger" onClick={() => setEnding("others")}>
           {strings.signOutOthers}
         </Button>
       )}
       {ending && (
         <FormDialog
-          label={"device" in ending ? ending.device : strings.signOutOthers}
+          label={
+            ending === "others"
+              ? strings.signOutOthers
+              : describeDevice(ending, strings).title
+          }
           action={strings.signOutDevice}
           danger
-          onSubmit={() => signOut(ending)}
+          onSubmit={() =>
+            signOut(
+              ending === "others" ? { others: true } : { device: ending.name },
+            )
+          }
           onClose={() => setEnding(undefined)}
         >
           <p>{strings.confirmSignOut}</p>

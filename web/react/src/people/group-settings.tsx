@@ -8,6 +8,7 @@ import {
   type PolicyChanges,
 } from "../hooks/people/group.js";
 import { useRights, type Rights } from "../hooks/people/rights.js";
+import { useStored } from "../hooks/stored.js";
 import { CheckField, FormDialog, SelectField, TextField } from "./form.js";
 import { PhotoField } from "./photo-field.js";
 import type { GroupSettingsProps } from "./props.js";
@@ -52,6 +53,11 @@ function SettingsForm({
   // A field that the user is typing in must not vanish with their right to save it.
   const [rights] = useState(current);
   const [changes, setChanges] = useState<GroupChanges>({});
+  // Texts survive a reload. A restored switch could be saved unnoticed.
+  const [stored, setTexts] = useStored<GroupChanges>(`group ${conversation}`);
+  const texts = rights.may("change") ? stored : undefined;
+  const write = (fields: GroupChanges) =>
+    setTexts((earlier) => ({ ...earlier, ...fields }));
   const change = (fields: GroupChanges) =>
     setChanges((earlier) => ({ ...earlier, ...fields }));
   const changePolicy = (fields: PolicyChanges) =>
@@ -61,6 +67,7 @@ function SettingsForm({
     muted: info.muted,
     ...groupProperties(info),
     ...changes,
+    ...texts,
   };
   const policy = { ...info.policy, ...changes.policy };
   const room = info.kind === Kind.ROOM;
@@ -102,8 +109,11 @@ function SettingsForm({
         info.kind === Kind.ROOM ? strings.roomSettings : strings.groupSettings
       }
       action={strings.save}
-      onSubmit={() => update(changes)}
-      onClose={onClose}
+      onSubmit={() => update({ ...changes, ...texts })}
+      onClose={() => {
+        setTexts(() => undefined);
+        onClose();
+      }}
     >
       {rights.may("change") && (
         <>
@@ -117,7 +127,7 @@ function SettingsForm({
           <TextField
             label={strings.groupName}
             value={shown.name}
-            onChange={({ target }) => change({ name: target.value })}
+            onChange={({ target }) => write({ name: target.value })}
           />
           <label className="qr-field">
             <span>{strings.announcement}</span>
@@ -126,7 +136,7 @@ function SettingsForm({
               dir="auto"
               placeholder={strings.optional}
               value={shown.announcement}
-              onChange={({ target }) => change({ announcement: target.value })}
+              onChange={({ target }) => write({ announcement: target.value })}
             />
           </label>
         </>

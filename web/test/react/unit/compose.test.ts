@@ -49,6 +49,8 @@ const labels = [
 test.for([
   ["@bob, @BOB.", "bob bob"],
   ["@Bob Li and @Bob Lim", "Bob bob"],
+  ["`@bob` ``a ` @bob`` @bob/core @u3 ```\n@bob\n``` ```\n@bob", "u3"],
+  ["it`s @bob\nand it`s @u3", "bob u3"],
   ["你好＠张三你好@u3", "u3 u3"],
   ["ann@bob example.com/@bob @bobby @bob.smith @bob-2 @bob@host", ""],
 ])("the mentions of %s", ([text, users]) => {

@@ -39,13 +39,21 @@ export const allLabels: readonly MentionLabel[] = [
 const letter = "[\\w\\u00c0-\\u06ff\\u1e00-\\u1fff]";
 /** After these, "@" is part of an e-mail address or a link. */
 const beforeAddress = new RegExp(`${letter}|[/@+=]`);
-const insideWord = new RegExp(`^${letter}[.@-]?${letter}`);
+const insideWord = new RegExp(`^${letter}[.@/-]?${letter}`);
 const word =
   /^[^\s@＠,;:!?()，。；：！？、（）]*[^\s@＠,.;:!?()，。；：！？、（）]/;
 
+/** Code is between backticks, as in Markdown. A fence that is not closed lasts to the end. */
+const code = /```[^]*?(?:```|$)|``[^]*?``|`[^`\n]*`/g;
+
+/** Replaces a text's code with as many backticks, so that indexes stay the same. */
+export function withoutCode(text: string): string {
+  return text.replace(code, (found) => "`".repeat(found.length));
+}
+
 /** Returns the indexes at which a mention can begin. */
 export function atSigns(text: string): number[] {
-  return [...text.matchAll(/[@＠]/g)]
+  return [...withoutCode(text).matchAll(/[@＠]/g)]
     .map(({ index }) => index)
     .filter((index) => !beforeAddress.test(text[index - 1] ?? ""));
 }

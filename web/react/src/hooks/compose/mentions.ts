@@ -1,4 +1,4 @@
-import type { Message } from "@quorate/client";
+import { communityOf, type Message } from "@quorate/client";
 import {
   useCallback,
   useEffect,
@@ -35,7 +35,8 @@ export function useMemberDirectory(
       [client, conversation],
     ),
   );
-  useLogEntries(conversation, ({ what }) => {
+  // A topic has the members of its community.
+  useLogEntries(communityOf(conversation) ?? conversation, ({ what }) => {
     if (/^(members|banned)/.test(what.case ?? "")) void directory?.reload();
   });
   return directory;
@@ -61,23 +62,35 @@ const fold = (text = "") =>
     .replace(/[\u0300-\u036f]/g, "")
     .toLowerCase();
 
-/** Suggests members while the caret is in a word that begins with "@". `allLabel` is "all", "everyone" or "所有人". */
+/**
+ * Suggests members while the caret is in a name that begins with "@". `allLabel` is "all", "everyone" or "所有人".
+ * `replace` puts a picked name into the text. Default: `composer.setText`, which a browser cannot undo.
+ */
 export function useMentionSuggestions(
   composer: ComposerState,
   caret: number,
   allLabel = "all",
+  replace = (start: number, end: number, inserted: string) =>
+    composer.setText(
+      composer.text.slice(0, start) + inserted + composer.text.slice(end),
+    ),
 ): MentionSuggestions {
   const { user: self } = useSession();
   const { text, members, mayMentionAll, lookUpMembers } = composer;
-  const start = atSigns(text.slice(0, caret)).at(-1) ?? -1;
+  const start =
+    atSigns(text)
+      .filter((index) => index < caret)
+      .at(-1) ?? -1;
   const typed = text.slice(start + 1, caret);
-  const query = start >= 0 && /^\S{0,32}$/.test(typed) ? typed : undefined;
+  const query = start >= 0 && /^(\S.{0,47})?$/.test(typed) ? typed : undefined;
   const [dismissed, setDismissed] = useState<number>();
   if (dismissed !== undefined && dismissed !== start) setDismissed(undefined);
   const [moved, setMoved] = useState<{ query?: string; user?: string }>({});
   useEffect(() => {
     if (!/[@＠]/.test(text)) return;
-    const timer = setTimeout(() => lookUpMembers(text, query), lookUpMillis);
+    // Searches are rate limited, and what follows two words is rarely a name.
+    const name = query && query.split(" ").length <= 2 ? query.trim() : "";
+    const timer = setTimeout(() => lookUpMembers(text, name), lookUpMillis);
     return () => clearTimeout(timer);
   }, [text, query, lookUpMembers]);
   const suggestions = useMemo(() => {
@@ -94,8 +107,13 @@ export function useMentionSuggestions(
                 Number(` ${one}`.includes(` ${wanted}`)),
           ),
       );
+    // A space after a whole name ends the mention, although a longer name may begin like it.
+    const isComplete = ({ user, name, nickname }: Mentionable) =>
+      [user, name, nickname].some((one) => `${fold(one)} ` === wanted);
+    if (members.some(isComplete)) return [];
+    const minRank = wanted.includes(" ") ? 2 : 1;
     const found = members
-      .filter((one) => one.user !== self && rank(one) > 0)
+      .filter((one) => one.user !== self && rank(one) >= minRank)
       .sort((a, b) => rank(b) - rank(a))
       .slice(0, maxSuggestions);
     const all =
@@ -127,11 +145,11 @@ export function useMentionSuggestions(
         (one) => one.user !== user && fold(one.name) === fold(name),
       );
       const label = !name ? user : user && shared ? `${name} (${user})` : name;
-      const before = `${text.slice(0, start)}@${label} `;
-      composer.setText(before + text.slice(caret).replace(/^ /, ""));
+      const inserted = `@${label} `;
+      replace(start, caret + Number(text[caret] === " "), inserted);
       if (user) composer.mention({ user, label });
       setMoved({});
-      return before.length;
+      return start + inserted.length;
     },
   };
 }

@@ -4,6 +4,7 @@ import {
   Role,
   codeOf,
   communityOf,
+  type ChatList,
   type Client,
   type Info,
   type LogEntry,
@@ -18,6 +19,7 @@ import type { UserLog } from "./user-log.js";
 interface Source {
   client: Client;
   user: string;
+  chats: ChatList;
   userLog: UserLog;
   records: LocalRecords;
   report: (error: unknown) => void;
@@ -48,9 +50,16 @@ class RightsWatch extends Cell<Rights> {
     initial: Rights,
   ) {
     super(initial);
-    const { client, userLog } = source;
+    const { client, chats, userLog } = source;
     const group = communityOf(conversation) ?? conversation;
+    const notePeer = () => {
+      const { peerErased = false } = chats.get(conversation) ?? this.#standing;
+      if (peerErased !== !!this.#standing.peerErased)
+        this.#update({ peerErased });
+    };
+    notePeer();
     this.#stops = [
+      chats.subscribe(notePeer),
       client.on("ended", () => this.#update({})),
       userLog.subscribe((what) => {
         const { info, excluded } = this.#standing;

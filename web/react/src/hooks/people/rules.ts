@@ -60,6 +60,8 @@ export interface Denial {
     | "notAllowed";
   /** When a mute or slow mode ends, by the device's clock. The rights change then. */
   until?: number;
+  /** With "readOnly": the other user of the direct chat was deleted. */
+  peerErased?: boolean;
 }
 
 /** What is known about a user in a conversation. Times are by the cluster's clock. */
@@ -71,6 +73,7 @@ export interface Standing {
   excluded?: Denial["reason"];
   /** The user has blocked the other user of the direct chat. */
   blocked?: boolean;
+  peerErased?: boolean;
   /** 0: not muted. Infinity: until it is lifted. */
   mutedUntil?: number;
   /** When the user last sent a message under slow mode. */
@@ -243,6 +246,8 @@ export class Rights {
   }
 
   #silenced(): Denial | undefined {
+    if (this.#standing.peerErased)
+      return { reason: "readOnly", peerErased: true };
     if (this.#standing.blocked) return { reason: "blocked" };
     return this.info?.muted && this.role < Role.MANAGER
       ? { reason: "allMuted" }
