@@ -18,7 +18,7 @@ import (
 const dartDriver = "../../bin/dart-driver"
 
 var _ = register(language{
-	name: "dart", title: "Dart",
+	name: "dart", title: "Dart", phone: true,
 	missing: func() error { return needFile(dartDriver) },
 	command: func(*testing.T, string) *exec.Cmd { return exec.Command(dartDriver) },
 })

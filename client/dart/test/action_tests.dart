@@ -89,6 +89,20 @@ void actionTests() {
     expect((await store.keys()).any((key) => key.startsWith('action')), false);
   });
 
+  test('a repeated action does not show over the entry of a later one', () async {
+    final node = nodeWith(3);
+    final client = node.client(store: MemoryStore());
+    final timeline = await loaded(client);
+    ChatList(client); // it never becomes current, so the actions stay
+    await node.next();
+    for (final offset in [0, 3]) {
+      await client.outbox.perform(_like.copyWith(remove: offset > 0));
+      node.reply(await node.next(), Response(done: Done(offset: offset)));
+    }
+    await client.outbox.flush();
+    expect(timeline.state.messages.first.reactions.length, 0);
+  });
+
   test('a list does not flicker while it gets the events of two settings', () async {
     final node = FakeNode()..respond = (request) => request.setChats == null ? null : done;
     final client = node.client(store: MemoryStore());

@@ -115,6 +115,24 @@ void cacheTests() {
     );
   });
 
+  test('a timeline that closes behind the list catches up in the store', () async {
+    final (store, node) = (MemoryStore(), nodeWith(3));
+    final client = node.client(store: store);
+    final timeline = await loaded(client);
+    node
+      ..respond = nodeWith(5).respond
+      ..push(
+        const Events(
+          chats: ChatsChanged(chats: [Chat(conversation: 'c', lastOffset: 5)]),
+        ),
+      );
+    await settle();
+    timeline.close();
+    await settle();
+    await client.close();
+    expect(await _shownOffline(store), (1, 5, 5));
+  });
+
   test('a stored list resumes, writes one row, and distrusts a torn save', () async {
     final (store, node) = (FlakyStore(), FakeNode());
     node.respond = (request) {

@@ -46,6 +46,7 @@ final class Actions {
   final Core _core;
   final Cache _cache;
   final _actions = <_Action>{};
+  final _byConversation = <String, Set<_Action>>{};
 
   /// The versions that edits have shown before the cluster chose the real ones, oldest first.
   final _provisional = <(String id, int millis)>{};
@@ -58,6 +59,9 @@ final class Actions {
 
   /// Oldest first.
   Iterable<ActionRecord> get all => _actions.map((action) => action.record);
+
+  Iterable<ActionRecord> of(String conversation) =>
+      _byConversation[conversation]?.map((action) => action.record) ?? const [];
 
   Iterable<Operation<Done>> get unanswered =>
       all.where((action) => action.done == null).map((action) => action.request);
@@ -128,6 +132,9 @@ final class Actions {
 
   _Action _add(_Action action) {
     _actions.add(action);
+    for (final id in action.targets) {
+      (_byConversation[id] ??= {}).add(action);
+    }
     if (action.record.request case EditMessage(:final id)) {
       _provisional.add((id, action.record.millis));
       if (_provisional.length > _maxActions) _provisional.remove(_provisional.first);
@@ -156,6 +163,9 @@ final class Actions {
 
   Future<void> _remove(_Action action) {
     _actions.remove(action);
+    for (final id in action.targets.toSet()) {
+      if ((_byConversation[id]!..remove(action)).isEmpty) _byConversation.remove(id);
+    }
     _update(action.targets);
     return _core.records
         .delete(action.key)
@@ -219,9 +229,7 @@ final class Actions {
 
   Future<void> _handOver(_Action action) async {
     final (record, views) = (action.record, _cache.views);
-    bool isFirst() =>
-        _actions.firstWhere((one) => one == action || one.targets.any(action.targets.contains)) ==
-        action;
+    bool isFirst() => action.targets.every((id) => _byConversation[id]!.first == action);
     bool areCurrent() => views.lists.every((list) => list.isCurrent);
 
     if (record.request.rules.order == Order.conversation) {

@@ -70,6 +70,12 @@ final class Cache {
       behind.addAll({for (final chat in change.chats) chat.conversation: chat.lastOffset});
       wake.notify();
     });
+    // It was left out while it was open, and may not have loaded or got the latest entries.
+    views.closed.listen(_core.lifetime, (timeline) {
+      final id = timeline.conversation;
+      behind[id] = timeline.offset == 0 ? null : _core.link.seen[id];
+      wake.notify();
+    });
     await _core.background.attempt('read the store', timelines.conversations);
     for (var checked = steadyMillis(); ;) {
       _core.lifetime.throwIfCancelled();

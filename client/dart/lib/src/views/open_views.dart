@@ -23,6 +23,9 @@ final class OpenViews {
   /// Is emitted in the same task as the timeline's state.
   late final published = Signal<OpenTimeline>(_core.lifetime);
 
+  /// The last state of each timeline that is closed or has failed.
+  late final closed = Signal<OpenTimeline>(_core.lifetime);
+
   Iterable<OpenTimeline> get timelines => _timelines.values;
 
   Iterable<OpenList> get lists => _lists.values;
@@ -41,7 +44,7 @@ final class OpenViews {
 
   /// Forgets a view that is closed or has failed.
   void remove(Object view) {
-    _timelines.remove(view);
+    if (_timelines.remove(view) case final timeline?) closed.emit(timeline);
     _lists.remove(view);
     changed.notify();
   }

@@ -436,10 +436,17 @@ final class Timeline extends Live<TimelineState> {
     ));
   }
 
-  /// Whether the messages have yet to get an action from the log.
-  bool _lacks(ActionRecord action) {
-    final offset = action.done?.offset ?? 0;
-    return action.request.target == conversation.id && (offset == 0 || offset > (_position ?? 0));
+  /// Applies the user's actions after the last one that has come through the log.
+  List<Message> _withActions(List<Message> messages) {
+    final actions = _client.actions
+        .of(conversation.id)
+        .where((action) => action.request.rules.order == Order.conversation)
+        .toList();
+    final last = actions.lastIndexWhere((action) {
+      final offset = action.done?.offset ?? 0;
+      return offset > 0 && offset <= (_position ?? 0);
+    });
+    return actions.skip(last + 1).fold(messages, overlayMessages);
   }
 
   void _publish() {
@@ -451,9 +458,7 @@ final class Timeline extends Live<TimelineState> {
     _register(live);
     show(
       TimelineState(
-        messages: UnmodifiableListView(
-          _client.actions.all.where(_lacks).fold<List<Message>>(live, overlayMessages),
-        ),
+        messages: UnmodifiableListView(_withActions(live)),
         more: _more,
         moreNewer: _newerFrom != null,
         loaded: _position != null,
