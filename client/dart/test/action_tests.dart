@@ -90,8 +90,8 @@ void actionTests() {
   });
 
   test('a repeated action does not show over the entry of a later one', () async {
-    final node = nodeWith(3);
-    final client = node.client(store: MemoryStore());
+    final (store, node) = (MemoryStore(), nodeWith(3));
+    final client = node.client(store: store);
     final timeline = await loaded(client);
     ChatList(client); // it never becomes current, so the actions stay
     await node.next();
@@ -101,6 +101,15 @@ void actionTests() {
     }
     await client.outbox.flush();
     expect(timeline.state.messages.first.reactions.length, 0);
+
+    // Nor does one that the stored timeline has got, and that another device has undone.
+    await client.outbox.perform(_like);
+    node.reply(await node.next(), const Response(done: Done(offset: 3)));
+    await client.outbox.flush();
+    await client.close();
+    final stored = Timeline(offline(store).conversation('c'));
+    await settle();
+    expect(stored.state.messages.first.reactions.length, 0);
   });
 
   test('a list does not flicker while it gets the events of two settings', () async {

@@ -23,6 +23,12 @@ List<String>? targetsOf(Operation<WireMessage> request) => switch (request) {
   _ => null,
 };
 
+/// Whether the entry of an action is in its conversation's log up to an offset.
+bool isLogged(ActionRecord action, int upto) {
+  final offset = action.done?.offset ?? 0;
+  return action.request.rules.order == Order.conversation && offset > 0 && offset <= upto;
+}
+
 /// Applies an action of their conversation to messages.
 List<Message> overlayMessages(List<Message> messages, ActionRecord action) {
   List<Message> change(String id, Message Function(Message) to) => [
@@ -86,6 +92,7 @@ bool hasContent(Message message, EditMessage edit) =>
 
 Chat _overlayChat(Chat chat, ActionRecord action) {
   if (action.done?.skipped.any((one) => one.subject == chat.conversation) ?? false) return chat;
+  if (isLogged(action, chat.lastOffset)) return chat;
   return switch (action.request) {
     MoveCursor(:final readSeq) when readSeq > chat.readSeq => chat.copyWith(
       readSeq: readSeq,

@@ -274,7 +274,7 @@ final class Timeline extends Live<TimelineState> {
     _error = error;
     _messages = const [];
     _more = false;
-    _position = _newerFrom = _preview = null;
+    _position = _newerFrom = _restored = _preview = null;
     _stored?.put(conversation.id, null);
     _publish();
   }
@@ -282,7 +282,7 @@ final class Timeline extends Live<TimelineState> {
   Future<void> _load() => _mutex.run(() async {
     final span = await _catchUp() ?? await _readAtTarget();
     if (_position == null) _capacity = max(span.messages.length, _pageSize) + _maxGrowth;
-    _target = _error = _preview = null;
+    _target = _error = _restored = _preview = null;
     _messages = span.messages;
     _more = span.more;
     _newerFrom = span.newerFrom;
@@ -294,7 +294,6 @@ final class Timeline extends Live<TimelineState> {
   /// Continues from the stored messages, if the log allows it and they include the target.
   Future<Span?> _catchUp() async {
     final saved = _restored;
-    _restored = null;
     if (saved == null || saved.isPartial && _history.selectsAll) return null;
     final record = await catchUp(core, conversation.id, saved, scope);
     if (record == null) return null;
@@ -442,10 +441,8 @@ final class Timeline extends Live<TimelineState> {
         .of(conversation.id)
         .where((action) => action.request.rules.order == Order.conversation)
         .toList();
-    final last = actions.lastIndexWhere((action) {
-      final offset = action.done?.offset ?? 0;
-      return offset > 0 && offset <= (_position ?? 0);
-    });
+    final offset = _position ?? _restored?.offset ?? 0;
+    final last = actions.lastIndexWhere((action) => isLogged(action, offset));
     return actions.skip(last + 1).fold(messages, overlayMessages);
   }
 
