@@ -18,7 +18,8 @@ var (
 func miniProgram(api, title string) language {
 	var builds sync.Map // by test, whose temporary directories hold the bundles
 	return language{
-		name: "miniprogram-" + api, title: title,
+		name: "miniprogram-" + api, title: title, phone: api == "wx",
+		lacks:   []string{"lock"}, // a mini program has one process
 		missing: func() error { return needFile(esbuild) },
 		command: func(t *testing.T, ca string) *exec.Cmd {
 			build, _ := builds.LoadOrStore(t, sync.OnceValue(func() []string { return bundleMiniProgram(t, api) }))

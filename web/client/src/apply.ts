@@ -68,9 +68,10 @@ export function applyEntry(
   }
 }
 
-function react(
+/** Returns reactions with the new count of an emoji. */
+export function react(
   reactions: Reaction[],
-  { emoji, count, removed }: Reacted,
+  { emoji, count, removed }: Pick<Reacted, "emoji" | "count" | "removed">,
   byUser: boolean,
 ): Reaction[] {
   const old = reactions.find((reaction) => reaction.emoji === emoji);

@@ -1,23 +1,24 @@
+import { withTimeout } from "./abort.js";
+import { cacheOf, type Cache } from "./cache.js";
+import { ChatResume } from "./chat-resume.js";
 import type { Client } from "./client.js";
-import { DueTimer, isDue, nextDue } from "./disappearing.js";
+import { DueTimer, isDue, nextDue, withoutDuePreview } from "./disappearing.js";
 import {
   ArchiveFilter,
   type Chat,
   type ChatsChanged,
   type Totals,
 } from "./gen/quorate_pb.js";
+import { handOverOf, type OpenList } from "./hand-over.js";
+import { internalsOf } from "./internals.js";
 import type { CallOptions } from "./link.js";
 import { Live } from "./live.js";
-import { ownedStore } from "./owned-store.js";
-import { perClient } from "./per-client.js";
-import type { Store } from "./store.js";
-import { storedTimelinesOf } from "./stored-timelines.js";
+import { overlayChat, overlayTotals } from "./overlay.js";
+import { abortable } from "./pause.js";
+import type { Store, Tables } from "./store.js";
 
-/** How many chats the store keeps. */
-const maxSaved = 200;
-
-/** The open lists of a client. They share the session's one watch. */
-const listsOf = /* @__PURE__ */ perClient(() => new Set<ChatList>());
+/** How long the watch waits for the stored cursor. */
+const restoreMillis = 3000;
 
 /** Orders chats as the cluster does: pinned ones first, then the later activity, then the higher id. */
 export function compareChats(a: Chat, b: Chat): number {
@@ -38,11 +39,22 @@ export class ChatList extends Live {
   /** False while the list is empty or comes from the store, and while the client has no node. */
   current = false;
 
-  readonly #store?: Store;
+  /** The cluster's data. `chats` and `totals` add the outbox's effects, and hide previews whose time is over. */
+  #held: Tables["chats"] = { chats: [] };
+  /** What each chat looks like with those changes. */
+  #shown = new WeakMap<Chat, Chat>();
+  #totals?: Totals;
+  #cursor = "";
+  /** Whether the watch continues the stored list. */
+  #resumes = false;
+  #restoring = true;
+  readonly #views = handOverOf(this.client);
+  readonly #asOpen: OpenList;
+  readonly #cache?: Cache;
   readonly #limit: number;
   readonly #archive?: ArchiveFilter;
   readonly #disappearing = new DueTimer(this.client, this.signal, () =>
-    this.#dropDisappeared(),
+    this.#save(),
   );
   #known = new Map<string, Chat>();
   /** What events have told of since the last reset, which makes a new set. No page replaces these. */
@@ -65,9 +77,7 @@ export class ChatList extends Live {
     }: { store?: Store; pageSize?: number; archive?: ArchiveFilter } = {},
   ) {
     super(client);
-    // The store has one list, which is the main one.
-    if (store && archive !== ArchiveFilter.ONLY)
-      this.#store = ownedStore(client, store);
+    if (store) this.forward((this.#cache = cacheOf(client, store)), "error");
     this.#archive = archive;
     this.#limit = pageSize;
     this.listen("chats", (event) => this.#take(event));
@@ -76,13 +86,20 @@ export class ChatList extends Live {
         this.current = false;
         this.emit("change", undefined);
       });
-    void this.attempt(this.#restore());
-    if (store) this.forward(storedTimelinesOf(client, store), "error");
-    // Every list receives the reset that follows, so it must suit them all.
-    const lists = [...listsOf(client).add(this)];
-    const limit = Math.max(...lists.map((list) => list.#limit));
-    if (lists.some((list) => list.#archive !== archive)) archive = undefined;
-    void this.attempt(client.call("watchChats", { limit, archive }));
+    this.#asOpen = {
+      limit: pageSize,
+      archive,
+      current: () => this.current,
+      lags: (effect) =>
+        this.#restoring ||
+        this.#held.chats.some((chat) => overlayChat(chat, effect) !== chat),
+    };
+    this.#views.lists.add(this.#asOpen);
+    this.signal.addEventListener(
+      "abort",
+      this.#views.on("effects", () => this.#publish()),
+    );
+    void this.attempt(this.#watch());
   }
 
   /** Whether `loadMore` has anything to load. */
@@ -92,7 +109,8 @@ export class ChatList extends Live {
 
   /** Returns a chat, if it is loaded or an event has told of it. */
   get(conversation: string): Chat | undefined {
-    return this.#known.get(conversation);
+    const chat = this.#known.get(conversation);
+    return chat && this.#asShown(chat);
   }
 
   /** Adds the next page. If the cluster resets the list meanwhile, the page comes with a later `change`. */
@@ -109,9 +127,13 @@ export class ChatList extends Live {
     for (const chat of page.chats)
       if (!told.has(chat.conversation))
         this.#known.set(chat.conversation, chat);
+    // A resumed list has no page token, so it reads from the top until it has passed its last chat.
+    const last = page.chats.at(-1);
+    const behind = last && edge.last && compareChats(last, edge.last) <= 0;
     this.#edge = page.next
-      ? { next: page.next, last: page.chats.at(-1) ?? edge.last }
+      ? { next: page.next, last: (!behind && last) || edge.last }
       : undefined;
+    if (behind && this.#resumes && this.#edge) return this.loadMore(options);
     this.#pages++;
     this.#show();
   }
@@ -119,22 +141,59 @@ export class ChatList extends Live {
   override close(): void {
     if (this.signal.aborted) return;
     super.close();
-    const lists = listsOf(this.client);
-    lists.delete(this);
+    const { lists, progress } = this.#views;
+    lists.delete(this.#asOpen);
+    progress();
+    void this.#cache?.flush();
     if (lists.size === 0)
       void this.attempt(this.client.call("watchChats", { stop: true }));
   }
 
+  /** The store has one list, which is the main one. */
+  get #store(): Cache | undefined {
+    return this.#archive === ArchiveFilter.ONLY ? undefined : this.#cache;
+  }
+
+  async #watch(): Promise<void> {
+    const views = this.#views;
+    const restored = this.attempt(this.#restore()).then(
+      () => (this.#restoring = false),
+    );
+    // Only a client's first watch resumes, since an earlier one's events could be taken for its own.
+    const isFirst = () =>
+      !views.watched && views.lists.size === 1 && !this.#told;
+    if (this.#store && isFirst())
+      await withTimeout(restoreMillis, (signal) =>
+        abortable(restored, signal),
+      ).catch(() => {});
+    if (this.signal.aborted) return;
+    // Every list receives the reset that follows, so it must suit them all.
+    const lists = [...views.lists];
+    const limit = Math.max(...lists.map((list) => list.limit));
+    const archive = lists.every((list) => list.archive === this.#archive)
+      ? this.#archive
+      : undefined;
+    const { chats, cursor = "" } = this.#held;
+    const stored = { chats, cursor, reset: true, gone: [] };
+    const resume = new ChatResume();
+    if (isFirst() && this.#held.archive === archive && chats.length > 0)
+      resume.noteEvent(stored);
+    const request = resume.request({ limit, archive });
+    views.watched = true;
+    const watching = this.client.call("watchChats", request);
+    if ((this.#resumes = !!request.resume))
+      internalsOf(this.client).resume.noteEvent(stored);
+    await watching;
+  }
+
   async #restore(): Promise<void> {
-    const saved = await this.#store?.get("chats", "list");
-    if (!saved || this.#told) return;
+    const saved = await this.#store?.getList();
+    if (!saved || this.#told || this.signal.aborted) return;
     this.#known = new Map(saved.chats.map((chat) => [chat.conversation, chat]));
-    this.chats = saved.chats.filter((chat) => this.#wants(chat));
-    this.totals = saved.totals;
-    if (saved.chats.some(({ last }) => isDue(last, this.client)))
-      return this.#dropDisappeared();
-    this.#watchPreviews();
-    this.emit("change", undefined);
+    this.#held = saved;
+    this.#totals = saved.totals;
+    if (saved.chats.some(({ last }) => isDue(last, this.client))) this.#save();
+    else this.#publish();
   }
 
   #wants({ archived }: Chat): boolean {
@@ -143,23 +202,15 @@ export class ChatList extends Live {
     );
   }
 
-  #watchPreviews(): void {
-    this.#disappearing.set(
-      nextDue([...this.#known.values()].map(({ last }) => last)),
-    );
-  }
-
-  /** Empties the previews whose time is over. With a connection, the cluster then sends the right ones. */
-  #dropDisappeared(): void {
-    const emptied = (chat: Chat) =>
-      isDue(chat.last, this.client) ? { ...chat, last: undefined } : chat;
-    for (const [id, chat] of this.#known) this.#known.set(id, emptied(chat));
-    this.chats = this.chats.map(emptied);
-    this.#show();
-  }
-
   #take(event: ChatsChanged): void {
+    const resumed = this.#resumes && !this.#told;
+    if (resumed) {
+      this.#told = new Set();
+      if (this.#held.more)
+        this.#edge = { next: "", last: this.#held.chats.at(-1) };
+    }
     if (event.reset) {
+      this.#resumes = false;
       this.#known.clear();
       this.#told = new Set();
       this.#pages = 1;
@@ -177,17 +228,26 @@ export class ChatList extends Live {
       this.#known.delete(conversation);
       this.#told.add(conversation);
     }
-    this.totals = event.totals ?? this.totals;
-    if (event.reset) void this.attempt(this.#refill());
+    this.#totals = event.totals ?? this.#totals;
+    this.#cursor = event.cursor;
+    void this.#cache?.noteChats(event.chats);
+    if (event.reset || resumed)
+      void this.attempt(
+        this.#refill(event.reset ? this.#held.chats.length : this.#limit),
+      );
     else this.#show();
   }
 
   /** Makes the list as long as it was before a reset, so that it does not shrink under who reads it. */
-  async #refill(): Promise<void> {
+  async #refill(length: number): Promise<void> {
     const told = this.#told;
     this.#refilling = true;
     try {
-      while (this.#told === told && this.more && this.#pages < this.#mostPages)
+      while (
+        this.#told === told &&
+        this.more &&
+        (this.#pages < this.#mostPages || this.#top().length < length)
+      )
         await this.loadMore({ signal: this.signal });
     } finally {
       if (this.#told === told) {
@@ -197,23 +257,55 @@ export class ChatList extends Live {
     }
   }
 
+  /** A chat beyond the loaded pages waits for those before it. */
+  #top(): Chat[] {
+    const last = this.#edge?.last;
+    return [...this.#known.values()].filter(
+      (chat) => this.#wants(chat) && (!last || compareChats(chat, last) <= 0),
+    );
+  }
+
   #show(): void {
     if (this.#refilling) return;
-    const last = this.#edge?.last;
-    // A chat beyond the loaded pages waits for those before it.
-    this.chats = [...this.#known.values()]
-      .filter((chat) => this.#wants(chat))
-      .filter((chat) => !last || compareChats(chat, last) <= 0)
-      .sort(compareChats);
-    this.#watchPreviews();
-    const store = this.#store;
-    if (store)
-      void this.save(() =>
-        store.put("chats", "list", {
-          chats: this.chats.slice(0, maxSaved),
-          totals: this.totals,
-        }),
+    this.#held = {
+      chats: this.#top().sort(compareChats),
+      totals: this.#totals,
+      more: this.more,
+      cursor: this.#cursor,
+      archive: this.#archive,
+    };
+    this.#save();
+  }
+
+  #save(): void {
+    if (!this.signal.aborted) this.#store?.putList(this.#held);
+    this.#publish();
+  }
+
+  readonly #asShown = (chat: Chat): Chat => {
+    let shown = this.#shown.get(chat);
+    if (!shown) {
+      shown = withoutDuePreview(
+        [...this.#views.effects].reduce(overlayChat, chat),
+        this.client,
       );
+      if (shown !== chat) this.#shown.set(chat, shown);
+    }
+    return shown;
+  };
+
+  #publish(): void {
+    const known = [...this.#known.values()];
+    this.#shown = new WeakMap();
+    this.chats = this.#held.chats
+      .map(this.#asShown)
+      .filter((chat) => this.#wants(chat))
+      .sort(compareChats);
+    this.totals = overlayTotals(this.#totals, known, this.#asShown);
+    this.#disappearing.set(
+      nextDue(known.map((chat) => withoutDuePreview(chat, this.client).last)),
+    );
+    this.#views.progress();
     this.emit("change", undefined);
   }
 }

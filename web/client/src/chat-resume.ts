@@ -16,7 +16,9 @@ export class ChatResume {
     this.#peers = undefined;
   }
 
-  noteEvent(event: ChatsChanged): void {
+  noteEvent(
+    event: Pick<ChatsChanged, "reset" | "cursor" | "gone" | "chats">,
+  ): void {
     if (event.reset) this.#peers = new Map();
     this.#cursor = event.cursor;
     for (const conversation of event.gone) this.#peers?.set(conversation, null);

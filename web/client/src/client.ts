@@ -1,4 +1,5 @@
 import { abortWith, withTimeout } from "./abort.js";
+import { Clock } from "./clock.js";
 import { Connector, final, type Stay } from "./connector.js";
 import { Conversation } from "./conversation.js";
 import { Emitter } from "./emitter.js";
@@ -23,19 +24,15 @@ import {
   type Receipt,
   type Refreshed,
 } from "./gen/quorate_pb.js";
-import { Identity, identities } from "./identity.js";
+import { Identity } from "./identity.js";
 import { newConversationId } from "./ids.js";
+import { internals, type Internals } from "./internals.js";
 import { Link, type CallOptions } from "./link.js";
+import { logOf } from "./log.js";
 import type { MessageStream, MessageStreamOptions } from "./message-stream.js";
 import { MessageWatch } from "./message-watch.js";
 import type { Fetch, Options, Transport } from "./options.js";
-import {
-  abortable,
-  backoff,
-  Deferred,
-  monotonicMillis,
-  sleep,
-} from "./pause.js";
+import { abortable, backoff, Deferred, sleep } from "./pause.js";
 import type { Answer, Name, Operation, Params } from "./requests.js";
 import { httpBaseOf } from "./servers.js";
 import { Standing } from "./standing.js";
@@ -43,7 +40,7 @@ import type { Subscription } from "./subscription.js";
 import { keepRefreshed } from "./token-refresh.js";
 import { requireFields, validateRequest } from "./validation.js";
 
-/** How long `close` waits for the node to hear of it. */
+/** How long `close` waits for the node to hear of it, and then for the store. */
 const goodbyeMillis = 2000;
 
 /** What a client tells of, beside the answers to calls and the entries of logs. */
@@ -116,11 +113,10 @@ export class Client extends Emitter<ClientEvents> {
   readonly #token: Options["token"];
   readonly #running: Promise<void>;
   #stay?: Stay;
-  #user = "";
   #device = "";
   #httpBase = "";
-  #clockOffset = 0;
-  #monotonicOffset = Date.now() - monotonicMillis();
+  readonly #clock = new Clock();
+  readonly #internals: Internals;
   #closing?: Promise<void>;
 
   constructor(options: Options) {
@@ -128,26 +124,54 @@ export class Client extends Emitter<ClientEvents> {
     this.#silenceMillis = options.silenceMillis ?? 10_000;
     this.#token = options.token;
     this.fetch = options.fetch;
-    this.#link = new Link(options.maxPending ?? 16_384, (error) =>
-      this.emit("refused", error),
+    const log = logOf(options);
+    const { cacheBytes = 32 * 2 ** 20 } = options;
+    if (!(cacheBytes >= 0))
+      throw new QuorateError("invalid", "cacheBytes must be 0 or more");
+    this.#link = new Link(
+      options.maxPending ?? 16_384,
+      (error) => this.emit("refused", error),
+      this.#clock.now,
+    );
+    this.on("connected", (node) => log("info", "connected", { node }));
+    this.on("disconnected", (error) => log("info", "disconnected", error));
+    this.on("connectFailed", (error) => log("debug", "connect.retry", error));
+    this.on("refused", (error) => log("debug", "request.retry", error));
+    this.on("ended", (error) =>
+      log(hasCode(error, "closed") ? "info" : "error", "ended", error),
     );
     this.#following = new Following(this.#link);
     this.#messages = new MessageWatch(this.#link);
     this.#identity = new Identity(options.app, (error) => this.#abandon(error));
-    identities.set(this, this.#identity);
+    this.#internals = {
+      identity: this.#identity,
+      clock: this.#clock,
+      link: this.#link,
+      resume: this.#standing.resume,
+      log,
+      cacheBytes,
+      unpark: () => this.#connector.unpark(),
+      writers: new Set(),
+    };
+    internals.set(this, this.#internals);
     if (options.user) this.expectUser(options.user);
     this.#connector = new Connector(
       options,
       this.#identity,
       this.#closed.signal,
       (error) => this.emit("connectFailed", error),
+      log,
     );
+    if (options.background) this.#clock.hide();
+    const online = () => this.#connector.hurry();
+    globalThis.addEventListener?.("online", online);
+    this.on("ended", () => globalThis.removeEventListener?.("online", online));
     this.#running = this.#run().catch((error) => this.#end(asError(error)));
   }
 
-  /** Who the token says the client is; empty until the first sign-in. */
+  /** The client's user, as its options, its token or its store name them; empty until one does. */
   get user(): string {
-    return this.#user;
+    return this.#identity.owner?.user ?? "";
   }
 
   /** The client's device, as its token or its options name it; empty until the first sign-in. */
@@ -160,14 +184,14 @@ export class Client extends Emitter<ClientEvents> {
     return this.#stay?.welcome.node;
   }
 
-  /** The time by the clock of the client's latest node; before the first sign-in, by the device's. */
+  /** The time by the clock of the client's latest node. Setting the device's clock does not move it. Before the first sign-in it is an estimate. */
   get serverMillis(): number {
-    return Date.now() + this.#clockOffset;
+    return this.#clock.now();
   }
 
-  /** Like `serverMillis`, but setting the device's clock does not move it. It may fall behind while the device sleeps. */
+  /** The same as `serverMillis`. */
   get monotonicServerMillis(): number {
-    return monotonicMillis() + this.#monotonicOffset;
+    return this.#clock.now();
   }
 
   /** What the paths of file links are appended to: the URL of the client's latest node. */
@@ -219,12 +243,12 @@ export class Client extends Emitter<ClientEvents> {
     validateRequest(name, params);
     const op = this.#complete({ name, params } as Operation);
     if (op.name === "setForeground")
-      this.#connector.background = !op.params.foreground;
+      this.#setForeground(!!op.params.foreground);
+    else this.#connector.unpark();
     if (op.name === "watchChats") this.#standing.resume.clear();
-    const answer = await this.#link.call(name, op.params as Params<N>, {
-      signal: options?.signal,
-      wait: options?.wait,
-    });
+    const given = { signal: options?.signal, wait: options?.wait };
+    const answer = (await (this.#internals.keep?.(op, given) ??
+      this.#link.call(name, op.params as Params<N>, given))) as Answer<N>;
     this.#standing.note(op);
     if (op.name === "listChats")
       this.#standing.resume.add((answer as ChatPage).chats);
@@ -261,12 +285,22 @@ export class Client extends Emitter<ClientEvents> {
     }
   }
 
-  /** Says whether the user is looking at the app. A device in the background gets push notifications. It holds across reconnects. */
+  /**
+   * Says whether the user is looking at the app. It holds across reconnects. In the background, a device gets push
+   * notifications, and soon stops dialling if it has no network. Coming back replaces a stale connection at once.
+   */
   async setForeground(
     foreground: boolean,
     options?: CallOptions,
   ): Promise<void> {
     await this.call("setForeground", { foreground }, options);
+  }
+
+  /** Replaces the connection without waiting for it to time out. Call it when the device's network has changed. Pending calls continue. */
+  reconnect(): void {
+    const reason = new QuorateError("unavailable", "the network has changed");
+    this.#connector.hurry(reason);
+    this.#stay?.session.end(reason);
   }
 
   /** Gives the session a new token without reconnecting. A client with a token function does this by itself. */
@@ -314,12 +348,34 @@ export class Client extends Emitter<ClientEvents> {
   }
 
   async #close(): Promise<void> {
+    void this.#flush();
     abortWith(this.#closed, closedByCaller());
     await withTimeout(goodbyeMillis, (signal) =>
       this.#link.call("closeSession", {}, { bound: true, signal }),
     ).catch(() => {});
+    const written = this.#flush();
     this.#stay?.session.end(closedByCaller());
     await this.#running;
+    await withTimeout(goodbyeMillis, (signal) =>
+      abortable(written, signal),
+    ).catch(() => {});
+  }
+
+  #flush(): Promise<unknown> {
+    return Promise.all([...this.#internals.writers].map((write) => write()));
+  }
+
+  #setForeground(foreground: boolean): void {
+    const session = this.#stay?.session;
+    const returns = foreground && this.#connector.background;
+    this.#connector.background = !foreground;
+    if (!foreground) {
+      this.#clock.hide();
+      return void this.#flush();
+    }
+    this.#clock.show(session?.stale === false);
+    if (session ? session.stale : returns) this.reconnect();
+    else if (!session) this.#connector.hurry();
   }
 
   /** Fills in what the caller has left to the client. */
@@ -380,10 +436,7 @@ export class Client extends Emitter<ClientEvents> {
     const link = this.#link;
     this.#stay = stay;
     this.#httpBase = httpBaseOf(stay.session.server);
-    if (stay.welcome.serverMillis)
-      this.#clockOffset = Number(stay.welcome.serverMillis) - stay.began;
-    this.#monotonicOffset = this.serverMillis - monotonicMillis();
-    this.#user = stay.welcome.user;
+    this.#clock.set(Number(stay.welcome.serverMillis) || Date.now());
     this.#device = stay.welcome.device;
     link.deliveries.welcome = stay.welcome;
     link.begin(stay.session);

@@ -10,13 +10,11 @@ import {
 } from "@bufbuild/protobuf";
 import { isScalarZeroValue, scalarZeroValue } from "@bufbuild/protobuf/reflect";
 import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import { implicit } from "./descriptors.js";
 import { asError } from "./errors.js";
 
 type Fields = Record<string, unknown>;
 type Choice = { case?: string; value?: unknown };
-
-/** The `presence` of a field whose zero value is not sent. */
-const implicit = 2;
 
 /** Names the reader's and the writer's method for a scalar or an enum. It is typed as one of them. */
 const methodOf = ({ scalar = ScalarType.INT32 }: DescField) =>

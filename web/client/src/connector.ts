@@ -11,6 +11,7 @@ import {
 import type { Welcome } from "./gen/quorate_pb.js";
 import type { Identity } from "./identity.js";
 import { randomBytes } from "./ids.js";
+import type { Log } from "./log.js";
 import type { Options } from "./options.js";
 import { abortable, backoff, sleep } from "./pause.js";
 import { Servers, nameOf } from "./servers.js";
@@ -19,6 +20,11 @@ import { fetchToken } from "./token-refresh.js";
 
 /** How long a session must last for the back-off to begin anew: clients that are let in and thrown out must not storm the cluster. */
 const lastingMillis = 5000;
+/** After so many failures in the background, which outlast a failover, the client parks. */
+const parkAfter = 10;
+/** A parked client still dials now and then, since a hidden page must come back by itself. */
+const parkedMillis = 5 * 60_000;
+const maxTokenPauseMillis = 30_000;
 
 /** A session that a node has welcomed. */
 export interface Stay {
@@ -61,6 +67,12 @@ export class Connector {
   #login = 0n;
   #signedInBefore = false;
   #failures = 0;
+  /** The token function's last result, until a node accepts or refuses it. */
+  #fetched?: string;
+  #tokenFailures = 0;
+  #pause?: AbortController;
+  /** The session that is signing in. */
+  #opening?: Session;
 
   /** @param closed Aborts when the client is closed. */
   constructor(
@@ -68,7 +80,9 @@ export class Connector {
     private readonly identity: Identity,
     private readonly closed: AbortSignal,
     private readonly failed: (error: Error) => void,
+    private readonly log: Log,
   ) {
+    closed.addEventListener("abort", () => this.#pause?.abort());
     this.background = options.background ?? false;
     this.#servers = new Servers(options.servers);
     this.#dialer = new Dialer(options);
@@ -82,8 +96,7 @@ export class Connector {
     let hintMillis = retryAfter(await lost?.session.ended.promise);
     for (;;) {
       for (const server of this.#after(lost?.session)) {
-        if (this.#failures > 0 || hintMillis > 0)
-          await sleep(hintMillis + backoff(this.#failures), this.closed);
+        if (this.#failures > 0 || hintMillis > 0) await this.#wait(hintMillis);
         try {
           return await this.#attempt(server);
         } catch (error) {
@@ -95,6 +108,36 @@ export class Connector {
         }
       }
     }
+  }
+
+  /** Ends the wait for the next attempt. With a reason, it also gives up the present one. */
+  hurry(reason?: Error): void {
+    this.#failures = 0;
+    this.#pause?.abort();
+    if (reason) this.#opening?.end(reason);
+  }
+
+  /** Starts dialling again, if the client has parked. */
+  unpark(): void {
+    if (this.#parked) this.hurry();
+  }
+
+  get #parked(): boolean {
+    return this.background && this.#failures >= parkAfter;
+  }
+
+  /** Waits before an attempt. Only a close ends the wait that a node has asked for. */
+  async #wait(hintMillis: number): Promise<void> {
+    if (hintMillis > 0) await sleep(hintMillis, this.closed);
+    throwIfAborted(this.closed);
+    if (this.#parked) this.log("info", "parked");
+    const tokenMillis =
+      this.#tokenFailures &&
+      Math.min(250 * 2 ** this.#tokenFailures, maxTokenPauseMillis);
+    await sleep(
+      (this.#parked ? parkedMillis : tokenMillis) + backoff(this.#failures),
+      (this.#pause = new AbortController()).signal,
+    );
   }
 
   /** Tries each other node once. */
@@ -122,17 +165,19 @@ export class Connector {
     return this.#servers.order(session?.server, session?.recommended);
   }
 
+  /** A refused token may be an old one from the app's cache. Only the refusal of its replacement is final. */
   async #attempt(server: string): Promise<Stay> {
     try {
       return await this.#signIn(server);
     } catch (error) {
       if (
-        !this.#token ||
+        !(this.#token || this.#fetched !== undefined) ||
         !hasCode(error, "unauthenticated") ||
         isLoginEnded(error)
       )
         throw error;
       this.#token = "";
+      this.#fetched = undefined;
       return this.#signIn(server);
     }
   }
@@ -148,7 +193,9 @@ export class Connector {
       attemptMillis = 10_000,
     } = this.options;
     const token =
-      this.#token || (await abortable(this.#appToken(), this.closed));
+      this.#token ||
+      this.#fetched ||
+      (await abortable(this.#appToken(), this.closed));
     const session = new Session(server, this.#dialer, {
       version: 1,
       app,
@@ -163,6 +210,7 @@ export class Connector {
       agent: this.options.agent || browserLabel() || "quorate-ts",
       reconnect: this.#signedInBefore && !!tag, // who has taken the tag meanwhile keeps it
     });
+    this.#opening = session;
     const late = setTimeout(
       () =>
         session.end(
@@ -181,6 +229,7 @@ export class Connector {
       this.#signedInBefore = true;
       this.#dialer.diagnosis.probing = false;
       this.#token = welcome.sessionToken;
+      this.#fetched = undefined;
       this.#login = welcome.login;
       this.#servers.learn(server, welcome.nodes);
       return { session, welcome, began: Date.now() };
@@ -188,12 +237,15 @@ export class Connector {
       session.end(asError(error));
       throw error;
     } finally {
+      this.#opening = undefined;
       clearTimeout(late);
     }
   }
 
   async #appToken(): Promise<string> {
     const { token: source } = this.options;
+    this.log("debug", "token.fetch");
+    this.#tokenFailures++;
     try {
       const token = await fetchToken(
         typeof source === "string"
@@ -201,6 +253,8 @@ export class Connector {
           : source,
       );
       this.identity.checkToken(token);
+      this.#tokenFailures = 0;
+      if (typeof source !== "string") this.#fetched = token;
       return token;
     } finally {
       this.identity.settled.resolve(undefined);

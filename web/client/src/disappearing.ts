@@ -1,8 +1,8 @@
 import type { Client } from "./client.js";
-import type { Message } from "./gen/quorate_pb.js";
+import type { Chat, Message } from "./gen/quorate_pb.js";
 
 /** Timers overflow after 24 days, and may stand still while a device sleeps. */
-const maxDelayMillis = 60_000;
+const maxDelayMillis = 5000;
 
 /** Reports whether a message's time is over. */
 export function isDue(message: Message | undefined, client: Client): boolean {
@@ -36,6 +36,11 @@ export function withoutDue(
         ? { ...one, reply: { ...one.reply, quote: "" } }
         : one,
     );
+}
+
+/** Empties a preview whose time is over. With a connection, the cluster then sends the right one. */
+export function withoutDuePreview(chat: Chat, client: Client): Chat {
+  return isDue(chat.last, client) ? { ...chat, last: undefined } : chat;
 }
 
 /** Calls back at a time of the cluster's clock, with or without a connection, until the signal aborts or the client ends. */

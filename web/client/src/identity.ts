@@ -1,12 +1,8 @@
 import { base64Decode } from "@bufbuild/protobuf/wire";
-import type { Client } from "./client.js";
 import { QuorateError } from "./errors.js";
 import { Deferred } from "./pause.js";
 import type { Owner } from "./store.js";
 import { decodeUtf8 } from "./utf8.js";
-
-/** Gives a client's stores access to its identity, which is not public. */
-export const identities = /* @__PURE__ */ new WeakMap<Client, Identity>();
 
 /**
  * The one app and user that a client acts as. The first to name a user decides: the app, a token
@@ -50,7 +46,7 @@ export class Identity {
   /** Checks the user of a token or a session. */
   checkUser(user: string): void {
     const known = (this.#user ??= user);
-    if (known !== user) this.#fail(this.#mismatch(user, known));
+    if (known !== user) this.fail(this.#mismatch(user, known));
     this.#confirm();
   }
 
@@ -59,7 +55,7 @@ export class Identity {
     if (!owners[0]) return;
     this.#fromStore ||= this.#user === undefined;
     this.#user ??= owners[0].user;
-    if (!owners.some((owner) => this.is(owner))) this.#fail(foreignStore());
+    if (!owners.some((owner) => this.is(owner))) this.fail(foreignStore());
   }
 
   #confirm(): void {
@@ -77,7 +73,8 @@ export class Identity {
         );
   }
 
-  #fail(error: Error): never {
+  /** Ends the client, and throws. */
+  fail(error: Error): never {
     this.end(error);
     throw error;
   }

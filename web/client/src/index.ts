@@ -5,6 +5,7 @@ import "./platform.js";
 export * from "./gen/quorate_pb.js";
 export type { Conversation as Info } from "./gen/quorate_pb.js";
 
+export type { Action, ActionName } from "./actions.js";
 export { startBot, type Bot, type BotOptions } from "./bot.js";
 export { Calls, ringsFor } from "./calls.js";
 export { ChatList, compareChats } from "./chat-list.js";
@@ -32,6 +33,7 @@ export type { CallOptions } from "./link.js";
 export type { Live, LiveEvents } from "./live.js";
 export { LiveRoom } from "./live-room.js";
 export { LocalTimeline } from "./local-timeline.js";
+export type { ClientLog, ClientLogLevel } from "./log.js";
 export { MemoryStore } from "./memory-store.js";
 export type {
   MessageBatch,

@@ -1,6 +1,13 @@
+import { copy } from "./copy.js";
 import { asError } from "./errors.js";
+import {
+  PagedRecords,
+  storedSize,
+  type Row,
+  type Rows,
+} from "./paged-records.js";
 import { decodeRecord, encodeRecord } from "./record-text.js";
-import type { Store, Tables } from "./store.js";
+import type { RecordChange, Store, Tables } from "./store.js";
 
 /** Strings by key, as in React Native's AsyncStorage. Methods may be synchronous. Writing one key must be atomic. */
 export interface KeyValueStorage {
@@ -18,21 +25,39 @@ const lastOperation = /* @__PURE__ */ new WeakMap<
   Promise<unknown>
 >();
 
+/** The prefixes of the exclusive stores that a client has claimed. */
+const locked = /* @__PURE__ */ new Set<string>();
+
 /**
- * A store on top of AsyncStorage, MMKV or the like. Each record is one key and there is no index,
- * so a crash between two writes damages nothing. An interrupted `clear` is completed before the next operation.
+ * A store on top of AsyncStorage, MMKV or the like. One key commits each record, so a crash between
+ * two writes damages nothing. An interrupted `clear` is completed before the next operation.
  */
 export class KeyValueStore implements Store {
   /** Begins every key. As a key of its own, it marks a `clear` in progress. */
   readonly #prefix: string;
   readonly #onDamaged: (error: Error) => void;
-  readonly #maxCacheLength: number;
+  readonly #maxValueBytes: number;
+  readonly #records = new PagedRecords();
+  readonly #rows: Rows = {
+    get: (table, key) => this.#read(this.#key(table, key)),
+    put: (table, key, row) =>
+      this.storage.setItem(this.#key(table, key), encodeRecord(row)),
+    delete: (table, key) => this.storage.removeItem(this.#key(table, key)),
+    keys: async (table) => {
+      const prefix = this.#key(table, "");
+      return (await this.#keysFrom(prefix)).map((key) =>
+        key.slice(prefix.length),
+      );
+    },
+  };
+  readonly #exclusive: boolean;
   #mayBeClearing = true;
 
   /**
    * @param name Give each app and user their own. Other keys of the storage are left alone.
    * @param options `onDamaged` is told of a record that cannot be decoded, which then counts as missing. Default: `console.warn`.
    * Cached messages and chats are cut to `maxValueBytes`. Default: 1,800,000, since Android cannot read a row above 2 MB.
+   * With `exclusive`, a second client of this program on a store of that name ends with `conflict`. By default they share it.
    */
   constructor(
     private readonly storage: KeyValueStorage,
@@ -40,29 +65,24 @@ export class KeyValueStore implements Store {
     options: {
       onDamaged?: (error: Error) => void;
       maxValueBytes?: number;
+      exclusive?: boolean;
     } = {},
   ) {
     this.#prefix = `quorate/${encodeURIComponent(name)}/`;
     this.#onDamaged = options.onDamaged ?? ((error) => console.warn(error));
-    this.#maxCacheLength = (options.maxValueBytes ?? 1_800_000) / 3; // a character takes up to three bytes
+    this.#maxValueBytes = options.maxValueBytes ?? 1_800_000;
+    this.#exclusive = options.exclusive ?? false;
   }
 
   get<T extends keyof Tables>(
     table: T,
     key: string,
   ): Promise<Tables[T] | undefined> {
-    return this.#run(() => this.#read<T>(this.#key(table, key)));
+    return this.#run(() => this.#records.get(this.#rows, table, key));
   }
 
   all<T extends keyof Tables>(table: T): Promise<Tables[T][]> {
-    return this.#run(async () => {
-      const records: Tables[T][] = [];
-      for (const key of await this.#keysFrom(this.#key(table, ""))) {
-        const record = await this.#read<T>(key);
-        if (record) records.push(record);
-      }
-      return records;
-    });
+    return this.#run(() => this.#records.all(this.#rows, table));
   }
 
   async put<T extends keyof Tables>(
@@ -70,12 +90,30 @@ export class KeyValueStore implements Store {
     key: string,
     record: Tables[T],
   ): Promise<void> {
-    const text = encodeToFit(record, this.#maxCacheLength);
-    await this.#run(() => this.storage.setItem(this.#key(table, key), text));
+    const fitting = cutToFit(record, this.#maxValueBytes);
+    await this.#run(() => this.#records.put(this.#rows, table, key, fitting));
   }
 
-  async delete(table: keyof Tables, key: string): Promise<void> {
-    await this.#run(() => this.storage.removeItem(this.#key(table, key)));
+  delete(table: keyof Tables, key: string): Promise<void> {
+    return this.#run(() => this.#records.delete(this.#rows, table, key));
+  }
+
+  timelineIndex(): Promise<Tables["timelines"][]> {
+    return this.#run(() => this.#records.index(this.#rows));
+  }
+
+  updateRecord(key: string, change: RecordChange): Promise<void> {
+    return this.#run(() => this.#records.update(this.#rows, key, change));
+  }
+
+  tryLock(): boolean {
+    if (locked.has(this.#prefix)) return false;
+    if (this.#exclusive) locked.add(this.#prefix);
+    return true;
+  }
+
+  unlock(): void {
+    if (this.#exclusive) locked.delete(this.#prefix);
   }
 
   clear(): Promise<void> {
@@ -106,13 +144,11 @@ export class KeyValueStore implements Store {
       await this.storage.removeItem(key);
   }
 
-  async #read<T extends keyof Tables>(
-    key: string,
-  ): Promise<Tables[T] | undefined> {
+  async #read(key: string): Promise<Row | undefined> {
     const text = await this.storage.getItem(key);
     if (typeof text !== "string") return undefined;
     try {
-      return decodeRecord(text) as Tables[T];
+      return decodeRecord(text) as Row;
     } catch (error) {
       this.#onDamaged(
         new Error(`decode the record ${key}: ${asError(error).message}`),
@@ -135,26 +171,15 @@ export class KeyValueStore implements Store {
   }
 }
 
-/** Encodes a record. Of cached messages or chats that are too large for one value, it keeps the newer ones. */
-function encodeToFit(record: Tables[keyof Tables], maxLength: number): string {
-  const text = encodeRecord(record);
-  if (text.length <= maxLength) return text;
-  if ("messages" in record && record.messages.length > 1)
-    return encodeToFit(
-      {
-        ...record,
-        messages: record.messages.slice(record.messages.length >> 1),
-        more: true,
-      },
-      maxLength,
-    );
-  if ("chats" in record && record.chats.length > 1)
-    return encodeToFit(
-      {
-        ...record,
-        chats: record.chats.slice(0, record.chats.length >> 1),
-      },
-      maxLength,
-    );
-  return text;
+/** Copies a record. Of cached messages or chats that are too large, it keeps the newer ones. */
+function cutToFit(record: Tables[keyof Tables], maxBytes: number): object {
+  const { messages, chats } = record as Row;
+  let items = messages ?? chats ?? [];
+  let cut = {};
+  while (items.length > 1 && storedSize(items) > maxBytes) {
+    const half = items.length >> 1;
+    items = messages ? items.slice(half) : items.slice(0, half);
+    cut = { [messages ? "messages" : "chats"]: items, more: true };
+  }
+  return copy({ ...record, ...cut });
 }

@@ -1,6 +1,6 @@
 import type { QuorateError } from "./errors.js";
 import type { Response } from "./gen/quorate_pb.js";
-import { maxTimerMillis } from "./pause.js";
+import { maxTimerMillis, monotonicMillis } from "./pause.js";
 
 /** The cluster remembers 256 numbers of a lane. One less keeps a command from pushing out one that may be repeated. */
 const window = 255n;
@@ -20,6 +20,8 @@ export interface Call {
   readonly waits: boolean;
   /** Selects temporary refusals that fail it, without a retry. */
   readonly giveUp?: (error: QuorateError) => boolean;
+  /** For a call that is harmless to repeat at any age: it is written only as the first of its lane, and when this is true. */
+  readonly ready?: () => boolean;
   /** It is written to the present session, and not answered. */
   flying: boolean;
   /** It was written alone, while its lane held the others back. */
@@ -28,7 +30,7 @@ export interface Call {
   unheard: boolean;
   /** An earlier copy may have been carried out. */
   repeated: boolean;
-  /** When it was first written, in wall time: a monotonic clock may stand still while a device sleeps. */
+  /** When it was first written, in the cluster's time: a monotonic clock may stand still while a device sleeps. */
   first?: number;
   settle(outcome: Response | Error): void;
 }
@@ -54,23 +56,25 @@ export class Lane {
   /** How long the lane still waits for slow mode or a rate limit. */
   get limitedMillis(): number {
     if (!this.limited || this.pause === undefined) return 0;
-    return Math.max(this.#pauseEnds - Date.now(), 1);
+    return Math.max(Math.round(this.#pauseEnds - monotonicMillis()), 1);
   }
 
   /** Returns the call that may be written now. */
   next(): Call | undefined {
     const [oldest] = this.calls;
     if (!oldest || this.pause !== undefined) return undefined;
+    if (!oldest.flying && oldest.ready?.() === false) return undefined;
     if (this.refusals > 0 || oldest.n === 0n) {
       return this.calls.some((call) => call.flying) ? undefined : oldest;
     }
     const call = this.calls.find((call) => !call.flying);
+    if (call?.ready && call !== oldest) return undefined;
     return call && call.n - oldest.n < window ? call : undefined;
   }
 
   /** Holds the lane for at least that long. */
   pauseFor(millis: number, resume: () => void): void {
-    const ends = Date.now() + millis;
+    const ends = monotonicMillis() + millis;
     if (this.pause !== undefined && ends <= this.#pauseEnds) return;
     this.endPause();
     this.#pauseEnds = ends;

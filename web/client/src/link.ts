@@ -5,7 +5,7 @@ import { QuorateError, asError, errorOf, retryable } from "./errors.js";
 import { encodeRequest, maxPayloadBytes, requestFrame } from "./frames.js";
 import type { RequestSchema, Response } from "./gen/quorate_pb.js";
 import { Lanes, type Call, type Lane } from "./lane.js";
-import { backoff } from "./pause.js";
+import { backoff, monotonicMillis } from "./pause.js";
 import {
   isTransient,
   placeOf,
@@ -33,6 +33,7 @@ interface LinkOptions extends CallOptions {
   /** The call is about the present session: it goes first in its lane, and fails with the session. */
   bound?: boolean;
   giveUp?: Call["giveUp"];
+  ready?: Call["ready"];
 }
 
 function behindLimit(lane: Lane): QuorateError {
@@ -63,6 +64,7 @@ export class Link {
   constructor(
     private readonly maxPending: number,
     private readonly refused: (error: QuorateError) => void,
+    private readonly serverMillis: () => number,
   ) {}
 
   /** Whether the session owes an answer. */
@@ -101,7 +103,7 @@ export class Link {
 
   #start(
     op: Operation,
-    { signal, wait = true, bound = false, giveUp }: LinkOptions,
+    { signal, wait = true, bound = false, giveUp, ready }: LinkOptions,
   ): Promise<Response> {
     if (this.ended) throw this.ended;
     throwIfAborted(signal);
@@ -116,7 +118,8 @@ export class Link {
         op.name,
       );
     }
-    if (!bound && this.#open.size >= this.maxPending) {
+    // Actions have a limit of their own, and a stored one must not be lost to this one.
+    if (!bound && !ready && this.#open.size >= this.maxPending) {
       throw new QuorateError(
         "limit",
         `${this.maxPending} calls wait for their answers already`,
@@ -141,6 +144,7 @@ export class Link {
         bound,
         waits: wait,
         giveUp,
+        ready,
         n: place.log === undefined ? 0n : ++lane.last,
         flying: false,
         probe: false,
@@ -163,7 +167,12 @@ export class Link {
   /** Makes this the session that calls go over. */
   begin(session: Session): void {
     this.#session = session;
-    this.#succeeded = Date.now();
+    this.#succeeded = monotonicMillis();
+    this.wakeAll();
+  }
+
+  /** Looks again at which calls are ready. */
+  wakeAll(): void {
     for (const call of this.#open) this.#wake(call.lane);
   }
 
@@ -210,7 +219,7 @@ export class Link {
   }
 
   #answered(call: Call, outcome: Response | Error): void {
-    this.#succeeded = Date.now();
+    this.#succeeded = monotonicMillis();
     if (call.probe) call.lane.refusals = 0;
     this.#finish(call, outcome);
   }
@@ -232,13 +241,13 @@ export class Link {
           Object.assign(behindLimit(lane), { unheard: behind.unheard }),
         );
     if (error.code === "limit" || error.retryAfterMillis > 0) {
-      this.#succeeded = Date.now(); // the node works, and another would say the same
+      this.#succeeded = monotonicMillis(); // the node works, and another would say the same
       // No copy was carried out, so the wait does not make the command too old.
       if (!call.repeated) call.first = undefined;
     }
     if (
       error.code === "closed" ||
-      Date.now() - this.#succeeded > sickAfterMillis
+      monotonicMillis() - this.#succeeded > sickAfterMillis
     )
       this.#session?.leave(0);
     this.refused(error);
@@ -279,11 +288,11 @@ export class Link {
 
   #launch(call: Call): Uint8Array<ArrayBuffer> {
     const id = ++this.#lastId;
-    const now = Date.now();
+    const now = this.serverMillis();
     const ageMillis =
       call.first === undefined
         ? 0
-        : Math.min(Math.max(now - call.first, 1), 2 ** 32 - 1);
+        : Math.min(Math.max(now - call.first, 1), call.ready ? 1 : 2 ** 32 - 1);
     call.repeated = call.first !== undefined;
     call.first ??= now;
     call.flying = true;

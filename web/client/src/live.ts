@@ -2,6 +2,7 @@ import { abortWith } from "./abort.js";
 import type { Client, ClientEvents } from "./client.js";
 import { Emitter } from "./emitter.js";
 import { asError, closedByCaller } from "./errors.js";
+import { internalsOf } from "./internals.js";
 
 /** What everything tells that keeps itself current. */
 export interface LiveEvents {
@@ -15,8 +16,6 @@ export interface LiveEvents {
 export abstract class Live extends Emitter<LiveEvents> {
   readonly #closed = new AbortController();
   #version = 0;
-  #saving = false;
-  #nextSave?: () => Promise<void>;
 
   constructor(protected readonly client: Client) {
     super();
@@ -65,21 +64,15 @@ export abstract class Live extends Emitter<LiveEvents> {
     try {
       return await work;
     } catch (error) {
-      if (!this.signal.aborted && !this.client.error)
-        this.emit("error", asError(error));
+      this.report(asError(error));
       return undefined;
     }
   }
 
-  /** Writes to the store, one write at a time. Of those that wait, only the newest is done. */
-  protected async save(write: () => Promise<void>): Promise<void> {
-    this.#nextSave = write;
-    if (this.#saving) return;
-    this.#saving = true;
-    for (let next; (next = this.#nextSave);) {
-      this.#nextSave = undefined;
-      await this.attempt(next());
-    }
-    this.#saving = false;
+  /** Logs and emits a failure, like `attempt`. */
+  protected report(error: Error): void {
+    if (this.signal.aborted || this.client.error) return;
+    internalsOf(this.client).log("warning", "failure", error);
+    this.emit("error", error);
   }
 }

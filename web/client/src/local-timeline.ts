@@ -45,7 +45,7 @@ export class LocalTimeline extends Live {
       id: `local-${randomHex(8)}`,
       conversation: this.timeline.conversation.id,
       seq: this.timeline.moreNewer ? 0n : this.timeline.messages.at(-1)?.seq,
-      timestampMillis: BigInt(Date.now()),
+      timestampMillis: BigInt(this.client.serverMillis),
       from,
     });
     await this.#update(({ inserted }) => ({

@@ -1,3 +1,5 @@
+import type { ClientLog, ClientLogLevel } from "./log.js";
+
 /** What the client uses of a WebSocket. Browsers, Node 22 and the package `ws` have it. */
 export interface Socket {
   binaryType: string;
@@ -87,4 +89,10 @@ export interface Options {
   attemptMillis?: number;
   /** How many calls may wait for their answers. One more fails with `limit`. Default: 16,384. */
   maxPending?: number;
+  /** How much of a store the chat list and the timelines may take. The least recently opened timelines make room. Default: 32 MiB. */
+  cacheBytes?: number;
+  /** Receives the client's log. */
+  onLog?: (record: ClientLog) => void;
+  /** The least level that `onLog` receives. Default: "info". */
+  logLevel?: ClientLogLevel;
 }

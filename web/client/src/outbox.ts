@@ -1,14 +1,25 @@
 import { abortWith } from "./abort.js";
+import {
+  actionsOf,
+  type Action,
+  type ActionName,
+  type Actions,
+} from "./actions.js";
+import { cachesOf, reached } from "./cache.js";
 import type { Client } from "./client.js";
 import { draftOf, textOf, type Draft } from "./content.js";
 import { QuorateError, asError, codeOf, retryAfter } from "./errors.js";
 import { readPart, requireFile, type FileContent } from "./file-source.js";
-import type { Element, Media, Sent } from "./gen/quorate_pb.js";
+import type { Done, Element, Media, Message, Sent } from "./gen/quorate_pb.js";
+import { handOverOf } from "./hand-over.js";
 import { randomHex } from "./ids.js";
+import { internalsOf } from "./internals.js";
+import type { CallOptions } from "./link.js";
 import { Live } from "./live.js";
 import { ownedStore } from "./owned-store.js";
 import { Deferred, abortable, sleep } from "./pause.js";
 import { perClient } from "./per-client.js";
+import type { Params } from "./requests.js";
 import type { Store, Unsent, UnsentFile } from "./store.js";
 import {
   deleteUnsent,
@@ -35,10 +46,16 @@ const outboxesOf = /* @__PURE__ */ perClient(() => new Set<Outbox>());
 /**
  * Sends messages that survive a reload. Each is stored before it is sent, and the next outbox on
  * that store sends what is left, in order. The cluster removes doubles by their `clientId`.
+ * It also keeps actions: read marks, reactions, edits, deletions and chat settings.
  */
 export class Outbox extends Live {
-  /** What is not acknowledged, oldest first, with what was refused. It is a new array after each change. */
+  /**
+   * What no timeline shows yet, oldest first, with what was refused. It is a new array after each change.
+   * A message leaves it in the same step in which a timeline gets it.
+   */
   unsent: readonly Unsent[] = [];
+  /** The actions without a response, oldest first. */
+  actions: readonly Action[];
 
   /** Resolves when all earlier messages are stored and started. */
   #turn: Promise<unknown>;
@@ -51,21 +68,46 @@ export class Outbox extends Live {
   readonly #uploaded = new Map<string, number>();
   #changed?: Deferred<undefined>;
   readonly #maxStoredBytes: number;
+  /** The messages that the store has refused. */
+  readonly #unstored = new WeakSet<Unsent>();
+  readonly #actions: Actions;
+  readonly #views = handOverOf(this.client);
+  /** The store as the app gave it, which identifies its cache. */
+  readonly #given: Store;
   private readonly store: Store;
 
-  /** The files of a message are stored if they have at most `maxStoredBytes` together. Default: 100 MiB. */
+  /**
+   * The files of a message are stored if they have at most `maxStoredBytes` together. Default: 100 MiB.
+   * Unless `keepCalls` is false, the client's own calls of actions, such as `markRead`, go through `call` until the outbox is closed.
+   */
   constructor(
     client: Client,
     store: Store,
-    { maxStoredBytes = 100 * 2 ** 20 }: { maxStoredBytes?: number } = {},
+    {
+      maxStoredBytes = 100 * 2 ** 20,
+      keepCalls = true,
+    }: { maxStoredBytes?: number; keepCalls?: boolean } = {},
   ) {
     super(client);
     this.store = ownedStore(client, store);
     this.#maxStoredBytes = maxStoredBytes;
     outboxesOf(client).add(this);
     this.#turn = this.attempt(this.#restore());
+    this.#given = store;
+    const actions = (this.#actions = actionsOf(client, store));
+    if (keepCalls) actions.keepers.add(this);
+    this.actions = actions.unanswered;
+    this.forward(actions, "error");
+    for (const stop of [
+      actions.on("change", () => (this.actions = actions.unanswered)),
+      this.#views.on("shown", (messages) => this.#dropShown(messages)),
+    ])
+      this.signal.addEventListener("abort", stop);
+    this.forward(actions, "change");
     // This comes before anything is written to the new session.
     this.listen("connected", () => this.#expire());
+    // The stored timelines catch up even if no view is open.
+    this.listen("connected", () => cachesOf(client, store));
     const wake = () => {
       this.#changed?.resolve(undefined);
       this.#changed = undefined;
@@ -101,8 +143,11 @@ export class Outbox extends Live {
       draft: fields,
     };
     const contents = attach(item, [...files]);
-    // A store that fails is an event, and the message is sent all the same.
-    const stored = this.attempt(this.store.put("unsent", clientId, item));
+    // Stamping it now saves a write.
+    const goesNow =
+      this.client.node && !item.files && !this.#queues.has(conversation);
+    item.sentMillis = goesNow ? this.client.serverMillis : 0;
+    const stored = this.#put(item);
     if (item.files)
       void this.attempt(
         storeFiles(this.store, item, contents, this.#maxStoredBytes),
@@ -116,6 +161,31 @@ export class Outbox extends Live {
     return this.#deliver(item);
   }
 
+  /**
+   * Like `Client.call`, for an action. Timelines and chat lists show its effect at once, and it survives a reload.
+   * A refusal or the signal undoes it. A store that fails is an `error` event, and the action is sent all the same.
+   */
+  async call<N extends ActionName>(
+    name: N,
+    params: Params<N>,
+    options?: CallOptions,
+  ): Promise<Done> {
+    validateRequest(name, params);
+    return this.#actions.call({ name, params } as Action, options);
+  }
+
+  /**
+   * Like `call`, but resolves when the action is stored. A later refusal is an `error` event. If the store fails,
+   * it undoes the action and fails.
+   */
+  async perform<N extends ActionName>(
+    name: N,
+    params: Params<N>,
+  ): Promise<void> {
+    validateRequest(name, params);
+    return this.#actions.perform({ name, params } as Action);
+  }
+
   /** Sends a message with a `failure` again, with `changes` to its draft, and resolves like `send`. After `too_old`, the conversation may get it twice. */
   async retry(clientId: string, changes?: Draft): Promise<Sent | undefined> {
     const failed = this.#find(clientId);
@@ -125,15 +195,20 @@ export class Outbox extends Live {
       draft: { ...failed.draft, ...changes },
       failure: undefined,
       millis: Date.now(),
+      sentMillis: 0,
     };
     await this.#replace(item);
     return this.#deliver(item);
   }
 
-  /** Waits until each message is acknowledged or refused, including those of earlier runs. It fails if the outbox or the client ends first. */
+  /** Waits until each message and action is acknowledged or refused, including those of earlier runs. It fails if the outbox or the client ends first. */
   async flush(): Promise<void> {
     await this.#turn;
-    while (this.unsent.some(({ failure }) => !failure)) {
+    await this.#actions.restored;
+    while (
+      this.actions.length > 0 ||
+      this.unsent.some(({ failure }) => !failure)
+    ) {
       if (this.client.error) throw this.client.error;
       await abortable((this.#changed ??= new Deferred()).promise, this.signal);
     }
@@ -189,6 +264,7 @@ export class Outbox extends Live {
     super.close();
     for (const sending of this.#sending.values()) sending.abort();
     outboxesOf(this.client).delete(this);
+    this.#actions.keepers.delete(this);
   }
 
   #drop(clientId: string): void {
@@ -202,17 +278,102 @@ export class Outbox extends Live {
     return this.unsent.find((item) => item.clientId === clientId);
   }
 
-  async #restore(): Promise<void> {
-    const left = await this.store.all("unsent");
-    this.#show([...left, ...this.unsent]);
-    for (const item of left) if (!item.failure) void this.#deliver(item);
-    this.#expire();
+  /** A store that fails is an event, and the message is sent all the same. */
+  async #put(item: Unsent): Promise<void> {
+    try {
+      await this.store.put("unsent", item.clientId, item);
+    } catch (error) {
+      this.#unstored.add(item);
+      this.report(asError(error));
+    }
   }
 
-  /** Gives up what the cluster may have and not know any more: it would be there twice. */
+  async #restore(): Promise<void> {
+    const orderOf = (item?: Unsent) => item?.order ?? item?.clientId ?? "";
+    const left = (await this.store.all("unsent")).sort((a, b) =>
+      orderOf(a) < orderOf(b) ? -1 : 1,
+    );
+    // New messages must sort after these, even if the device's clock has gone back.
+    const last = orderOf(left.at(-1));
+    this.#lastMillis = Math.max(
+      this.#lastMillis,
+      parseInt(last.slice(0, 12), 16) || 0,
+    );
+    for (const item of this.unsent)
+      if (item.clientId < last) {
+        item.order = last + item.clientId;
+        void this.#put(item);
+      }
+    this.unsent = [...left, ...this.unsent];
+    for (const timeline of this.#views.timelines)
+      this.#dropShown(timeline.messages());
+    this.#show(this.unsent);
+    for (const item of left)
+      if (item.offset) void this.#handOver(item, item.offset);
+      else if (!item.failure) void this.#deliver(item);
+  }
+
+  /** Takes a message in a timeline as an acknowledgement. A send under way goes on, for its caller. */
+  #dropShown(messages: readonly Message[]): void {
+    if (this.unsent.length === 0) return;
+    const before = this.unsent;
+    for (const { clientId, conversation, from, offset } of messages) {
+      const item = from === this.client.user && this.#find(clientId);
+      if (!item || item.conversation !== conversation) continue;
+      this.unsent = this.unsent.filter((one) => one !== item);
+      void this.#handOver(item, offset);
+    }
+    if (this.unsent !== before) this.#show(this.unsent);
+  }
+
+  /** Forgets an acknowledged message when the timelines have it. It does not wait if they need the network for that. */
+  async #handOver(item: Unsent, offset: bigint): Promise<void> {
+    const { client } = this;
+    const { clientId, conversation } = item;
+    const caches = cachesOf(client, this.#given);
+    for (const { ready } of caches) await ready;
+    const lags = [this.#views, ...caches].some((one) =>
+      one.lags(conversation, offset),
+    );
+    const known = item.offset;
+    item.offset = offset;
+    const stored = lags && !known && this.#find(clientId) && this.#put(item);
+    const done = this.attempt(
+      reached(client, this.#given, conversation, offset).then(() => {
+        if (this.#find(clientId))
+          this.#show(this.unsent.filter((one) => one.clientId !== clientId));
+        return deleteUnsent(this.store, item);
+      }),
+    );
+    await (lags ? stored : done);
+  }
+
+  /** Waits for a connection, and stores the time of a message's first transmission. */
+  async #stamp(item: Unsent, signal: AbortSignal): Promise<void> {
+    const { client } = this;
+    internalsOf(client).unpark();
+    await abortable(
+      this.#views.until(() => client.node),
+      signal,
+    );
+    const stored = await this.store
+      .get("unsent", item.clientId)
+      .catch(() => item);
+    // Another tab may have sent it, at any time since it was written.
+    const elsewhere = this.#unstored.has(item)
+      ? 0
+      : stored
+        ? stored.sentMillis
+        : item.millis;
+    item.sentMillis = elsewhere || client.serverMillis;
+    if (stored && this.#find(item.clientId)) await this.#put(item);
+  }
+
+  /** Gives up what the cluster may have and not know any more: it would be there twice. Only a node knows the time. */
   #expire(): void {
-    for (const [{ millis }, sending] of this.#sending)
-      if (Date.now() - millis > maxAgeMillis)
+    const { node, serverMillis } = this.client;
+    for (const [{ millis, sentMillis = millis }, sending] of this.#sending)
+      if (node && sentMillis && serverMillis - sentMillis > maxAgeMillis)
         abortWith(
           sending,
           new QuorateError(
@@ -235,14 +396,15 @@ export class Outbox extends Live {
       const elements = item.files
         ? [...(await this.#upload(item, signal)), ...(draft.elements ?? [])]
         : draft.elements;
+      if (item.sentMillis === 0) await this.#stamp(item, signal);
+      this.#expire();
       const sent = await this.client.call(
         "sendMessage",
         { ...draft, elements, conversation, clientId },
         { signal },
       );
       done.resolve(undefined);
-      this.#drop(clientId);
-      await this.attempt(deleteUnsent(this.store, item));
+      await this.#handOver(item, sent.offset);
       return sent;
     } catch (error) {
       await this.#fail(item, error);
@@ -322,7 +484,7 @@ export class Outbox extends Live {
 
   async #replace(item: Unsent): Promise<void> {
     const { clientId } = item;
-    const stored = this.attempt(this.store.put("unsent", clientId, item));
+    const stored = this.#put(item);
     this.#show(
       this.unsent.map((one) => (one.clientId === clientId ? item : one)),
     );

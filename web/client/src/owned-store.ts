@@ -1,12 +1,18 @@
 import { withTimeout } from "./abort.js";
 import type { Client } from "./client.js";
-import { identities, type Identity } from "./identity.js";
-import { abortable } from "./pause.js";
-import { perClient } from "./per-client.js";
-import type { Owned, Store, Tables } from "./store.js";
+import { QuorateError } from "./errors.js";
+import { makingRoom, readIndex } from "./eviction.js";
+import type { Identity } from "./identity.js";
+import { internalsOf } from "./internals.js";
+import { abortable, sleep } from "./pause.js";
+import { perStore } from "./per-client.js";
+import type { Owned, RecordChange, Store, Tables } from "./store.js";
 
 /** How long a client without a `user` waits for a token, before it takes the store's owner for its user. */
 const tokenWaitMillis = 1000;
+/** A locked store is tried for three seconds, since its client may be closing. */
+const lockTries = 30;
+const lockPauseMillis = 100;
 
 /**
  * A client's access to a store. Each record names its owner, and nobody else reads it. One mark for
@@ -18,14 +24,21 @@ class OwnedStore implements Store {
   #admitted = false;
   #waiting = 0;
   /** Unsent messages overwrite nothing. They do not wait, since a reload or a `clear` could overtake them. */
-  #eager = true;
+  #eager: boolean;
+  #locked = false;
+  private readonly identity: Identity;
   /** The unsent messages that are being written without an owner. */
   readonly #ownerless = new Set<string>();
+  /** The latest write of each key that is under way. */
+  readonly #writing = new Map<string, unknown>();
 
   constructor(
     private readonly store: Store,
-    private readonly identity: Identity,
-  ) {}
+    private readonly client: Client,
+  ) {
+    this.identity = internalsOf(client).identity;
+    this.#eager = this.#lock();
+  }
 
   async get<T extends keyof Tables>(
     table: T,
@@ -45,8 +58,10 @@ class OwnedStore implements Store {
     record: Tables[T],
   ): Promise<void> {
     const { store, identity } = this;
-    const write = () =>
+    const put = () =>
       store.put(table, key, { ...record, owner: identity.owner });
+    const isCache = table === "timelines" || key === "list" || key === "clock";
+    const write = isCache ? put : () => this.#makingRoom(key, put);
     if (table !== "unsent") return this.#run(table, write);
     this.#ownerless.delete(key);
     if (identity.owner) return this.#run(table, write);
@@ -63,11 +78,59 @@ class OwnedStore implements Store {
 
   delete(table: keyof Tables, key: string): Promise<void> {
     this.#ownerless.delete(key);
+    this.#writing.delete(key);
     return this.#run(table, () => this.store.delete(table, key));
   }
 
   clear(): Promise<void> {
     return this.store.clear();
+  }
+
+  async timelineIndex(): Promise<Tables["timelines"][]> {
+    return this.#own(await this.#run("timelines", () => readIndex(this.store)));
+  }
+
+  updateRecord(key: string, change: RecordChange): Promise<void> {
+    const { store, identity } = this;
+    const owned: RecordChange = (old) => {
+      const record = change(
+        old?.owner && !identity.is(old.owner) ? undefined : old,
+      );
+      return record && { ...record, owner: identity.owner };
+    };
+    return this.#run("chats", () =>
+      makingRoom(store, async () => {
+        if (store.updateRecord) return store.updateRecord(key, owned);
+        const record = owned(await store.get("chats", key));
+        if (record) await store.put("chats", key, record);
+      }),
+    );
+  }
+
+  freeBytes(): number {
+    return this.store.freeBytes?.() ?? Infinity;
+  }
+
+  /** A write that is repeated in a full store must not overtake a later one, or a delete. */
+  async #makingRoom(key: string, put: () => Promise<void>): Promise<void> {
+    const isLatest = () => this.#writing.get(key) === put;
+    this.#writing.set(key, put);
+    try {
+      await makingRoom(this.store, async () => isLatest() && put());
+    } finally {
+      if (isLatest()) this.#writing.delete(key);
+    }
+  }
+
+  /** Reports whether the client may use the store. */
+  #lock(): boolean {
+    const { store, client } = this;
+    if (!this.#locked && (this.#locked = store.tryLock?.() ?? true)) {
+      const unlock = () => store.tryLock && store.unlock?.();
+      if (client.error) unlock();
+      else client.on("ended", unlock);
+    }
+    return this.#locked;
   }
 
   /** Starts each table's calls in their order, and returns no result before the client is admitted. */
@@ -92,6 +155,17 @@ class OwnedStore implements Store {
   }
 
   async #admit(): Promise<void> {
+    for (let tries = 0; !this.#lock(); tries++) {
+      if (tries === lockTries)
+        this.identity.fail(
+          new QuorateError(
+            "conflict",
+            "another client uses the store: close it first",
+            "store.lock",
+          ),
+        );
+      await sleep(lockPauseMillis);
+    }
     if (!this.identity.owner)
       await withTimeout(tokenWaitMillis, (signal) =>
         abortable(this.identity.settled.promise, signal),
@@ -104,13 +178,17 @@ class OwnedStore implements Store {
   async #check(found: Owned[]): Promise<void> {
     const { store, identity } = this;
     const records = await Promise.all([
-      store.get("chats", "list"),
       store.all("unsent"),
+      store.get("chats", "actions"),
+      store.timelineIndex?.(),
     ]);
     const owners = ownersOf([...records.flat(), ...found]);
-    if (!owners.some((owner) => identity.is(owner)))
+    const isOwner = () => owners.some((owner) => identity.is(owner));
+    if (!isOwner())
+      owners.unshift(...ownersOf([await store.get("chats", "list")]));
+    if (!isOwner())
       identity.checkStore(
-        owners.concat(ownersOf(await store.all("timelines"))),
+        owners.concat(ownersOf(records[2] ?? (await store.all("timelines")))),
       );
   }
 
@@ -126,16 +204,7 @@ function ownersOf(records: (Owned | undefined)[]) {
   return records.flatMap((record) => record?.owner ?? []);
 }
 
-const byStore = /* @__PURE__ */ perClient(() => new WeakMap<Store, Store>());
-
 /** Returns a client's access to a store, which marks each record with its user and reads no other user's. Views use a store only through it. */
-export function ownedStore(client: Client, store: Store): Store {
-  const instances = byStore(client);
-  let instance = instances.get(store);
-  if (!instance)
-    instances.set(
-      store,
-      (instance = new OwnedStore(store, identities.get(client)!)),
-    );
-  return instance;
-}
+export const ownedStore = /* @__PURE__ */ perStore(
+  (client, store): Store => new OwnedStore(store, client),
+);

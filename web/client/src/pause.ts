@@ -47,7 +47,7 @@ export function abortable<T>(
 
 /** A promise that is settled from outside. Nobody has to wait for it. */
 export class Deferred<T> {
-  resolve!: (value: T) => void;
+  resolve!: (value: T | Promise<T>) => void;
   reject!: (error: Error) => void;
   readonly promise = new Promise<T>((resolve, reject) => {
     this.resolve = resolve;
@@ -59,7 +59,18 @@ export class Deferred<T> {
   }
 }
 
-/** Returns milliseconds that setting the device's clock does not move, if the runtime has such a clock. */
+/** A session and the timers of views read the time more often than this. */
+const maxStepMillis = 30_000;
+let lastWall = 0;
+let counted = 0;
+
+/**
+ * Returns milliseconds that setting the device's clock does not move. They may stop during sleep.
+ * A mini program has no such clock, so there it adds up the small forward steps of the device's.
+ */
 export function monotonicMillis(): number {
-  return globalThis.performance?.now() ?? Date.now();
+  if (globalThis.performance) return globalThis.performance.now();
+  const step = Date.now() - lastWall;
+  lastWall += step;
+  return (counted += step > 0 && step < maxStepMillis ? step : 0);
 }

@@ -1,14 +1,18 @@
-import { createFileRegistry, type DescFile } from "@bufbuild/protobuf";
+import type { DescFile } from "@bufbuild/protobuf";
 import type { FileDescriptorProto } from "@bufbuild/protobuf/wkt";
+import {
+  enumType,
+  linkFile,
+  messageType,
+  repeated,
+  snake,
+  stringType,
+} from "./descriptors.js";
 
 /** For each message type of descriptor.proto: the values of absent fields, which a message inherits, and its lists. */
 type Shapes = Record<string, [defaults: object, lists: string[]]>;
 
-/** Numbers of descriptor.proto. */
-const [stringType, messageType, enumType, repeated] = [9, 11, 14, 3];
-
 const pascal = (name: string) => name[0]!.toUpperCase() + name.slice(1);
-const snake = (name: string) => name.replace(/[A-Z]/g, "_$&").toLowerCase();
 
 /**
  * Splits "name member member;name member" into types. A member is its name in camel case, and then:
@@ -115,5 +119,5 @@ export function unpackSchema(
       }),
     ),
   }) as FileDescriptorProto;
-  return createFileRegistry(file, () => undefined).getFile(file.name)!;
+  return linkFile(file);
 }

@@ -12,7 +12,7 @@ import type {
   Welcome,
 } from "./gen/quorate_pb.js";
 import type { Transport } from "./options.js";
-import { Deferred } from "./pause.js";
+import { Deferred, monotonicMillis } from "./pause.js";
 import { nameOf } from "./servers.js";
 
 /** What the status of a close means, for a node that could not say it in a frame. */
@@ -64,7 +64,9 @@ export class Session {
   #quiet = 0;
   /** Ticks since a ping after which nothing was heard. */
   #pinged?: number;
-  #wrote = Date.now();
+  #wrote = monotonicMillis();
+  /** By the device's clock, which alone counts sleep. */
+  #heard = Date.now();
 
   constructor(
     readonly server: string,
@@ -87,6 +89,11 @@ export class Session {
     return this.#connection.transport;
   }
 
+  /** Whether the node has been silent for so long that it has probably dropped the session. */
+  get stale(): boolean {
+    return Math.abs(Date.now() - this.#heard) > this.#heartbeatMillis;
+  }
+
   /** Begins to hand on what comes, and to watch the node. */
   start(listener: Listener, silenceMillis: number): void {
     if (this.over) return;
@@ -100,7 +107,7 @@ export class Session {
 
   write(bytes: Uint8Array<ArrayBuffer>): void {
     if (this.over) return;
-    this.#wrote = Date.now();
+    this.#wrote = monotonicMillis();
     this.#connection.send(bytes);
   }
 
@@ -126,6 +133,7 @@ export class Session {
   }
 
   #read(data: unknown): void {
+    this.#heard = Date.now();
     this.#quiet = 0;
     this.#pinged = undefined;
     let frames;
@@ -186,7 +194,7 @@ export class Session {
         : ticksWhileIdle;
     if (
       this.#quiet > patience ||
-      Date.now() - this.#wrote >= this.#heartbeatMillis / 2
+      monotonicMillis() - this.#wrote >= this.#heartbeatMillis / 2
     ) {
       this.#pinged = 0;
       this.write(frame({ case: "ping", value: {} }));

@@ -23,7 +23,7 @@ export interface UnsentFile {
   media?: Partial<Pick<Media, "width" | "height" | "seconds">>;
 }
 
-/** A message that the cluster has not acknowledged. */
+/** A message on its way from the user to the timelines. */
 export interface Unsent {
   /** Its `clientId` as a message. Later ones have higher ids. */
   clientId: string;
@@ -33,8 +33,23 @@ export interface Unsent {
   files?: UnsentFile[];
   /** When the user sent it. */
   millis: number;
+  /** The cluster's time of its first transmission; 0: it has not left the device. Default: `millis`. */
+  sentMillis?: number;
+  /** Its offset in the log, if it is acknowledged and the timelines do not have it yet. */
+  offset?: bigint;
+  /** Sorts in place of `clientId`, if the device's clock went back. */
+  order?: string;
   /** Why it was refused. Only `Outbox.retry` sends it again. */
   failure?: { code: Code; message: string };
+}
+
+/** An action in an outbox. */
+export interface StoredAction {
+  id: string;
+  /** An encoded `Request`. */
+  request: Uint8Array;
+  /** The offset in its acknowledgement. Undefined: it has none yet. */
+  offset?: bigint;
 }
 
 /** What one device has changed about a conversation's messages. */
@@ -56,15 +71,44 @@ export interface Tables {
   chats: Owned & {
     chats: Chat[];
     totals?: Totals;
+    /** Whether the list has further chats. */
+    more?: boolean;
+    /** Resumes the watch of a list with the filter `archive`. */
+    cursor?: string;
+    archive?: number;
+    /** Under the key "actions", oldest first. */
+    actions?: StoredAction[];
+    /** Under the key "clock": how many milliseconds the cluster is ahead of the device. */
+    skew?: number;
     local?: LocalChanges;
     bytes?: Uint8Array;
     kit?: unknown;
   };
   /** The newest messages of a conversation, by conversation. They reflect its log up to `offset`. */
-  timelines: Owned & { messages: Message[]; more: boolean; offset?: bigint };
+  timelines: Owned & {
+    messages: Message[];
+    more: boolean;
+    offset?: bigint;
+    conversation?: string;
+    /** Whether the replies of threads are left out. Undefined: they may be. */
+    withoutReplies?: boolean;
+    /** It is higher in a timeline that was opened later. */
+    opened?: number;
+    /** What counts against `cacheBytes`. */
+    size?: number;
+    /** When the first of the messages disappears. */
+    due?: number;
+    /** The latest time for which a message was removed as disappeared. If that is yet to come, the device's clock was wrong. */
+    dropped?: number;
+  };
   /** By `clientId`. */
   unsent: Owned & Unsent;
 }
+
+/** Returns the next state of a record. */
+export type RecordChange = (
+  old?: Tables["chats"],
+) => Tables["chats"] | undefined;
 
 /**
  * Keeps one user's data between runs. Records are plain data with `bigint` and `Uint8Array`, as
@@ -85,4 +129,14 @@ export interface Store {
   delete(table: keyof Tables, key: string): Promise<void>;
   /** Forgets everything, as after a sign-out. */
   clear(): Promise<void>;
+  /** Like `all("timelines")`, but may leave out the messages of records with a `size`. Without it, a start reads them all. */
+  timelineIndex?(): Promise<Tables["timelines"][]>;
+  /** Gets and puts a record of "chats" atomically, for clients that share the store. Undefined leaves it as it is. */
+  updateRecord?(key: string, change: RecordChange): Promise<void>;
+  /** How much room is left, if the store shares a limit with the app. */
+  freeBytes?(): number;
+  /** Claims the store for one client, and reports whether it was free. Without it, clients share the store. */
+  tryLock?(): boolean;
+  /** Ends that claim. */
+  unlock?(): void;
 }

@@ -32,6 +32,8 @@ export class Feed implements Subscription {
   readonly ready = new Deferred<undefined>();
   readonly at: Position;
   position: bigint;
+  /** Called when the reader has all that it may see up to an offset. */
+  onIdle?: (offset: bigint) => void;
 
   #begun = false;
   #closed = false;
@@ -69,6 +71,7 @@ export class Feed implements Subscription {
       }
       if (this.#error) throw this.#error;
       const joined = at.joined ?? 0n;
+      this.onIdle?.(joined);
       if (at.stop !== undefined && joined >= at.stop) this.fail(removed());
       else if (joined < at.must) await abortable(this.#read(joined), signal);
       else await this.#wait(joined < at.last, signal);

@@ -1,10 +1,13 @@
 import { throwIfAborted } from "./abort.js";
 import { applyEntry } from "./apply.js";
 import { indexOfSeq, nearest } from "./by-seq.js";
+import { cacheOf, type Cache } from "./cache.js";
+import { catchUp, changesAccess, removesOlder, rewrites } from "./catch-up.js";
 import type { Conversation } from "./conversation.js";
 import { DueTimer, nextDue, withoutDue } from "./disappearing.js";
 import { asError, hasCode } from "./errors.js";
 import type { LogEntry, Message, Receipt } from "./gen/quorate_pb.js";
+import { handOverOf, type OpenTimeline } from "./hand-over.js";
 import {
   isAccessLost,
   maxPage,
@@ -14,10 +17,16 @@ import {
 } from "./history.js";
 import type { CallOptions } from "./link.js";
 import { Live } from "./live.js";
-import { Deferred, abortable, backoff, sleep } from "./pause.js";
+import { conversationsOf, overlayMessages } from "./overlay.js";
+import {
+  Deferred,
+  abortable,
+  backoff,
+  monotonicMillis,
+  sleep,
+} from "./pause.js";
 import { Receipts } from "./receipts.js";
-import type { Store } from "./store.js";
-import { storedTimelinesOf, type StoredTimelines } from "./stored-timelines.js";
+import type { Store, Tables } from "./store.js";
 import { StreamReader } from "./stream-reader.js";
 import type { Feed, Subscription } from "./subscription.js";
 import {
@@ -36,6 +45,8 @@ import {
 
 /** How long a subscription must last for the backoff between subscriptions to start again. */
 const steadyMillis = 1000;
+/** How long a connected timeline waits for its messages, before it shows the chat list's preview. */
+const previewMillis = 1000;
 
 /** What a timeline shows, and where it is kept. */
 export interface TimelineOptions extends ThreadFilter {
@@ -68,19 +79,26 @@ export class Timeline extends Live {
   messages: readonly Message[] = [];
   /** Whether `loadOlder` has anything to load. */
   more = false;
-  /** Whether the messages have been read from the cluster. Before that, any come from the store. */
+  /** Whether the messages have been read from the cluster. Before that, any come from the store, and the last may be the chat list's preview, after a gap. */
   loaded = false;
   /** Why it is not kept current. If the user has lost access, it is empty, and resumes when they join again. */
   error?: Error;
 
-  readonly #stored?: StoredTimelines;
+  /** The cluster's messages. `messages` adds the outbox's effects, and hides those whose time is over. */
+  #held: readonly Message[] = [];
+  /** The stored record, until the first load. */
+  #saved?: Tables["timelines"];
+  #preview?: Message;
+  readonly #views = handOverOf(this.client);
+  readonly #asOpen: OpenTimeline;
+  readonly #stored?: Cache;
   readonly #limit: number;
   readonly #filter: ThreadFilter;
   readonly #source: Pick<Conversation, "history">;
   readonly #receipts: Receipts;
   readonly #streams: StreamReader;
   readonly #disappearing = new DueTimer(this.client, this.signal, () =>
-    this.#show(this.messages),
+    this.#publish(),
   );
   /** The messages show the log up to here. Undefined: they must be read. */
   #position?: bigint;
@@ -122,8 +140,7 @@ export class Timeline extends Live {
     this.#filter = { thread, withoutReplies };
     this.#source = filteredHistory(conversation, this.#filter);
     if (store && !thread) {
-      this.#stored = storedTimelinesOf(this.client, store);
-      this.#release = this.#stored.claim(conversation.id);
+      this.#stored = cacheOf(this.client, store);
       this.forward(this.#stored, "error");
     }
     this.#limit = pageSize;
@@ -135,9 +152,24 @@ export class Timeline extends Live {
     this.forward(this.#streams, "error");
     this.#streams.on("change", () => {
       // The store is not written for each piece.
-      this.messages = this.#streams.extend(this.messages, []);
-      this.emit("change", undefined);
+      this.#held = this.#streams.extend(this.#held, []);
+      this.#publish();
     });
+    this.#asOpen = {
+      id: conversation.id,
+      messages: () => this.messages,
+      lags: (offset) => !this.error && (this.#position ?? 0n) < offset,
+    };
+    this.#views.timelines.add(this.#asOpen);
+    this.signal.addEventListener(
+      "abort",
+      this.#views.on("effects", (ids) => {
+        if (ids.includes(conversation.id) && this.#visible() !== this.messages)
+          this.#publish();
+      }),
+    );
+    // The welcome has corrected the time.
+    this.listen("connected", () => this.#due < Infinity && this.#publish());
     void this.attempt(this.#run());
   }
 
@@ -165,7 +197,7 @@ export class Timeline extends Live {
   /** Adds a page of older messages. It does nothing while another is on its way, or before the first are read. */
   async loadOlder(options?: CallOptions): Promise<void> {
     if (this.#reads.has("older")) return;
-    const first = () => this.messages[0]?.seq ?? this.#newerFrom;
+    const first = () => this.#held[0]?.seq ?? this.#newerFrom;
     await this.#read(
       "older",
       () =>
@@ -181,9 +213,9 @@ export class Timeline extends Live {
             ? offset <= (this.#position ?? 0n)
             : seq < bound;
         });
-        const older = this.#catchUp(fitting.reverse(), missed, false);
+        const older = this.#applyMissed(fitting.reverse(), missed, false);
         this.more = page.more;
-        this.#showRead(older.concat(this.messages), older);
+        this.#showRead(older.concat(this.#held), older);
       },
     );
   }
@@ -204,12 +236,14 @@ export class Timeline extends Live {
           options,
         ),
       (page, missed) => {
-        const newer = this.#catchUp(page.messages, missed, !page.more).filter(
-          ({ seq }) => seq >= this.#newerFrom!,
-        );
+        const newer = this.#applyMissed(
+          page.messages,
+          missed,
+          !page.more,
+        ).filter(({ seq }) => seq >= this.#newerFrom!);
         this.#newerFrom = page.more ? page.nextSeq : undefined;
         this.#moves++;
-        this.#showRead(this.messages.concat(newer), newer);
+        this.#showRead(this.#held.concat(newer), newer);
       },
     );
   }
@@ -264,6 +298,8 @@ export class Timeline extends Live {
     this.#receipts.close();
     this.#streams.close();
     this.#releaseStore();
+    this.#views.timelines.delete(this.#asOpen);
+    this.#views.progress();
     this.#changed?.resolve(undefined);
   }
 
@@ -303,7 +339,7 @@ export class Timeline extends Live {
           this.#receipts.dropBefore(undefined);
           this.more = span.more;
           this.#newerFrom = span.newerFrom;
-          const messages = this.#catchUp(
+          const messages = this.#applyMissed(
             span.messages,
             missed,
             !this.moreNewer,
@@ -338,7 +374,7 @@ export class Timeline extends Live {
   }
 
   /** Applies entries to messages. New messages are added only if these reach the end. */
-  #catchUp(
+  #applyMissed(
     messages: readonly Message[],
     entries: LogEntry[],
     atEnd: boolean,
@@ -357,19 +393,51 @@ export class Timeline extends Live {
     void this.#receipts.refresh(added);
   }
 
+  async #restore(stored: Cache): Promise<void> {
+    const saved = await stored.open(this.conversation.id);
+    if (!saved) return;
+    const { withoutReplies } = this.#filter;
+    const messages = saved.messages.filter(
+      ({ thread }) => !thread || !withoutReplies,
+    );
+    const complete = withoutReplies || saved.withoutReplies === false;
+    this.#saved = {
+      ...saved,
+      messages,
+      withoutReplies,
+      offset: complete ? saved.offset : undefined,
+    };
+    if (this.#at && !findTarget(saved, this.#at)) return;
+    this.#maxMessages += messages.length;
+    this.#hold(messages);
+    this.more = saved.more;
+    this.#publish(messages);
+  }
+
+  /** The list can know of a message that the record lacks. It is shown until the first load, but never stored. */
+  async #showPreview(stored: Cache): Promise<void> {
+    if (this.client.node) await sleep(previewMillis, this.signal);
+    const waits = () => !this.loaded && !this.error && !this.signal.aborted;
+    const { id } = this.conversation;
+    const last = waits() && (await stored.getChat(id))?.last;
+    if (!last || !waits() || (last.thread && this.#filter.withoutReplies))
+      return;
+    if (
+      last.seq <= (this.#held.at(-1)?.seq ?? 0n) ||
+      last.offset <= (this.#saved?.offset ?? -1)
+    )
+      return;
+    this.#preview = { ...last, conversation: id };
+    if (this.#held.length === 0) this.more = last.seq > 1n;
+    this.#publish([this.#preview]);
+  }
+
   async #run(): Promise<void> {
-    const saved = await this.attempt(this.#stored?.get(this.conversation.id));
-    if (saved && (!this.#at || findTarget(saved, this.#at))) {
-      this.#hold(
-        saved.messages.filter(
-          ({ thread }) => !thread || !this.#filter.withoutReplies,
-        ),
-      );
-      this.more = saved.more;
-      this.emit("change", undefined);
-    }
+    const stored = this.#stored;
+    await this.attempt(stored && this.#restore(stored));
+    if (stored) void this.attempt(this.#showPreview(stored));
     for (let round = 1; !this.signal.aborted; round++) {
-      const began = Date.now();
+      const began = monotonicMillis();
       try {
         await (this.error ? this.#loadAfterJoin() : this.#load());
         await this.#follow();
@@ -378,31 +446,42 @@ export class Timeline extends Live {
         const lost = !this.client.error && isAccessLost(error);
         this.#stop(asError(error), lost);
         if (!lost) throw error;
-        this.emit("error", asError(error));
+        this.report(asError(error));
       }
-      if (Date.now() - began >= steadyMillis) round = 1;
+      if (monotonicMillis() - began >= steadyMillis) round = 1;
       await sleep(backoff(round), this.signal);
     }
   }
 
   /** Reads the messages for the first time, or again. No entry is applied meanwhile. */
   async #load(): Promise<void> {
+    const { signal } = this;
+    const saved =
+      this.#saved &&
+      (await catchUp(this.conversation, this.#saved, { signal }));
     let span, moves;
     do {
       moves = this.#moves;
+      const at = this.#at;
       span =
-        (this.#at && (await this.#readAt(this.#at))) ??
+        (at && !(saved && findTarget(saved, at))
+          ? await this.#readAt(at)
+          : undefined) ??
+        saved ??
         (await this.#readHeld());
     } while (moves !== this.#moves);
     this.#outdateReads();
     this.#position = span.offset;
     this.#receipts.invalidate();
-    if (this.#at) this.#maxMessages = span.messages.length + this.#maxGrowth;
-    this.#at = this.error = undefined;
+    if (this.#at || saved)
+      this.#maxMessages = span.messages.length + this.#maxGrowth;
+    this.#at = this.error = this.#saved = this.#preview = undefined;
     this.loaded = true;
     this.more = span.more;
     this.#newerFrom = span.newerFrom;
     this.#show(span.messages);
+    if (span === saved && span.messages.length < this.#limit)
+      void this.attempt(this.loadOlder({ signal }));
   }
 
   async #readAt(target: TimelineTarget): Promise<Span | undefined> {
@@ -423,17 +502,15 @@ export class Timeline extends Live {
 
   /** Reads the last page, and as many more as it takes to replace the messages that were read before. */
   async #readHeld(): Promise<Span> {
-    const held = () =>
-      this.#position === undefined && !this.moreNewer ? [] : this.messages;
     const isNeeded = (message: Message, newer: number) =>
-      newer < this.#limit || message.seq >= (held()[0]?.seq ?? Infinity);
+      newer < this.#limit || message.seq >= (this.#held[0]?.seq ?? Infinity);
     const { messages, more, ...rest } = await readNewest(
       this.#source,
-      Math.max(this.#limit, held().length),
+      Math.max(this.#limit, this.#held.length),
       (read) =>
         read.length >= this.#maxMessages ||
         (read.length >= this.#limit &&
-          (read.at(-1)?.seq ?? 0n) <= (held()[0]?.seq ?? Infinity)),
+          (read.at(-1)?.seq ?? 0n) <= (this.#held[0]?.seq ?? Infinity)),
       { signal: this.signal },
       this.#newerFrom,
     );
@@ -484,15 +561,20 @@ export class Timeline extends Live {
       let missedUpto = 0n;
       subscription.whenServed((last) => {
         missedUpto = last;
-        void this.#receipts.refresh(this.messages);
+        void this.#receipts.refresh(this.#held);
       });
+      // The log may end with entries that the user cannot see.
+      subscription.onIdle = (offset) => {
+        if (offset > (this.#position ?? offset)) this.#position = offset;
+        this.#views.progress();
+      };
       for (;;) {
         const entry = await subscription.next({ signal });
         if (changesAccess(entry, this.client.user)) return;
         if (entry.offset <= (this.#position ?? 0n)) continue;
-        if (this.#rewritesHeld(entry)) {
+        if (rewrites(entry, { messages: this.#held, more: this.more })) {
           await this.#load();
-          void this.#receipts.refresh(this.messages);
+          void this.#receipts.refresh(this.#held);
         } else this.#apply(entry);
         if (entry.what.case === "message" && entry.offset <= missedUpto)
           void this.#receipts.refresh([entry.what.value]);
@@ -503,11 +585,6 @@ export class Timeline extends Live {
     } finally {
       subscription?.close();
     }
-  }
-
-  #rewritesHeld({ what }: LogEntry): boolean {
-    const oldest = this.more ? (this.messages[0]?.seq ?? 0n) : 0n;
-    return what.case === "rewritten" && what.value.uptoSeq >= oldest;
   }
 
   #apply(entry: LogEntry): void {
@@ -521,14 +598,9 @@ export class Timeline extends Live {
         what.case === "trimmed" ||
         what.case === "cleared";
     }
-    if (
-      what.case === "cleared" ||
-      (what.case === "trimmed" &&
-        what.value.uptoSeq + 1n >= (this.messages[0]?.seq ?? Infinity))
-    )
-      this.more = false;
+    if (removesOlder(entry, this.#held)) this.more = false;
     if (what.case === "message" && this.moreNewer) return;
-    const messages = applyEntry(this.messages, entry, this.client.user);
+    const messages = applyEntry(this.#held, entry, this.client.user);
     // An older page that is on its way must join the oldest message.
     const over = this.#reads.has("older")
       ? 0
@@ -548,36 +620,58 @@ export class Timeline extends Live {
   }
 
   #hold(messages: readonly Message[], fresh?: readonly Message[]): void {
-    this.messages = messages;
+    this.#held = messages;
     this.#due = fresh ? Math.min(this.#due, nextDue(fresh)) : nextDue(messages);
-    if (this.#due <= this.client.serverMillis) {
-      this.messages = withoutDue(messages, this.client);
-      this.#due = nextDue(this.messages);
+  }
+
+  #visible(): readonly Message[] {
+    let messages = this.#preview ? [...this.#held, this.#preview] : this.#held;
+    let due = this.#due;
+    if (this.#preview || due <= this.client.serverMillis) {
+      this.#due = nextDue(messages);
+      messages = withoutDue(messages, this.client);
+      due = nextDue(messages);
     }
-    this.#disappearing.set(this.#due);
+    this.#disappearing.set(due);
+    for (const effect of this.#views.effects)
+      if (conversationsOf(effect).includes(this.conversation.id))
+        messages = overlayMessages(messages, effect);
+    return messages;
   }
 
   /** With `fresh`, the other messages were shown before and are not examined: a pass over 50,000 takes most of a frame. */
   #show(messages: readonly Message[], fresh?: readonly Message[]): void {
     this.#hold(messages, fresh);
-    this.messages = this.#streams.extend(this.messages, fresh);
-    this.#publish();
+    this.#held = this.#streams.extend(this.#held, fresh);
+    this.#save();
+    this.#publish(fresh ?? messages);
     // An empty list cannot be scrolled to load more.
-    if (this.messages.length === 0)
+    if (this.#held.length === 0)
       void this.attempt(this.loadNewer({ signal: this.signal }));
   }
 
-  #publish(): void {
-    const { messages, more, conversation } = this;
+  #publish(fresh: readonly Message[] = []): void {
+    this.messages = this.#visible();
+    this.#snapshot = undefined;
+    this.#views.announce("shown", fresh);
+    this.#views.progress();
+    this.emit("change", undefined);
+  }
+
+  #save(): void {
+    const { more, conversation } = this;
     const stored = this.#stored;
     // The store keeps the newest messages. Away from them, its record is checked like that of a closed timeline.
     if (this.moreNewer) this.#releaseStore();
     else if (stored && !this.signal.aborted) {
       this.#release ??= stored.claim(conversation.id);
-      const record = { messages, more, offset: this.#position };
-      void this.save(() => stored.put(conversation.id, record));
+      stored.put(conversation.id, {
+        messages: this.#held,
+        more,
+        offset: this.#position,
+        withoutReplies: !!this.#filter.withoutReplies,
+      });
     }
-    this.emit("change", undefined);
   }
 
   #releaseStore(): void {
@@ -598,20 +692,11 @@ export class Timeline extends Live {
       this.more = false;
       this.#newerFrom = undefined;
       this.#receipts.dropBefore(undefined);
-      const stored = this.#stored;
-      if (stored) void this.save(() => stored.delete(this.conversation.id));
+      this.#saved = this.#preview = undefined;
+      this.#stored?.delete(this.conversation.id);
     }
-    this.emit("change", undefined);
+    this.#publish();
   }
-}
-
-/** Reports whether an entry may change which messages the user can read. */
-function changesAccess({ what }: LogEntry, user: string): boolean {
-  return (
-    what.case === "policyChanged" ||
-    ((what.case === "membersAdded" || what.case === "membersRemoved") &&
-      what.value.users.includes(user))
-  );
 }
 
 /** Reads the user's log until they join a conversation. */

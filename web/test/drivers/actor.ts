@@ -6,6 +6,7 @@ import {
   ChatList,
   Join,
   LiveRoom,
+  Notify,
   Online,
   Outbox,
   People,
@@ -27,9 +28,17 @@ import {
   type Subscription,
   type TokenRequest,
 } from "@quorate/client";
+import type { Disk } from "./disk.js";
+
+const trueNow = Date.now.bind(Date);
+
+function setClock(seconds = 0): void {
+  Date.now = () => trueNow() + seconds * 1000;
+}
 
 /** What one client needs of its platform. */
 export interface Host {
+  disk: Disk;
   connect(options: Options): Promise<Client>;
   /** Like `connect`, without waiting. */
   construct(options: Options): Client;
@@ -53,6 +62,9 @@ export interface Command {
     laterUser: string;
     store?: string;
     offline: boolean;
+    tokens?: string[];
+    clock?: number;
+    cacheBytes?: number;
   };
   conversation: string;
   message: string;
@@ -78,9 +90,10 @@ export class Actor {
   #calls!: Calls;
   #room!: LiveRoom;
   #store?: Store;
-  #outbox!: Outbox;
+  #outbox?: Outbox;
   readonly #views: Live[] = [];
   readonly #problems: string[] = [];
+  readonly #logged: string[] = [];
 
   constructor(private readonly host: Host) {}
 
@@ -111,25 +124,31 @@ export class Actor {
   }
 
   async #connect({ login, client: device }: Command): Promise<void> {
-    const { server, app, tag } = login;
+    const { server, app, tag, tokens } = login;
+    setClock(login.clock);
     const later = { user: login.laterUser || login.user, lifeSeconds: 3600 };
     const token = () => {
       if (login.offline) throw new Error("offline");
+      if (tokens) return tokens[Math.min(this.tokens++, tokens.length - 1)]!;
       return this.host.signToken(
         ++this.tokens === 1 ? login : { ...login, ...later },
       );
     };
-    const options = {
+    const options: Options = {
       servers: [server],
       app,
       user: login.expected,
       device,
       tag,
       token,
+      cacheBytes: login.cacheBytes || undefined,
+      logLevel: "debug",
+      onLog: (record) => this.#logged.push(JSON.stringify(record)),
     };
-    this.client = login.offline
-      ? this.host.construct(options)
-      : await this.host.connect(options);
+    this.client =
+      login.offline || tokens
+        ? this.host.construct(options)
+        : await this.host.connect(options);
     if (!login.store) return;
     this.#store = this.host.openStore((error) =>
       this.#problems.push(error.message),
@@ -218,6 +237,10 @@ export class Actor {
           messages: this.#timeline.messages.map(messageOf),
           more: this.#timeline.more,
           moreNewer: this.#timeline.moreNewer,
+          stale: !this.#timeline.loaded,
+          texts: this.#outbox?.unsent
+            .filter(({ conversation }) => conversation === talk.id)
+            .map(({ draft }) => textOf(draft)),
         };
       case "watch":
         client.on("chats", ({ reset }) => (this.#resets += Number(reset)));
@@ -283,12 +306,19 @@ export class Actor {
   }
 
   async #runOutbox(talk: Conversation, c: Command): Promise<object | void> {
-    const outbox = this.#outbox;
+    const outbox = this.#outbox!;
     const failed = () => outbox.unsent.filter(({ failure }) => failure);
     switch (c.op) {
       case "queue": {
         const files = c.text ? [await this.host.fileAt(c.text)] : [];
-        for (const one of c.texts) void outbox.send(talk.id, one, { files });
+        const sent = c.texts.map((one) => outbox.send(talk.id, one, { files }));
+        // A message that the store refuses is sent from memory, so it is safe only once it has arrived.
+        if (this.host.disk.full) {
+          if (this.client.node) return void (await Promise.all(sent));
+          for (const { clientId } of outbox.unsent.slice(-sent.length))
+            await outbox.discard(clientId);
+          throw new Error("the disk is full");
+        }
         do await this.#settle();
         while (
           outbox.unsent.some(
@@ -317,6 +347,75 @@ export class Actor {
         return;
       case "problems":
         return { texts: this.#problems };
+      default:
+        return this.#runPhone(talk, c);
+    }
+  }
+
+  /** Runs the commands about offline actions and the faults of a device. */
+  async #runPhone(talk: Conversation, c: Command): Promise<object | void> {
+    const outbox = this.#outbox!;
+    const { disk } = this.host;
+    const conversation = talk.id;
+    const conversations = [conversation];
+    const message = { conversation, id: c.message };
+    switch (c.op) {
+      case "clock":
+        return setClock(c.size);
+      case "disk":
+        disk.full = c.on;
+        disk.crashAt = c.size;
+        return;
+      case "usage":
+        return { read: disk.read, written: disk.written };
+      case "logs":
+        return { texts: this.#logged };
+      case "closeTimeline":
+        return this.#timeline.close();
+      case "rows":
+        return {
+          texts: this.#chats.chats.map(
+            ({ conversation, unread, pinned, notify, draft, last }) =>
+              [
+                conversation,
+                unread,
+                pinned,
+                notify === Notify.QUIET,
+                draft,
+                last && textOf(last),
+              ].join("|"),
+          ),
+          stale: !this.#chats.current,
+        };
+      case "queueRead":
+        return outbox.perform("moveCursor", {
+          conversation,
+          readSeq: BigInt(c.size),
+        });
+      case "queueReact":
+        return outbox.perform("react", {
+          ...message,
+          emoji: c.text,
+          remove: !c.on,
+        });
+      case "queueEdit":
+        return outbox.perform("editMessage", { ...message, ...text(c.text) });
+      case "queueRecall":
+        return outbox.perform("recallMessage", message);
+      case "queueHide":
+        return outbox.perform("hideMessages", {
+          conversation,
+          ids: [c.message],
+        });
+      case "queuePin":
+        return outbox.perform("setChats", { conversations, pinned: c.on });
+      case "queueMute":
+        return outbox.perform("setNotify", {
+          conversations,
+          notify: c.on ? Notify.QUIET : Notify.ALL,
+        });
+      case "queueDraft":
+        return outbox.perform("setChats", { conversations, draft: c.text });
       default:
         return this.#runLive(talk, c);
     }

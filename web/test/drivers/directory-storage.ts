@@ -8,23 +8,31 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import { Disk } from "./disk.js";
 
 /** Strings by key, with one file for each key. A killed process leaves the old value or the new one. */
 export class DirectoryStorage {
-  constructor(private readonly directory: string) {}
+  constructor(
+    private readonly directory: string,
+    private readonly disk = new Disk(),
+  ) {}
 
   getItem(key: string): string | undefined {
     const file = this.#fileOf(key);
-    return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+    return existsSync(file)
+      ? this.disk.noteRead(readFileSync(file, "utf8"))
+      : undefined;
   }
 
   setItem(key: string, value: string): void {
     const file = this.#fileOf(key);
+    this.disk.noteWrite(value);
     writeFileSync(`${file}.new`, value);
     renameSync(`${file}.new`, file);
   }
 
   removeItem(key: string): void {
+    this.disk.noteWrite();
     rmSync(this.#fileOf(key), { force: true });
   }
 

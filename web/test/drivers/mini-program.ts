@@ -31,6 +31,7 @@ serve(({ login }) => {
     connect: (options) => platform.connect(options),
     construct: (options) => platform.createClient(options),
     signToken,
+    disk: runtime.phone.disk,
     openStore: (onDamaged) => platform.store("app", { onDamaged }),
     fileAt: (file) => platform.file(file),
     async fileOf(content) {

@@ -7,15 +7,18 @@ import { basename } from "node:path";
 import { WebSocket } from "ws";
 import { Actor, type Command } from "./actor.js";
 import { DirectoryStorage } from "./directory-storage.js";
+import { Disk } from "./disk.js";
 import { serve } from "./serve.js";
 
 serve(({ login }) => {
+  const disk = new Disk();
   const actor = new Actor({
     connect: (options) => connect({ ...options, WebSocket }),
     construct: (options) => new Client({ ...options, WebSocket }),
     signToken,
+    disk,
     openStore: (onDamaged) =>
-      new KeyValueStore(new DirectoryStorage(login.store!), "app", {
+      new KeyValueStore(new DirectoryStorage(login.store!, disk), "app", {
         onDamaged,
       }),
     fileAt: async (path) => new File([await readFile(path)], basename(path)),

@@ -6,6 +6,7 @@ import * as fs from "node:fs/promises";
 import { types } from "node:util";
 import { WebSocket } from "ws";
 import { DirectoryStorage } from "../drivers/directory-storage.js";
+import { Disk } from "../drivers/disk.js";
 
 export interface PhoneOptions {
   name: "wx" | "uni";
@@ -41,6 +42,7 @@ export class Phone {
   /** Emit "AppShow", "AppHide" or "NetworkStatusChange". */
   readonly events = new EventEmitter();
   readonly sockets = new Set<WebSocket>();
+  readonly disk = new Disk();
   readonly #storage: DirectoryStorage;
 
   /** @param toBuffer Copies bytes into an `ArrayBuffer` of the program. */
@@ -48,7 +50,7 @@ export class Phone {
     private readonly options: PhoneOptions,
     private readonly toBuffer: (bytes: Uint8Array) => ArrayBuffer,
   ) {
-    this.#storage = new DirectoryStorage(options.storage);
+    this.#storage = new DirectoryStorage(options.storage, this.disk);
     // Without a callback, uni-app returns a promise instead of the task.
     const withTask =
       <O extends Callbacks>(start: (o: O) => object) =>

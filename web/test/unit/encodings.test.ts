@@ -1,10 +1,12 @@
 import {
   ScalarType,
   create,
+  createFileRegistry,
   equals,
   fromBinary,
   toBinary,
   type DescField,
+  type DescFile,
   type DescMessage,
 } from "@bufbuild/protobuf";
 import { FileDescriptorProtoSchema } from "@bufbuild/protobuf/wkt";
@@ -54,6 +56,32 @@ test("the unpacked descriptor is what protobuf would decode", () => {
   const bytes = toBinary(FileDescriptorProtoSchema, file_quorate.proto);
   expect(file_quorate.proto).toEqual(
     fromBinary(FileDescriptorProtoSchema, bytes),
+  );
+});
+
+test("the linked descriptors are those of protobuf's registry", () => {
+  // Each descriptor becomes a flat object, in which other descriptors are their names.
+  const flatten = (file: DescFile) =>
+    [
+      file,
+      ...file.enums.flatMap((one) => [one, ...one.values]),
+      ...file.messages.flatMap((one) => [one, ...one.oneofs, ...one.fields]),
+    ].map((desc): unknown =>
+      JSON.parse(
+        JSON.stringify(
+          { ...desc, proto: desc.proto.name },
+          (key, value?: { proto?: object; toString(): string }) =>
+            typeof value === "function"
+              ? "function"
+              : key && value?.proto
+                ? value.toString()
+                : value,
+        ),
+      ),
+    );
+  const { proto } = file_quorate;
+  expect(flatten(file_quorate)).toEqual(
+    flatten(createFileRegistry(proto, () => undefined).getFile(proto.name)!),
   );
 });
 

@@ -10,7 +10,7 @@ import {
   type Store,
 } from "@quorate/client";
 import { expect, test, vi } from "vitest";
-import { fakeClient, outcome, pass, signedIn } from "../lib/fake.js";
+import { codes, fakeClient, outcome, pass, signedIn } from "../lib/fake.js";
 
 const tokenOf = (user: string) => signToken({ app: "app", key: "key", user });
 const never = () => new Promise<string>(() => {});
@@ -56,6 +56,9 @@ test("without a user, the first token decides, even if it reaches no node", asyn
   const tokens = [await tokenOf("tom"), await tokenOf("eve")];
   const { client, dialled } = fakeClient({ token: () => tokens.shift()! });
   await (await dialled()).die();
+  await (
+    await dialled()
+  ).say({ case: "closing", value: { code: codes.unauthenticated } });
   await expect(dialled()).rejects.toThrow("does not connect");
   expect(client.error).toMatchObject({ op: "user.check" });
 });

@@ -169,6 +169,8 @@ test("TX-M83: a timeline shows what is stored until it is read, and starts over 
   const { node, tea } = await signedIn();
   const timeline = new Timeline(tea, { store });
   const seqs = () => timeline.messages.map((message) => Number(message.seq));
+  const catchUp = (await node.take()).find(({ op }) => op.case === "readLog");
+  await node.refuse(catchUp!, codes.startOver);
   const first = await node.one("history");
   expect(seqs()).toEqual([3, 4, 5]);
   await node.answer(first, page(4, 3, 5)); // the app has deleted one
@@ -474,10 +476,14 @@ test("stored timelines that are not open are checked, and read only if their log
   ];
   await node.answer(check!, { case: "unreads", value: { unreads } });
   await node.refuse(await node.one("history"), codes.notMember);
-  await node.answer(await node.one("history"), page(3, 2, 5));
+  await node.answer(await node.one("readLog"), {
+    case: "log",
+    value: { ...batch(4, 5), last: 5n },
+  });
+  await pass(500); // writes are gathered
   expect(await store.all("timelines")).toMatchObject([
     { offset: 4n },
-    { offset: 5n, messages: [{ seq: 2n }, { seq: 3n }] },
+    { offset: 5n, messages: [{ seq: 1n }, { seq: 5n }] },
   ]);
   await node.push({ chats: { gone: ["tea", "never stored"] } });
   expect((await node.one("getUnread")).op.value).toMatchObject({

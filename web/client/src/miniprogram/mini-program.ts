@@ -3,21 +3,23 @@ import type { Conversation } from "../conversation.js";
 import { QuorateError } from "../errors.js";
 import type { FileSource } from "../file-source.js";
 import type { TransferOptions } from "../files.js";
-import { KeyValueStore } from "../key-value-store.js";
 import type { CallOptions } from "../link.js";
 import type { Options } from "../options.js";
 import type { Store } from "../store.js";
 import type { MiniProgramApi } from "./api.js";
 import { downloadFile, openFile } from "./files.js";
-import { Sockets, fetchOf } from "./network.js";
+import { fetchOf, webSocketOf } from "./network.js";
 import { randomPool } from "./random.js";
-import { Storage, maxValueBytes } from "./storage.js";
+import { MiniProgramStore, Storage, type StoreOptions } from "./storage.js";
 
 /** A client's options, without those that the platform decides. */
 export type MiniProgramOptions = Omit<
   Options,
   "WebSocket" | "webTransport" | "fetch"
 >;
+
+/** Stores take turns on one `Storage`, so all instances share it. */
+const storages = new WeakMap<MiniProgramApi, Storage>();
 
 /** Creates clients, stores and files on top of `wx` or `uni`. */
 export class MiniProgram {
@@ -28,7 +30,7 @@ export class MiniProgram {
     if (typeof api?.connectSocket !== "function")
       throw new QuorateError("invalid", "MiniProgram takes wx or uni");
     this.#api = api;
-    this.#storage = new Storage(api);
+    storages.set(api, (this.#storage = storages.get(api) ?? new Storage(api)));
     void randomPool.fill(api);
   }
 
@@ -44,10 +46,9 @@ export class MiniProgram {
   /** Like `new Client`. Until it ends, the client follows the program into the background and back, and reconnects when the network changes. */
   createClient(options: MiniProgramOptions): Client {
     const api = this.#api;
-    const sockets = new Sockets(api, options.attemptMillis ?? 10_000);
     const client = new Client({
       ...options,
-      WebSocket: sockets.WebSocket,
+      WebSocket: webSocketOf(api, options.attemptMillis ?? 10_000),
       webTransport: false,
       fetch: fetchOf(api),
     });
@@ -61,7 +62,7 @@ export class MiniProgram {
         /^\dg$/,
         "cellular",
       );
-      if (now !== network) sockets.failAll("the network has changed");
+      if (now !== network) client.reconnect();
       network = now;
     };
     api.onAppShow?.(show);
@@ -75,12 +76,9 @@ export class MiniProgram {
     return client;
   }
 
-  /** Returns a store in the program's storage. Give each app and user their own name. `onDamaged` is as in `KeyValueStore`. */
-  store(
-    name: string,
-    { onDamaged }: { onDamaged?: (error: Error) => void } = {},
-  ): Store {
-    return new KeyValueStore(this.#storage, name, { onDamaged, maxValueBytes });
+  /** Returns a store in the program's storage. Give each app and user their own name. The options are as in `KeyValueStore`. */
+  store(name: string, options: StoreOptions = {}): Store {
+    return new MiniProgramStore(this.#storage, name, options);
   }
 
   /** Opens a local file for `upload` or the outbox, such as a `tempFilePath` of `chooseMedia`. The node guesses a missing type from the name. */

@@ -19,29 +19,20 @@ const listIt = "add the node to the mini program's server domains";
 const withoutDefaultPort = (url: string) =>
   url.replace(/^((?:https|wss):\/\/[^/]+):443(?=\/|$)/, "$1");
 
-/** The sockets of one client. */
-export class Sockets {
-  /** The class for the client's option `WebSocket`. */
-  readonly WebSocket: new (url: string, protocol: string) => Socket;
-  readonly #live = new Set<TaskSocket>();
-
-  constructor(api: MiniProgramApi, timeout: number) {
-    const live = this.#live;
-    this.WebSocket = class extends TaskSocket {
-      constructor(url: string, protocol: string) {
-        super(
-          api,
-          { url: withoutDefaultPort(url), protocols: [protocol], timeout },
-          live,
-        );
-      }
-    };
-  }
-
-  /** Gives up all connections, so that the client opens a new one. */
-  failAll(reason: string): void {
-    for (const socket of [...this.#live]) socket.fail(reason);
-  }
+/** Returns the class for the client's option `WebSocket`. */
+export function webSocketOf(
+  api: MiniProgramApi,
+  timeout: number,
+): new (url: string, protocol: string) => Socket {
+  return class extends TaskSocket {
+    constructor(url: string, protocol: string) {
+      super(api, {
+        url: withoutDefaultPort(url),
+        protocols: [protocol],
+        timeout,
+      });
+    }
+  };
 }
 
 /** A `SocketTask` that behaves like a WebSocket. */
@@ -50,13 +41,12 @@ class TaskSocket implements Socket {
   readonly #listeners = new Map<string, (event: never) => void>();
   readonly #task?: SocketTask;
   #open = false;
+  #wanted = true;
 
   constructor(
     api: MiniProgramApi,
     options: { url: string; protocols: string[]; timeout: number },
-    private readonly live: Set<TaskSocket>,
   ) {
-    live.add(this);
     // A refusal may come before the client listens, and without a task.
     const task = api.connectSocket({
       ...options,
@@ -65,7 +55,7 @@ class TaskSocket implements Socket {
     this.#task = task;
     task?.onOpen(() => {
       this.#open = true;
-      if (live.has(this)) this.#emit("open", {});
+      if (this.#wanted) this.#emit("open", {});
       else this.close();
     });
     task?.onMessage((event) => this.#emit("message", event));
@@ -89,7 +79,7 @@ class TaskSocket implements Socket {
 
   /** A task that is still connecting cannot be closed. It is closed when it opens, or it would hold one of the five sockets. */
   close(): void {
-    this.live.delete(this);
+    this.#wanted = false;
     if (this.#open) this.#task?.close({ code: 1000, fail: () => {} });
     this.#open = false;
   }
@@ -101,7 +91,7 @@ class TaskSocket implements Socket {
   }
 
   #emit(type: string, event: object): void {
-    if (this.live.has(this)) this.#listeners.get(type)?.(event as never);
+    if (this.#wanted) this.#listeners.get(type)?.(event as never);
   }
 }
 

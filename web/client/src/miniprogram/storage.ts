@@ -1,12 +1,11 @@
 import { QuorateError } from "../errors.js";
-import type { KeyValueStorage } from "../key-value-store.js";
+import { makingRoom } from "../eviction.js";
+import { KeyValueStore, type KeyValueStorage } from "../key-value-store.js";
+import type { Tables } from "../store.js";
 import { messageOf, type MiniProgramApi } from "./api.js";
 
 /** WeChat's limit for one key. */
-export const maxValueBytes = 1_000_000;
-
-/** Splits a key of a `KeyValueStore` into the store's prefix and the rest. */
-const keyParts = /^(quorate\/[^/]*\/)(.*)$/s;
+const maxValueBytes = 1_000_000;
 
 /** The mini program's storage. Its synchronous API has finished a write before the program can be suspended. */
 export class Storage implements KeyValueStorage {
@@ -18,26 +17,23 @@ export class Storage implements KeyValueStorage {
     return typeof value === "string" ? value : undefined;
   }
 
-  /** All keys share 10 MB. When they are used up, cached timelines make room, except for the chunks of a file, which may never fit. */
   setItem(key: string, value: string): void {
-    const [, prefix = "", rest = ""] = keyParts.exec(key) ?? [];
-    for (;;) {
-      try {
-        return this.api.setStorageSync(key, value);
-      } catch (error) {
-        const { keys, currentSize, limitSize } = this.api.getStorageInfoSync();
-        const full = currentSize + 1 + (3 * value.length) / 1024 > limitSize;
-        const cached = keys.find(
-          (other) => other !== key && other.startsWith(`${prefix}timelines/`),
-        );
-        if (!full || !cached || rest.startsWith("chats/file "))
-          throw new QuorateError(
-            full ? "storage_full" : "internal",
-            `store ${key}: ${messageOf(error)}`,
-          );
-        this.api.removeStorageSync(cached);
-      }
+    try {
+      this.api.setStorageSync(key, value);
+    } catch (error) {
+      throw new QuorateError(
+        3 * value.length + 1024 > this.freeBytes()
+          ? "storage_full"
+          : "internal",
+        `store ${key}: ${messageOf(error)}`,
+      );
     }
+  }
+
+  /** All keys share 10 MB. */
+  freeBytes(): number {
+    const { currentSize, limitSize } = this.api.getStorageInfoSync();
+    return (limitSize - currentSize) * 1024;
   }
 
   removeItem(key: string): void {
@@ -46,5 +42,33 @@ export class Storage implements KeyValueStorage {
 
   getAllKeys(): string[] {
     return this.api.getStorageInfoSync().keys;
+  }
+}
+
+/** The options of a `KeyValueStore` that the platform does not decide. */
+export interface StoreOptions {
+  onDamaged?: (error: Error) => void;
+  exclusive?: boolean;
+}
+
+/** A store that knows how much room the program has left. */
+export class MiniProgramStore extends KeyValueStore {
+  readonly freeBytes: () => number;
+
+  constructor(storage: Storage, name: string, options: StoreOptions) {
+    super(storage, name, { ...options, maxValueBytes });
+    this.freeBytes = () => storage.freeBytes();
+  }
+
+  /** The cache also makes room for an unsent message that the program puts there itself, without an owner. */
+  override put<T extends keyof Tables>(
+    table: T,
+    key: string,
+    record: Tables[T],
+  ): Promise<void> {
+    const put = () => super.put(table, key, record);
+    return table === "unsent" && !("owner" in record)
+      ? makingRoom(this, put)
+      : put();
   }
 }

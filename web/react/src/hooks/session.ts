@@ -83,7 +83,7 @@ export class Session {
     this.chats = new ChatList(client, { store: this.store });
     this.drafts = new Drafts(client, this.chats, this.records, this.report);
     this.edits = new Edits(this);
-    this.outbox = new Outbox(client, store);
+    this.outbox = new Outbox(client, store, { keepCalls: false });
     repairQuotes(client, this.outbox);
     this.pendingFiles = new PendingFiles(
       store,

@@ -1,0 +1,425 @@
+import { create, type MessageInitShape } from "@bufbuild/protobuf";
+import { abortWith, reasonOf, throwIfAborted } from "./abort.js";
+import { cachesOf, reached } from "./cache.js";
+import type { Client } from "./client.js";
+import { decode } from "./codec.js";
+import { QuorateError, asError, errorOf } from "./errors.js";
+import { encodeRequest } from "./frames.js";
+import {
+  DoneSchema,
+  RequestSchema,
+  type Chat,
+  type Done,
+} from "./gen/quorate_pb.js";
+import { handOverOf } from "./hand-over.js";
+import { randomHex } from "./ids.js";
+import { internalsOf } from "./internals.js";
+import type { CallOptions } from "./link.js";
+import { Live } from "./live.js";
+import {
+  conversationsOf,
+  overlayChat,
+  overlayMessages,
+  overlayTotals,
+  type Effect,
+} from "./overlay.js";
+import { ownedStore } from "./owned-store.js";
+import { Deferred, sleep } from "./pause.js";
+import { perStore } from "./per-client.js";
+import type { Operation, Params } from "./requests.js";
+import type { Store, StoredAction } from "./store.js";
+
+/** These are harmless to repeat. `clearHistory` and `markAllRead` are not: run late, they would hit unseen messages. */
+const names = [
+  "moveCursor",
+  "markThreadRead",
+  "sendReceipts",
+  "react",
+  "editMessage",
+  "recallMessage",
+  "hideMessages",
+  "setChats",
+  "setNotify",
+  "archiveChats",
+] as const;
+
+/** The requests that an outbox keeps beside messages. */
+export type ActionName = (typeof names)[number];
+
+/** Such a request, with its fields. */
+export type Action = Extract<Operation, { name: ActionName }>;
+
+/** All share one record, since a store cannot list a part of a table. */
+const maxActions = 1000;
+/** How long a current chat list may lack an effect, which another device may have undone. */
+const listMillis = 3000;
+const listPollMillis = 100;
+
+interface Queued extends StoredAction {
+  op: Effect;
+  outcome: Deferred<Done>;
+  stop: AbortController;
+  /** It may not be sent before it is stored. */
+  held?: boolean;
+  stored?: boolean;
+  /** An earlier run or another tab may have sent it. */
+  restored?: boolean;
+}
+
+const overlap = (a: Queued, b: Queued) =>
+  conversationsOf(a.op).some((id) => conversationsOf(b.op).includes(id));
+const isUnanswered = ({ offset }: Queued) => offset === undefined;
+
+/**
+ * Keeps what a user does until the views have it from the cluster. An action goes through three stages:
+ *
+ * 1. Unanswered. Views show its effect. It enters the link at once, which keeps its order with plain calls, but is
+ *    written only when the earlier actions on its conversations are answered. A refusal removes it.
+ * 2. Acknowledged. Its record gets an offset, so that it is never sent again.
+ * 3. Retired, when the open and the stored views have caught up. Its record and its effect are removed.
+ *
+ * Tabs share the record, and change only their actions in it. After a reconnect they read it again, or one could
+ * repeat what another has sent and undone since.
+ */
+export class Actions extends Live {
+  /** The open outboxes that keep the client's own calls. */
+  readonly keepers = new Set<object>();
+  readonly restored: Promise<unknown>;
+
+  #queue: Queued[] = [];
+  /** The actions that the record must get, or lose. */
+  readonly #dirty = new Set<Queued>();
+  #saved: Promise<unknown> = Promise.resolve();
+  #restoring = true;
+  #reading = 0;
+  readonly #views = handOverOf(this.client);
+  readonly #internals = internalsOf(this.client);
+  readonly #owned: Store;
+
+  constructor(
+    client: Client,
+    private readonly store: Store,
+  ) {
+    super(client);
+    this.#owned = ownedStore(client, store);
+    this.restored = this.#read();
+    void this.restored.then(() => (this.#restoring = false));
+    this.listen("connected", () => {
+      if (this.#queue.length > 0) void this.#read();
+    });
+    const { keep: other, writers } = this.#internals;
+    writers.add(() => this.#saved.catch(() => {}));
+    this.#internals.keep = (op, options) =>
+      this.keepers.size > 0 && !this.#refusal(op)
+        ? this.call(op, options)
+        : other?.(op, options);
+  }
+
+  get unanswered(): Action[] {
+    return this.#queue
+      .filter(isUnanswered)
+      .map(({ op }) => ({ name: op.case, params: op.value }) as Action);
+  }
+
+  /** Implements `Outbox.call`. */
+  async call(op: Operation, { signal, wait }: CallOptions = {}): Promise<Done> {
+    if (this.#restoring) await this.restored;
+    throwIfAborted(signal);
+    const action = this.#add(op, wait);
+    void this.attempt(this.#save(action));
+    const abort = () => this.#withdraw(action, reasonOf(signal));
+    signal?.addEventListener("abort", abort);
+    return action.outcome.promise.finally(() =>
+      signal?.removeEventListener("abort", abort),
+    );
+  }
+
+  /** Implements `Outbox.perform`. */
+  async perform(op: Operation): Promise<void> {
+    if (this.#restoring) await this.restored;
+    const action = this.#add(op);
+    action.held = true;
+    try {
+      await this.#save(action);
+    } catch (error) {
+      this.#withdraw(action, error);
+      throw error;
+    }
+    action.held = false;
+    this.#internals.link.wakeAll();
+    this.#report(action);
+  }
+
+  #refusal({ name }: Operation): Error | undefined {
+    if (!names.includes(name as ActionName))
+      return new QuorateError(
+        "invalid",
+        `an outbox keeps only ${names.join(", ")}`,
+        name,
+      );
+    return this.#queue.length < maxActions
+      ? this.client.error
+      : new QuorateError("limit", `${maxActions} actions wait already`, name);
+  }
+
+  #add(operation: Operation, wait?: boolean): Queued {
+    const refusal = this.#refusal(operation);
+    if (refusal) throw refusal;
+    const { name, params } = operation;
+    const value = { ...params } as Params<"editMessage">;
+    // The earlier edit changes the version.
+    if (
+      name === "editMessage" &&
+      this.unanswered.some(
+        (one) => one.name === name && one.params.id === value.id,
+      )
+    )
+      value.ifEditedMillis = undefined;
+    const request = encodeRequest({
+      op: { case: name, value },
+    } as MessageInitShape<typeof RequestSchema>);
+    this.#internals.unpark();
+    return this.#start({ id: randomHex(8), request }, false, wait);
+  }
+
+  #start(record: StoredAction, restored: boolean, wait?: boolean): Queued {
+    const { op } = decode(RequestSchema, record.request);
+    const action: Queued = {
+      ...record,
+      op,
+      restored,
+      stored: restored,
+      outcome: new Deferred(),
+      stop: new AbortController(),
+    };
+    this.#queue.push(action);
+    this.#views.effects.add(op);
+    this.#run(action, wait).catch((error: unknown) => {
+      // The next run continues what the client's end has interrupted.
+      if (this.client.error) action.outcome.reject(asError(error));
+      else this.#withdraw(action, error);
+    });
+    this.#changed(action);
+    return action;
+  }
+
+  /** Reports a refusal for which no caller waits. */
+  #report({ outcome }: Queued): void {
+    void this.attempt(
+      outcome.promise.then(({ skipped }) => {
+        for (const { error } of skipped) if (error) this.report(errorOf(error));
+      }),
+    );
+  }
+
+  async #run(action: Queued, wait?: boolean): Promise<void> {
+    const { client } = this;
+    const { op } = action;
+    if (isUnanswered(action)) {
+      const done = await this.#send(action, wait);
+      action.offset = done.offset;
+      this.#dropSkipped(action, done);
+      void this.attempt(this.#save(action));
+      this.#changed(action);
+      action.outcome.resolve(done);
+    }
+    const { conversation } = op.value as { conversation?: string };
+    if (conversation)
+      await reached(client, this.store, conversation, action.offset!);
+    await this.#reachLists(action);
+    this.#remove(action);
+  }
+
+  async #send(action: Queued, wait?: boolean): Promise<Done> {
+    const { op, stop } = action;
+    const ready = () =>
+      !action.held &&
+      this.#reading === 0 &&
+      this.#queue.find(
+        (one) => one === action || (isUnanswered(one) && overlap(one, action)),
+      ) === action;
+    try {
+      return await this.#internals.link.call(
+        op.case as ActionName,
+        op.value as Params<ActionName>,
+        { signal: stop.signal, wait, ready },
+      );
+    } catch (error) {
+      if (stop.signal.aborted && action.offset !== undefined)
+        return create(DoneSchema, { offset: action.offset });
+      // It may have failed because an earlier copy has succeeded.
+      if (
+        (op.case === "editMessage" || op.case === "recallMessage") &&
+        (action.restored || (error as QuorateError).unheard)
+      ) {
+        const { conversation, id } = op.value;
+        const { messages, lastOffset } = await this.client.call("getMessages", {
+          conversation,
+          ids: [id],
+        });
+        if (
+          messages[0]?.recalled === (op.case === "recallMessage") &&
+          overlayMessages(messages, op)[0] === messages[0]
+        )
+          return create(DoneSchema, { offset: lastOffset });
+      }
+      throw error;
+    }
+  }
+
+  /** Undoes the effect on the conversations for which it was refused. */
+  #dropSkipped(action: Queued, { skipped }: Done): void {
+    const value = action.op.value as { conversations?: string[] };
+    value.conversations &&= value.conversations.filter(
+      (id) => !skipped.some(({ subject }) => subject === id),
+    );
+    action.request = encodeRequest({ op: action.op });
+  }
+
+  /** Waits until the open and the stored chat lists have an action's effect, and the earlier actions are retired. */
+  async #reachLists(action: Queued): Promise<void> {
+    const { op } = action;
+    const views = this.#views;
+    const lists = () => [...views.lists];
+    const isCurrent = () => lists().every((list) => list.current());
+    for (
+      let waited = 0;
+      waited < listMillis && lists().some((list) => list.lags(op));
+      waited += listPollMillis
+    ) {
+      if (!isCurrent()) waited = 0;
+      await views.until(isCurrent);
+      await sleep(listPollMillis);
+    }
+    await views.until(
+      () =>
+        !this.#queue
+          .slice(0, this.#queue.indexOf(action) + 1)
+          .some((one) => one !== action && overlap(one, action)),
+    );
+    const change = (chat: Chat) => overlayChat(chat, op);
+    for (const cache of cachesOf(this.client, this.store)) {
+      const list =
+        views.lists.size === 0 && (await this.attempt(cache.getList()));
+      if (list && list.chats.some((chat) => change(chat) !== chat)) {
+        if (views.lists.size > 0) return this.#reachLists(action); // one has opened meanwhile
+        cache.putList({
+          ...list,
+          chats: list.chats.map(change),
+          totals: overlayTotals(list.totals, list.chats, change),
+          cursor: "",
+        });
+      }
+      await cache.flush();
+    }
+    if (this.client.error) throw this.client.error;
+  }
+
+  #withdraw(action: Queued, cause: unknown): void {
+    action.outcome.reject(asError(cause));
+    abortWith(action.stop, asError(cause));
+    this.#remove(action);
+  }
+
+  #remove(action: Queued): void {
+    if (!this.#views.effects.delete(action.op)) return;
+    this.#queue = this.#queue.filter((one) => one !== action);
+    void this.attempt(this.#save(action));
+    this.#changed(action);
+  }
+
+  #changed({ op }: Queued): void {
+    this.#internals.link.wakeAll();
+    this.#views.announce("effects", conversationsOf(op));
+    this.#views.progress();
+    this.emit("change", undefined);
+  }
+
+  /** Scrolling offline makes many read marks. A stored one replaces those that it covers. */
+  #replaceMarks(action: Queued): void {
+    const { op, outcome } = action;
+    if (op.case !== "moveCursor" || this.client.node) return;
+    for (const one of this.#queue.slice(
+      0,
+      Math.max(this.#queue.indexOf(action), 0),
+    )) {
+      const old = one.op;
+      if (
+        old.case !== op.case ||
+        !overlap(one, action) ||
+        old.value.deliveredSeq ||
+        old.value.readSeq > op.value.readSeq
+      )
+        continue;
+      one.outcome.resolve(outcome.promise);
+      one.stop.abort();
+    }
+  }
+
+  /** Takes over the stored actions that follow those of this client, and stops sending those that another has sent. */
+  async #read(): Promise<void> {
+    this.#reading++;
+    const read = async () => {
+      const stored = (await this.#owned.get("chats", "actions"))?.actions;
+      if (!stored) return;
+      let from = 0;
+      for (const action of new Set([...this.#queue, ...this.#dirty])) {
+        const at = stored.findIndex(({ id }) => id === action.id);
+        from = action.stored ? Math.max(from, at + 1) : Infinity;
+        if (!action.stored || !isUnanswered(action)) continue;
+        action.offset = at < 0 ? 0n : stored[at]!.offset;
+        if (!isUnanswered(action)) action.stop.abort();
+      }
+      for (const record of stored.slice(from))
+        this.#report(this.#start(record, true));
+    };
+    await this.attempt((this.#saved = this.#saved.then(read, read)));
+    this.#reading--;
+    this.#internals.link.wakeAll();
+  }
+
+  /** Writes an action's state, together with all other changes that wait. After a failure they stay for the next write. */
+  #save(action: Queued): Promise<unknown> {
+    const dirty = this.#dirty.add(action);
+    const write = async () => {
+      const changes = [...dirty];
+      if (changes.length === 0) return;
+      dirty.clear();
+      try {
+        await this.#owned.updateRecord!("actions", (old) => {
+          const all = new Map(old?.actions?.map((one) => [one.id, one]));
+          for (const { id, request, offset, op, stored } of changes)
+            if (!this.#views.effects.has(op)) all.delete(id);
+            else if (!stored || all.has(id))
+              all.set(id, { id, request, offset });
+          // The store may have been cleared.
+          return old || all.size > 0
+            ? { chats: [], actions: [...all.values()] }
+            : undefined;
+        });
+      } catch (error) {
+        const all = [...changes, ...dirty];
+        dirty.clear();
+        for (const one of all)
+          if (one.stored || this.#queue.includes(one)) dirty.add(one);
+        // The next run must not repeat an answered action over a later one. A full store can still delete.
+        if (
+          changes.some((one) => one.stored) &&
+          !this.#queue.some((one) => one.stored && isUnanswered(one))
+        )
+          await this.#owned.delete("chats", "actions");
+        throw error;
+      }
+      for (const one of changes) {
+        one.stored = true;
+        this.#replaceMarks(one);
+      }
+    };
+    return (this.#saved = this.#saved.then(write, write));
+  }
+}
+
+/** Returns the one instance for a client and a store. It lives as long as the client. */
+export const actionsOf = /* @__PURE__ */ perStore(
+  (client, store) => new Actions(client, store),
+);

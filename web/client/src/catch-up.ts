@@ -1,0 +1,89 @@
+import { applyEntry } from "./apply.js";
+import type { Conversation } from "./conversation.js";
+import { hasCode } from "./errors.js";
+import type { LogEntry } from "./gen/quorate_pb.js";
+import { isAccessLost, maxPage, type Span } from "./history.js";
+import type { CallOptions } from "./link.js";
+import type { Tables } from "./store.js";
+import { isFilteredOut } from "./threads.js";
+
+type Held = Pick<Span, "messages" | "more">;
+
+/** Reports whether an entry may change which messages the user can read. */
+export function changesAccess({ what }: LogEntry, user: string): boolean {
+  return (
+    what.case === "policyChanged" ||
+    ((what.case === "membersAdded" || what.case === "membersRemoved") &&
+      what.value.users.includes(user))
+  );
+}
+
+/** Reports whether an entry changes held messages without saying how. */
+export function rewrites(
+  { what }: LogEntry,
+  { messages, more }: Held,
+): boolean {
+  const oldest = more ? (messages[0]?.seq ?? 0n) : 0n;
+  return what.case === "rewritten" && what.value.uptoSeq >= oldest;
+}
+
+/** Reports whether an entry removes all that is older than the messages. */
+export function removesOlder(
+  { what }: LogEntry,
+  messages: Held["messages"],
+): boolean {
+  return (
+    what.case === "cleared" ||
+    (what.case === "trimmed" &&
+      what.value.uptoSeq + 1n >= (messages[0]?.seq ?? Infinity))
+  );
+}
+
+/** Applies the log after a stored timeline's offset. It returns undefined if the history must be read instead. */
+export async function catchUp(
+  { client, id }: Conversation,
+  record: Tables["timelines"],
+  options?: CallOptions,
+): Promise<Span | undefined> {
+  const { messages, more, offset, dropped = 0 } = record;
+  if (offset === undefined) return undefined;
+  const span: Span = { messages, more, offset };
+  for (;;) {
+    const after = span.offset;
+    const batch = await client
+      .call(
+        "readLog",
+        { log: { conversation: id }, after, atLeastOffset: 0n },
+        options,
+      )
+      .catch((error: unknown) => {
+        if (!isAccessLost(error) && !hasCode(error, "start_over", "invalid"))
+          throw error;
+      });
+    if (
+      !batch ||
+      batch.ended ||
+      batch.last < after ||
+      batch.last - offset > maxPage ||
+      dropped > client.serverMillis
+    )
+      return undefined;
+    for (const entry of batch.entries) {
+      const { what } = entry;
+      if (
+        what.case === "destroyed" ||
+        changesAccess(entry, client.user) ||
+        rewrites(entry, span)
+      )
+        return undefined;
+      if (what.value?.$typeName === "quorate.v1.Message")
+        what.value.conversation = id;
+      if (removesOlder(entry, span.messages)) span.more = false;
+      if (!isFilteredOut(entry, record))
+        span.messages = applyEntry(span.messages, entry, client.user);
+    }
+    span.offset = batch.upto;
+    if (batch.upto >= batch.last) return span;
+    if (batch.upto <= after) return undefined;
+  }
+}

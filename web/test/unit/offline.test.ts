@@ -1,0 +1,253 @@
+// What is particular to this client's stores. The phone scenarios in e2e/clients cover what all clients share.
+import { readFileSync } from "node:fs";
+import { create } from "@bufbuild/protobuf";
+import {
+  ChatList,
+  LocalTimeline,
+  MemoryStore,
+  MessageSchema,
+  Outbox,
+  Timeline,
+  text,
+  textOf,
+  type Store,
+} from "@quorate/client";
+import { expect, test, vi } from "vitest";
+import { KeyValueStore } from "../../client/src/key-value-store.js";
+import { codes, fakeClient, outcome, pass, signedIn } from "../lib/fake.js";
+import { storageOver } from "../lib/storage.js";
+
+const hour = 3600_000;
+const storeOn = (disk: Map<string, string>, writes?: number) =>
+  new KeyValueStore(storageOver(disk, writes), "tom");
+const recordOf = (body: string, seqs = [15n, 16n]) => ({
+  messages: seqs.map((seq) => create(MessageSchema, { seq, ...text(body) })),
+  more: false,
+});
+
+/** What the client of release 0cf5fcdd has written. */
+const releasedDisk = () =>
+  new Map(
+    Object.entries(
+      JSON.parse(
+        readFileSync(
+          `${import.meta.dirname}/testdata/store-0cf5fcdd.json`,
+          "utf8",
+        ),
+      ) as Record<string, string>,
+    ),
+  );
+
+/** Starts a client that has no node until `connect`. */
+async function start(store: Store) {
+  const { client, dialled } = fakeClient({ user: "tom" });
+  const outbox = new Outbox(client, store);
+  await pass();
+  const connect = async (welcome = {}) =>
+    (await dialled()).welcome(64, welcome);
+  return { client, outbox, connect, tea: client.conversation("tea") };
+}
+
+test("a store of release 0cf5fcdd opens whole, also after its conversion", async () => {
+  const disk = releasedDisk();
+  for (const converted of [false, true]) {
+    expect(disk.get("quorate/tom/timelines/tea")!.includes("paged")).toBe(
+      converted,
+    );
+    const store = storeOn(disk);
+    const { client, outbox, tea, connect } = await start(store);
+    const list = new ChatList(client, { store });
+    const local = new LocalTimeline(new Timeline(tea, { store }), store);
+    await pass();
+    expect(list).toMatchObject({
+      chats: [{ last: { id: "m16" } }],
+      totals: { unread: 2n },
+    });
+    expect([...local.messages.map(textOf), local.note("m15")]).toEqual([
+      "text 15",
+      "text 16",
+      "played",
+    ]);
+    expect(outbox.unsent.map(({ draft }) => textOf(draft))).toEqual([
+      "unsent",
+      "with a file",
+    ]);
+    expect(await outbox.bytes(outbox.unsent[1]!.clientId, 0)).toEqual(
+      Uint8Array.of(1, 2, 3),
+    );
+    const { clientId, millis } = outbox.unsent[0]!;
+    const node = await connect({ serverMillis: BigInt(millis + hour) });
+    expect((await node.take()).map(({ op }) => op.value)).toContainEqual(
+      expect.objectContaining({ clientId }),
+    );
+  }
+});
+
+test("the paged format stays readable", async () => {
+  const disk = new Map<string, string>();
+  await storeOn(disk).put("timelines", "tea", recordOf("a", [1n]));
+  expect(
+    [...disk].map((row) => row.join(" = ").replace(/[0-9a-f]{12}/, "STAMP")),
+  ).toEqual([
+    'quorate/tom/chats/~page 0 timelines tea = 1{"chats":[],"page":[{"$typeName":"quorate.v1.Message","seq":{"$":"bigint","v":"1"},"body":{"$":"bytes","v":"YQ=="}}]}',
+    'quorate/tom/timelines/tea = 1{"messages":[],"more":false,"paged":[1,"STAMP",0]}',
+  ]);
+});
+
+test.for([0, 1, 2, 3, 4])(
+  "a timeline is old or new after a crash at write %i, and the next start deletes the rest",
+  async (writes) => {
+    const disk = new Map<string, string>();
+    await storeOn(disk).put("timelines", "tea", recordOf("old"));
+    void storeOn(disk, writes).put("timelines", "tea", recordOf("new"));
+    await new Promise(setImmediate);
+    await storeOn(disk).timelineIndex();
+    expect(await storeOn(disk).get("timelines", "tea")).toEqual(
+      recordOf(writes < 3 ? "old" : "new"),
+    );
+    expect(disk.size).toBe(3);
+  },
+);
+
+test("a full store gives up the least recently opened timeline for an unsent message", async () => {
+  const disk = new Map<string, string>();
+  const storage = storageOver(disk);
+  const store = new KeyValueStore(storage, "tom");
+  await store.put("timelines", "a", { ...recordOf("a"), opened: 2 });
+  await store.put("timelines", "b", { ...recordOf("b"), opened: 1 });
+  vi.spyOn(storage, "setItem").mockRejectedValueOnce(
+    new Error("database or disk is full"),
+  );
+  void (await start(store)).outbox.send("tea", "urgent");
+  await pass();
+  expect(await store.all("unsent")).toHaveLength(1);
+  expect(await store.all("timelines")).toMatchObject([{ opened: 2 }]);
+});
+
+test("markRead shows at once, only the last mark is kept, and a refusal undoes it", async () => {
+  const store = storeOn(releasedDisk());
+  const first = await start(store);
+  for (const seq of [15n, 16n]) void outcome(first.tea.markRead(seq));
+  await pass();
+  await first.client.close();
+  const { client, outbox, connect } = await start(store);
+  const list = new ChatList(client, { store });
+  const unread = () => [list.get("tea")?.unread, list.totals?.unread];
+  const failed = vi.fn();
+  outbox.on("error", failed);
+  await pass();
+  expect([unread(), outbox.actions]).toMatchObject([
+    [0n, 0n],
+    [{ params: { readSeq: 16n } }],
+  ]);
+  const node = await connect();
+  await node.refuse(
+    (await node.take()).find(({ op }) => op.case === "moveCursor")!,
+    codes.forbidden,
+  );
+  expect([unread(), failed.mock.calls]).toMatchObject([
+    [2n, 2n],
+    [[{ code: "forbidden" }]],
+  ]);
+});
+
+test("a tab does not repeat an action that another has sent and undone", async () => {
+  const store = new MemoryStore();
+  const pin = (pinned: boolean) => ({ conversations: ["tea"], pinned });
+  const first = await start(store);
+  await first.outbox.perform("setChats", pin(true));
+  const second = await start(store);
+  expect(second.outbox.actions).toHaveLength(1);
+  await first.outbox.perform("setChats", pin(false));
+  const node = await first.connect();
+  for (const pinned of [true, false]) {
+    const request = await node.one("setChats");
+    expect(request.op.value).toMatchObject({ pinned });
+    await node.answer(request);
+  }
+  expect([
+    await (await second.connect()).take(),
+    second.outbox.actions,
+  ]).toEqual([[], []]);
+});
+
+test("a stored list resumes, and then pages on from its last chat", async () => {
+  const store = new MemoryStore();
+  const page = (conversation: string) => ({
+    chats: [{ conversation }],
+    next: conversation,
+  });
+  const first = await signedIn();
+  new ChatList(first.client, { store, pageSize: 1 });
+  await first.node.push({ chats: { ...page("z"), reset: true, cursor: "1" } });
+  const { client, node } = await signedIn();
+  const list = new ChatList(client, { store, pageSize: 1 });
+  expect((await node.one("watchChats")).op.value.resume).toBe("1");
+  await node.push({ chats: { cursor: "2" } });
+  void list.loadMore();
+  for (const id of "zy")
+    await node.answer(await node.one("listChats"), {
+      case: "chats",
+      value: page(id),
+    });
+  expect(list).toMatchObject({
+    current: true,
+    chats: [{ conversation: "z" }, { conversation: "y" }],
+  });
+});
+
+test("messages keep their order when the clock goes back between runs", async () => {
+  const store = new MemoryStore();
+  for (const body of "abc") {
+    void new Outbox(fakeClient({ user: "tom" }).client, store).send(
+      "tea",
+      body,
+    );
+    await pass();
+    vi.setSystemTime(Date.now() - hour);
+  }
+  expect(
+    (await start(store)).outbox.unsent.map(({ draft }) => textOf(draft)),
+  ).toEqual([..."abc"]);
+});
+
+test("an exclusive store refuses a second client until the first has ended", async () => {
+  const storage = storageOver(new Map());
+  const open = () =>
+    start(new KeyValueStore(storage, "alone", { exclusive: true }));
+  const [first, second] = [await open(), await open()];
+  await pass(3000);
+  expect([first.client.error, second.client.error]).toMatchObject([
+    undefined,
+    { code: "conflict", op: "store.lock" },
+  ]);
+  const third = await open();
+  await first.client.close();
+  await pass(3000);
+  expect(third.client.error).toBeUndefined();
+  await third.client.close();
+});
+
+test.for([0, hour])(
+  "after %i ms of sleep, the foreground replaces only a stale connection",
+  async (slept) => {
+    const { client, node } = await signedIn({ background: true });
+    const before = client.serverMillis;
+    vi.setSystemTime(Date.now() + slept);
+    void client.setForeground(true);
+    expect([node.closed, client.serverMillis - before]).toEqual([
+      slept > 0,
+      slept,
+    ]);
+  },
+);
+
+test("a token function that fails is called with backoff, and at once after reconnect", async () => {
+  const token = vi.fn(() => Promise.reject(new Error("offline")));
+  const { client } = fakeClient({ token, user: "tom" });
+  await pass(20_000);
+  expect([token.mock.calls.length, client.user]).toEqual([6, "tom"]);
+  client.reconnect();
+  await pass();
+  expect(token).toHaveBeenCalledTimes(7);
+});
