@@ -112,6 +112,14 @@ void actionTests() {
     expect(stored.state.messages.first.reactions.length, 0);
   });
 
+  test('a command does not overtake an action at the start', () async {
+    final node = FakeNode();
+    node.client(store: MemoryStore()).conversation('c')
+      ..recall('m1').ignore()
+      ..remove(['tom']).ignore();
+    expect((await node.next()).recallMessage?.id, 'm1');
+  });
+
   test('a list does not flicker while it gets the events of two settings', () async {
     final node = FakeNode()..respond = (request) => request.setChats == null ? null : done;
     final client = node.client(store: MemoryStore());

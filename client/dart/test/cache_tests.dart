@@ -65,6 +65,15 @@ void cacheTests() {
     expect(rangeOf(await timeline), (101, 310, 210));
   });
 
+  test('a visit to an old message does not cut the store back', () async {
+    final store = MemoryStore();
+    await _fill(store, 300);
+    final client = nodeWith(300).client(store: store);
+    await (await loaded(client, at: const TimelineTarget.seq(5))).jumpToLatest();
+    await client.close();
+    expect(await _shownOffline(store), (101, 300, 200));
+  });
+
   test('a crash at any write leaves the old timeline or the new one, and no garbage', () async {
     final outcomes = <Object>{};
     for (var writes = 0; writes < 9; writes++) {

@@ -9,7 +9,7 @@ import 'fake_chats.dart';
 import 'fake_node.dart';
 import 'runner.dart';
 
-const _sent = Response(sent: Sent());
+const _sent = Response(sent: Sent(offset: 1));
 
 /// A store whose calls fail on demand.
 final class FlakyStore extends Store {
@@ -95,6 +95,7 @@ void outboxTests() {
       draft: draft,
       millis: 1,
       sentMillis: 1,
+      offset: 0,
       failure: null,
       files: [],
     ));
@@ -112,6 +113,20 @@ void outboxTests() {
     expect((await node.next()).sendMessage!.text, 'a');
   });
 
+  test('an acknowledged message that no timeline has got is neither resent nor too old', () async {
+    final (store, node) = (MemoryStore(), nodeWith(0));
+    final first = node.client(store: store);
+    await loaded(first);
+    await first.outbox.send('c', 'a');
+    node.reply(await node.next(), _sent);
+    await first.close();
+    expect(first.outbox.state.unsent.length, 1);
+    final later = nodeWith(1)..welcome = node.welcome.copyWith(serverMillis: 1 << 50);
+    final outbox = later.client(store: store).outbox;
+    await outbox.flush();
+    expect((outbox.state.unsent.length, later.requests.length), (0, 0));
+  });
+
   test('a sent message is in one place, whether its entry or its response is first', () async {
     for (final order in [
       [0, 1],
@@ -125,7 +140,7 @@ void outboxTests() {
       final own = message(1).copyWith(from: 'tom', clientId: clientId, timestampMillis: millis);
       final log = batch(0, 1).copyWith(entries: [LogEntry(offset: 1, message: own)]);
       final steps = [
-        () => node.reply(request, const Response(sent: Sent(offset: 1))),
+        () => node.reply(request, _sent),
         () => node.push(Events(logs: [log])),
       ];
       for (final step in order) {

@@ -82,10 +82,11 @@ void storeTests() {
       draft: draft,
       millis: 1,
       sentMillis: 3,
+      offset: 4,
       failure: const ErrorInfo(),
       files: [file],
     ));
-    expect(unsent, [10, 3, 10, 1, 99, 16, 1, 26, 0, 34, 9, 10, 1, 102, 16, 2, 26, 0, 34, 0, 40, 3]);
+    expect(hex(unsent), '0a030a016310011a0022090a016610021a00220028033004');
     const head = (
       conversation: 'c',
       pages: ['p'],

@@ -12,7 +12,6 @@ import 'options.dart';
 import 'store/actions.dart';
 import 'store/cache.dart';
 import 'store/outbox.dart';
-import 'store/overlay.dart';
 import 'views/people_watch.dart';
 import 'wire/message.dart';
 
@@ -135,9 +134,7 @@ final class Client {
   /// client sends them if this one ends first. A refusal or a cancellation undoes them.
   Future<R> call<R extends WireMessage>(Operation<R> request, {Cancellation? cancel}) {
     if (request is! SetForeground) _core.unpark();
-    return _core.records.hasStore && targetsOf(request) != null
-        ? _actions.call(request as Operation<Done>, cancel) as Future<R>
-        : _core.call(request, cancel: cancel);
+    return _actions.call(request, cancel);
   }
 
   /// Returns a handle. Nothing is sent.

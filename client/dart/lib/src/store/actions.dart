@@ -3,9 +3,11 @@ import 'dart:math';
 
 import '../cancellation.dart';
 import '../connection/core.dart';
+import '../connection/lane.dart';
 import '../connection/link.dart';
 import '../exception.dart';
 import '../streams.dart';
+import '../views/open_views.dart';
 import '../wire/message.dart';
 import 'cache.dart';
 import 'formats.dart';
@@ -54,6 +56,9 @@ final class Actions {
   bool _isLoaded = false;
   int _lastOrder = 0;
 
+  /// How many calls wait for [load].
+  int _waiting = 0;
+
   /// The conversations whose actions have changed.
   late final changes = Signal<List<String>>(_core.lifetime);
 
@@ -72,10 +77,31 @@ final class Actions {
     if (!_isLoaded) _loading = null;
   }());
 
-  /// Sends an action while it is being stored, so that it keeps its place among other calls.
-  Future<Done> call(Operation<Done> request, Cancellation? cancel) => _core.records.track(() async {
+  /// Sends any request of the app. Commands wait behind an action that waits for [load].
+  Future<R> call<R extends WireMessage>(Operation<R> request, Cancellation? cancel) {
+    final isAction = _core.records.hasStore && targetsOf(request) != null;
+    if (!isAction && (_waiting == 0 || request.countingLog == null)) {
+      return _core.call(request, cancel: cancel);
+    }
+    return _afterLoad(
+      () => isAction
+          ? _callAction(request as Operation<Done>, cancel) as Future<R>
+          : _core.call(request, cancel: cancel),
+    );
+  }
+
+  Future<T> _afterLoad<T>(Future<T> Function() work) => _core.records.track(() async {
     _core.lifetime.throwIfCancelled();
-    if (!_isLoaded) await load();
+    if (!_isLoaded || _waiting > 0) {
+      _waiting++;
+      await load();
+      _waiting--;
+    }
+    return work();
+  }());
+
+  /// Sends an action while it is being stored, so that it keeps its place among other calls.
+  Future<Done> _callAction(Operation<Done> request, Cancellation? cancel) async {
     cancel?.throwIfCancelled();
     if (!_isLoaded || _isCovered(request)) return _core.call(request, cancel: cancel);
     final response = Completer<Done>();
@@ -85,12 +111,10 @@ final class Actions {
     _core.background.spawn('store an action', () => _store(action));
     _update(action.targets);
     return response.future;
-  }());
+  }
 
   /// Stores an action, and then sends it.
-  Future<void> perform(Operation<Done> request) => _core.records.track(() async {
-    _core.lifetime.throwIfCancelled();
-    if (!_isLoaded) await load();
+  Future<void> perform(Operation<Done> request) => _afterLoad(() async {
     if (!_isLoaded) throw const QuorateException(Code.internal, 'the store cannot be read');
     final action = _create(request, _Stage.storing);
     _update(action.targets);
@@ -101,7 +125,7 @@ final class Actions {
       rethrow;
     }
     _update((action..stage = _Stage.ready).targets);
-  }());
+  });
 
   /// A scroll listener marks the same message many times.
   bool _isCovered(Operation<Done> request) =>
@@ -231,6 +255,11 @@ final class Actions {
     final (record, views) = (action.record, _cache.views);
     bool isFirst() => action.targets.every((id) => _byConversation[id]!.first == action);
     bool areCurrent() => views.lists.every((list) => list.isCurrent);
+    // A repeated action has no offset to wait for.
+    bool lacksIt(OpenTimeline one) =>
+        record.done!.offset == 0 &&
+        one.conversation == record.request.target &&
+        !messagesReflect(one.messages, record);
 
     if (record.request.rules.order == Order.conversation) {
       await _cache.reach(record.request.target, record.done!.offset, _core.lifetime);
@@ -239,6 +268,7 @@ final class Actions {
       () =>
           isFirst() &&
           areCurrent() &&
+          !views.timelines.any(lacksIt) &&
           views.lists.every((list) => chatsReflect(list.chats, record)),
       _core.lifetime,
       isLive: areCurrent,

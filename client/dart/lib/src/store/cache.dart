@@ -125,7 +125,7 @@ final class Cache {
       try {
         final old = await timelines.get(id);
         if (old == null) return;
-        final fresh = await catchUp(_core, id, old, _core.lifetime) ?? await _readAgain(id);
+        final fresh = await catchUp(_core, id, old, _core.lifetime) ?? await _readAgain(id, old);
         if (timelines.offsetOf(id) == old.offset) timelines.put(id, fresh);
       } finally {
         _refreshing.remove(id)?.ignore();
@@ -134,13 +134,24 @@ final class Cache {
   }
 
   /// Returns null if the user has lost access.
-  Future<TimelineRecord?> _readAgain(String id) async {
+  Future<TimelineRecord?> _readAgain(String id, TimelineRecord old) async {
     try {
-      final page = await _core.call(History(conversation: id, limit: maxStoredMessages));
+      final query = History(
+        conversation: id,
+        limit: maxStoredMessages,
+        withoutReplies: old.isPartial,
+      );
+      var page = await _core.call(query);
+      final (messages, offset) = ([...page.messages], page.lastOffset);
+      while (page.more && page.nextSeq > 0 && messages.length < old.messages.length) {
+        page = await _core.call(query.copyWith(fromSeq: page.nextSeq));
+        messages.addAll(page.messages);
+      }
       return TimelineRecord(
-        page.messages.reversed.toList(),
+        messages.reversed.toList(),
         more: page.more,
-        offset: page.lastOffset,
+        offset: offset,
+        isPartial: old.isPartial,
       );
     } on QuorateException catch (error) {
       if (!error.isAccessLost || _core.link.ended != null) rethrow;

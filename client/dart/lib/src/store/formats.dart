@@ -56,14 +56,16 @@ typedef ChatRow = ({int version, Chat chat});
 /// What the user has done and when, with the response once there is one.
 typedef ActionRecord = ({Operation<Done> request, int millis, Done? done});
 
-/// A message that the cluster has not acknowledged.
+/// A message in the outbox.
 ///
 /// The draft has its conversation and client id. A file's content is in records of its own.
 /// `sentMillis` is the cluster's time of its first transmission, or 0 before that.
+/// `offset` is that of its entry, or 0 until it is acknowledged.
 typedef UnsentRecord = ({
   SendMessage draft,
   int millis,
   int sentMillis,
+  int offset,
   ErrorInfo? failure,
   List<FileRecord> files,
 });
@@ -227,6 +229,7 @@ Uint8List encodeUnsent(UnsentRecord record) {
     writer.tag(bytesTag(4)).bytes(fields.toBytes());
   }
   writer.tag(varintTag(5)).int64(record.sentMillis);
+  if (record.offset > 0) writer.tag(varintTag(6)).int64(record.offset);
   return writer.toBytes();
 }
 
@@ -237,6 +240,7 @@ UnsentRecord decodeUnsent(Uint8List bytes) {
     millis: fields.number(2),
     // Earlier versions did not record whether they had sent it.
     sentMillis: fields.number(5, absent: fields.number(2)),
+    offset: fields.number(6, absent: 0),
     failure: fields.all(3).map(ErrorInfo.fromBytes).lastOrNull,
     files: [
       for (final file in fields.all(4).map(_Fields.new))

@@ -92,7 +92,7 @@ final class _Item {
   Cancellation? work;
 
   /// It only waits for the timelines to get it.
-  bool isAcknowledged = false;
+  bool get isAcknowledged => record.offset > 0;
 
   /// A timeline has shown it, possibly before the acknowledgement.
   bool hasArrived = false;
@@ -178,6 +178,7 @@ final class Outbox {
       millis: _core.serverMillis,
       // One that leaves at once needs no second write.
       sentMillis: _core.node != null && files.isEmpty && _sending.isEmpty ? _core.serverMillis : 0,
+      offset: 0,
       failure: null,
       files: [
         for (final FileSource(:name, :size, :contentType, :media) in files)
@@ -222,6 +223,7 @@ final class Outbox {
         draft: old.draft,
         millis: _core.serverMillis,
         sentMillis: 0,
+        offset: 0,
         failure: null,
         files: old.files,
       );
@@ -244,7 +246,6 @@ final class Outbox {
       // The next run would send it, so the app must still see it.
       item
         ..record = _failed(item.record, error)
-        ..isAcknowledged = false
         ..work = null;
       _update(item);
       rethrow;
@@ -279,8 +280,14 @@ final class Outbox {
         // It becomes a failed message, so that the user learns of the loss.
         final draft = SendMessage(clientId: _prefix + id);
         _add(
-          _Item(id, (draft: draft, millis: 0, sentMillis: 0, failure: null, files: []), [])
-            ..unreadable = error,
+          _Item(id, (
+            draft: draft,
+            millis: 0,
+            sentMillis: 0,
+            offset: 0,
+            failure: null,
+            files: [],
+          ), [])..unreadable = error,
         );
         _core.background.errors.emit(error);
       }
@@ -363,10 +370,10 @@ final class Outbox {
     changed?.shown = null;
     if (_core.lifetime.isCancelled) return;
     final busy = {for (final item in _sending) item.record.draft.conversation};
-    for (final item in _items.values.where((item) => !item.isAcknowledged)) {
-      if (item.failure == null && busy.add(item.record.draft.conversation) && item.work == null) {
+    for (final item in _items.values.where((item) => item.failure == null)) {
+      if ((item.isAcknowledged || busy.add(item.record.draft.conversation)) && item.work == null) {
         final work = item.work = _core.lifetime.child();
-        _sending.add(item);
+        if (!item.isAcknowledged) _sending.add(item);
         _core.background.spawn(
           'update the outbox',
           () => _core.records.track(_deliver(item, work)),
@@ -387,12 +394,8 @@ final class Outbox {
   Future<void> _deliver(_Item item, Cancellation work) async {
     QuorateException? failure;
     try {
-      final message = await _uploadFiles(item, work);
-      final deadline = await _markSent(item, work) + _maxAgeMillis;
-      final sent = await _core.link.call(message, cancel: work, notAfterMillis: deadline);
-      _sending.remove(item..isAcknowledged = true);
-      _update();
-      await _cache.reach(message.conversation, sent.offset, work);
+      if (!item.isAcknowledged) await _transmit(item, work);
+      await _cache.reach(item.record.draft.conversation, item.record.offset, work);
     } on Object catch (error) {
       if (!item.hasArrived) failure = wrapError(error, Code.internal, 'send the message');
     }
@@ -417,22 +420,33 @@ final class Outbox {
     }
   }
 
-  /// Returns the time of the first transmission. Until then it cannot be doubled, and does not age.
-  Future<int> _markSent(_Item item, Cancellation work) async {
-    final UnsentRecord(:draft, :millis, :sentMillis, :files) = item.record;
-    if (sentMillis != 0) return sentMillis;
-    while (_core.node == null) {
-      await _changed.wait(work);
+  Future<void> _transmit(_Item item, Cancellation work) async {
+    final message = await _uploadFiles(item, work);
+    // Until its first transmission it cannot be doubled, and so does not age.
+    if (item.record.sentMillis == 0) {
+      while (_core.node == null) {
+        await _changed.wait(work);
+      }
+      await _saveProgress(item..record = _sent(item.record, _core.serverMillis, 0), work);
     }
-    work.throwIfCancelled();
-    final now = _core.serverMillis;
-    item.record = (draft: draft, millis: millis, sentMillis: now, failure: null, files: files);
-    // A full store must not stop the outbox, since sending is what empties it.
+    final since = item.record.sentMillis;
+    final sent = await _core.link.call(
+      message,
+      cancel: work,
+      notAfterMillis: since + _maxAgeMillis,
+    );
+    _sending.remove(item..record = _sent(item.record, since, sent.offset));
+    _update();
+    if (!item.hasArrived) await _saveProgress(item, work);
+  }
+
+  /// A full store must not stop the outbox, since sending is what empties it.
+  Future<void> _saveProgress(_Item item, Cancellation work) async {
+    if (work.isCancelled) return;
     await _core.background.attempt(
       'update the outbox',
       () => _core.records.put(item.key, encodeUnsent(item.record)),
     );
-    return now;
   }
 
   /// Returns the draft with its files.
@@ -473,10 +487,20 @@ SendMessage _complete(String conversation, String text, SendMessage draft, List<
   return SendMessage.fromBytes(message.toBytes()); // the app may change its lists later
 }
 
+UnsentRecord _sent(UnsentRecord record, int sentMillis, int offset) => (
+  draft: record.draft,
+  millis: record.millis,
+  sentMillis: sentMillis,
+  offset: offset,
+  failure: null,
+  files: record.files,
+);
+
 UnsentRecord _failed(UnsentRecord record, QuorateException error) => (
   draft: record.draft,
   millis: record.millis,
   sentMillis: record.sentMillis,
+  offset: 0,
   failure: ErrorInfo(code: error.code.index, text: error.message, op: error.op),
   files: record.files,
 );

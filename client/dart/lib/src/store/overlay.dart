@@ -73,6 +73,10 @@ List<Message> overlayMessages(List<Message> messages, ActionRecord action) {
   );
 }
 
+/// Whether the messages look the same without the action.
+bool messagesReflect(List<Message> messages, ActionRecord action) =>
+    messages.every((message) => overlayMessages([message], action).firstOrNull == message);
+
 /// Whether the chats look the same without the action.
 bool chatsReflect(List<Chat> chats, ActionRecord action) {
   final ids = targetsOf(action.request)!;

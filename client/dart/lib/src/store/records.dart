@@ -1,4 +1,5 @@
 import 'dart:async';
+import 'dart:io';
 import 'dart:typed_data';
 
 import '../background.dart';
@@ -20,6 +21,9 @@ const _tokenWait = Duration(seconds: 1);
 
 /// Estimates what a record takes beside its content: its key and its envelope.
 const recordOverhead = 160;
+
+/// The codes of a full disk or quota on Linux, Darwin and Windows.
+const _noSpace = {28, 122, 69, 39, 112};
 
 /// A client's access to its store: one call at a time, in order. Without a store it keeps nothing.
 ///
@@ -102,12 +106,17 @@ final class Records {
         return decode(content);
       });
 
-  /// Writes a record of the outbox. Stores do not say why they fail, so any failure evicts.
+  /// Writes a record of the outbox. A failure that may mean a full store evicts from the cache.
   Future<void> put(String key, Uint8List content) => _outboxMutex.run(() async {
     for (;;) {
       try {
         return await putCached(key, content);
-      } on QuorateException {
+      } on QuorateException catch (error) {
+        if (error.cause case FileSystemException(
+          :final osError?,
+        ) when !_noSpace.contains(osError.errorCode)) {
+          rethrow;
+        }
         if (!await makeRoom().onError<QuorateException>((_, _) => false)) rethrow;
       }
     }

@@ -145,7 +145,17 @@ final class Timeline extends Live<TimelineState> {
 
   /// Shows the newest messages, without loading those in between.
   Future<void> jumpToLatest() => _runJump(null, (jump) async {
-    if (_newerFrom != null) await _replace(jump, () => _history.before(null, jump, strong: true));
+    if (_newerFrom == null) return null;
+    await _replace(jump, () async {
+      // They replace the stored messages, so they must be as many.
+      final stored = (await _stored?.open(conversation.id))?.messages.length ?? 0;
+      return _history.before(
+        null,
+        jump,
+        strong: true,
+        limit: max(_pageSize, min(stored, maxStoredMessages)),
+      );
+    });
     return null;
   });
 
