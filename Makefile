@@ -47,7 +47,7 @@ test:
 
 # The checks that are too long for CI, or whose input is random. Run them before a release, and after a change to the core.
 release-check:
-	$(MAKE) -j1 --keep-going mutants sim fuzz integration-all SEEDS=101-150
+	$(MAKE) -j1 --keep-going mutants sim fuzz c-fuzz c-windows integration-all SEEDS=101-150
 
 # Each tool is installed once.
 $(TOOLS)/golangci-lint:
@@ -276,6 +276,39 @@ $(csharp_tests): $(wildcard $(addprefix client/csharp/,*.csproj *.props */*.cs* 
 # The program of the C# guide, in a new project outside the checkout.
 csharp-guide: build $(csharp_tests)
 	$(GO) test -vet=off -count=1 -tags=e2e -run TestCSharpGuide ./e2e/clients
+
+# The C client: unit tests and the fuzzer's seeds, with sanitizers. It needs CMake, C++17, and the headers of libcurl and OpenSSL.
+.PHONY: c c-build c-lint c-guide c-windows c-fuzz
+c_build = cmake -S client/c -B $(BIN)/$(1) -DQUORATE_TESTS=ON -DCMAKE_EXPORT_COMPILE_COMMANDS=ON $(2) && cmake --build $(BIN)/$(1)
+c_files = $(shell find client/c/include client/c/src client/c/test -name '*.[ch]*' ! -name '*.g.*')
+c_includes := -Iclient/c/include -Iclient/c/src
+c_windows_files := client/c/src/transport_winhttp.c client/c/test/windows_test.c
+c: c-build $(BIN)/vectors.tsv
+	mkdir -p $(BIN)/c/corpus && $(BIN)/c/test/unit_test $(BIN)/vectors.tsv $(BIN)/c/corpus
+
+clients: $(if $(and $(shell command -v cmake),$(shell command -v curl-config),$(wildcard /usr/include/openssl/hmac.h)),c-build)
+c-build:
+	$(call c_build,c)
+
+c-lint:
+	clang-format --dry-run --Werror $(c_files)
+	for file in $(filter-out $(c_windows_files),$(filter %.c,$(c_files))); do clang-tidy --quiet $$file -- $(c_includes) || exit; done
+	clang-tidy --quiet $(filter %.cpp,$(c_files)) -- $(c_includes) -std=c++17 -fno-exceptions
+
+# The programs of the C guide, in new projects outside the checkout.
+c-guide: build c-build
+	$(GO) test -vet=off -count=1 -tags=e2e -run TestCGuide ./e2e/clients
+
+# The Windows DLL against a cluster. It needs Debian's gcc-mingw-w64-x86-64-win32, wine, wine64 and clang-tidy.
+c-windows: build
+	$(call c_build,c-windows,-DCMAKE_SYSTEM_NAME=Windows -DCMAKE_C_COMPILER=x86_64-w64-mingw32-gcc -DBUILD_SHARED_LIBS=ON -DCMAKE_BUILD_TYPE=Release)
+	clang-tidy --quiet -p $(BIN)/c-windows $(c_windows_files)
+	QUORATE_WINDOWS_BUILD=$(abspath $(BIN))/c-windows $(GO) test -vet=off -count=1 -tags=e2e -run TestCWindows ./e2e/clients
+
+# Random input for the C client. It needs Debian's clang and libclang-rt-dev.
+c-fuzz: c
+	$(call c_build,c-fuzz,-DQUORATE_FUZZ=ON -DCMAKE_C_COMPILER=clang -DCMAKE_BUILD_TYPE=RelWithDebInfo)
+	cd $(BIN)/c-fuzz && test/fuzz -timeout=60 $(or $(ARGS),-max_total_time=120) ../c/corpus
 
 # The Dart client: format, analysis and unit tests. It needs the Dart SDK, and nothing from pub.dev.
 DART := dart --suppress-analytics

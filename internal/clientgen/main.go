@@ -26,6 +26,8 @@ type File struct {
 var backends = map[string]func(*Schema) []File{
 	"csharp": csharpFiles,
 
+	"c": cFiles,
+
 	"dart": dartFiles,
 
 	"kotlin": kotlinFiles,

@@ -15,6 +15,7 @@ func TestOneVersion(t *testing.T) {
 	// Commands in the docs name the packages' files.
 	const packed = `\bquorate(?:_|:|-client[-:]|-react-|-\{client,react\}-)` + number
 	for _, place := range []struct{ files, pattern string }{
+		{"client/c/CMakeLists.txt", `quorate VERSION ` + number},
 		{"client/csharp/package.json", `"version": "` + number},
 		{"client/dart/pubspec.yaml", `(?m)^version: ` + number},
 		{"deploy/helm/*/Chart.yaml", `(?m)^(?:version|appVersion): "?` + number},

@@ -1,0 +1,171 @@
+// The default network outside Windows. libcurl resolves names, and does TLS, proxies and HTTP.
+#include <curl/curl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "error.h"
+#include "platform.h"
+#include "websocket.h"
+
+enum { MAX_UNREAD_BYTES = 256 * 1024 };
+
+typedef struct qr_network {
+  CURLM *multi;
+  char *ca_file;
+  struct curl_slist *upload_headers;
+} qr_network;
+
+typedef struct qr_connection {
+  qr_network *network;
+  CURL *easy;
+  bool done;  // libcurl has ended the request, or connected the WebSocket
+  CURLcode result;
+  char failure[CURL_ERROR_SIZE];
+  bool is_socket, paused;
+  qr_websocket socket;
+  qr_buffer body;
+} qr_connection;
+
+static size_t on_body(const char *data, size_t size, size_t count, void *context) {
+  qr_connection *self = context;
+  self->paused = self->body.size >= MAX_UNREAD_BYTES;
+  if (self->paused) return CURL_WRITEFUNC_PAUSE;
+  qr_append(&self->body, data, size * count);
+  return self->body.failed ? 0 : size * count;
+}
+
+// Each option returns zero if it is set.
+#define SET(name, value) curl_easy_setopt(self->easy, CURLOPT_##name, value)
+
+static bool configure(qr_connection *self, const quorate_target *target, const char *url) {
+  const qr_network *network = self->network;
+  if (SET(URL, url) || SET(PRIVATE, self) || SET(ERRORBUFFER, self->failure) || SET(NOSIGNAL, 1L) ||
+      SET(USERAGENT, "quorate-c") || SET(HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) ||
+      SET(SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) || SET(WRITEFUNCTION, on_body) || SET(WRITEDATA, self) ||
+      (network->ca_file && SET(CAINFO, network->ca_file))) {
+    return false;
+  }
+  if (self->is_socket) {
+    SET(HTTPPROXYTUNNEL, 1L);  // it fails if libcurl was built without proxies
+    return !SET(CONNECT_ONLY, 1L);
+  }
+  if (target->range && SET(RANGE, target->range + strlen("bytes="))) return false;
+  return !target->body || !(SET(POSTFIELDSIZE, (long)target->body_size) || SET(COPYPOSTFIELDS, target->body) ||
+                            SET(CUSTOMREQUEST, target->method) || SET(HTTPHEADER, network->upload_headers));
+}
+
+static void close_connection(void *connection) {
+  qr_connection *self = connection;
+  curl_multi_remove_handle(self->network->multi, self->easy);
+  curl_easy_cleanup(self->easy);
+  qr_websocket_clear(&self->socket);
+  qr_buffer_clear(&self->body);
+  free(self);
+}
+
+static void *open_connection(void *context, const quorate_target *target) {
+  qr_connection *self = malloc(sizeof *self);
+  if (!self) return NULL;
+  *self = (qr_connection){.network = context, .easy = curl_easy_init(), .is_socket = !target->method};
+  if (self->is_socket) qr_websocket_start(&self->socket, target->url);
+  char *url = self->is_socket ? qr_concat("http", target->url + strlen("ws")) : qr_concat(target->url, NULL);
+  bool started =
+      url && self->easy && configure(self, target, url) && !curl_multi_add_handle(self->network->multi, self->easy);
+  free(url);
+  if (started) return self;
+  close_connection(self);
+  return NULL;
+}
+
+static void perform(const qr_network *network) {
+  int count = 0;
+  curl_multi_perform(network->multi, &count);
+  for (const CURLMsg *message; (message = curl_multi_info_read(network->multi, &count)) != NULL;) {
+    char *owner = NULL;
+    if (message->msg != CURLMSG_DONE || curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, &owner)) continue;
+    qr_connection *connection = (void *)owner;
+    connection->done = true;
+    connection->result = message->data.result;
+  }
+}
+
+static const char *failure_of(const qr_connection *self, CURLcode code) {
+  return *self->failure ? self->failure : curl_easy_strerror(code);
+}
+
+// A failure is left to the reader, which may still find the node's reason.
+static void flush_socket(qr_connection *self) {
+  qr_buffer *out = &self->socket.out;
+  for (size_t sent = 1; sent && out->size && !self->socket.end.ended; qr_take(out, NULL, sent)) {
+    if (curl_easy_send(self->easy, out->data, out->size, &sent)) return;
+  }
+}
+
+static bool send_message(void *connection, const void *data, size_t size) {
+  qr_connection *self = connection;
+  if (!self->socket.open || self->socket.out.size) return false;
+  qr_websocket_send(&self->socket, data, size);
+  flush_socket(self);
+  return true;
+}
+
+static size_t read_socket(qr_connection *self, void *buffer, size_t capacity, quorate_read_status *status) {
+  qr_websocket *socket = &self->socket;
+  if (self->result) qr_websocket_fail(socket, failure_of(self, self->result));
+  if (self->done && !socket->end.ended && !socket->payload.size) {
+    flush_socket(self);
+    size_t size = 0;
+    CURLcode code = curl_easy_recv(self->easy, buffer, capacity, &size);
+    if (size) {
+      qr_websocket_feed(socket, buffer, size);
+    } else if (code != CURLE_AGAIN) {
+      qr_websocket_fail(socket, code ? failure_of(self, code) : "the node has closed it");
+    }
+  }
+  if (!socket->payload.size) *status = socket->end;
+  return qr_take(&socket->payload, buffer, capacity);
+}
+
+static size_t read_connection(void *connection, void *buffer, size_t capacity, quorate_read_status *status) {
+  qr_connection *self = connection;
+  if (self->paused && !self->body.size) {
+    self->paused = false;
+    curl_easy_pause(self->easy, CURLPAUSE_CONT);
+  }
+  if (!self->done && !self->body.size) perform(self->network);
+  if (self->is_socket) return read_socket(self, buffer, capacity, status);
+  long code = 0;
+  curl_off_t retry_after = 0;
+  curl_easy_getinfo(self->easy, CURLINFO_RESPONSE_CODE, &code);
+  curl_easy_getinfo(self->easy, CURLINFO_RETRY_AFTER, &retry_after);
+  status->status = (int32_t)code;
+  status->retry_after_seconds = (int32_t)QR_MIN(retry_after, INT32_MAX);
+  status->ended = self->done && !self->body.size;
+  status->failure = self->result ? failure_of(self, self->result) : NULL;
+  return qr_take(&self->body, buffer, capacity);
+}
+
+bool qr_default_transport(quorate_transport *transport, const char *ca_file, quorate_error *error) {
+  *error = qr_error(QUORATE_CODE_INTERNAL, "libcurl does not start");
+  qr_network *network = calloc(1, sizeof *network);
+  // libcurl counts these calls, and since 7.84 allows them on any thread.
+  if (!network || curl_global_init(CURL_GLOBAL_DEFAULT)) {
+    free(network);
+    return false;
+  }
+  *transport =
+      (quorate_transport){sizeof *transport, network, open_connection, send_message, read_connection, close_connection};
+  network->multi = curl_multi_init();
+  network->upload_headers = curl_slist_append(NULL, "Content-Type: application/octet-stream");
+  if (ca_file) network->ca_file = qr_concat(ca_file, NULL);
+  return network->multi && network->upload_headers && (!ca_file || network->ca_file);
+}
+
+void qr_default_transport_free(void *context) {
+  qr_network *network = context;
+  curl_multi_cleanup(network->multi);
+  curl_slist_free_all(network->upload_headers);
+  free(network->ca_file);
+  free(network);
+  curl_global_cleanup();
+}

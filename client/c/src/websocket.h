@@ -1,0 +1,21 @@
+// The client's side of RFC 6455, without I/O. Some builds of libcurl, such as Debian 12's, lack its WebSocket API.
+#pragma once
+
+#include "buffer.h"
+#include "quorate/quorate.h"
+
+typedef struct qr_websocket {
+  qr_buffer in, out;   // the socket's bytes
+  qr_buffer payload;   // of binary messages
+  uint64_t remaining;  // of the current frame's payload
+  bool open;
+  quorate_read_status end;
+  char failure[128];
+} qr_websocket;
+
+// Queues the handshake. The URL must have a scheme and a path.
+void qr_websocket_start(qr_websocket *socket, const char *url);
+void qr_websocket_send(qr_websocket *socket, const void *data, size_t size);
+void qr_websocket_feed(qr_websocket *socket, const void *data, size_t size);
+void qr_websocket_fail(qr_websocket *socket, const char *reason);
+void qr_websocket_clear(qr_websocket *socket);
