@@ -569,5 +569,9 @@ func errorOf(e *pb.Error) *wire.Error {
 	if e.GetCode() > 255 {
 		code = wire.CodeInternal
 	}
-	return &wire.Error{Code: code, Op: e.GetOp(), Text: e.GetText(), Ended: wire.EndReason(e.GetEnded()), RetryAfter: time.Duration(e.GetRetryAfterMillis()) * time.Millisecond}
+	out := &wire.Error{Code: code, Op: e.GetOp(), Text: e.GetText(), Ended: wire.EndReason(e.GetEnded()), RetryAfter: time.Duration(e.GetRetryAfterMillis()) * time.Millisecond}
+	if ban := e.GetBan(); ban != nil {
+		out.Ban = &wire.Ban{Reason: ban.GetReason(), UntilMillis: ban.GetUntilMillis()}
+	}
+	return out
 }

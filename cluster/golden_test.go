@@ -71,6 +71,7 @@ func sampleCommands() []Command {
 		AddOperatorKey{OperatorKey{Name: "ann", Hash: "1e1f", ReadOnly: true, Created: 2000, CreatedBy: "ann", Expires: 3000, Link: true, Parent: "1a1b"}},
 		Invite{Ticket: Ticket{Hash: "2a2b", Until: 2000, Edge: true, Scope: &EdgeScope{Apps: []wire.AppID{b.Apps[0].ID}, Domains: []string{"a.test"}}}, Now: 1000},
 		Join{Hash: "2a2b", Now: 1500, Node: Node{Addresses: Addresses{HTTP: "a.test:7400"}, FormatMin: 1, FormatMax: 19}, Store: "05fa"},
+		AddOperatorKey{OperatorKey{Name: "mia", Hash: "2c2d", Created: 2000, CreatedBy: "ann", Moderates: b.Apps[0].ID}},
 	}
 }
 
@@ -90,6 +91,8 @@ func TestGoldenCommands(t *testing.T) {
 		}
 		if add, _ := c.(AddOperatorKey); add.Key.Link {
 			name += "_link"
+		} else if add.Key.Moderates != "" {
+			name += "_moderator"
 		}
 		if seen[name] {
 			continue
@@ -114,7 +117,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

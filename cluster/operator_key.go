@@ -3,6 +3,8 @@ package cluster
 import (
 	"regexp"
 	"slices"
+
+	"github.com/quorate/quorate/wire"
 )
 
 // MaxOperatorKeys bounds the operator keys that have not expired.
@@ -13,6 +15,9 @@ const maxLinksPerKey = 10
 
 // linksLevel is the format level with the keys of sign-in links.
 const linksLevel = 18
+
+// moderatorsLevel is the format level with moderators' keys.
+const moderatorsLevel = 22
 
 // auditLevel is the format level with operator keys and the audit log.
 const auditLevel = 14
@@ -30,6 +35,10 @@ type OperatorKey struct {
 	Created   int64  `json:"created"` // Unix milliseconds
 	CreatedBy string `json:"created_by"`
 	Expires   int64  `json:"expires,omitempty"` // Unix milliseconds; 0: never
+
+	// Moderates limits the key to the reports, users and bans of this app. Such a key has another kind
+	// of hash, so it matches no secret if an older program drops this field, as from a backup.
+	Moderates wire.AppID `json:"moderates,omitempty"`
 
 	// Link marks the key of a sign-in link, which signing out revokes.
 	Link bool `json:"link,omitempty"`
@@ -73,6 +82,9 @@ func (c AddOperatorKey) level() uint32  { return c.Key.level() }
 func (RevokeOperatorKey) level() uint32 { return auditLevel }
 
 func (k OperatorKey) level() uint32 {
+	if k.Moderates != "" {
+		return moderatorsLevel
+	}
 	if k.Link || k.Parent != "" {
 		return linksLevel
 	}

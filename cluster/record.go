@@ -26,7 +26,8 @@ const (
 	recordACME    = 9  // there is an ACME account
 	recordLinks   = 10 // there are keys of sign-in links
 	recordScopes  = 11 // edges or their join tokens are limited to apps or domains
-	recordVersion = recordScopes
+	recordRoles   = 12 // there are moderators' keys
+	recordVersion = recordRoles
 )
 
 // record is all that the meta group knows, as it stands in a snapshot. Its
@@ -106,6 +107,9 @@ func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, L
 
 // form returns the version in which the record is written.
 func (r *record) form() int {
+	if slices.ContainsFunc(r.OperatorKeys, func(k OperatorKey) bool { return k.Moderates != "" }) {
+		return recordRoles
+	}
 	if r.hasScopes() {
 		return recordScopes
 	}

@@ -116,6 +116,7 @@ var layers = map[string]int{
 	"node/internal/edges":             12,
 	"node/internal/edgescope":         3,
 	"node/internal/erasure":           16,
+	"node/internal/evidence":          15,
 	"node/internal/export":            17,
 	"node/internal/fairqueue":         3,
 	"node/internal/fanout":            9,

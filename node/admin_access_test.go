@@ -14,7 +14,7 @@ import (
 func TestAdminAccess(t *testing.T) {
 	public := []string{"GET /{$}", "GET /livez", "GET /readyz", "GET /healthz"}
 	operatorOnly := func(path string) bool {
-		return !regexp.MustCompile(`^/v1/(app(/|$)|users/|conversations/|node/|whoami$|cluster/(status|scrub)$)`).MatchString(path)
+		return !regexp.MustCompile(`^/v1/(app(/|$)|users(/|$)|conversations/|node/|whoami$|cluster/(status|scrub)$)`).MatchString(path)
 	}
 	bubble(t, func(t *testing.T, c *testCluster) {
 		n := c.nodes[0]

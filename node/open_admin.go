@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/doctor"
 	"github.com/quorate/quorate/node/internal/hookqueue"
+	"github.com/quorate/quorate/node/internal/serverapi"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/wire"
@@ -51,9 +52,9 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		Import:      admin.NewImport(n.meta, host),
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
 		WordLists:   admin.NewWordLists(n.meta, objects, logger),
-		Reports:     admin.NewReports(host.reports(), host),
-		Stats:       admin.NewAppStats(n.table, host, wall),
-		Bans:        admin.NewBans(host, n.sessions.Banned),
+		Reports:     admin.NewReports(host.reports(), host, &serverapi.Server{Dispatcher: n.dispatcher}),
+		Stats:       admin.NewAppStats(host.Queries(), host, wall),
+		Users:       admin.NewUsers(host, host.Queries(), n.sessions.Summary),
 		Activity:    admin.NewActivity(n.table, n.mux.Call, n.limiter.Storage, wall),
 		Schedule:    admin.NewBackupSchedule(n.meta, n.mux.Call),
 		Push:        admin.NewPush(n.meta, objects, wall, n.pushes.Try),

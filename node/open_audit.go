@@ -53,8 +53,17 @@ func (n *Node) auditLog() *audit.Log {
 	}}
 }
 
-// operatorKey is the node's [audit.Authenticator].
+// operatorKey is the [audit.Authenticator] of the frontends that have nothing for moderators.
 func (n *Node) operatorKey(ctx context.Context, secret string) (cluster.OperatorKey, error) {
+	key, err := n.operatorOrModeratorKey(ctx, secret)
+	if key.Moderates != "" {
+		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "%s", audit.ErrModerator.Text)
+	}
+	return key, err
+}
+
+// operatorOrModeratorKey is the [audit.Authenticator] of the admin API.
+func (n *Node) operatorOrModeratorKey(ctx context.Context, secret string) (cluster.OperatorKey, error) {
 	if n.cfg.isEdge() || edgescope.Of(ctx) != nil {
 		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "an edge node accepts no operator key: send the request to a storage node")
 	}

@@ -57,7 +57,7 @@ func (n *Node) startupHandler() http.Handler {
 func (n *Node) web() WebHandlers {
 	host, servers := n.host(), outbound.New(n.cfg.Webhooks...)
 	access := &admin.Auth{
-		Table: n.table, Apps: host, Operators: n.operatorKey, Audit: n.audit, FirstApp: n.cfg.firstApp(),
+		Table: n.table, Apps: host, Operators: n.operatorOrModeratorKey, Audit: n.audit, FirstApp: n.cfg.firstApp(),
 		Removed: func() bool { return n.removal != nil && n.removal.Reported() },
 	}
 	own, appRoutes := http.NewServeMux(), n.appRoutes()

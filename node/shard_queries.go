@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/export"
@@ -21,6 +22,7 @@ import (
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
@@ -40,6 +42,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 	searches := query.Rules{Edges: true, Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/2)))} // half is left to everything else
 	clients := query.Rules{Edges: true}
 	operators := query.Rules{Running: semaphore.NewWeighted(1)}
+	appScans := query.Rules{Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/4)))} // users' searches must not wait for them
 	loginAttempts := people.NewCounter(func() int64 { return n.env.Wall.Millis() })
 	return query.NewTable(
 		query.Handle(shardclient.NativeQuery, clients, fromState(operations.Answer)),
@@ -54,7 +57,10 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(operations.ViewersQuery, clients, n.answerViewers),
 		query.Handle(people.CountQuery, clients, fromMemory(loginAttempts.Count)),
 		query.Handle(search.ShardQuery, searches, search.Handler(func(r *replicas.Replica) (*state.State, *search.Index) { return r.State, r.Search })),
-		query.Handle(search.DirectoryQuery, searches, answerDirectory),
+		query.Handle(search.DirectoryQuery, searches, scanning(operations.AnswerDirectory)),
+		query.Handle(search.UsersQuery, appScans, scanning(search.AnswerUsers)),
+		query.Handle(admin.DailyMessagesQuery, appScans, scanning(admin.AnswerDailyMessages)),
+		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
 		query.Handle(auditQuery, operators, fromState(answerAudit)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
@@ -81,6 +87,13 @@ func fromState[Request, Response any](answer func(*state.State, query.Header, Re
 	}
 }
 
+// scanning is fromState for a handler that runs until its context ends.
+func scanning[Request, Response any](answer func(context.Context, *state.State, query.Header, Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
+	return func(ctx context.Context, r *replicas.Replica, h query.Header, request Request) (Response, error) {
+		return answer(ctx, r.State, h, request)
+	}
+}
+
 // fromMemory adapts a handler that must run on a shard's leader, and reads nothing of the replica.
 func fromMemory[Request, Response any](answer func(Request) (Response, error)) func(context.Context, *replicas.Replica, query.Header, Request) (Response, error) {
 	return func(_ context.Context, _ *replicas.Replica, _ query.Header, request Request) (Response, error) {
@@ -90,10 +103,6 @@ func fromMemory[Request, Response any](answer func(Request) (Response, error)) f
 
 func answerAsk(ctx context.Context, r *replicas.Replica, h query.Header, request ask.Request) (shardclient.AskResponse, error) {
 	return shardclient.AnswerAsk(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Hooks}, h, &request)
-}
-
-func answerDirectory(ctx context.Context, r *replicas.Replica, h query.Header, request *pb.SearchDirectory) (*pb.FoundGroups, error) {
-	return operations.AnswerDirectory(ctx, r.State, h, request)
 }
 
 func answerAudit(st *state.State, _ query.Header, q audit.Query) (state.AuditPage, error) {

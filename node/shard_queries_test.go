@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/golden"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/export"
 	"github.com/quorate/quorate/node/internal/operations"
@@ -22,6 +23,7 @@ import (
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/wire/pb"
 )
@@ -45,6 +47,9 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, people.CountQuery),
 		goldenQuery(t, search.ShardQuery),
 		goldenQueryOf(t, search.DirectoryQuery, &pb.SearchDirectory{Query: "tea"}, &pb.FoundGroups{Next: "n"}),
+		goldenQuery(t, search.UsersQuery),
+		goldenQuery(t, admin.DailyMessagesQuery),
+		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, export.Query),
 		goldenQuery(t, auditQuery),
 		goldenQuery(t, chat.GeneralQuery),
@@ -60,7 +65,7 @@ func TestQueryFormats(t *testing.T) {
 		t.Errorf("the table has the kinds %v, and this test has %v", table.Names(), checked)
 	}
 	for number := range byte(255) {
-		if got := table.ForbidsEdges(number); got != (number == query.Audit) {
+		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages) {
 			t.Errorf("query %d is forbidden to edges: %v", number, got)
 		}
 	}

@@ -74,6 +74,14 @@ type Error struct {
 	RetryAfter time.Duration
 	// Ended says why a session was closed or a sign-in refused, if its login or token has ended.
 	Ended EndReason
+	// Ban is set if a session was closed or a sign-in refused because the app has banned the user.
+	Ban *Ban
+}
+
+// Ban is what a user is told about their ban from an app.
+type Ban struct {
+	Reason      string // may be empty
+	UntilMillis int64  // when it ends, in Unix milliseconds; 0: when it is lifted
 }
 
 func (e *Error) Error() string {

@@ -115,12 +115,13 @@ type judging struct {
 	Report string `arg:"" help:"The report's id."`
 	By     string `help:"The moderator's name, stored with the decision." env:"USER" required:""`
 	Note   string `help:"A note to store with the decision."`
+	All    bool   `help:"Also decide the other reports of the same message or user."`
 	JSON   bool   `name:"json" help:"Print JSON."`
 }
 
 func (c *judging) judge(ctx context.Context, e *env, v moderation.Verdict) error {
 	var r moderation.Report
-	q := question{method: http.MethodPost, path: reportsPath + "/" + url.PathEscape(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note}}
+	q := question{method: http.MethodPost, path: reportsPath + "/" + url.PathEscape(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note, All: c.All}}
 	if err := c.operate(ctx, e, q, &r); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node"
+	"github.com/quorate/quorate/wire"
 )
 
 const operatorKeysPath = "/v1/operator/keys"
@@ -27,10 +28,11 @@ type operatorKeyCmd struct {
 type operatorKeyCreateCmd struct {
 	asking
 
-	Name     string `arg:"" help:"Who uses the key. The audit log shows this name."`
-	ReadOnly bool   `help:"The key can change nothing and sees no secrets."`
-	Expires  string `help:"How long the key is valid, such as 12h or 30d. Default: until it is revoked." placeholder:"DURATION"`
-	JSON     bool   `name:"json" help:"Print JSON."`
+	Name      string  `arg:"" help:"Who uses the key. The audit log shows this name."`
+	ReadOnly  bool    `help:"The key can change nothing and sees no secrets."`
+	Moderates *string `help:"Create a moderator's key: it works only for the reports, users and bans of this app." placeholder:"APP_ID"`
+	Expires   string  `help:"How long the key is valid, such as 12h or 30d. Default: until it is revoked." placeholder:"DURATION"`
+	JSON      bool    `name:"json" help:"Print JSON."`
 }
 
 // Help is what --help adds.
@@ -48,6 +50,11 @@ func (c *operatorKeyCreateCmd) Run(ctx context.Context, e *env) error {
 	}
 	var k node.OperatorKey
 	body := node.NewOperatorKey{Name: c.Name, ReadOnly: c.ReadOnly, Seconds: int64(ttl / time.Second)}
+	if c.Moderates != nil {
+		if body.Moderates = wire.AppID(*c.Moderates); body.Moderates == "" {
+			return misused("--moderates needs the id of an app")
+		}
+	}
 	if err := c.operate(ctx, e, question{method: http.MethodPost, path: operatorKeysPath, body: body, once: true}, &k); err != nil {
 		return err
 	}
@@ -70,10 +77,16 @@ func parseDuration(text string) (time.Duration, bool) {
 }
 
 func accessOf(k node.OperatorKey) string {
-	if k.ReadOnly {
+	switch {
+	case k.Moderates != "" && k.ReadOnly:
+		return "read-only moderator (" + oneLine(string(k.Moderates)) + ")"
+	case k.Moderates != "":
+		return "moderator (" + oneLine(string(k.Moderates)) + ")"
+	case k.ReadOnly:
 		return "read-only"
+	default:
+		return "full"
 	}
-	return "full"
 }
 
 type operatorKeyListCmd struct {

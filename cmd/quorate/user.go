@@ -2,10 +2,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
+	"time"
 
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/wire"
@@ -33,40 +35,59 @@ type userFlags struct {
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-type userBanCmd struct{ userFlags }
+type userBanCmd struct {
+	userFlags
+	Reason string `help:"The reason, which the user sees."`
+	For    string `help:"How long the ban lasts, such as 12h or 7d. Default: until it is lifted." placeholder:"DURATION"`
+}
 
 // Help is what --help adds.
 func (userBanCmd) Help() string {
-	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile).\n\nExample: quorate user ban eve"
+	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile).\n\nExample: quorate user ban eve --for 7d --reason spam"
 }
 
 // Run bans the user.
-func (c *userBanCmd) Run(ctx context.Context, e *env) error { return c.ban(ctx, e, http.MethodPut) }
+func (c *userBanCmd) Run(ctx context.Context, e *env) error {
+	length, ok := parseDuration(c.For)
+	if c.For != "" && !ok {
+		return misused("--for must be a duration of at least a second, such as 12h or 7d")
+	}
+	u, err := c.ban(ctx, e, question{method: http.MethodPut, body: map[string]any{"reason": c.Reason, "seconds": int64(length.Seconds())}})
+	if err == nil && (c.For != "" && u.Until == 0 || c.Reason != "" && u.Reason == "") {
+		return errors.New(`the node is of an earlier release, so the ban has no reason and no end: lift it with "quorate user unban"`)
+	}
+	return err
+}
 
 type userUnbanCmd struct{ userFlags }
 
 // Run lets the user in again.
 func (c *userUnbanCmd) Run(ctx context.Context, e *env) error {
-	return c.ban(ctx, e, http.MethodDelete)
+	_, err := c.ban(ctx, e, question{method: http.MethodDelete})
+	return err
 }
 
-func (f *userFlags) ban(ctx context.Context, e *env, method string) error {
+// ban sends a request about the user's ban, and prints the response.
+func (f *userFlags) ban(ctx context.Context, e *env, q question) (u node.UserInfo, _ error) {
 	if err := wire.ValidID(f.User); err != nil {
-		return misused("the user's id %v", err)
+		return u, misused("the user's id %v", err)
 	}
-	var u node.UserInfo
-	if err := f.operate(ctx, e, question{method: method, path: "/v1/users/" + url.PathEscape(f.User) + "/ban"}, &u); err != nil {
-		return err
+	q.path = "/v1/users/" + url.PathEscape(f.User) + "/ban"
+	if err := f.operate(ctx, e, q, &u); err != nil {
+		return u, err
 	}
 	if f.JSON {
-		return e.printJSON(u)
+		return u, e.printJSON(u)
 	}
 	said := "may sign in"
 	if u.Banned {
 		said = "is banned"
 	}
+	if u.Until != 0 {
+		said += " until " + moment(time.UnixMilli(u.Until))
+	}
 	_, err := fmt.Fprintf(e.stdout, "%s %s\n", oneLine(string(u.ID)), said)
-	return err
+	return u, err
 }
 
 type userKickCmd struct {

@@ -32,6 +32,10 @@ func Hash(key string) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// ModeratorHash is [Hash] for a moderator's key. A release that knows no moderators never computes it,
+// so it cannot take such a key for a full one.
+func ModeratorHash(key string) string { return Hash("moderator " + key) }
+
 // Token returns what signs a session in as a user, or as the app if user is empty. It contains the
 // key, because a node that has only the hash could not verify a signature.
 func Token(key, user string) string { return key + " " + user }

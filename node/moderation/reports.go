@@ -1,15 +1,18 @@
 package moderation
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 
 	"github.com/quorate/quorate/internal/peopleevent"
 	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -166,16 +169,28 @@ func (r Reports) Get(ctx context.Context, app wire.AppID, id string) (*Report, e
 type Wanted struct {
 	Decided     bool // those about which something was decided, newest first, in place of those that wait, oldest first
 	Skip, Limit int
+	User        wire.UserID // only those about this user, or about messages that they sent or edited
 }
 
 // List returns reports, and how many there are.
 func (r Reports) List(ctx context.Context, app wire.AppID, w Wanted) ([]*Report, int, error) {
-	s := &data.Search{
-		App: app, Class: ReportClass, By: data.Asker{Node: true}, Where: json.RawMessage(`{"open":true}`),
-		Skip: w.Skip, Limit: w.Limit, Count: true,
-	}
+	s, where := &data.Search{App: app, Skip: w.Skip, Limit: w.Limit, Count: true}, condition{columnOpen: !w.Decided}
 	if w.Decided {
-		s.Where, s.Order = json.RawMessage(`{"open":false}`), "-updatedAt"
+		s.Order = "-updatedAt"
+	}
+	if w.User != "" {
+		where["$or"] = []condition{{"report.message.from": w.User}, {"report.message.editor": w.User}}
+	}
+	return r.find(ctx, s, where)
+}
+
+// condition is a query's "where".
+type condition map[string]any
+
+func (r Reports) find(ctx context.Context, s *data.Search, where condition) (_ []*Report, count int, err error) {
+	s.Class, s.By = ReportClass, data.Asker{Node: true}
+	if s.Where, err = json.Marshal(where); err != nil {
+		return nil, 0, err
 	}
 	found, err := r.Store.Find(ctx, s)
 	if err != nil {
@@ -219,4 +234,41 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 		_ = r.release(ctx, app, report.Conversation, id, report.Message.Files) // the decision stands, and ReleaseIfSettled catches up
 	}
 	return report, err
+}
+
+// decidedAtOnce bounds the concurrent decisions of [Reports.DecideOthers].
+const decidedAtOnce = 50
+
+// DecideOthers gives a decided report's decision to the pending reports of the same message or user.
+// [Keep] leaves out those with another version of the message or profile, which the moderator has not
+// judged. The reports are in different shards, so repeat it after an error.
+func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Report) error {
+	where := condition{
+		columnOpen: true, "report.conversation": decided.Conversation, "report.message.id": decided.Message.ID, "report.message.from": decided.Message.From,
+	}
+	for after := ""; ; {
+		page, _, err := r.find(ctx, &data.Search{App: app, Order: "objectId", After: after, Limit: decidedAtOnce}, where)
+		if err != nil {
+			return err
+		}
+		err = tasks.All(page, func(_ int, other *Report) error {
+			if decided.Decision.Verdict == Keep && !other.showsSame(decided) {
+				return nil
+			}
+			_, err := r.Decide(ctx, app, other.ID, *decided.Decision)
+			if errors.As(err, new(*DecidedError)) || errors.Is(err, data.ErrNotFound) {
+				return nil
+			}
+			return err
+		})
+		if err != nil || len(page) < decidedAtOnce {
+			return err
+		}
+		after = page[len(page)-1].ID
+	}
+}
+
+func (r *Report) showsSame(other *Report) bool {
+	a, b := &r.Message, &other.Message
+	return a.Text == b.Text && bytes.Equal(a.Typed, b.Typed) && bytes.Equal(a.Bytes, b.Bytes) && reflect.DeepEqual(r.User, other.User)
 }

@@ -17,7 +17,11 @@ func EncodeError(err error) *pb.Error {
 	if !ok {
 		return &pb.Error{Code: uint32(wire.CodeInternal), Text: "internal error"}
 	}
-	return &pb.Error{Code: uint32(e.Code), Op: e.Op, Text: e.Text, Ended: pb.EndReason(e.Ended), RetryAfterMillis: uint32(e.RetryAfter.Milliseconds())}
+	out := &pb.Error{Code: uint32(e.Code), Op: e.Op, Text: e.Text, Ended: pb.EndReason(e.Ended), RetryAfterMillis: uint32(e.RetryAfter.Milliseconds())}
+	if e.Ban != nil {
+		out.Ban = &pb.Banned{Reason: e.Ban.Reason, UntilMillis: e.Ban.UntilMillis}
+	}
+	return out
 }
 
 func errorResult(err error) *pb.Response_Error { return &pb.Response_Error{Error: EncodeError(err)} }

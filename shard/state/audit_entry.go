@@ -21,7 +21,7 @@ type AuditClass uint8
 const (
 	AuditOperatorChanges AuditClass = iota // by full operator keys, and the operator app's master key on the admin API
 	AuditOperatorReads                     // by the same keys, and all requests of read-only keys
-	AuditAppAdmin                          // by other master keys on the admin API
+	AuditAppAdmin                          // by other master keys on the admin API, and by moderators' keys
 	AuditCommandLine                       // by the command line's sessions with a master key, and changes of class permissions
 	AuditBackEnd                           // by master keys on all other APIs
 	AuditWrongKeys

@@ -70,7 +70,7 @@ func takeCalls(t *txn, o *kernel.OutboxRow) bool {
 	if o.By != "" && loadContact(t, u.scope, o.By).Blocks { // the block came after the caller's node had looked
 		noteCallStop(t, u.scope, o.Conversation, o.By)
 	}
-	if o.On && u.head.Banned && t.AtLevel(notificationsLevel) { // the ban has overtaken this row
+	if o.On && u.head.bannedAt(t.Stamp) && t.AtLevel(notificationsLevel) { // the ban has overtaken this row
 		noteCallStop(t, u.scope, o.Conversation, "")
 	}
 	for id := range strings.FieldsSeq(string(o.Body)) {

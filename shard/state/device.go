@@ -104,7 +104,7 @@ func ReadDevices(in *bin.Reader) Devices {
 
 // loadDevices reads a user's devices. A kick of all devices changes only the head, and takes effect here.
 func loadDevices(r kernel.Reader, s kernel.Scope, head *userHead) Devices {
-	d := Devices{ValidAfter: head.ValidAfter, Banned: head.Banned}
+	d := Devices{ValidAfter: head.ValidAfter, Banned: head.bannedAt(r.Now())}
 	loadRow(r, s.Key(nil, tableDevices), &d)
 	for i := range d.All {
 		if d.All[i].End.At < d.ValidAfter {

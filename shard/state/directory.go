@@ -1,7 +1,6 @@
 package state
 
 import (
-	"bytes"
 	"context"
 
 	"github.com/quorate/quorate/shard/kernel"
@@ -30,28 +29,13 @@ func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID
 		return err
 	}
 	v.Pace(ctx.Err)
-	first := func(slot wire.Slot) []byte {
-		return kernel.AppendShort(kernel.AppendTable(nil, slot, tableDirectory), app)
-	}
-	for at, more := first(s.Slots().First), true; more; {
-		key, _ := v.NextInTable(at)
-		if key == nil {
-			break
+	s.eachInTable(v, tableDirectory, app, nil, func(key, _ []byte) {
+		scope, _, err := kernel.SplitKey(key)
+		if err != nil {
+			v.Fail(err)
+		} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) {
+			f(new(c.shown()))
 		}
-		switch slot := kernel.KeySlot(key); {
-		case bytes.HasPrefix(key, first(slot)):
-			at = append(bytes.Clone(key), 0)
-			scope, _, err := kernel.SplitKey(key)
-			if err != nil {
-				v.Fail(err)
-			} else if c := loadConversation(v, scope); c.live(v.Now()) == kernel.None && !c.banned(v, user) {
-				f(new(c.shown()))
-			}
-		case bytes.Compare(key, first(slot)) < 0:
-			at = first(slot)
-		default:
-			at, more = first(slot+1), slot < s.Slots().Last
-		}
-	}
+	})
 	return v.Close()
 }

@@ -82,7 +82,7 @@ func eraseUser(t *txn, s kernel.Scope) {
 	notifyProfileErased(t, s)
 	head := loadUserHead(t, s)
 	head.Floor, head.Blocks = head.Last, 0
-	t.Put(erasedHeadKey(s), head.encode(nil))
+	putUserBan(t, erasedHeadKey(s), head, UserBan{Since: head.Ban.Since, Until: head.Ban.Until})
 	for table := range rowTable {
 		if kind := rowKindOf(byte(table)); kind.owner != ownerUser || kind.user.owns == nil {
 			continue

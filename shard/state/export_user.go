@@ -9,7 +9,8 @@ import (
 
 func exportUser(x *exportedRow) record.Record {
 	h := decoded(x, decodeUserHead)
-	return record.Of("user", "id", x.user, "banned", h.Banned, "signed_out_everywhere", record.Time(h.ValidAfter))
+	return record.Of("user", "id", x.user, "banned", h.Banned, "ban_reason", h.Ban.Reason, "banned_since", record.Time(h.Ban.Since),
+		"banned_until", record.Time(h.Ban.Until), "signed_out_everywhere", record.Time(h.ValidAfter))
 }
 
 func exportProfile(x *exportedRow) record.Record {

@@ -154,6 +154,10 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 
 // sweepBanned removes the row of a ban that has ended; a timer named it.
 func sweepBanned(t *txn, key []byte) {
+	if kernel.KeyTable(key) == tableUser {
+		sweepUserBan(t, key)
+		return
+	}
 	s, user, err := kernel.SplitKey(key)
 	if c := t.conversation(s); err == nil && c != nil {
 		if row, _ := c.banOf(t, wire.UserID(user)); row.over(t.TrustedTime()) {

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"context"
 	"encoding/binary"
 	"fmt"
 
@@ -53,4 +54,52 @@ func decodeDay(b []byte) (wire.Seq, error) {
 		return 0, fmt.Errorf("decode a day's row: %w", err)
 	}
 	return first, nil
+}
+
+// DailyMessages counts an app's messages in this shard on the UTC day of a time, and on each day before it.
+//
+// A conversation's count is the distance from a day's first sequence to the next day's, so a send writes
+// no counter. In return, the query reads a row for each conversation and day, and lacks what retention
+// or the deletion of a conversation has removed.
+func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64) (counts [ActiveDays]int64, _ error) {
+	v, err := s.View()
+	if err != nil {
+		return counts, err
+	}
+	v.Pace(ctx.Err)
+	today, idAt := millis/dayMillis, len(dayPrefix(0, app, 0))
+	type dayStart struct {
+		day   int64
+		first wire.Seq
+	}
+	add := func(start dayStart, end wire.Seq) {
+		if end > start.first {
+			counts[max(today-start.day, 0)] += int64(end - start.first) // a clock may have been ahead
+		}
+	}
+	var slot wire.Slot
+	latest := map[wire.ConversationID]dayStart{} // in that slot
+	endSlot := func() {
+		for id, start := range latest {
+			if c := loadConversation(v, conversationScope(app, id)); c.live(v.Now()) == kernel.None {
+				add(start, c.head.seq+1)
+			}
+		}
+		clear(latest)
+	}
+	s.eachInTable(v, tableDay, app, binary.BigEndian.AppendUint32(nil, uint32(max(today-ActiveDays+1, 0))), func(key, value []byte) {
+		first, err := decodeDay(value)
+		v.Fail(err)
+		id, day := wire.ConversationID(key[idAt:]), int64(binary.BigEndian.Uint32(key[idAt-4:]))
+		if next := kernel.KeySlot(key); next != slot {
+			endSlot()
+			slot = next
+		}
+		if start, ok := latest[id]; ok {
+			add(start, first)
+		}
+		latest[id] = dayStart{day, first}
+	})
+	endSlot()
+	return counts, v.Close()
 }

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"bytes"
+
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -57,4 +59,30 @@ func (s *Listings) Paced(wait func() error) *Listings {
 func newQueries(rows *kernel.Source, past *runs) Queries {
 	s := &source{Source: rows, runs: past}
 	return Queries{source: s, Listings: Listings{s}}
+}
+
+// eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts where the
+// key continues with from. The key and the value are valid until f uses the view.
+func (s *source) eachInTable(v *kernel.View, table byte, app wire.AppID, from []byte, f func(key, value []byte)) {
+	var at, prefix []byte
+	slot := s.Slots().First
+	enter := func(next wire.Slot) {
+		slot, prefix = next, kernel.AppendShort(kernel.AppendTable(prefix[:0], next, table), app)
+		at = append(append(at[:0], prefix...), from...)
+	}
+	for enter(slot); ; {
+		switch key, value := v.NextInTable(at); {
+		case key == nil:
+			return
+		case kernel.KeySlot(key) != slot:
+			enter(kernel.KeySlot(key))
+		case bytes.HasPrefix(key, prefix):
+			at = append(append(at[:0], key...), 0)
+			f(key, value)
+		case slot == s.Slots().Last:
+			return
+		default:
+			enter(slot + 1)
+		}
+	}
 }

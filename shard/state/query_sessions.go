@@ -41,7 +41,7 @@ func (s *Queries) Sessions(app wire.AppID, id wire.UserID) (Sessions, error) {
 	}
 	sc := userScope(app, id)
 	head := loadUserHead(v, sc)
-	out := Sessions{ValidAfter: head.ValidAfter, Banned: head.Banned, Erased: isErased(v, sc)}
+	out := Sessions{ValidAfter: head.ValidAfter, Banned: head.bannedAt(v.Now()), Erased: isErased(v, sc)}
 	d := loadDevices(v, sc, &head)
 	out.Devices = Devices{All: d.All, Unlisted: d.Unlisted, ActiveAt: d.ActiveAt, Forgotten: d.Forgotten}
 	prefix := sc.Key(nil, tableTag)

@@ -63,7 +63,7 @@ func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
 		tableMember:      s.scopedRepair(repairMember),
 		tableMuted:       s.scopedRepair(repairMute),
 		tableBanned:      s.scopedRepair(repairBan),
-		tableUser:        s.scopedRepair(repairLogins),
+		tableUser:        s.scopedRepair(repairUser),
 		tableDevices:     s.scopedRepair(repairLogins),
 		tableLists:       s.scopedRepair(repairChatList),
 		tableActiveUsers: s.repairActiveUsers,
@@ -174,6 +174,19 @@ func repairBan(t *txn, r *storedRow) int {
 	row.Since = t.Stamp
 	t.Put(r.Key, row.encode(nil))
 	return 0
+}
+
+func repairUser(t *txn, r *storedRow) int {
+	h, err := decodeUserHead(r.Value)
+	if t.Fail(err); err == nil && t.InFuture(h.Ban.Since) {
+		ban := h.Ban
+		if ban.Until != 0 {
+			ban.Until += t.Stamp - ban.Since
+		}
+		ban.Since = t.Stamp
+		putUserBan(t, r.Key, h, ban)
+	}
+	return repairLogins(t, r)
 }
 
 func repairLogins(t *txn, r *storedRow) int {

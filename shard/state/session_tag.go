@@ -71,7 +71,7 @@ func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(kernel.Invalid, "a login that takes a tag names the tag and the session")
 	}
 	u := t.user(h.App, c.User)
-	if u.head.Banned {
+	if u.head.bannedAt(t.Stamp) {
 		return kernel.Refuse(kernel.BannedUser, "the app does not let the user sign in")
 	}
 	if c.IssuedAt != 0 && c.IssuedAt < u.head.ValidAfter {

@@ -15,7 +15,7 @@ const (
 	timerRetention kernel.TimerKind = 5  // a conversation's head: messages are past retention
 	timerMuted     kernel.TimerKind = 7  // the row of a user who is muted for a time
 	timerListing   kernel.TimerKind = 10 // a conversation's head: it is warm, or may be cold again
-	timerBanned    kernel.TimerKind = 11 // the row of a user who is kept out for a time
+	timerBanned    kernel.TimerKind = 11 // the row of a user who is kept out for a time; for a ban from the app, their head
 	timerInvite    kernel.TimerKind = 23 // an invite link or an invitation: it expires
 
 	timerCall      kernel.TimerKind = 14 // a call: it times out, or its row expires

@@ -6,38 +6,95 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// BanUser keeps a user of the app from signing in, or lets him again. Only the
+// BanUser keeps a user of the app from signing in, or lifts that ban. Only the
 // app may. Sessions that are open stay so: see [Kick].
 type BanUser struct {
 	User  wire.UserID
 	Unban bool
+
+	// These need format level 22. They replace those of an earlier ban.
+	Terms BanTerms `json:",omitzero"`
+	By    string   `json:",omitempty"` // the name of an operator's key
+}
+
+// UserBan has the details of a ban from the app. They are zero for one from below format level 22.
+//
+// They are in the user's head, so a sign-in reads no other row, and an erasure neither lifts a ban nor
+// makes it permanent. A ban is over when the shard's time reaches Until. Its timer moves that time
+// in an idle shard, and removes the details.
+type UserBan struct {
+	Since, Until int64 // milliseconds; Until 0: until it is lifted
+	By, Reason   string
+}
+
+func (h userHead) bannedAt(now int64) bool {
+	return h.Banned && (h.Ban.Until == 0 || now < h.Ban.Until)
 }
 
 func (*BanUser) Kind() kernel.Kind { return kindBanUser }
 
 func (c *BanUser) Subject() kernel.Subject { return ofUser(c.User) }
 
-func (c *BanUser) Append(b []byte) []byte {
-	return bin.AppendBool(bin.AppendString(b, c.User), c.Unban)
-}
+func (c *BanUser) Append(b []byte) []byte { return appendForm(b, c) }
 
 func (c *BanUser) Decode(in *bin.Reader) {
-	*c = BanUser{User: kernel.ReadID[wire.UserID](in), Unban: in.Bool()}
+	*c = BanUser{}
+	readForm(in, c)
 }
 
+func (c *BanUser) fields(f *form) {
+	if f.of(&c.User, &c.Unban); f.hasTail(c.hasDetails()) {
+		f.of(&c.Terms, &c.By)
+	}
+}
+
+func (c *BanUser) hasDetails() bool { return c.Terms != BanTerms{} || c.By != "" }
+
 func (c *BanUser) apply(t *txn, h *kernel.Header) kernel.Result {
-	if h.Actor != "" {
+	switch {
+	case h.Actor != "":
 		return kernel.Refuse(kernel.Forbidden, "only the app bans users")
+	case len(c.Terms.Reason) > maxReasonBytes || len(c.By) > wire.MaxIDBytes:
+		return kernel.Refuse(kernel.Invalid, "the ban's reason or the moderator's name is too long")
+	}
+	var ban UserBan
+	if !c.Unban && c.hasDetails() {
+		ban = UserBan{Since: t.Stamp, Until: c.Terms.until(t.Stamp), By: c.By, Reason: c.Terms.Reason}
 	}
 	u := t.user(h.App, c.User)
-	if u.head.Banned == !c.Unban {
+	if u.head.Banned == !c.Unban && u.head.Ban == ban {
 		return kernel.Result{Existed: true, Timestamp: t.Stamp}
 	}
 	u.head.Banned = !c.Unban
-	if u.write(t); u.head.Banned {
+	if putUserBan(t, u.scope.Key(nil, tableUser), u.head, ban); u.head.Banned {
 		stopCallsOf(t, u.scope, "")
 	}
 	return kernel.Result{Timestamp: t.Stamp}
+}
+
+// putUserBan writes a head with other details of its ban, and moves the timer.
+func putUserBan(t *txn, key []byte, h userHead, ban UserBan) {
+	if h.Ban.Until != 0 {
+		t.ClearTimer(h.Ban.Until, timerBanned, key)
+	}
+	if h.Ban = ban; ban.Until != 0 {
+		t.SetTimer(ban.Until, timerBanned, key)
+	}
+	t.Put(key, h.encode(nil))
+}
+
+// sweepUserBan removes a ban that is over from the head that a timer has named.
+func sweepUserBan(t *txn, key []byte) {
+	value := t.Get(key)
+	if value == nil {
+		return
+	}
+	if h, err := decodeUserHead(value); err != nil {
+		t.Fail(err)
+	} else if h.Banned && !h.bannedAt(t.TrustedTime()) {
+		h.Banned, h.Ban = false, UserBan{}
+		t.Put(key, h.encode(nil))
+	}
 }
 
 // isErased reports whether all that is stored of a user is what their erasure has left.

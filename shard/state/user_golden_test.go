@@ -37,6 +37,7 @@ func userRows() []struct {
 		{"user head", userHead{Last: 9, Floor: 2, ValidAfter: 1e12, Logins: 3, Wills: 4, Blocks: 5}, rowOf(decodeUserHead)},
 		{"user head, version 2", userHead{Last: 9, Floor: 2, Banned: true}, rowOf(decodeUserHead)},
 		{"user head, version 3", userHead{Last: 1<<32 + 9, Floor: 2, Gaps: gaps{{9, 1<<32 + 9}}}, rowOf(decodeUserHead)},
+		{"user head, version 4", userHead{Last: 9, Banned: true, Ban: UserBan{Since: 1e12, Until: 2e12, By: "mia", Reason: "spam"}}, rowOf(decodeUserHead)},
 		{"membership", membershipRow{Version: 300, Present: true, Joined: 300, JoinedAt: 1e12, By: "ann", Entry: 7}, rowOf(decodeMembershipRow)},
 		{"membership tombstone", membershipRow{Version: 301}, rowOf(decodeMembershipRow)},
 		{"block", blockRow{Version: 8, Blocked: true}, rowOf(decodeBlockRow)},

@@ -74,7 +74,7 @@ func (u *user) append(t *txn, e *Entry) wire.Offset {
 const userVersion = 1
 
 // userHeadVersion is the newest one of a user's head.
-const userHeadVersion = 3
+const userHeadVersion = 4
 
 // A userHead is what is kept once for a user.
 //
@@ -84,7 +84,7 @@ const userHeadVersion = 3
 //
 //	| banned, 1 |
 //
-// and, where the user log has some, with version 3, its gaps.
+// and, where the user log has some, with version 3, its gaps. Version 4 adds the details of a ban.
 type userHead struct {
 	Last       wire.Offset // of the user log
 	Floor      wire.Offset // entries up to here are not kept any more
@@ -92,8 +92,9 @@ type userHead struct {
 	Logins     uint64      // login numbers given out
 	Wills      uint64      // wills fired; the version of the last one's outbox row
 	Blocks     uint64      // conversations blocked now
-	Banned     bool        // the app does not let him sign in
+	Banned     bool        // see [userHead.bannedAt]
 	Gaps       gaps        // of the user log
+	Ban        UserBan
 }
 
 // skip makes the user log go on behind the next offsets, and with them the numbers by
@@ -110,6 +111,9 @@ func (h userHead) encode(dst []byte) []byte {
 		version = 2
 	}
 	if len(h.Gaps) > 0 {
+		version = 3
+	}
+	if h.Ban != (UserBan{}) {
 		version = userHeadVersion
 	}
 	dst = append(dst, version)
@@ -126,7 +130,11 @@ func (h userHead) encode(dst []byte) []byte {
 	if version == 2 {
 		return dst
 	}
-	return appendGaps(dst, h.Gaps)
+	if dst = appendGaps(dst, h.Gaps); version == 3 {
+		return dst
+	}
+	dst = bin.AppendVarint(bin.AppendVarint(dst, h.Ban.Since), h.Ban.Until)
+	return bin.AppendString(bin.AppendString(dst, h.Ban.By), h.Ban.Reason)
 }
 
 func decodeUserHead(b []byte) (userHead, error) {
@@ -145,6 +153,9 @@ func decodeUserHead(b []byte) (userHead, error) {
 	}
 	if version > 2 {
 		h.Gaps = readGaps(r)
+	}
+	if version > 3 {
+		h.Ban = UserBan{Since: r.Varint(), Until: r.Varint(), By: r.String(), Reason: r.String()}
 	}
 	return h, kernel.CloseRow(r, "user head")
 }
@@ -166,7 +177,7 @@ func (s *Queries) User(app wire.AppID, id wire.UserID) (UserInfo, error) {
 	}
 	sc := userScope(app, id)
 	h := loadUserHead(v, sc)
-	info := UserInfo{Last: h.Last, Floor: h.Floor, ValidAfter: h.ValidAfter, Banned: h.Banned}
+	info := UserInfo{Last: h.Last, Floor: h.Floor, ValidAfter: h.ValidAfter, Banned: h.bannedAt(v.Now())}
 	prefix := sc.Key(nil, tableUserBlock)
 	v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
 		row, err := decodeBlockRow(value)

@@ -18,7 +18,7 @@ import (
 var page embed.FS
 
 // policy forbids framing, other origins, inline code, and turning strings into markup.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
+const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; media-src 'self'; connect-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'"
 
 // Handlers returns the handler of each file, by its pattern for [http.ServeMux].

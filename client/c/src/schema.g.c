@@ -1490,6 +1490,7 @@ const qr_field qr_fields[] = {
   F(Error, text, STRING, SINGULAR),
   F(Error, retry_after_millis, UINT32, SINGULAR),
   F(Error, ended, ENUM, SINGULAR),
+  M(Error, ban, Banned, OPTIONAL),
   T(MarkThreadRead),
   F(MarkThreadRead, conversation, STRING, SINGULAR),
   F(MarkThreadRead, thread, STRING, SINGULAR),

@@ -324,6 +324,7 @@ String _dumpError(ErrorInfo m) => dumpFields([
   if (m.text.isNotEmpty) 'text=${dumpString(m.text)}',
   if (m.retryAfterMillis != 0) 'retry_after_millis=${m.retryAfterMillis}',
   if (m.ended.number != 0) 'ended=${m.ended.number}',
+  if (m.ban case final v?) 'ban=${_dumpBanned(v)}',
 ]);
 
 String _dumpHello(Hello m) => dumpFields([

@@ -10,30 +10,57 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
 )
 
-// AppStats reports an app's daily active users.
+// DailyMessagesQuery counts an app's messages in a shard, on the day of a time in milliseconds and the days before.
+//
+//nolint:gochecknoglobals // a kind of query
+var DailyMessagesQuery = query.NewKind("daily_messages", query.DailyMessages, query.JSON[int64](), query.JSON[dailyCounts]())
+
+type dailyCounts = [state.ActiveDays]int64
+
+// AnswerDailyMessages is the handler of [DailyMessagesQuery].
+func AnswerDailyMessages(ctx context.Context, st *state.State, h query.Header, millis int64) ([state.ActiveDays]int64, error) {
+	return st.Groups.DailyMessages(ctx, h.App, millis)
+}
+
+// AppStats reports an app's daily active users and messages.
 type AppStats struct {
-	table  func() *cluster.Table
-	shards Querier
-	wall   clock.Wall
+	queries query.Client
+	shards  Querier
+	wall    clock.Wall
 }
 
 // NewAppStats returns the handler.
-func NewAppStats(table func() *cluster.Table, shards Querier, wall clock.Wall) *AppStats {
-	return &AppStats{table: table, shards: shards, wall: wall}
+func NewAppStats(queries query.Client, shards Querier, wall clock.Wall) *AppStats {
+	return &AppStats{queries: queries, shards: shards, wall: wall}
 }
 
+// get counts messages only on request, because that reads rows of every active conversation.
 func (h *AppStats) get(rw http.ResponseWriter, r *http.Request) {
-	if !cluster.KnowsRules(h.table()) {
+	withMessages, err := parseFlag(r, "messages")
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
+	}
+	if table := h.queries.Table(); !cluster.KnowsRules(table) || withMessages && !cluster.Knows(table, moderationLevel) {
 		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
 	defer cancel()
 	now := h.wall().UTC()
-	query := &ask.Request{AppRequest: ask.AppRequest{ActiveUsers: &ask.ActiveUsers{Millis: now.UnixMilli()}}}
-	answers, err := h.shards.AskAll(ctx, callerID(r), "", query)
+	users := &ask.Request{AppRequest: ask.AppRequest{ActiveUsers: &ask.ActiveUsers{Millis: now.UnixMilli()}}}
+	answers, err := h.shards.AskAll(ctx, callerID(r), "", users)
+	var messages []dailyCounts
+	if err == nil && withMessages {
+		messages, err = query.All(ctx, h.queries, func(ctx context.Context, slot wire.Slot) (dailyCounts, error) {
+			return query.One(ctx, h.queries, DailyMessagesQuery, query.Header{Slot: slot, App: callerID(r)}, now.UnixMilli())
+		})
+	}
 	if err != nil {
 		httpjson.Error(rw, http.StatusServiceUnavailable, err)
 		return
@@ -41,6 +68,9 @@ func (h *AppStats) get(rw http.ResponseWriter, r *http.Request) {
 	var stats adminapi.AppStats
 	for age, n := range ask.SumActiveUsers(answers) {
 		stats.Days = append(stats.Days, adminapi.DayStats{Day: now.AddDate(0, 0, -age).Format(time.DateOnly), ActiveUsers: n})
+		for i := range messages {
+			stats.Days[age].Messages += messages[i][age]
+		}
 	}
 	httpjson.Write(rw, http.StatusOK, stats)
 }

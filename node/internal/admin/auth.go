@@ -67,13 +67,18 @@ func (a *Auth) Mount(mux *http.ServeMux, routes []Route) {
 
 // serve runs an authenticated request, if its key allows that.
 func (a *Auth) serve(rw http.ResponseWriter, r *http.Request, route Route) {
-	if route.RecordsItself && a.allows(route.Access, r) && audit.ActorOf(r.Context()).May(route.Effect) {
+	moderates := audit.ActorOf(r.Context()).Moderates
+	outOfScope := moderates != "" && (!route.Moderators || callerID(r) != moderates)
+	if route.RecordsItself && !outOfScope && a.allows(route.Access, r) && audit.ActorOf(r.Context()).May(route.Effect) {
 		route.Handle(rw, r)
 		return
 	}
 	q := a.describe(r, route)
 	route.describeTarget(r, q)
 	switch {
+	case outOfScope:
+		a.Audit.Refuse(q, strconv.Itoa(http.StatusForbidden))
+		refuse(rw, http.StatusForbidden, audit.ErrModerator)
 	case !a.allows(route.Access, r):
 		a.Audit.Refuse(q, strconv.Itoa(http.StatusForbidden))
 		httpjson.Error(rw, http.StatusForbidden, errNotOperator)
@@ -116,16 +121,16 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 	return audit.MasterActor(cluster.Secret(key).ID()), err
 }
 
-// authenticateOperator also selects the operator app for a request that names none.
+// authenticateOperator also selects the operator app, or a moderator's own, for a request that names none.
 func (a *Auth) authenticateOperator(r *http.Request, route Route, secret string) (audit.Actor, error) {
 	key, err := a.Operators(r.Context(), secret)
 	if err != nil {
 		return audit.Actor{}, err
 	}
 	if len(r.Header.Values("X-Quorate-App")) == 0 {
-		r.Header.Set("X-Quorate-App", string(a.Operator()))
+		r.Header.Set("X-Quorate-App", string(cmp.Or(key.Moderates, a.Operator())))
 	}
-	if route.aboutCluster() {
+	if route.aboutCluster() || key.Moderates != "" && key.Moderates != callerID(r) { // a moderator must not learn which apps exist
 		return audit.OperatorActor(key), nil
 	}
 	_, known, err := a.Apps.App(r.Context(), callerID(r))

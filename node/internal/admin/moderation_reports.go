@@ -10,6 +10,8 @@ import (
 
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/evidence"
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/shard/kernel"
@@ -18,28 +20,29 @@ import (
 )
 
 const (
-	defaultReportLimit = 100
-	maxReportLimit     = 1000
-	maxReportSkip      = 9000
-	maxNoteBytes       = 1 << 10
+	defaultPageLimit = 100
+	maxPageLimit     = 1000
+	maxReportSkip    = 9000
+	maxNoteBytes     = 1 << 10
 )
 
 // Reports lets moderators review reported messages and users.
 type Reports struct {
 	reports moderation.Reports
 	shards  Proposer
+	reader  evidence.Reader
 }
 
 // NewReports returns the handler.
-func NewReports(reports moderation.Reports, shards Proposer) *Reports {
-	return &Reports{reports: reports, shards: shards}
+func NewReports(reports moderation.Reports, shards Proposer, reader evidence.Reader) *Reports {
+	return &Reports{reports: reports, shards: shards, reader: reader}
 }
 
 func (h *Reports) list(rw http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
-	filter := moderation.Wanted{Decided: query.Get("decided") == "true"}
+	filter := moderation.Wanted{Decided: query.Get("decided") == "true", User: wire.UserID(query.Get("user"))}
 	var errs [2]error
-	filter.Limit, errs[0] = parseCount(query.Get("limit"), defaultReportLimit, maxReportLimit)
+	filter.Limit, errs[0] = parseCount(query.Get("limit"), defaultPageLimit, maxPageLimit)
 	filter.Skip, errs[1] = parseCount(query.Get("skip"), 0, maxReportSkip)
 	if err := errors.Join(errs[:]...); err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
@@ -61,32 +64,63 @@ func parseCount(text string, fallback, limit int) (int, error) {
 	return n, nil
 }
 
-// decide records a verdict, and recalls the message if the verdict is to remove it.
-// That verdict may be repeated, since the recall may have failed.
+// get returns a report with its evidence. It is the only way in which a moderator's key reads messages.
+func (h *Reports) get(rw http.ResponseWriter, r *http.Request) {
+	withContext, err := parseFlag(r, "context")
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
+	defer cancel()
+	var found *adminapi.Evidence
+	report, err := h.reports.Get(ctx, callerID(r), r.PathValue("report"))
+	if err == nil {
+		found, err = evidence.Collect(ctx, h.reader, callerID(r), report, withContext)
+	}
+	respondReport(rw, found, err)
+}
+
 func (h *Reports) decide(rw http.ResponseWriter, r *http.Request) {
 	var d adminapi.ReportDecision
 	if !httpjson.Read(rw, r, &d) {
 		return
 	}
+	if actor := audit.ActorOf(r.Context()); actor.Moderates != "" {
+		d.By = actor.Name // not a colleague's
+	}
 	if err := validateDecision(&d); err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
-	app, id := callerID(r), r.PathValue("report")
-	report, err := h.reports.Get(r.Context(), app, id)
+	report, err := h.apply(r.Context(), callerID(r), r.PathValue("report"), d)
+	respondReport(rw, report, err)
+}
+
+// apply records a verdict, recalls the message if the verdict is to remove it, and then decides the other
+// reports. A verdict with such further steps may be repeated, since they may have failed.
+func (h *Reports) apply(ctx context.Context, app wire.AppID, id string, d adminapi.ReportDecision) (*moderation.Report, error) {
+	report, err := h.reports.Get(ctx, app, id)
 	switch {
 	case err != nil:
 	case report.Decision == nil:
-		report, err = h.reports.Decide(r.Context(), app, id, moderation.Decision{Verdict: d.Verdict, By: d.By, Note: d.Note})
-	case report.Decision.Verdict != moderation.Remove || d.Verdict != moderation.Remove:
+		report, err = h.reports.Decide(ctx, app, id, moderation.Decision{Verdict: d.Verdict, By: d.By, Note: d.Note})
+	case report.Decision.Verdict != d.Verdict || d.Verdict == moderation.Keep && !d.All:
 		err = &moderation.DecidedError{Decision: *report.Decision}
 	}
 	if err == nil && d.Verdict == moderation.Remove && report.User == nil {
-		err = h.recall(r.Context(), app, report)
+		err = h.recall(ctx, app, report)
 	}
+	if err == nil && d.All {
+		err = h.reports.DecideOthers(ctx, app, report)
+	}
+	return report, err
+}
+
+func respondReport(rw http.ResponseWriter, result any, err error) {
 	switch {
 	case err == nil:
-		httpjson.Write(rw, http.StatusOK, report)
+		httpjson.Write(rw, http.StatusOK, result)
 	case errors.Is(err, data.ErrNotFound):
 		httpjson.Error(rw, http.StatusNotFound, errors.New("there is no such report"))
 	case errors.As(err, new(*moderation.DecidedError)):

@@ -37,7 +37,7 @@ func NewOperatorKeys(meta *cluster.Meta, operator func() wire.AppID, wall clock.
 }
 
 func shownOperatorKey(k cluster.OperatorKey) adminapi.OperatorKey {
-	shown := adminapi.OperatorKey{ID: k.ID(), Name: k.Name, ReadOnly: k.ReadOnly, Created: time.UnixMilli(k.Created).UTC(), CreatedBy: k.CreatedBy}
+	shown := adminapi.OperatorKey{ID: k.ID(), Name: k.Name, ReadOnly: k.ReadOnly, Created: time.UnixMilli(k.Created).UTC(), CreatedBy: k.CreatedBy, Moderates: k.Moderates}
 	if k.Expires != 0 {
 		shown.Expires = time.UnixMilli(k.Expires).UTC()
 	}
@@ -47,7 +47,8 @@ func shownOperatorKey(k cluster.OperatorKey) adminapi.OperatorKey {
 func (h *OperatorKeys) whoami(rw http.ResponseWriter, r *http.Request) {
 	a := audit.ActorOf(r.Context())
 	httpjson.Write(rw, http.StatusOK, adminapi.Caller{
-		Kind: a.Kind, Name: a.Name, KeyID: a.KeyID, ReadOnly: a.ReadOnly, Operator: isOperator(r, h.operator()), App: callerID(r),
+		Kind: a.Kind, Name: a.Name, KeyID: a.KeyID, ReadOnly: a.ReadOnly, App: callerID(r),
+		Operator: isOperator(r, h.operator()) && a.Moderates == "", Moderator: a.Moderates != "",
 	})
 }
 
@@ -62,8 +63,12 @@ func (h *OperatorKeys) list(rw http.ResponseWriter, _ *http.Request) {
 }
 
 func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
-	var request adminapi.NewOperatorKey
-	if !readKeyRequest(rw, r, &request, `with "name", and may have "read_only" and "seconds"`) {
+	var request struct {
+		adminapi.NewOperatorKey
+
+		Moderates *wire.AppID `json:"moderates"` // an empty id must not create a full key
+	}
+	if !readKeyRequest(rw, r, &request, `with "name", and may have "read_only", "moderates" and "seconds"`) {
 		return
 	}
 	if request.Seconds < 0 || request.Seconds > maxKeySeconds {
@@ -71,10 +76,31 @@ func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	key := cluster.OperatorKey{Name: request.Name, ReadOnly: request.ReadOnly, Created: h.wall.Millis()}
+	if request.Moderates != nil {
+		key.Moderates = *request.Moderates
+		if !needLevel(rw, h.meta.Table(), moderationLevel) || !h.needApp(rw, r, key.Moderates) {
+			return
+		}
+	}
 	if request.Seconds > 0 {
 		key.Expires = key.Created + 1000*request.Seconds
 	}
 	h.add(rw, r, key)
+}
+
+// needApp responds and returns false unless an app exists.
+func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire.AppID) bool {
+	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
+	defer cancel()
+	if err := h.meta.Refresh(ctx); err != nil { // another node may have just created it
+		unavailable(rw, err)
+		return false
+	}
+	_, exists := h.meta.Table().App(app)
+	if !exists {
+		httpjson.Error(rw, http.StatusNotFound, fmt.Errorf(`there is no app %.64q to moderate: "quorate app list" shows the ids`, app))
+	}
+	return exists
 }
 
 // readKeyRequest refuses unknown fields, because a misspelled "read_only" must not create a full key.
@@ -97,6 +123,9 @@ func readKeyRequest(rw http.ResponseWriter, r *http.Request, into any, expected 
 func (h *OperatorKeys) add(rw http.ResponseWriter, r *http.Request, key cluster.OperatorKey) {
 	secret := operatorkey.New()
 	key.Hash, key.CreatedBy = operatorkey.Hash(secret), audit.ActorOf(r.Context()).Name
+	if key.Moderates != "" {
+		key.Hash = operatorkey.ModeratorHash(secret)
+	}
 	if proposeMeta(rw, r, h.meta, cluster.AddOperatorKey{Key: key}) {
 		shown := shownOperatorKey(key)
 		shown.Key = secret

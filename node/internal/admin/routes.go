@@ -27,6 +27,8 @@ type Route struct {
 	Pattern string
 	Access  Access
 	Handle  http.HandlerFunc
+	// Moderators admits moderators' keys, for their own app. All other routes refuse them.
+	Moderators bool
 	// AfterUpgrade refuses the request with 409 until all nodes run a version that
 	// can carry it out; see cluster.KnowsLife.
 	AfterUpgrade bool
@@ -65,7 +67,7 @@ type Handlers struct {
 	DeadLetters *DeadLetters
 	WordLists   *WordLists
 	Reports     *Reports
-	Bans        *Bans
+	Users       *Users
 	Activity    *Activity
 	Schedule    *BackupSchedule
 	Push        *Push
@@ -115,12 +117,12 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "PUT /v1/apps/{app}/file-owner", Access: Operator, Describe: fields("bucket"), Handle: h.FileOwner.claim},
 		{Pattern: "PUT /v1/operator", Access: Operator, Describe: fields("app"), Handle: h.Apps.chooseOperator},
 
-		{Pattern: whoamiPattern, Access: MasterKey, Effect: audit.Reads, Handle: h.Operators.whoami},
+		{Pattern: whoamiPattern, Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Operators.whoami},
 		{Pattern: "GET /v1/operator/keys", Access: Operator, Effect: audit.Reads, Handle: h.Operators.list},
-		{Pattern: "POST /v1/operator/keys", Access: Operator, Describe: fields("name", "read_only", "seconds"), Handle: h.Operators.create},
+		{Pattern: "POST /v1/operator/keys", Access: Operator, Describe: fields("name", "read_only", "moderates", "seconds"), Handle: h.Operators.create},
 		{Pattern: "DELETE /v1/operator/keys/{name}", Access: Operator, Handle: h.Operators.revoke},
-		{Pattern: "POST /v1/operator/links", Access: Operator, Effect: audit.ChangesOwnKey, Describe: fields("read_only"), Handle: h.Operators.createLink},
-		{Pattern: "POST /v1/operator/sign-out", Access: Operator, Effect: audit.ChangesOwnKey, Handle: h.Operators.signOut},
+		{Pattern: "POST /v1/operator/links", Access: Operator, Moderators: true, Effect: audit.ChangesOwnKey, Describe: fields("read_only"), Handle: h.Operators.createLink},
+		{Pattern: "POST /v1/operator/sign-out", Access: Operator, Moderators: true, Effect: audit.ChangesOwnKey, Handle: h.Operators.signOut},
 		{Pattern: "GET /v1/audit", Access: Operator, Effect: audit.Reads, Handle: h.Audit.list},
 
 		{Pattern: "GET /v1/app", Access: MasterKey, Effect: audit.Reads, Handle: h.AppSettings.get},
@@ -135,8 +137,9 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/app/letters", Access: MasterKey, Describe: fields("again", "drop", "outlet", "conversation"), Handle: h.DeadLetters.decide},
 		{Pattern: "GET /v1/app/words", Access: MasterKey, Effect: audit.Reads, Handle: h.WordLists.get},
 		{Pattern: "PATCH /v1/app/words", Access: MasterKey, Handle: h.WordLists.update},
-		{Pattern: "GET /v1/app/reports", Access: MasterKey, Effect: audit.ReadsMessages, Handle: h.Reports.list},
-		{Pattern: "POST /v1/app/reports/{report}", Access: MasterKey, Describe: fields("verdict"), Handle: h.Reports.decide},
+		{Pattern: "GET /v1/app/reports", Access: MasterKey, Moderators: true, Effect: audit.ReadsMessages, Handle: h.Reports.list},
+		{Pattern: "GET /v1/app/reports/{report}", Access: MasterKey, Moderators: true, Effect: audit.ReadsMessages, Handle: h.Reports.get},
+		{Pattern: "POST /v1/app/reports/{report}", Access: MasterKey, Moderators: true, Describe: fields("verdict", "all"), Handle: h.Reports.decide},
 		{Pattern: "GET /v1/app/push", Access: MasterKey, Effect: audit.Reads, Handle: h.Push.list},
 		{Pattern: "POST /v1/app/push", Access: MasterKey, Describe: fields("user"), Handle: h.Push.test},
 		{Pattern: "PUT /v1/app/push/{name...}", Access: MasterKey, Handle: h.Push.set},
@@ -144,11 +147,13 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/app/mail", Access: MasterKey, Handle: h.Mail.test},
 		{Pattern: "POST /v1/app/erase", Access: MasterKey, Describe: describeErasure, Handle: h.Erasure.run, AfterUpgrade: true},
 
-		{Pattern: "PUT /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
-		{Pattern: "DELETE /v1/users/{user}/ban", Access: MasterKey, Handle: h.Bans.set},
+		{Pattern: "GET /v1/users", Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Users.list},
+		{Pattern: "GET /v1/users/{user}", Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Users.get},
+		{Pattern: "PUT /v1/users/{user}/ban", Access: MasterKey, Moderators: true, Describe: fields("seconds"), Handle: h.Users.ban},
+		{Pattern: "DELETE /v1/users/{user}/ban", Access: MasterKey, Moderators: true, Handle: h.Users.unban},
 		{Pattern: "PUT /v1/conversations/{id}/retention", Access: MasterKey, Describe: fields("keep", "now"), Handle: h.Retention.set, AfterUpgrade: true},
 		{Pattern: "POST /v1/conversations/{id}/retention/preview", Access: MasterKey, Effect: audit.Reads, Handle: h.Retention.preview},
-		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Effect: audit.Reads, Handle: h.Bans.get},
+		{Pattern: "GET /v1/users/{user}/ban", Access: MasterKey, Moderators: true, Effect: audit.Reads, Handle: h.Users.get},
 		{Pattern: "GET /v1/app/settings", Access: MasterKey, Effect: audit.Reads, Handle: explainSettings},
 		{Pattern: "GET /v1/app/usage", Access: MasterKey, Effect: audit.Reads, Handle: h.Activity.appUsage},
 

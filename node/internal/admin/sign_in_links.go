@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/apps"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/httpjson"
 )
@@ -35,6 +35,7 @@ func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 			return
 		}
 		link.Name, link.Parent, link.ReadOnly = parent.Name, parent.Hash, link.ReadOnly || parent.ReadOnly
+		link.Moderates = parent.Moderates
 		if parent.Expires != 0 {
 			link.Expires = min(link.Expires, parent.Expires)
 		}
@@ -57,5 +58,5 @@ func (h *OperatorKeys) signOut(rw http.ResponseWriter, r *http.Request) {
 // callerKey returns the operator key of an authenticated request, unless it has a master key.
 func (h *OperatorKeys) callerKey(r *http.Request) (cluster.OperatorKey, bool) {
 	secret, _ := bearerKey(r)
-	return h.meta.Table().OperatorKey(operatorkey.Hash(secret))
+	return apps.FindOperatorKey(h.meta.Table(), secret)
 }

@@ -1,12 +1,13 @@
 package adminapi
 
-// AppStats says how many users an app has.
+// AppStats says how many users and messages an app has.
 type AppStats struct {
 	Days []DayStats `json:"days"` // today first
 }
 
 // DayStats is the statistics of one UTC day.
 type DayStats struct {
-	Day         string `json:"day"`          // such as 2026-12-27
-	ActiveUsers int64  `json:"active_users"` // who signed in at least once
+	Day         string `json:"day"`                // such as 2026-12-27
+	ActiveUsers int64  `json:"active_users"`       // who signed in at least once
+	Messages    int64  `json:"messages,omitempty"` // that are still stored; only on request
 }

@@ -1,6 +1,8 @@
 package adminapi
 
 import (
+	"encoding/json"
+
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/wire"
 )
@@ -9,6 +11,30 @@ import (
 type UserInfo struct {
 	ID     wire.UserID `json:"id"`
 	Banned bool        `json:"banned"`
+	Reason string      `json:"reason,omitempty"`
+	Until  int64       `json:"until,omitempty"` // Unix milliseconds; 0: until it is lifted
+}
+
+// NewBan is the optional body of a ban.
+type NewBan struct {
+	Reason  string `json:"reason"`  // the user sees it
+	Seconds int64  `json:"seconds"` // 0: until it is lifted
+}
+
+// User describes a user, and their ban if they have one. Times are Unix milliseconds.
+type User struct {
+	UserInfo
+
+	Since int64  `json:"since,omitempty"`
+	By    string `json:"by,omitempty"` // the name of the key that has banned them
+	Name  string `json:"name,omitempty"`
+	Seen  int64  `json:"seen,omitempty"`
+}
+
+// UserList is a page of users, in the order of their ids.
+type UserList struct {
+	Users []User      `json:"users"`
+	Next  wire.UserID `json:"next,omitempty"` // the next page's "after"
 }
 
 // WordLists are an app's word lists, by the action taken on a matching message:
@@ -29,4 +55,16 @@ type ReportDecision struct {
 	Verdict moderation.Verdict `json:"verdict"`
 	By      string             `json:"by"`
 	Note    string             `json:"note,omitempty"`
+	// All also decides the other pending reports of the same message or user; see [moderation.Reports.DecideOthers].
+	All bool `json:"all,omitempty"`
+}
+
+// Evidence is a report with what is needed to judge it. The raw fields are responses of the server API.
+type Evidence struct {
+	Report       *moderation.Report         `json:"report"`
+	Conversation json.RawMessage            `json:"conversation,omitempty"` // only what names it; absent: it is gone
+	Reported     json.RawMessage            `json:"reported,omitempty"`     // a page with the report's copy of the message
+	Context      json.RawMessage            `json:"context,omitempty"`      // a page with the message as it is now and its neighbours, oldest first
+	Merged       map[string]json.RawMessage `json:"merged,omitempty"`       // a page of copies, by the id of a merged element
+	Files        json.RawMessage            `json:"files,omitempty"`        // the links to the files of all these
 }

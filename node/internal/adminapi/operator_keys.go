@@ -15,6 +15,8 @@ type OperatorKey struct {
 	CreatedBy string    `json:"created_by"`
 	Expires   time.Time `json:"expires,omitzero"`
 	Key       string    `json:"key,omitempty"` // only in the response that creates it
+
+	Moderates wire.AppID `json:"moderates,omitempty"` // the app of a moderator's key
 }
 
 // OperatorKeys lists the valid operator keys, oldest first.
@@ -27,6 +29,8 @@ type NewOperatorKey struct {
 	Name     string `json:"name"`
 	ReadOnly bool   `json:"read_only,omitempty"`
 	Seconds  int64  `json:"seconds,omitempty"` // until it expires; 0: never
+
+	Moderates wire.AppID `json:"moderates,omitempty"` // makes it a moderator's key for this app
 }
 
 // NewLink requests the key for a sign-in link.
@@ -47,4 +51,6 @@ type Caller struct {
 	ReadOnly bool       `json:"read_only"`
 	Operator bool       `json:"operator"` // it may call the routes about the cluster
 	App      wire.AppID `json:"app"`
+
+	Moderator bool `json:"moderator,omitempty"` // it may only moderate App
 }

@@ -10,16 +10,23 @@ import (
 
 // OperatorKey returns the operator key with a secret, if it is valid at a time in Unix milliseconds.
 func (d *Directory) OperatorKey(ctx context.Context, secret string, now int64) (cluster.OperatorKey, error) {
-	hash := operatorkey.Hash(secret)
-	key, ok := d.table().OperatorKey(hash)
+	key, ok := FindOperatorKey(d.table(), secret)
 	if !ok {
-		if err := d.refresher.await(ctx, "", hash); err != nil {
+		if err := d.refresher.await(ctx, "", operatorkey.Hash(secret)); err != nil {
 			return key, &wire.Error{Code: wire.CodeUnavailable, Text: "it is not known yet whether the key is valid", Err: err}
 		}
-		key, ok = d.table().OperatorKey(hash)
+		key, ok = FindOperatorKey(d.table(), secret)
 	}
 	if !ok || key.Expired(now) {
 		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "the operator key is wrong, was revoked or has expired")
 	}
 	return key, nil
+}
+
+// FindOperatorKey returns the key with a secret. It may be a moderator's, and may have expired.
+func FindOperatorKey(t *cluster.Table, secret string) (cluster.OperatorKey, bool) {
+	if key, _ := t.OperatorKey(operatorkey.ModeratorHash(secret)); key.Moderates != "" {
+		return key, true
+	}
+	return t.OperatorKey(operatorkey.Hash(secret))
 }

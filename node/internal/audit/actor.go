@@ -21,11 +21,13 @@ type Actor struct {
 	Name     string
 	KeyID    string
 	ReadOnly bool
+	// Moderates is the app of a moderator's key, and otherwise empty.
+	Moderates wire.AppID
 }
 
 // OperatorActor returns the holder of an operator key.
 func OperatorActor(k cluster.OperatorKey) Actor {
-	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly}
+	return Actor{Kind: Operator, Name: k.Name, KeyID: k.ID(), ReadOnly: k.ReadOnly, Moderates: k.Moderates}
 }
 
 // MasterActor returns the holder of a master key. No operator key can have its name.
@@ -58,6 +60,9 @@ const (
 
 // ErrReadOnly is the response to a request that [Actor.May] refuses.
 var ErrReadOnly = wire.Errorf(wire.CodeForbidden, "", "this operator key is read-only: use a full key to change something or to see secrets")
+
+// ErrModerator is the response to a request that a moderator's key may not make.
+var ErrModerator = wire.Errorf(wire.CodeForbidden, "", "a moderator's key works only for the reports, users and bans of its app")
 
 // May reports whether the actor may make a request with an effect.
 func (a Actor) May(e Effect) bool {

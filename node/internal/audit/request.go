@@ -58,6 +58,8 @@ func (q *Request) policy() policy {
 		return policy{state.AuditWrongKeys, shortWindow, fewTargets}
 	case q.Actor.Kind == Token: // any user can claim to be the command line
 		return policy{state.AuditTokens, shortWindow, fewTargets}
+	case q.Actor.Moderates != "": // their many decisions must not push out the changes to the cluster
+		p.class = state.AuditAppAdmin
 	case q.Actor.Kind == Operator, q.Source == ClusterAdmin:
 		if changes {
 			p.class = state.AuditOperatorChanges

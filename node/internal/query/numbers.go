@@ -17,6 +17,9 @@ const (
 	Audit             byte = 16 // a page of the audit log
 	SignIn            byte = 48 // as UserDevices, and the end of the user's log; from format level 20
 	Announced         byte = 57 // the app's first message to all users; from format level 22
+	UserSummary       byte = 72 // a user's name and the details of their ban; from format level 22
+	Users             byte = 73 // a page of an app's users; from format level 22
+	DailyMessages     byte = 74 // an app's messages on each day; from format level 22
 
 	// The binary formats of 3, 9 and 5.
 	Ask           byte = 20

@@ -102,7 +102,7 @@ func (s *Server) call(op api.Operation, rw http.ResponseWriter, r *http.Request)
 	q := operations.Describe(audit.ActorOf(ctx), &caller, req)
 	q.Remote = r.RemoteAddr
 	entry := s.Audit.Begin(&q)
-	resp, err := s.dispatch(ctx, op, caller, req)
+	resp, err := s.dispatch(ctx, op.Name, caller, req)
 	if err == nil {
 		body, err = encode(resp)
 	}
@@ -134,7 +134,12 @@ func Effect(op api.Operation) audit.Effect {
 	return audit.Changes
 }
 
-func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol.Caller, req *pb.Request) (*pb.Response, error) {
+// Read runs a query as the app, for a route that has authorized and recorded it. It needs only the Dispatcher.
+func (s *Server) Read(ctx context.Context, app wire.AppID, req *pb.Request) (*pb.Response, error) {
+	return s.dispatch(ctx, "", protocol.Caller{App: app, Operator: audit.ActorOf(ctx).Kind == audit.Operator}, req)
+}
+
+func (s *Server) dispatch(ctx context.Context, op string, caller protocol.Caller, req *pb.Request) (*pb.Response, error) {
 	hideVotes := audit.ActorOf(ctx).ReadOnly && caller.User != ""
 	if hideVotes && req.GetReadLog().GetLog().GetConversation() != "" {
 		return nil, errLogAsUser
@@ -151,7 +156,7 @@ func (s *Server) dispatch(ctx context.Context, op api.Operation, caller protocol
 		}
 		return resp, nil
 	case <-ctx.Done():
-		return nil, wire.Errorf(wire.CodeUnavailable, op.Name, "timed out: retry with the same Idempotency-Key")
+		return nil, wire.Errorf(wire.CodeUnavailable, op, "timed out: retry with the same Idempotency-Key")
 	}
 }
 

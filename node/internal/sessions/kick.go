@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/sessionname"
 	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/userban"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
@@ -84,7 +85,11 @@ func (u *userLogSink) Deliver(b *tail.Batch) bool {
 	for _, e := range b.Entries {
 		switch e.Kind {
 		case state.EntryKicked:
-			if e.EndsLogin(u.s.Identity.Device, u.s.Identity.Login) {
+			switch {
+			case !e.EndsLogin(u.s.Identity.Device, u.s.Identity.Login):
+			case e.Reason == userban.KickReason:
+				u.manager.opts.Tasks.Go(func(ctx context.Context) { u.manager.closeBanned(ctx, u.s) })
+			default:
 				closeEnded(u.s, e.EndReason())
 			}
 		case state.EntryProfile:
@@ -127,6 +132,8 @@ func (m *Manager) Refresh(s *session.Session) {
 		switch ended := user.devices.Revokes(state.Credential{Device: s.Identity.Device, Login: s.Identity.Login}); {
 		case err != nil:
 			s.Close(transport.CloseInternal, err)
+		case ended != wire.NotEnded && user.banned:
+			m.closeBanned(running, s)
 		case ended != wire.NotEnded:
 			closeEnded(s, ended)
 		case s.Tag == "" || user.session == s.Name:

@@ -150,7 +150,7 @@ func (m *Manager) checkUser(ctx context.Context, id *auth.Identity, resumed int6
 	switch {
 	case err != nil:
 	case user.banned:
-		err = wire.Errorf(wire.CodeForbidden, signInOp, "the app does not let the user sign in")
+		err = m.explainBan(ctx, id.App, id.User, wire.Errorf(wire.CodeForbidden, signInOp, "the app does not let the user sign in"))
 	case ended != wire.NotEnded:
 		refusal := loginEnded(ended)
 		switch refusal.Op = signInOp; {

@@ -113,12 +113,6 @@ func decodeSignIn(b []byte) (userState, error) {
 	return a, nil
 }
 
-// Banned reports whether the app has banned a user.
-func (m *Manager) Banned(ctx context.Context, app wire.AppID, user wire.UserID) (bool, error) {
-	u, err := m.queryUser(ctx, app, user, "")
-	return u.banned, err
-}
-
 // Face returns the name and avatar of a user's profile, or nil if there is none.
 func (m *Manager) Face(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
 	u, err := m.queryUser(ctx, app, user, "")

@@ -47,6 +47,9 @@ export class QuorateError extends Error {
   /** Why the cluster ended the login or the session, if it did. */
   ended: EndReason = EndReason.UNSPECIFIED;
 
+  /** Set if the app has banned the user. `untilMillis` is 0 if the ban has no end. */
+  ban?: { reason: string; untilMillis: number };
+
   constructor(
     readonly code: Code,
     message: string,
@@ -59,10 +62,11 @@ export class QuorateError extends Error {
 
 /** Translates an error inside an answer, such as that of a `Skipped`. */
 export function errorOf(error: WireError): QuorateError {
-  const { code, text, op, retryAfterMillis, ended } = error;
+  const { code, text, op, retryAfterMillis, ended, ban } = error;
   return Object.assign(new QuorateError(codes[code] ?? "internal", text, op), {
     retryAfterMillis,
     ended,
+    ban: ban && { reason: ban.reason, untilMillis: Number(ban.untilMillis) },
   });
 }
 

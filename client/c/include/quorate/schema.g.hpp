@@ -1213,6 +1213,14 @@ struct Welcome : Value {
   QUORATE_FIELD(Welcome, expires_millis, expires_millis, int64_t)
   QUORATE_FIELD(Welcome, receipt_delay_millis, receipt_delay_millis, uint32_t)
 };
+struct Banned : Value {
+  QUORATE_TYPE(Banned)
+  QUORATE_FIELD(Banned, user, user, std::string_view)
+  QUORATE_FIELD(Banned, since_millis, since_millis, int64_t)
+  QUORATE_FIELD(Banned, until_millis, until_millis, int64_t)
+  QUORATE_FIELD(Banned, by, by, std::string_view)
+  QUORATE_FIELD(Banned, reason, reason, std::string_view)
+};
 struct Error : Value {
   QUORATE_TYPE(Error)
   QUORATE_FIELD(Error, code, code, uint32_t)
@@ -1220,6 +1228,7 @@ struct Error : Value {
   QUORATE_FIELD(Error, text, text, std::string_view)
   QUORATE_FIELD(Error, retry_after_millis, retry_after_millis, uint32_t)
   QUORATE_FIELD(Error, ended, ended, EndReason)
+  QUORATE_OPTIONAL(Error, ban, ban, Banned)
 };
 struct Skipped : Value {
   QUORATE_TYPE(Skipped)
@@ -1755,14 +1764,6 @@ struct InvitationPage : Value {
   QUORATE_TYPE(InvitationPage)
   QUORATE_LIST(InvitationPage, invitations, invitations, Invitation)
   QUORATE_FIELD(InvitationPage, next, next, std::string_view)
-};
-struct Banned : Value {
-  QUORATE_TYPE(Banned)
-  QUORATE_FIELD(Banned, user, user, std::string_view)
-  QUORATE_FIELD(Banned, since_millis, since_millis, int64_t)
-  QUORATE_FIELD(Banned, until_millis, until_millis, int64_t)
-  QUORATE_FIELD(Banned, by, by, std::string_view)
-  QUORATE_FIELD(Banned, reason, reason, std::string_view)
 };
 struct BanPage : Value {
   QUORATE_TYPE(BanPage)

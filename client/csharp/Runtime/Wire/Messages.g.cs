@@ -366,9 +366,11 @@ public sealed partial class ErrorInfo : WireMessage {
 	public uint RetryAfterMillis { get; set; }
 	/// <summary>why the session was closed, or the sign-in refused</summary>
 	public EndReason Ended { get; set; }
+	/// <summary>if that was for a ban from the app: its reason and end</summary>
+	public Banned? Ban { get; set; }
 	internal override void Visit(Codec c) {
 		Code = c.Plain(1, Code, T.Uint); Op = c.Plain(2, Op, T.String); Text = c.Plain(3, Text, T.String);
-		RetryAfterMillis = c.Plain(4, RetryAfterMillis, T.Uint); Ended = c.Plain(5, Ended, T.EndReason);
+		RetryAfterMillis = c.Plain(4, RetryAfterMillis, T.Uint); Ended = c.Plain(5, Ended, T.EndReason); Ban = c.Optional(6, Ban, T.Banned);
 	}
 }
 
@@ -2387,7 +2389,7 @@ public sealed partial class BanPage : WireMessage {
 	}
 }
 
-/// <summary>Banned is one user's ban from a conversation.</summary>
+/// <summary>Banned is one user's ban from a conversation, or in an Error from the app.</summary>
 public sealed partial class Banned : WireMessage {
 	/// <summary>the user's id</summary>
 	public string User { get; set; } = "";

@@ -10,7 +10,7 @@ func registerMessageTypes(in types: inout MessageTypes) {
   types.add(Ping.self, "Ping", "nonce")
   types.add(Pong.self, "Pong", "nonce")
   types.add(Goaway.self, "Goaway", "wait_millis to")
-  types.add(WireError.self, "Error", "code op text retry_after_millis ended")
+  types.add(WireError.self, "Error", "code op text retry_after_millis ended ban")
   types.add(Hello.self, "Hello", "version app token device instance agent tag reconnect will platform login background")
   types.add(Will.self, "Will", "conversation body content_type")
   types.add(Welcome.self, "Welcome", "session node user session_token nodes max_in_flight max_frame_bytes heartbeat_millis server_millis cluster chats device login expires_millis receipt_delay_millis")

@@ -856,6 +856,7 @@ final class ErrorInfo extends WireMessage {
     this.text = '',
     this.retryAfterMillis = 0,
     this.ended = const EndReason(0),
+    this.ban,
     super.unknownFields,
   });
 
@@ -868,6 +869,7 @@ final class ErrorInfo extends WireMessage {
     var text = '';
     var retryAfterMillis = 0;
     var ended = const EndReason(0);
+    Banned? ban;
     while ($r.hasMore) {
       switch ($r.tag()) {
         case 8: code = $r.uint32();
@@ -875,6 +877,7 @@ final class ErrorInfo extends WireMessage {
         case 26: text = $r.string();
         case 32: retryAfterMillis = $r.uint32();
         case 40: ended = EndReason($r.int32());
+        case 50: ban = Banned._read($r.nested());
         default: $r.keepUnknown();
       }
     }
@@ -884,6 +887,7 @@ final class ErrorInfo extends WireMessage {
       text: text,
       retryAfterMillis: retryAfterMillis,
       ended: ended,
+      ban: ban,
       unknownFields: $r.unknownFields,
     );
   }
@@ -904,6 +908,9 @@ final class ErrorInfo extends WireMessage {
   /// Why the session was closed, or the sign-in refused.
   final EndReason ended;
 
+  /// If that was for a ban from the app: its reason and end.
+  final Banned? ban;
+
   /// Returns a copy with some fields replaced. A function replaces a field that can be null.
   ErrorInfo copyWith({
     int? code,
@@ -911,12 +918,14 @@ final class ErrorInfo extends WireMessage {
     String? text,
     int? retryAfterMillis,
     EndReason? ended,
+    Banned? Function()? ban,
   }) => ErrorInfo(
     code: code ?? this.code,
     op: op ?? this.op,
     text: text ?? this.text,
     retryAfterMillis: retryAfterMillis ?? this.retryAfterMillis,
     ended: ended ?? this.ended,
+    ban: ban == null ? this.ban : ban(),
     unknownFields: unknownFields,
   );
 
@@ -927,6 +936,7 @@ final class ErrorInfo extends WireMessage {
     if (text.isNotEmpty) $w.tag(26).string(text);
     if (retryAfterMillis != 0) $w.tag(32).uint32(retryAfterMillis);
     if (ended.number != 0) $w.tag(40).int64(ended.number);
+    if (ban case final $v?) $w.tag(50).bytes($v.toBytes());
   }
 
   @override
@@ -936,6 +946,7 @@ final class ErrorInfo extends WireMessage {
     if (text.isNotEmpty) 'text': text,
     if (retryAfterMillis != 0) 'retryAfterMillis': retryAfterMillis,
     if (ended.number != 0) 'ended': ended.protoName,
+    if (ban != null) 'ban': ban,
   });
 }
 
@@ -11251,7 +11262,7 @@ final class BanPage extends WireMessage {
   });
 }
 
-/// Banned is one user's ban from a conversation.
+/// Banned is one user's ban from a conversation, or in an Error from the app.
 final class Banned extends WireMessage {
   const Banned({
     this.user = '',

@@ -208,14 +208,17 @@ public struct WireError: WireMessage {
   public var retryAfterMillis: UInt32
   /// Why the session was closed, or the sign-in refused.
   public var ended: EndReason
+  /// If that was for a ban from the app: its reason and end.
+  public var ban: Banned?
 
   public init() { self.init(code: 0) }
-  public init(code: UInt32 = 0, op: String = "", text: String = "", retryAfterMillis: UInt32 = 0, ended: EndReason = .unspecified) {
+  public init(code: UInt32 = 0, op: String = "", text: String = "", retryAfterMillis: UInt32 = 0, ended: EndReason = .unspecified, ban: Banned? = nil) {
     self.code = code
     self.op = op
     self.text = text
     self.retryAfterMillis = retryAfterMillis
     self.ended = ended
+    self.ban = ban
   }
 
   public mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
@@ -225,6 +228,7 @@ public struct WireError: WireMessage {
     case 3: try reader.read(&self.text)
     case 4: try reader.read(&self.retryAfterMillis)
     case 5: try reader.read(&self.ended)
+    case 6: try reader.readOptional(&self.ban)
     default: try reader.skip()
     }
   }
@@ -235,6 +239,7 @@ public struct WireError: WireMessage {
     writer.write(3, self.text)
     writer.write(4, self.retryAfterMillis)
     writer.write(5, self.ended)
+    writer.writeOptional(6, self.ban)
   }
 }
 
@@ -5052,7 +5057,7 @@ public struct BanPage: WireMessage {
   }
 }
 
-/// Banned is one user's ban from a conversation.
+/// Banned is one user's ban from a conversation, or in an Error from the app.
 public struct Banned: WireMessage {
   /// The user's id.
   public var user: String

@@ -1,0 +1,165 @@
+package admin
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/search"
+	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// moderationLevel is the format level with moderators' keys, the details of bans, and the queries
+	// for users and daily messages.
+	moderationLevel = userban.DetailsLevel
+
+	maxBanSeconds = 3650 * 24 * 60 * 60
+)
+
+// Users lists an app's users, and bans them. A banned user cannot sign in.
+type Users struct {
+	shards  Proposer
+	queries query.Client
+	summary func(context.Context, wire.AppID, wire.UserID) (state.UserSummary, error)
+}
+
+// NewUsers returns the handler. summary must work at any format level.
+func NewUsers(shards Proposer, queries query.Client, summary func(context.Context, wire.AppID, wire.UserID) (state.UserSummary, error)) *Users {
+	return &Users{shards: shards, queries: queries, summary: summary}
+}
+
+func shownUser(u state.UserSummary) adminapi.User {
+	shown := adminapi.User{UserInfo: adminapi.UserInfo{ID: u.ID, Banned: u.Ban != nil}, Name: u.Name, Seen: u.Seen}
+	if u.Ban != nil {
+		shown.Reason, shown.Until, shown.Since, shown.By = u.Ban.Reason, u.Ban.Until, u.Ban.Since, u.Ban.By
+	}
+	return shown
+}
+
+func (h *Users) list(rw http.ResponseWriter, r *http.Request) {
+	params := r.URL.Query()
+	filter := search.UserFilter{Text: params.Get("query"), After: wire.UserID(params.Get("after"))}
+	var errs [2]error
+	filter.Limit, errs[0] = parseCount(params.Get("limit"), defaultPageLimit, maxPageLimit)
+	filter.Banned, errs[1] = parseFlag(r, "banned")
+	if err := errors.Join(errs[0], errs[1], filter.Check()); err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, err)
+		return
+	}
+	if !needLevel(rw, h.queries.Table(), moderationLevel) {
+		return
+	}
+	users, next, err := search.Users(r.Context(), h.queries, callerID(r), filter)
+	page := adminapi.UserList{Users: make([]adminapi.User, len(users)), Next: next}
+	for i, u := range users {
+		page.Users[i] = shownUser(u)
+	}
+	respondIdempotent(rw, page, err)
+}
+
+// parseFlag reads a query parameter that is false by default.
+func parseFlag(r *http.Request, name string) (bool, error) {
+	text := cmp.Or(r.URL.Query().Get(name), "false")
+	set, err := strconv.ParseBool(text)
+	if err != nil {
+		return false, fmt.Errorf("%s is %.64q, but must be true or false", name, text)
+	}
+	return set, nil
+}
+
+// pathUser returns the user in a request's path. If it fails, it has responded.
+func pathUser(rw http.ResponseWriter, r *http.Request) (wire.UserID, bool) {
+	err := wire.ValidID(r.PathValue("user"))
+	if err != nil {
+		httpjson.Error(rw, http.StatusBadRequest, wire.Errorf(wire.CodeInvalid, "", "user %v", err))
+	}
+	return wire.UserID(r.PathValue("user")), err == nil
+}
+
+func (h *Users) get(rw http.ResponseWriter, r *http.Request) {
+	if user, ok := pathUser(rw, r); ok {
+		u, err := h.summary(r.Context(), callerID(r), user)
+		respondIdempotent(rw, shownUser(u), err)
+	}
+}
+
+// ban bans a user, or replaces their ban, and closes their sessions.
+func (h *Users) ban(rw http.ResponseWriter, r *http.Request) {
+	var terms adminapi.NewBan
+	user, ok := pathUser(rw, r)
+	if !ok || hasBody(r) && !httpjson.Read(rw, r, &terms) {
+		return
+	}
+	c := &state.BanUser{User: user, Terms: state.BanTerms{Millis: 1000 * terms.Seconds, Reason: terms.Reason}}
+	switch {
+	case terms.Seconds < 0 || terms.Seconds > maxBanSeconds:
+		httpjson.Error(rw, http.StatusBadRequest, errors.New(`a ban ends within 3,650 days, or when it is lifted ("seconds": 0)`))
+		return
+	case len(terms.Reason) > maxNoteBytes:
+		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("reason has %d bytes, but the limit is %d", len(terms.Reason), maxNoteBytes))
+		return
+	case cluster.Knows(h.queries.Table(), moderationLevel):
+		c.By = audit.ActorOf(r.Context()).Name
+	case terms != adminapi.NewBan{}:
+		httpjson.Error(rw, http.StatusConflict, cluster.ErrOldNodes)
+		return
+	}
+	since, ok := h.change(rw, r, c)
+	if !ok {
+		return
+	}
+	info := adminapi.UserInfo{ID: user, Banned: true, Reason: terms.Reason}
+	if terms.Seconds > 0 {
+		info.Until = since + c.Terms.Millis
+	}
+	if _, ok := h.change(rw, r, &state.Kick{User: user, Reason: userban.KickReason}); ok {
+		httpjson.Write(rw, http.StatusOK, info)
+	}
+}
+
+// hasBody looks at the body itself, because a chunked one has no length.
+func hasBody(r *http.Request) bool {
+	body := bufio.NewReader(r.Body)
+	_, err := body.Peek(1)
+	r.Body = io.NopCloser(body)
+	return !errors.Is(err, io.EOF)
+}
+
+func (h *Users) unban(rw http.ResponseWriter, r *http.Request) {
+	user, ok := pathUser(rw, r)
+	if !ok {
+		return
+	}
+	if _, ok := h.change(rw, r, &state.BanUser{User: user, Unban: true}); ok {
+		httpjson.Write(rw, http.StatusOK, adminapi.UserInfo{ID: user})
+	}
+}
+
+// change runs a command, and returns its time. If it fails, it has responded.
+func (h *Users) change(rw http.ResponseWriter, r *http.Request, c kernel.Command) (millis int64, ok bool) {
+	ctx, cancel := context.WithTimeout(r.Context(), changeTimeout)
+	defer cancel()
+	switch result, err := h.shards.Change(ctx, kernel.Header{App: callerID(r)}, c); {
+	case err != nil:
+		httpjson.Error(rw, http.StatusServiceUnavailable, err)
+	case result.Refusal != kernel.None:
+		httpjson.Error(rw, http.StatusConflict, &kernel.RefusedError{Refusal: result.Refusal, Text: result.Text})
+	default:
+		return result.Timestamp, true
+	}
+	return 0, false
+}

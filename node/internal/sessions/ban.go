@@ -1,0 +1,45 @@
+package sessions
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+// explainBanTimeout bounds the wait for a ban's details, and so how long its user's session stays open.
+const explainBanTimeout = 2 * time.Second
+
+// Summary returns a user's name and ban. Until all nodes are upgraded, it says only whether they are banned.
+func (m *Manager) Summary(ctx context.Context, app wire.AppID, user wire.UserID) (state.UserSummary, error) {
+	if cluster.Knows(m.opts.Table(), userban.DetailsLevel) {
+		return query.One(ctx, m.opts.Shards.Queries(), userban.SummaryQuery, query.To(app, user, user), struct{}{})
+	}
+	summary := state.UserSummary{ID: user}
+	u, err := m.queryUser(ctx, app, user, "")
+	if u.banned {
+		summary.Ban = &state.UserBan{}
+	}
+	return summary, err
+}
+
+// explainBan adds the user's ban to an error, if it can be read. That takes a second query, so that
+// the sign-ins of all other users carry nothing more.
+func (m *Manager) explainBan(ctx context.Context, app wire.AppID, user wire.UserID, e *wire.Error) *wire.Error {
+	ctx, cancel := context.WithTimeout(ctx, explainBanTimeout)
+	defer cancel()
+	if u, err := m.Summary(ctx, app, user); err == nil && u.Ban != nil {
+		userban.Explain(e, u.Ban)
+	}
+	return e
+}
+
+func (m *Manager) closeBanned(ctx context.Context, s *session.Session) {
+	s.Close(transport.CloseUnauthenticated, m.explainBan(ctx, s.Identity.App, s.Identity.User, loginEnded(wire.EndKicked)))
+}

@@ -1,0 +1,89 @@
+package state
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// UserSummary is what a moderator sees of a user.
+type UserSummary struct {
+	ID   wire.UserID
+	Name string
+	Seen int64    // when they last came or went, in milliseconds; 0: never
+	Ban  *UserBan // nil: they may sign in
+}
+
+func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
+	head, card := loadUserHead(r, s), loadCard(r, s)
+	u := UserSummary{ID: wire.UserID(s.Root), Name: card.Name, Seen: max(card.Seen, loadDevices(r, s, &head).ActiveAt)}
+	if head.bannedAt(r.Now()) {
+		u.Ban = &head.Ban
+	}
+	return u
+}
+
+// Summary describes a user, known or not.
+func (s People) Summary(app wire.AppID, user wire.UserID) (UserSummary, error) {
+	v, err := s.View()
+	if err != nil {
+		return UserSummary{}, err
+	}
+	u := loadUserSummary(v, userScope(app, user))
+	return u, v.Close()
+}
+
+// Summaries returns a page of the app's users in this shard whose id or name matches, in the order of the ids.
+//
+// Users are not registered: one exists who has signed in, has a profile, or has been a member or
+// banned. There is no index either, so each page reads up to three rows of every user.
+func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBanned bool, matches func(string) bool) ([]UserSummary, error) {
+	v, err := s.View()
+	if err != nil {
+		return nil, err
+	}
+	v.Pace(ctx.Err)
+	page := userPage{v: v, Paging: p, onlyBanned: onlyBanned, matches: matches}
+	s.eachInTable(v, tableUser, app, nil, page.offer)
+	if !onlyBanned {
+		s.eachInTable(v, tableCard, app, nil, page.offer)
+		s.eachInTable(v, tableDevices, app, nil, page.offer)
+	}
+	return page.users, v.Close()
+}
+
+// userPage keeps the first matches after a cursor.
+type userPage struct {
+	Paging
+
+	v          *kernel.View
+	onlyBanned bool
+	matches    func(string) bool
+	users      []UserSummary
+}
+
+func (p *userPage) offer(key, value []byte) {
+	s, _, err := kernel.SplitKey(key)
+	if p.v.Fail(err); err != nil || s.Root <= string(p.After) || strings.HasPrefix(s.Root, string(Erased)) {
+		return
+	}
+	i, known := slices.BinarySearchFunc(p.users, s.Root, func(u UserSummary, id string) int { return strings.Compare(string(u.ID), id) })
+	if !known && i < p.Limit && p.wants(s, kernel.KeyTable(key), value) {
+		p.users = slices.Insert(p.users[:min(len(p.users), p.Limit-1)], i, loadUserSummary(p.v, s))
+	}
+}
+
+// wants reads other rows of a user only if this one matches.
+func (p *userPage) wants(s kernel.Scope, table byte, value []byte) bool {
+	if p.onlyBanned {
+		head, err := decodeUserHead(value)
+		p.v.Fail(err)
+		return head.bannedAt(p.v.Now()) && (p.matches(s.Root) || p.matches(loadCard(p.v, s).Name))
+	}
+	var card Card
+	found := p.matches(s.Root) || table == tableCard && readRow(p.v, value, &card) && p.matches(card.Name)
+	return found && !isVacant(p.v, s, new(loadCard(p.v, s)))
+}
