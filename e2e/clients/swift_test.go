@@ -20,6 +20,7 @@ import (
 var _ = register(language{
 	name:    "swift",
 	title:   "Swift",
+	phone:   true,
 	missing: func() error { return errors.Join(needProgram("swift"), needFile("../../.build/debug/ScenarioDriver")) },
 	// The toolchain may be in a root of its own, so only it can start the driver. The driver reads QUORATE_CA.
 	command: func(*testing.T, string) *exec.Cmd {
@@ -72,8 +73,10 @@ func TestSwiftGuide(t *testing.T) {
 	write(filepath.Join(project, "Package.swift"), strings.Replace(blocks["swift"][0], published, "file://"+repository, 1))
 	write(filepath.Join(project, "Sources/main.swift"), blocks["swift"][1])
 	for i, example := range blocks["swift"][2:] {
-		if strings.Contains(example, "import SwiftUI") {
-			example = "#if canImport(SwiftUI)\n" + example + "#endif\n"
+		for _, apple := range []string{"SwiftUI", "UIKit"} {
+			if strings.Contains(example, "import "+apple) {
+				example = "#if canImport(" + apple + ")\n" + example + "#endif\n"
+			}
 		}
 		write(filepath.Join(project, fmt.Sprintf("Sources/Example%d.swift", i)), "import Foundation\nimport Quorate\n"+example)
 	}

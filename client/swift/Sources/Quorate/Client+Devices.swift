@@ -18,6 +18,7 @@ extension Client {
   /// Says whether the user is looking at the app. A device in the background gets push notifications.
   ///
   /// It holds across reconnects. Coming to the foreground replaces a connection that has died during a suspension.
+  /// In the background, a client that fails to connect ten times tries only every five minutes, and for a new call.
   @QuorateActor public func setForeground(_ isForeground: Bool) async throws {
     try await call(SetForeground(foreground: isForeground))
   }

@@ -19,9 +19,10 @@ public final class Client: Sendable {
 
   init(_ options: ClientOptions, transport: any Transport) throws {
     let servers = try Servers(options.servers)
-    guard options.silenceMillis > 0, options.attemptMillis > 0, options.maxPending > 0 else {
-      throw QuorateError(.invalid, "silenceMillis, attemptMillis and maxPending must be positive")
+    guard options.silenceMillis > 0, options.attemptMillis > 0, options.maxPending > 0, options.cacheBytes > 0 else {
+      throw QuorateError(.invalid, "silenceMillis, attemptMillis, maxPending and cacheBytes must be positive")
     }
+    facts.update { $0.user = options.user }
     engine = Confined { [facts, connection, unsent] in
       Engine(options: options, servers: servers, transport: transport, facts: facts, state: connection, unsent: unsent)
     }
@@ -56,7 +57,7 @@ public final class Client: Sendable {
     return stream
   }
 
-  /// The token's user. It is empty until the first sign-in.
+  /// The user that the options, the token or the store name. It is empty until one of them has.
   public var user: String { facts.value.user }
 
   /// The device that the token or the options name. It is empty until the first sign-in.
@@ -68,7 +69,7 @@ public final class Client: Sendable {
   /// Why the client has ended, or nil.
   public var error: QuorateError? { if case .ended(let error) = state { error } else { nil } }
 
-  /// The time by the clock of the latest node, or before the first sign-in by the device's.
+  /// The time by the clock of the latest node. Before the first sign-in, it is estimated from the device's.
   public var serverMillis: Int64 { facts.value.serverMillis }
 
   /// The URL of the latest node, to which the paths of file links are appended.
@@ -89,18 +90,21 @@ public final class Client: Sendable {
   /// Sends any request, and retries it until it has a response or the task is cancelled.
   ///
   /// A cancelled command may still run. A read whose `atLeastOffset` is 0 is strong.
+  ///
+  /// With a store, an ``OutboxAction`` shows in the views at once, and survives a cancellation and a restart.
   @discardableResult
   @QuorateActor public func call<R: ClientRequest>(_ request: R) async throws -> R.Output {
     defer { withExtendedLifetime(self) {} }
-    return try await engine.current.context.link.call(request)
+    try Task.checkCancellation()
+    return try await engine.current.start(request)()
   }
 
   /// Like ``call(_:)``, but it returns at once. Commands to one conversation are sent in the order of these calls.
   public func start<R: ClientRequest>(_ request: R) -> Task<R.Output, any Error> {
-    let started = Confined { [engine] in Result { try engine.value.context.link.start(request) } }
+    let started = Confined { [engine] in Result { try engine.value.start(request) } }
     return Task { @QuorateActor in
       defer { withExtendedLifetime(self) {} }
-      return try await engine.current.context.link.finish(try started.value.get(), as: R.self)
+      return try await started.current.get()()
     }
   }
 

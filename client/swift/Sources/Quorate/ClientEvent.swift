@@ -28,7 +28,7 @@ public enum ClientEvent: Sendable {
   case person(Person)
   /// The cluster has refused a request for now, and the client will retry it.
   case refused(QuorateError)
-  /// Background work has failed, such as reading a damaged store or refreshing the token. Log it.
+  /// Background work has failed, such as reading the store, refreshing the token or a queued action. Log it.
   case failed(QuorateError)
 }
 
@@ -38,15 +38,21 @@ final class EventHub {
   private nonisolated static let maxUnread = 4096
   private static let maxEarlyFailures = 100
 
+  let logger: ClientLogger
+
   private let scope: TaskScope
   private var listeners: [Int: @QuorateActor (ClientEvent) -> Void] = [:]
   private var lastID = 0
   /// The store is read before the app can listen, so its first reader gets the earlier failures.
   private var earlyFailures: [QuorateError]? = []
 
-  init(scope: TaskScope) { self.scope = scope }
+  init(scope: TaskScope, logger: ClientLogger) {
+    self.scope = scope
+    self.logger = logger
+  }
 
   func emit(_ event: ClientEvent) {
+    logger.log(event)
     for listener in listeners.values { listener(event) }
   }
 

@@ -18,7 +18,9 @@ public struct ClientOptions: Sendable {
   public var device: String
   /// Keeps the chat list, timelines and the outbox between runs. It belongs to one user, and to one client at a time.
   public var store: (any Store)?
-  /// Fetches an access token from the app's server: at the start, before the last one expires, and again if it throws.
+  /// Fetches an access token from the app's server: at the start, after a refusal, and before the last one expires.
+  ///
+  /// If it throws, it is called again after a backoff.
   public var token: @Sendable () async throws -> String
 
   /// Shown in the list of devices: ios, ipad, mac or linux.
@@ -37,6 +39,12 @@ public struct ClientOptions: Sendable {
   public var attemptMillis: Int64 = 10_000
   /// How many calls may wait for their responses. One more fails with `limit`.
   public var maxPending = 16_384
+  /// How much of the store the chat list and timelines may take. The least recently opened timelines are evicted.
+  public var cacheBytes = 32 << 20
+  /// Receives the client's log, on any thread. It must not block.
+  public var onLog: (@Sendable (ClientLog) -> Void)?
+  /// The lowest level that ``onLog`` receives.
+  public var logLevel = ClientLogLevel.info
 
   /// Creates options. The other properties have defaults.
   public init(

@@ -27,7 +27,7 @@ extension Conversation {
     _ fileID: String, to destination: URL, onProgress: @escaping @Sendable (TransferProgress) -> Void = { _ in }
   ) async throws {
     defer { withExtendedLifetime(client) {} }
-    let file = try await onDiskQueue { try AtomicFile(replacing: destination) }
+    let file = try await onDiskQueue { try AtomicFile.replacingUserFile(destination) }
     try await transfer(onProgress).download(fileID) { part in try await onDiskQueue { try file.append(part) } }
     try await onDiskQueue { try file.commit() }
   }

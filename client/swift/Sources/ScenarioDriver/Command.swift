@@ -3,7 +3,8 @@ import Quorate
 
 struct Login: Decodable {
   let server, app, key, user, expected, laterUser, tag: String
-  let lifeSeconds: Int
+  let lifeSeconds, clock, cacheBytes: Int
+  let tokens: [String]?
   let store: String?
   let offline: Bool
 }

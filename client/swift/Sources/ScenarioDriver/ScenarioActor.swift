@@ -10,6 +10,7 @@ final class ScenarioActor {
     func next(for login: Login) throws -> String {
       if login.offline { throw URLError(.notConnectedToInternet) }
       count += 1
+      if let token = login.tokens?.prefix(count).last { return token }
       let user = count == 1 || login.laterUser.isEmpty ? login.user : login.laterUser
       return try signToken(
         app: login.app, user: user, key: login.key, lifeSeconds: count == 1 ? login.lifeSeconds : 3600)
@@ -18,6 +19,8 @@ final class ScenarioActor {
 
   private let client: Client
   private let tokens = Tokens()
+  private let store: MeteredStore?
+  private var records: [String] = []
   private var problems: [String] = []
   private var resets = 0
   private var logs: [String: LogSubscription] = [:]
@@ -30,17 +33,23 @@ final class ScenarioActor {
   private var room: LiveRoom?
 
   init(device: String, login: Login) throws {
-    let store = login.store.map { FileStore(directory: URL(fileURLWithPath: $0)) }
+    shiftWallClock(millis: Int64(login.clock) * 1000)
+    store = login.store.map { MeteredStore(FileStore(directory: URL(fileURLWithPath: $0))) }
     var options = ClientOptions(
       servers: [login.server], app: login.app, user: login.expected, device: device, store: store
     ) {
       [tokens] in try await tokens.next(for: login)
     }
     options.tag = login.tag
+    if login.cacheBytes > 0 { options.cacheBytes = login.cacheBytes }
+    let (log, logged) = AsyncStream<ClientLog>.makeStream()
+    options.logLevel = .debug
+    options.onLog = { logged.yield($0) }
     #if canImport(Security)
       options.urlSession = try trustingSession.get()
     #endif
     client = try Client(options)
+    Task { [weak self] in for await record in log { self?.records.append(record.description) } }
     Task { [events = client.events] in
       for try await event in events {
         if case .failed(let error) = event { problems.append(error.message) }
@@ -60,7 +69,7 @@ final class ScenarioActor {
   /// Returns false if the command has a result.
   private func act(_ c: Command, _ talk: Conversation) async throws -> Bool {
     switch c.op {
-    case "connect": if c.login?.offline == false { try await connect() }
+    case "connect": if c.login?.offline == false, c.login?.tokens == nil { try await connect() }
     case "status": if let error = client.error { throw error }
     case "close": await client.close()
     case "create": try await client.call(CreateConversation(members: c.users ?? [], id: talk.id, join: .invited))
@@ -100,9 +109,28 @@ final class ScenarioActor {
     case "setPush": try await client.call(SetDevice(id: c.client, service: "webhook", token: c.text))
     case "removePush": try await client.unregisterFromPush()
     case "foreground": try await client.setForeground(c.on)
-    default: return false
+    case "clock": shiftWallClock(millis: Int64(c.size) * 1000)
+    case "disk": try await need(store).setFaults(isFull: c.on, changesUntilExit: c.size)
+    case "closeTimeline": timeline?.close()
+    default:
+      guard let action = action(c, in: talk.id) else { return false }
+      try await client.outbox.perform(action)
     }
     return true
+  }
+
+  private func action(_ c: Command, in id: String) -> (any OutboxAction)? {
+    switch c.op {
+    case "queueRead": MoveCursor(conversation: id, readSeq: UInt64(c.size))
+    case "queueReact": React(conversation: id, id: c.message, emoji: c.text, remove: !c.on)
+    case "queueEdit": EditMessage(conversation: id, id: c.message, body: Data(c.text.utf8))
+    case "queueRecall": RecallMessage(conversation: id, id: c.message)
+    case "queueHide": HideMessages(conversation: id, ids: [c.message])
+    case "queuePin": SetChats(conversations: [id], pinned: c.on)
+    case "queueMute": SetNotify(conversations: [id], notify: c.on ? .quiet : .all)
+    case "queueDraft": SetChats(conversations: [id], draft: c.text)
+    default: nil
+    }
   }
 
   private func query(_ c: Command, _ talk: Conversation) async throws -> JSON {
@@ -123,7 +151,20 @@ final class ScenarioActor {
       return ["entry": try need(try await logs[talk.id]?.next()).json]
     case "timeline":
       let state = try need(timeline).state
-      return ["messages": state.messages.map(\.json), "more": state.more, "moreNewer": state.moreNewer]
+      return [
+        "messages": state.messages.map(\.json), "more": state.more, "moreNewer": state.moreNewer,
+        "stale": !state.loaded, "texts": state.unsent.map { $0.draft.text ?? "" },
+      ]
+    case "rows":
+      let state = try need(chats).state
+      let rows = state.chats.map {
+        "\($0.id)|\($0.unread)|\($0.pinned)|\($0.notify == .quiet)|\($0.draft)|\($0.last?.text ?? "")"
+      }
+      return ["texts": rows, "stale": !state.current]
+    case "usage":
+      return try await need(store).usage
+    case "logs":
+      return ["texts": records]
     case "chats":
       let list = try need(chats)
       if list.state.current { try await list.loadMore() }

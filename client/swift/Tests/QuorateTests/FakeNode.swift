@@ -107,12 +107,16 @@ final class FakeNode: Transport {
         hellos.put(hello)
         if isIgnored { return }
         var welcome = welcome.value
-        (welcome.user, welcome.device, welcome.serverMillis) = (hello.token, hello.device, wallMillis())
+        (welcome.user, welcome.device) = (hello.token, hello.device)
+        if welcome.serverMillis == 0 { welcome.serverMillis = wallMillis() }
         welcome.node = server.host ?? ""
         from.write(.welcome(welcome))
       } else if let request = frame.request {
-        guard case .closeSession = request.op else { return requests.put(request) }
-        from.write(.response(Response(id: request.id, result: .done(Done()))))
+        switch request.op {
+        case .closeSession: from.write(.response(Response(id: request.id, result: .done(Done()))))
+        case .getUnread: from.write(.response(Response(id: request.id, result: .unreads(.init()))))
+        default: requests.put(request)
+        }
       }
     }
   }

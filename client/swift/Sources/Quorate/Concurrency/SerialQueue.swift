@@ -13,6 +13,11 @@ final class SerialQueue {
     return task
   }
 
-  /// Waits for the jobs that have been added so far.
-  func drain() async { await last?.value }
+  /// Waits until there are no jobs.
+  func drain() async {
+    while let job = last {
+      await job.value
+      if last == job { return }
+    }
+  }
 }

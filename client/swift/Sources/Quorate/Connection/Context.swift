@@ -3,14 +3,10 @@ struct SessionFacts: Sendable {
   var user = ""
   var device = ""
   var httpBase = ""
-  var wallOffset: Int64 = 0
-  var monotonicOffset = wallMillis() - monotonicMillis()
+  /// The cluster's time when the monotonic clock was 0. ``ServerClock`` sets it.
+  var clockOrigin = wallMillis() - monotonicMillis()
 
-  /// The time by the node's clock.
-  var serverMillis: Int64 { wallMillis() &+ wallOffset }
-
-  /// Setting the device's clock does not move it. It may fall behind while the device sleeps.
-  var monotonicServerMillis: Int64 { monotonicMillis() &+ monotonicOffset }
+  var serverMillis: Int64 { monotonicMillis() &+ clockOrigin }
 }
 
 /// The parts of a client on which its views and its outbox are built.
@@ -29,8 +25,9 @@ final class Context {
   init(options: ClientOptions, transport: any Transport, facts: Locked<SessionFacts>) {
     self.transport = transport
     self.facts = facts
-    events = EventHub(scope: scope)
+    events = EventHub(scope: scope, logger: ClientLogger(threshold: options.logLevel, listener: options.onLog))
     identity = Identity(app: options.app, user: options.user)
+    identity.onUser = { user in facts.update { $0.user = user } }
     link = Link(scope: scope, events: events, maxPending: options.maxPending)
     subscriptions = Subscriptions(link: link, scope: scope)
     records = Records(store: options.store, identity: identity, events: events, scope: scope)

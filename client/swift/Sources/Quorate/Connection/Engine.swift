@@ -9,9 +9,11 @@ final class Engine {
   let messageWatch: MessageWatch
   let chatWatch: ChatWatch
   let peopleWatch: PeopleWatch
-  let storedTimelines: StoredTimelines
+  let cache: Cache
+  let actions: Actions
   let outbox: OutboxModel
 
+  private let clock: ServerClock
   private let connector: Connector
   private let deliveries: Deliveries
   private let state: Observed<ConnectionState>
@@ -19,6 +21,7 @@ final class Engine {
   private let changed = Signal()
   private var watches = Watches()
   private var closing: Task<Void, Never>?
+  private var storeClosing: Task<Void, Never>?
   private var link: Link { context.link }
 
   init(
@@ -29,15 +32,17 @@ final class Engine {
     self.context = context
     self.state = state
     silenceMillis = options.silenceMillis
-    connector = Connector(
-      options: options, servers: servers, identity: context.identity, transport: transport, scope: context.scope)
+    clock = ServerClock(records: context.records, facts: facts)
+    connector = Connector(options: options, servers: servers, context: context)
     deliveries = Deliveries(link: context.link, scope: context.scope)
     messageWatch = MessageWatch(link: context.link)
     chatWatch = ChatWatch(link: context.link)
     peopleWatch = PeopleWatch(context: context)
-    storedTimelines = StoredTimelines(context: context)
-    outbox = OutboxModel(context: context, shown: unsent)
+    cache = Cache(context: context, maxBytes: options.cacheBytes)
+    actions = Actions(context: context, cache: cache)
+    outbox = OutboxModel(context: context, cache: cache, shown: unsent)
 
+    context.records.lock.onRefusal = { [weak self] in self?.end($0) }
     context.identity.onMismatch = { [weak self] in self?.end($0) }
     connector.onFailure = { [weak self] in self?.publish(.disconnected($0)) }
     link.onStart = { [weak self] in self?.noteStart(of: $0) }
@@ -51,7 +56,19 @@ final class Engine {
     }
   }
 
+  /// Queues a request of the app.
+  func start<R: ClientRequest>(_ request: R) throws -> Actions.Pending<R.Output> {
+    unpark()
+    return try actions.start(request)
+  }
+
+  /// Lets a client in the background dial again, because the app wants something.
+  func unpark() {
+    if connector.isParked { connector.hurry() }
+  }
+
   func waitUntilReady(timeoutMillis: Int64) async throws {
+    unpark()
     try await changed.wait(millis: timeoutMillis) { link.session != nil || link.ended != nil }
     switch state.value {
     case .connected:
@@ -73,6 +90,7 @@ final class Engine {
 
   func reconnect() {
     let reason = QuorateError(.unavailable, "the app has asked for a new connection")
+    connector.hurry()
     connector.attempt?.end(reason)
     link.session?.end(reason)
   }
@@ -86,8 +104,7 @@ final class Engine {
         _ = try? await goodbye.settled.wait(millis: Self.goodbyeMillis) { goodbye.outcome != nil }
       }
       end(.closedByCaller)
-      await outbox.waitForChanges()
-      await context.records.waitForWrites()
+      await storeClosing?.value
     }
     closing = task
     return task
@@ -95,6 +112,8 @@ final class Engine {
 
   /// Throws the reason why there is no next session.
   private func keepConnected() async throws {
+    // A second client must not sign in, which could take the tag of the first.
+    await context.events.reporting("lock the store") { try await context.records.locking.value }
     var session = try await connector.connect()
     await context.events.reporting("open the store") { try await context.records.claim() }
     while true {
@@ -113,15 +132,13 @@ final class Engine {
 
   private func begin(_ session: Session) {
     let welcome = session.welcome
-    let facts = SessionFacts(
-      user: welcome.user, device: welcome.device, httpBase: session.server.httpBase,
-      wallOffset: welcome.serverMillis &- wallMillis(), monotonicOffset: welcome.serverMillis &- monotonicMillis())
-    context.facts.update { $0 = facts }
+    context.facts.update { ($0.device, $0.httpBase) = (welcome.device, session.server.httpBase) }
+    clock.set(from: session)
     deliveries.welcome = welcome
     link.begin(session)
     context.subscriptions.begin(session)
     messageWatch.begin()
-    for request in watches.requests { restore(request, in: session) }
+    for request in watches.requests(resume: chatWatch.resume) { restore(request, in: session) }
     session.scope.launch { try await self.keepTokenFresh(welcome) }
     session.start(
       silenceMillis: silenceMillis, isOwing: { self.link.isOwing },
@@ -161,12 +178,16 @@ final class Engine {
 
   private func noteStart(of op: Request.Op) {
     switch op {
-    case .setForeground(let request):
-      connector.background = !request.foreground
-      if request.foreground, link.session?.isStale == true { reconnect() }
-      if !request.foreground { context.records.flush() }  // iOS may end a suspended app without notice
+    case .setForeground(let request) where request.foreground:
+      // An attempt that began in the background may hang on a network that is gone.
+      if link.session?.isStale ?? connector.background { reconnect() } else { connector.hurry() }
+      connector.background = false
+    case .setForeground:
+      connector.background = true
+      clock.save()
+      context.records.flush()  // iOS may end a suspended app without notice
     case .watchChats:
-      watches.resume.clear()
+      chatWatch.noteStart()
     default:
       break
     }
@@ -175,7 +196,7 @@ final class Engine {
   private func noteSuccess(of op: Request.Op, _ response: Response) {
     deliveries.note(response, to: op)
     watches.note(op)
-    if let page = response.chats { watches.resume.add(page.chats) }
+    if let page = response.chats { chatWatch.resume.add(page.chats) }
     if let refreshed = response.refreshed { connector.sessionToken = refreshed.sessionToken }
   }
 
@@ -191,7 +212,7 @@ final class Engine {
     if let messages = events.messages { messageWatch.push(messages) }
     if let change = events.chats {
       link.seen.note(change.chats)
-      watches.resume.note(change)
+      chatWatch.resume.note(change)
       hub.emit(.chats(change))
     }
   }
@@ -210,6 +231,12 @@ final class Engine {
     state.finish()
     context.subscriptions.end(reason)
     messageWatch.end(reason)
+    clock.save()
     context.scope.cancel()
+    storeClosing = Task {
+      await outbox.waitForChanges()
+      await actions.waitForWrites()
+      await context.records.close()
+    }
   }
 }

@@ -9,6 +9,7 @@ final class Identity {
   /// How long a client without the option `user` waits for a token, before it takes the store's owner for its user.
   private static let tokenWaitMillis: Int64 = 1000
 
+  var onUser: @QuorateActor (String) -> Void = { _ in }
   var onMismatch: @QuorateActor (QuorateError) -> Void = { _ in }
 
   private let prefix: String
@@ -48,6 +49,7 @@ final class Identity {
       throw mismatch(isFromStore ? foreignStore : QuorateError(.unauthenticated, message, op: "user.check"))
     }
     (user, isFromStore) = (actual, false)
+    onUser(actual)
   }
 
   func check(storeOwner recorded: String) throws {
@@ -55,9 +57,10 @@ final class Identity {
       (user, isFromStore) = (String(decoding: recorded.utf8.dropFirst(prefix.utf8.count), as: UTF8.self), true)
     }
     guard owner?.utf8.elementsEqual(recorded.utf8) == true else { throw mismatch(foreignStore) }
+    if let user { onUser(user) }
   }
 
-  private var foreignStore: QuorateError {
+  var foreignStore: QuorateError {
     QuorateError(.invalid, "the store belongs to another user or app: clear it, or use one store for each user")
   }
 

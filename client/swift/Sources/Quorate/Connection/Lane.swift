@@ -5,7 +5,10 @@ final class PendingCall {
   struct Rules {
     /// The call is about the current session: it goes first in its lane, and fails with the session.
     var isBound = false
-    /// After this time, the call fails with `too_old` instead of being written.
+    /// The outbox limits the number of its actions. One waits for the responses to the earlier calls of its lane. It
+    /// may run twice, so it never becomes too old.
+    var isAction = false
+    /// After this time of the monotonic clock, the call fails with `too_old` instead of being written.
     var notAfterMillis = Int64.max
     /// Selects temporary refusals that fail the call, without a retry.
     var givesUp: @QuorateActor (QuorateError) -> Bool = { _ in false }
@@ -18,7 +21,6 @@ final class PendingCall {
   let lane: Lane
   /// The conversation that it is about, or "".
   let conversation: String
-  /// The log that counts it: a conversation's, or "" for the user's. Nil: it has no number.
   let log: String?
   /// With the client's instance id, this is the idempotency key. 0: it has none.
   let number: UInt64
@@ -26,6 +28,8 @@ final class PendingCall {
 
   var outcome: Result<Response, any Error>?
   var isInFlight = false
+  /// It keeps its place in the lane, but is not written until the link releases it.
+  var isHeld = false
   /// It was written alone, while its lane held the others back.
   var isProbe = false
   /// A session that carried it was lost.
@@ -39,13 +43,20 @@ final class PendingCall {
     self.conversation = conversation
     self.rules = rules
     self.lane = lane
-    switch order {
-    case .conversation(let id): log = id
-    case .user: log = ""
-    case .free, .queue: log = nil
-    }
+    log = order.log
     if log != nil { lane.lastNumber += 1 }
     number = log == nil ? 0 : lane.lastNumber
+  }
+}
+
+extension RequestOrder {
+  /// The log that counts such requests: a conversation's, or "" for the user's. Nil: they have no number.
+  var log: String? {
+    switch self {
+    case .conversation(let id): id
+    case .user: ""
+    case .free, .queue: nil
+    }
   }
 }
 
@@ -76,9 +87,9 @@ final class Lane {
 
   /// The call that may be written now.
   var next: PendingCall? {
-    guard let oldest = calls.first, pause == nil else { return nil }
+    guard let oldest = calls.first, !oldest.isHeld, pause == nil else { return nil }
     if refusals > 0 || oldest.number == 0 { return calls.contains { $0.isInFlight } ? nil : oldest }
-    guard let call = calls.first(where: { !$0.isInFlight }) else { return nil }
+    guard let call = calls.first(where: { !$0.isInFlight }), call === oldest || !call.rules.isAction else { return nil }
     return call.number < oldest.number + Self.window ? call : nil
   }
 

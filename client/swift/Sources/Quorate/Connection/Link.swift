@@ -20,6 +20,7 @@ final class Link {
   private let maxPending: Int
   private let lanes = Lanes()
   private var pending: [ObjectIdentifier: PendingCall] = [:]
+  private var pendingActions = 0
   /// Lanes that may have something to write. They take turns.
   private var due: [Lane] = []
   /// It includes cancelled calls, because the node still counts them.
@@ -52,12 +53,13 @@ final class Link {
       (op, order) = (creation.requestOp, creation.requestOrder)
     }
     if op.isTransient || order == .conversation("") { order = .free }
-    try admit(op, name: R.requestName, isBound: rules.isBound)
+    try admit(op, name: R.requestName, rules: rules)
     let lane = lanes.lane(for: order)
     let conversation = (request as? any ConversationRequest)?.conversation ?? ""
     let call = PendingCall(op: op, order: order, conversation: conversation, rules: rules, lane: lane)
     lane.calls.insert(call, at: rules.isBound ? 0 : lane.calls.count)
     pending[ObjectIdentifier(call)] = call
+    if rules.isAction { pendingActions += 1 }
     if !rules.isBound { onStart(op) }
     wake(lane)
     return call
@@ -77,6 +79,11 @@ final class Link {
       throw QuorateError(.internal, "the response is of another kind than the request", op: R.requestName)
     }
     return output
+  }
+
+  func release(_ call: PendingCall) {
+    call.isHeld = false
+    wake(call.lane)
   }
 
   func cancel(_ call: PendingCall) {
@@ -125,16 +132,16 @@ final class Link {
     if call.isProbe { call.lane.refusals = 0 }
   }
 
-  private func admit(_ op: Request.Op, name: String, isBound: Bool) throws {
+  private func admit(_ op: Request.Op, name: String, rules: PendingCall.Rules) throws {
     if let ended { throw ended }
     let size = Request(op: op).encoded().count
     guard size <= Self.maxRequestBytes else {
       throw QuorateError(.limit, "the request has \(size) bytes, want at most \(Self.maxRequestBytes)", op: name)
     }
-    guard isBound || pending.count < maxPending else {
+    guard rules.isBound || rules.isAction || pending.count - pendingActions < maxPending else {
       throw QuorateError(.limit, "\(maxPending) calls are pending already", op: name)
     }
-    if isBound || op.isTransient, session == nil {
+    if rules.isBound || op.isTransient, session == nil {
       throw QuorateError(.unavailable, "there is no connection", op: name)
     }
   }
@@ -159,6 +166,7 @@ final class Link {
 
   private func settle(_ call: PendingCall, _ outcome: Result<Response, any Error>) {
     guard pending.removeValue(forKey: ObjectIdentifier(call)) != nil else { return }
+    if call.rules.isAction { pendingActions -= 1 }
     let lane = call.lane
     if let index = lane.calls.firstIndex(where: { $0 === call }) { lane.calls.remove(at: index) }
     if lane.calls.isEmpty { lane.endPause() }
@@ -190,11 +198,11 @@ final class Link {
   }
 
   private func write(_ call: PendingCall, to session: Session) {
-    let now = wallMillis()
+    let now = monotonicMillis()
     guard now <= call.rules.notAfterMillis else {
       return settle(call, .failure(QuorateError(.tooOld, "it is no longer known whether the message has arrived")))
     }
-    let age = call.firstWritten.map { UInt32(clamping: max(now - $0, 1)) } ?? 0
+    let age = call.firstWritten.map { call.rules.isAction ? 1 : UInt32(clamping: max(now - $0, 1)) } ?? 0
     call.isRepeated = call.firstWritten != nil
     call.firstWritten = call.firstWritten ?? now
     call.isInFlight = true

@@ -10,8 +10,10 @@ final class Session {
   let server: Server
   /// Ends with the session.
   let scope: TaskScope
-  let began = wallMillis()
+  let began = monotonicMillis()
   private(set) var welcome = Welcome()
+  /// When the welcome arrived.
+  private(set) var welcomed: Int64 = 0
   private(set) var nodes: [NodeInfo] = []
   private(set) var recommended: NodeInfo?
   private(set) var ended: QuorateError?
@@ -25,8 +27,8 @@ final class Session {
   private var onFrame: (@QuorateActor (ServerFrame) -> Void)?
   private var quietTicks = 0
   private var ticksSincePing: Int?
-  private var wrote = wallMillis()
-  private var heard = wallMillis()
+  private var wrote = monotonicMillis()
+  private var heard = monotonicMillis()
 
   init(server: Server, transport: any Transport, parent: TaskScope) {
     self.server = server
@@ -37,7 +39,7 @@ final class Session {
   }
 
   /// The node has not been heard for longer than pings allow, so the app was suspended.
-  var isStale: Bool { wallMillis() - heard > heartbeatMillis }
+  var isStale: Bool { monotonicMillis() - heard > heartbeatMillis }
 
   func signIn(_ hello: Hello, timeoutMillis: Int64) async throws {
     write(.hello(hello))
@@ -68,7 +70,7 @@ final class Session {
 
   func write(_ body: ClientFrame.Body) {
     guard ended == nil else { return }
-    wrote = wallMillis()
+    wrote = monotonicMillis()
     socket.send(ClientFrame(body: body).framed())
   }
 
@@ -109,7 +111,7 @@ final class Session {
     do {
       while ended == nil {
         frames.append(try await socket.receive())
-        (quietTicks, ticksSincePing, heard) = (0, nil, wallMillis())
+        (quietTicks, ticksSincePing, heard) = (0, nil, monotonicMillis())
         while ended == nil, let frame = try frames.next() {
           take(frame)
           if isWelcomed { try await changed.wait { isStarted } }
@@ -127,7 +129,7 @@ final class Session {
   private func take(_ frame: ServerFrame) {
     switch frame.body {
     case .welcome(let welcome) where !isWelcomed:
-      (self.welcome, nodes, isWelcomed) = (welcome, welcome.nodes, true)
+      (self.welcome, nodes, isWelcomed, welcomed) = (welcome, welcome.nodes, true, heard)
       changed.notify()
     case .ping(let ping):
       write(.pong(Pong(nonce: ping.nonce)))
@@ -148,7 +150,7 @@ final class Session {
     if let waited = ticksSincePing {
       ticksSincePing = waited + 1
       if waited + 1 >= Self.ticksOfSilence - 1 { end(silence) }
-    } else if quietTicks > maxQuietTicks || wallMillis() - wrote >= heartbeatMillis / 2 {
+    } else if quietTicks > maxQuietTicks || monotonicMillis() - wrote >= heartbeatMillis / 2 {
       ticksSincePing = 0
       write(.ping(Ping()))
     }

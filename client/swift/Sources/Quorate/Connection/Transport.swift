@@ -94,7 +94,7 @@ private final class URLSessionSocket: Socket {
 
   func receive() async throws -> Data {
     do {
-      guard case .data(let data) = try await task.receive() else { throw URLError(.cannotParseResponse) }
+      guard case .data(let data) = try await nextMessage() else { throw URLError(.cannotParseResponse) }
       return data
     } catch {
       let isFirstFailure = hasFailed.update { hasFailed in
@@ -110,6 +110,19 @@ private final class URLSessionSocket: Socket {
   func close() {
     outgoing.finish()
     task.cancel(with: .normalClosure, reason: nil)
+  }
+
+  /// On iOS 15 and 16, `await task.receive()` may never return after a close, and would keep the session in memory.
+  private func nextMessage() async throws -> URLSessionWebSocketTask.Message {
+    let (messages, arrival) = AsyncThrowingStream<URLSessionWebSocketTask.Message, any Error>.makeStream()
+    #if canImport(FoundationNetworking)
+      let receiving = Task { [task] in try await task.receive() }  // Linux has no variant with a callback
+      Task { _ = arrival.yield(with: await receiving.result) }
+    #else
+      task.receive { arrival.yield(with: $0) }
+    #endif
+    for try await message in messages { return message }
+    throw CancellationError()
   }
 
   /// Linux withholds the messages that arrive together with a close. The last one says why the node has closed.

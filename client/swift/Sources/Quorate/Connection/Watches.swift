@@ -3,7 +3,6 @@ struct Watches {
   /// How many users one request names, so that it fits into a frame.
   static let usersAtOnce = 100
 
-  var resume = ChatResume()
   private var room: String?
   private var chats: WatchChats?
   private var people: WatchPeople?
@@ -33,7 +32,7 @@ struct Watches {
     if room == conversation { room = nil }
   }
 
-  var requests: [any WireRequest] {
+  func requests(resume: ChatResume) -> [any WireRequest] {
     var all: [any WireRequest] = []
     if let room { all.append(EnterRoom(conversation: room)) }
     if let chats { all.append(resume.request(continuing: chats)) }

@@ -3,13 +3,15 @@ import Foundation
 /// A ``Store`` with one file for each record. It does not encrypt them.
 ///
 /// A crash leaves the old record or the new one. Each has a checksum, and reading a damaged one throws.
-public struct FileStore: Store {
+public struct FileStore: LockableStore {
   private static let formatVersion: UInt8 = 1
   /// The version, and the record's CRC-32.
   private static let headerBytes = 5
   private static let suffix = ".record"
 
   private let directory: URL
+  /// The open directory, while it is locked.
+  private let locked = Locked<Int32?>(nil)
 
   /// Creates a store in a directory of its own, which need not exist.
   public init(directory: URL) { self.directory = directory }
@@ -43,8 +45,7 @@ public struct FileStore: Store {
   public func setRecord(_ record: Data, forKey key: String) async throws {
     let target = try file(forKey: key)
     try await onDiskQueue {
-      try FileManager.default.createDirectory(
-        at: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+      try createDirectory()
       let file = try AtomicFile(replacing: target)
       try file.append(Self.header(of: record) + record)
       try file.commit()
@@ -55,6 +56,35 @@ public struct FileStore: Store {
   public func removeRecord(forKey key: String) async throws {
     let file = try file(forKey: key)
     try await onDiskQueue { try unlessMissing(file) { try FileManager.default.removeItem(at: file) } ?? () }
+  }
+
+  /// Locks the directory, or returns false if it is locked. That needs no file, so it works on a full disk.
+  public func tryLock() async throws -> Bool {
+    try await onDiskQueue {
+      try createDirectory()
+      let descriptor = open(directory.path, O_RDONLY | O_CLOEXEC)
+      guard descriptor >= 0 else { throw POSIXError.last }
+      // A file system without locks fails in another way, and must stay usable.
+      guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK else {
+        close(descriptor)
+        return false
+      }
+      locked.update { $0 = descriptor }
+      return true
+    }
+  }
+
+  /// Releases the lock.
+  public func unlock() async {
+    locked.update { descriptor in
+      if let descriptor { close(descriptor) }
+      descriptor = nil
+    }
+  }
+
+  private func createDirectory() throws {
+    try FileManager.default.createDirectory(
+      at: directory, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
   }
 
   private func file(forKey key: String) throws -> URL {

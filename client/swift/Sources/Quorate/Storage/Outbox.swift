@@ -1,6 +1,6 @@
 import Foundation
 
-/// A message that the cluster has not acknowledged.
+/// A message on its way. It leaves the outbox when a timeline shows it, or the stored one has it.
 public struct Unsent: Sendable, Equatable, Identifiable {
   let key: String
   var record: UnsentRecord
@@ -35,7 +35,9 @@ public struct Unsent: Sendable, Equatable, Identifiable {
 public struct Outbox: Sendable {
   let client: Client
 
-  /// What is not acknowledged, oldest first, including what was refused. It is empty until the store is read.
+  /// The messages on their way, oldest first, including what was refused. It is empty until the store is read.
+  ///
+  /// Below a timeline, show its state's `unsent`, which changes in one step with its messages.
   public var unsent: [Unsent] { client.unsent.value }
 
   /// The value of ``unsent`` now and after each change, until the client ends. A slow reader skips to the newest.
@@ -53,11 +55,29 @@ public struct Outbox: Sendable {
     return try await use { try await $0.add(draft, files: files) }
   }
 
+  /// Queues an action, and returns when it is in the store. If the store fails, it throws and nothing is sent.
+  ///
+  /// Views show actions at once, and they are sent in order. One that is refused is undone, and is a `failed` event.
+  @QuorateActor public func perform(_ action: some OutboxAction) async throws {
+    try await use { _ in try await client.engine.value.actions.perform(action) }
+  }
+
+  /// Returns the actions that the cluster has not answered, oldest first, including those of earlier runs.
+  @QuorateActor public func actions() async throws -> [any OutboxAction] {
+    try await client.engine.current.actions.waitUntilRead()
+    return client.engine.value.actions.unanswered
+  }
+
   /// Waits until the messages of earlier runs are in ``unsent``.
   @QuorateActor public func ready() async throws { try await use { try await $0.waitUntilLoaded() } }
 
-  /// Waits until each message is acknowledged or refused, including those of earlier runs.
-  @QuorateActor public func flush() async throws { try await use { try await $0.flush() } }
+  /// Waits until each message and action has arrived or is refused, including those of earlier runs.
+  @QuorateActor public func flush() async throws {
+    try await use {
+      try await client.engine.value.actions.flush()
+      try await $0.flush()
+    }
+  }
 
   /// Sends a refused message again. After `too_old`, it may then be in the conversation twice.
   @QuorateActor public func retry(_ id: String) async throws { try await use { try await $0.retry(id) } }
@@ -78,6 +98,7 @@ public struct Outbox: Sendable {
     async throws -> Output
   {
     defer { withExtendedLifetime(client) {} }
-    return try await work(client.engine.current.outbox)
+    client.engine.current.unpark()
+    return try await work(client.engine.value.outbox)
   }
 }

@@ -1,6 +1,8 @@
 import Foundation
 
 /// The state behind ``Outbox``.
+///
+/// An acknowledged message stays until the timelines have it, so that it is always shown somewhere.
 @QuorateActor
 final class OutboxModel {
   /// The cluster remembers a client id for a day. An hour is left for clocks that differ.
@@ -11,6 +13,7 @@ final class OutboxModel {
   private static let prefix = "unsent-"
 
   private let context: Context
+  private let cache: Cache
   private let shown: Observed<[Unsent]>
   private let contents: UnsentFiles
   /// Runs each change of both the store and the items. A cancelled caller must not leave one half done.
@@ -18,14 +21,20 @@ final class OutboxModel {
   private let changed = Signal()
   /// For each conversation, the message that is being sent.
   private var sending: [String: (key: String, task: Task<Void, Never>)] = [:]
+  /// The keys of the messages that a timeline has shown, possibly before their acknowledgement.
+  private var arrived: Set<String> = []
   private var isLoaded = false
   private var lastNumber: UInt64 = 0
   private var items: [Unsent] = [] {
-    didSet { shown.update { $0 = items } }
+    didSet {
+      for timeline in cache.views.timelines { timeline.showUnsent() }
+      publish()
+    }
   }
 
-  init(context: Context, shown: Observed<[Unsent]>) {
+  init(context: Context, cache: Cache, shown: Observed<[Unsent]>) {
     self.context = context
+    self.cache = cache
     self.shown = shown
     contents = UnsentFiles(records: context.records)
     context.scope.onCancel { [changed] in
@@ -35,7 +44,9 @@ final class OutboxModel {
     startLoading()
     // A store that has failed may have recovered.
     context.events.listen(during: context.scope) { event in
-      if case .connection = event, !self.isLoaded { self.startLoading() }
+      guard case .connection = event else { return }
+      if !self.isLoaded { self.startLoading() }
+      self.changed.notify()
     }
   }
 
@@ -48,13 +59,17 @@ final class OutboxModel {
       guard items.count < Self.maxUnsent else { throw QuorateError(.limit, "the outbox has \(items.count) messages") }
       lastNumber += 1
       let key = "\(Self.prefix)\(hex(lastNumber, digits: 16))-\(randomHex(8))"
-      let item = Unsent(key: key, record: UnsentRecord(draft: draft, millis: wallMillis(), files: files.map(\.summary)))
+      // One that leaves at once needs no second write.
+      let leavesNow = context.link.session != nil && files.isEmpty && sending[draft.conversation] == nil
+      let now = context.serverMillis
+      let record = UnsentRecord(draft: draft, millis: now, files: files.map(\.summary), sentMillis: leavesNow ? now : 0)
+      let item = Unsent(key: key, record: record)
       do {
         try await contents.save(files, of: key)
         try await write(item)
       } catch {
         // A store may fail after the write, and the next run must not send the message.
-        try? await context.records.write(nil, forKey: key)
+        try? await context.records.remove(key)
         try? await contents.delete(of: item)  // a full store needs the room
         throw error
       }
@@ -67,7 +82,8 @@ final class OutboxModel {
 
   func flush() async throws {
     try await waitUntilLoaded()
-    try await changed.wait { sending.isEmpty || !context.scope.isActive }
+    try await changed.wait { items.allSatisfy { $0.record.failure != nil } || !context.scope.isActive }
+    _ = await changes.add {}.result  // the last message's files are being deleted
     if let ended = context.link.ended { throw ended }
   }
 
@@ -78,7 +94,8 @@ final class OutboxModel {
         if let again = await read(item.key) { replace(again) }
         return
       }
-      (item.record.failure, item.record.millis) = (nil, wallMillis())
+      (item.record.failure, item.record.offset) = (nil, nil)
+      (item.record.millis, item.record.sentMillis) = (context.serverMillis, 0)
       try await write(item)
       replace(item)
     }
@@ -89,7 +106,7 @@ final class OutboxModel {
       guard var item = find(id) else { return }
       if sending[item.conversation]?.key == item.key { sending.removeValue(forKey: item.conversation)?.task.cancel() }
       do {
-        try await context.records.write(nil, forKey: item.key)
+        try await context.records.remove(item.key)
       } catch {
         // This run must not send it. The next one would, so the app must still see it.
         item.record.failure = QuorateError(wrapping: error, as: .internal, doing: "discard the message").wireError
@@ -104,6 +121,28 @@ final class OutboxModel {
   func files(of id: String) -> [FileSource] { find(id).map { contents.sources(of: $0) } ?? [] }
 
   func waitForChanges() async { await changes.drain() }
+
+  /// Has a timeline show the messages of its conversation that it lacks, and then takes the others out of `unsent`.
+  func handOver(to span: MessageSpan, of conversation: String, show: ([Unsent]) -> Void) {
+    let waiting = items.filter { $0.conversation == conversation }
+    guard !waiting.isEmpty else { return show([]) }
+    let (user, now, before) = (context.user, context.serverMillis, arrived.count)
+    var times: [String: Int64] = [:]
+    for message in span.messages where message.from == user { times[message.clientID] = message.timestampMillis }
+    var lacking: [Unsent] = []
+    for item in waiting {
+      // An app may use a client id again once the cluster has forgotten it.
+      if let time = times[item.id], time >= (item.firstSent ?? now) &- Self.maxAgeMillis {
+        if arrived.insert(item.key).inserted, item.failure != nil { retire(item) }
+      } else if item.record.offset ?? .max > span.offset {
+        lacking.append(item)
+      }
+    }
+    show(lacking)
+    if arrived.count > before { publish() }
+  }
+
+  private func publish() { shown.update { $0 = items.filter { !arrived.contains($0.key) } } }
 
   private func startLoading() {
     context.scope.launch { [self] in await context.events.reporting("read the outbox") { try await waitUntilLoaded() } }
@@ -141,6 +180,7 @@ final class OutboxModel {
     if let ended = context.link.ended, ended != .closedByCaller { throw ended }
     lastNumber = keys.last.flatMap { UInt64($0.dropFirst(Self.prefix.count).prefix(16), radix: 16) } ?? 0
     (items, isLoaded) = (loaded, true)
+    for item in loaded where item.record.offset != nil { retire(item) }
     await context.events.reporting("clean up the store") { try await contents.sweep(all, keeping: Set(keys)) }
   }
 
@@ -156,33 +196,65 @@ final class OutboxModel {
   }
 
   private func sendNext() {
-    for item in items where item.record.failure == nil && sending[item.conversation] == nil {
+    for item in items where item.record.failure == nil && item.record.offset == nil {
+      guard sending[item.conversation] == nil else { continue }
       sending[item.conversation] = (item.key, context.scope.launch { try await self.deliver(item) })
     }
     changed.notify()
   }
 
-  private func deliver(_ item: Unsent) async throws {
-    var failure: QuorateError?
+  private func deliver(_ queued: Unsent) async throws {
+    var item = queued
     do {
       var draft = item.draft
       draft.elements += try await uploadFiles(of: item)
-      try await context.link.call(draft, PendingCall.Rules(notAfterMillis: item.millis &+ Self.maxAgeMillis))
+      // Until it leaves, it cannot be doubled, and does not age. Only a node knows the time.
+      try await changed.wait { context.link.session != nil }
+      if item.firstSent == nil { item.record.sentMillis = try await markSent(item.id) }
+      let left = (item.firstSent ?? 0) &+ Self.maxAgeMillis &- context.serverMillis
+      item.record.offset = try await context.link.call(draft, .init(notAfterMillis: monotonicMillis() &+ left)).offset
     } catch {
       try Task.checkCancellation()  // it was discarded, or stays for the next client
-      failure = QuorateError(wrapping: error, as: .invalid, doing: "send a file")
+      item.record.failure = QuorateError(wrapping: error, as: .invalid, doing: "send a file").wireError
     }
-    changes.add { [self, failure] in
+    changes.add { [self, item] in
       guard sending[item.conversation]?.key == item.key else { return }
-      var done = item
-      done.record.failure = failure?.wireError
-      // If the store fails, the next run sends the message again, which is harmless.
-      await context.events.reporting("update the outbox") {
-        try await context.records.write(failure == nil ? nil : done.record.encoded(), forKey: item.key)
-      }
-      if failure == nil { await forget(done) } else { replace(done) }
+      await update(item)
+      replace(item)
+      if item.failure == nil || arrived.contains(item.key) { retire(item) }
       sending[item.conversation] = nil
       sendNext()
+    }
+  }
+
+  /// Records the time of the first transmission, and returns it.
+  private func markSent(_ id: String) async throws -> Int64 {
+    try await changes.add { [self] in
+      let now = context.serverMillis
+      guard context.scope.isActive, var item = find(id) else { return now }
+      item.record.sentMillis = now
+      await update(item)
+      replace(item)
+      return now
+    }.value
+  }
+
+  /// A full store must not stop the outbox. At worst the next run sends the message again, which is harmless.
+  private func update(_ item: Unsent) async {
+    await context.events.reporting("update the outbox") { try await write(item) }
+  }
+
+  /// Deletes a message that the cluster has, once the open timelines and the stored one have it too.
+  private func retire(_ item: Unsent) {
+    context.scope.launch { [self] in
+      try await cache.reach(item.record.offset ?? 0, in: item.conversation)
+      let saving = context.records.flush()
+      changes.add { [self] in
+        _ = await saving.result
+        await context.records.discard([item.key])
+        await forget(item)
+        changed.notify()
+      }
     }
   }
 
@@ -215,6 +287,12 @@ final class OutboxModel {
 
   private func forget(_ item: Unsent) async {
     items.removeAll { $0.key == item.key }
+    arrived.remove(item.key)
     await context.events.reporting("delete the files of a message") { try await contents.delete(of: item) }
   }
+}
+
+extension Unsent {
+  /// When it first left the device, if it has.
+  fileprivate var firstSent: Int64? { record.sentMillis == 0 ? nil : record.sentMillis ?? millis }
 }

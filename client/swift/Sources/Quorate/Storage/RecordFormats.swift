@@ -22,7 +22,7 @@ struct Envelope: WireMessage {
   }
 }
 
-/// The newest messages of a conversation, oldest first. They reflect its log up to the offset.
+/// A page of messages, oldest first. Only the whole timelines of earlier versions have the other fields.
 struct TimelineRecord: WireMessage {
   var conversation = ""
   var messages: [Message] = []
@@ -47,7 +47,7 @@ struct TimelineRecord: WireMessage {
   }
 }
 
-/// A message that the cluster has not acknowledged.
+/// A message of the outbox.
 struct UnsentRecord: WireMessage {
   /// With its conversation and client id.
   var draft = SendMessage()
@@ -56,6 +56,10 @@ struct UnsentRecord: WireMessage {
   var failure: WireError?
   /// Their `format` is the content type. The content has records of its own.
   var files: [Media] = []
+  /// The cluster's time at the first transmission. 0: it has not left. Earlier versions have only `millis`.
+  var sentMillis: Int64?
+  /// Once it is acknowledged: its place in the log.
+  var offset: UInt64?
 
   mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
@@ -63,6 +67,8 @@ struct UnsentRecord: WireMessage {
     case 2: try reader.read(&millis)
     case 3: try reader.readOptional(&failure)
     case 4: try reader.readList(&files)
+    case 5: try reader.readOptional(&sentMillis)
+    case 6: try reader.readOptional(&offset)
     default: try reader.skip()
     }
   }
@@ -72,5 +78,136 @@ struct UnsentRecord: WireMessage {
     writer.write(2, millis)
     writer.writeOptional(3, failure)
     writer.writeList(4, files)
+    writer.writeOptional(5, sentMillis)
+    writer.writeOptional(6, offset)
+  }
+}
+
+/// An ``OutboxAction``.
+struct ActionRecord: WireMessage {
+  var request = Request()
+  /// When it was queued.
+  var millis: Int64 = 0
+  var done: Done?
+
+  mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&request)
+    case 2: try reader.read(&millis)
+    case 3: try reader.readOptional(&done)
+    default: try reader.skip()
+    }
+  }
+
+  func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, request)
+    writer.write(2, millis)
+    writer.writeOptional(3, done)
+  }
+}
+
+/// What is known of a ``StoredTimeline`` without reading its pages.
+struct TimelineHead: WireMessage {
+  var conversation = ""
+  /// Their keys, oldest first.
+  var pages: [String] = []
+  var more = false
+  var offset: UInt64 = 0
+  var isPartial = false
+  /// The lowest is evicted first.
+  var opened: UInt64 = 0
+  var bytes: Int64 = 0
+  /// When its next message disappears.
+  var dueMillis = Int64.max
+  var droppedMillis: Int64 = 0
+
+  mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&conversation)
+    case 2: try reader.readList(&pages)
+    case 3: try reader.read(&more)
+    case 4: try reader.read(&offset)
+    case 5: try reader.read(&isPartial)
+    case 6: try reader.read(&opened)
+    case 7: try reader.read(&bytes)
+    case 8: try reader.read(&dueMillis)
+    case 9: try reader.read(&droppedMillis)
+    default: try reader.skip()
+    }
+  }
+
+  func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, conversation)
+    writer.writeList(2, pages)
+    writer.write(3, more)
+    writer.write(4, offset)
+    writer.write(5, isPartial)
+    writer.write(6, opened)
+    writer.write(7, bytes)
+    writer.write(8, dueMillis)
+    writer.write(9, droppedMillis)
+  }
+}
+
+/// Completes a save of the chat list.
+struct ChatsHead: WireMessage {
+  var version: UInt64 = 0
+  var count: UInt32 = 0
+  var totals = Totals()
+  var more = false
+  var cursor = ""
+
+  mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&version)
+    case 2: try reader.read(&count)
+    case 3: try reader.read(&totals)
+    case 4: try reader.read(&more)
+    case 5: try reader.read(&cursor)
+    default: try reader.skip()
+    }
+  }
+
+  func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, version)
+    writer.write(2, count)
+    writer.write(3, totals)
+    writer.write(4, more)
+    writer.write(5, cursor)
+  }
+}
+
+/// One chat of the list, with the version of the save that wrote it.
+struct ChatRow: WireMessage {
+  var version: UInt64 = 0
+  var chat = Chat()
+
+  mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&version)
+    case 2: try reader.read(&chat)
+    default: try reader.skip()
+    }
+  }
+
+  func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, version)
+    writer.write(2, chat)
+  }
+}
+
+/// How far the cluster's clock was ahead of the device's.
+struct ClockRecord: WireMessage {
+  var skewMillis: Int64 = 0
+
+  mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
+    switch number {
+    case 1: try reader.read(&skewMillis)
+    default: try reader.skip()
+    }
+  }
+
+  func encodeFields(to writer: inout WireWriter) {
+    writer.write(1, skewMillis)
   }
 }

@@ -20,6 +20,17 @@ public protocol Store: Sendable {
   func removeRecord(forKey key: String) async throws
 }
 
+/// A ``Store`` that can refuse a second client, also one in another process. ``FileStore`` is one.
+///
+/// If your store wraps one, pass these calls on.
+public protocol LockableStore: Store {
+  /// Takes the lock without waiting, or returns false if it is held. The end of the process must release it.
+  func tryLock() async throws -> Bool
+
+  /// Releases the lock.
+  func unlock() async
+}
+
 extension Store {
   /// Deletes everything, as after a sign-out. Close the client first.
   public func clear() async throws {

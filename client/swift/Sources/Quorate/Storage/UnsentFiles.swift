@@ -54,7 +54,7 @@ final class UnsentFiles {
     // A damaged record does not say which files it has.
     guard !item.files.isEmpty || item.conversation.isEmpty else { return }
     for key in try await records.keys() where Self.messageKey(ofChunk: key) == item.key {
-      try await records.write(nil, forKey: key)
+      try await records.remove(key)
     }
   }
 
@@ -62,7 +62,7 @@ final class UnsentFiles {
   func sweep(_ keys: [String], keeping messages: Set<String>) async throws {
     for key in keys {
       if let message = Self.messageKey(ofChunk: key), !messages.contains(message) {
-        try await records.write(nil, forKey: key)
+        try await records.remove(key)
       }
     }
   }

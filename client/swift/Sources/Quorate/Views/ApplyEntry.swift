@@ -1,3 +1,22 @@
+extension MessageSpan {
+  /// Whether the messages must be read again after an entry, which also tells whether the user still may.
+  func isInvalidated(by entry: LogEntry, user: String) -> Bool {
+    switch entry.what {
+    case .policyChanged, .destroyed: true
+    case .membersAdded(let change), .membersRemoved(let change): change.users.contains(user)
+    case .rewritten(let range): !more || range.uptoSeq >= messages.first?.seq ?? 0
+    default: false
+    }
+  }
+
+  /// Applies an entry. The caller moves the offset.
+  mutating func apply(_ entry: LogEntry, user: String) {
+    if entry.cleared != nil { more = false }
+    if let trimmed = entry.trimmed, let oldest = messages.first, trimmed.uptoSeq &+ 1 >= oldest.seq { more = false }
+    messages.apply(entry, user: user)
+  }
+}
+
 extension [Message] {
   /// Applies an entry of their log to messages, oldest first. If they are newer than it, later entries repair them.
   mutating func apply(_ entry: LogEntry, user: String) {
@@ -50,7 +69,7 @@ extension [Message] {
 }
 
 extension Message {
-  fileprivate mutating func react(_ change: Reacted, isByUser: Bool) {
+  mutating func react(_ change: Reacted, isByUser: Bool) {
     if !reactions.contains(where: { $0.emoji == change.emoji }) { reactions.append(Reaction(emoji: change.emoji)) }
     for index in reactions.indices where reactions[index].emoji == change.emoji {
       reactions[index].count = change.count

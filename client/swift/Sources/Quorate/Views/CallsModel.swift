@@ -8,19 +8,13 @@ final class CallsModel {
   /// Timers stand still while a device sleeps, so deadlines are checked this often.
   private static let checkMillis: Int64 = 1000
 
-  /// When a ring is over, by both clocks of the device.
-  private struct RingEnd {
-    let monotonic: Int64
-    let wall: Int64
-  }
-
   private let context: Context
   private let scope: TaskScope
   private let shown: Observed<Calls.State>
   /// In the order of their last change.
   private var calls: [Call] = []
-  /// Has exactly the calls that ring.
-  private var ends: [String: RingEnd] = [:]
+  /// When each ring is over, by the monotonic clock. It has exactly the calls that ring.
+  private var ends: [String: Int64] = [:]
   private var timer: Task<Void, Never>?
   private var failures = 0
 
@@ -87,22 +81,15 @@ final class CallsModel {
     schedule()
   }
 
-  private func ringEnd(of call: Call) -> RingEnd {
-    // The call has started, even if the monotonic clock has fallen behind.
-    let now = max(context.facts.value.monotonicServerMillis, call.startedMillis)
-    let left = call.deadlineMillis &+ Self.graceMillis &- now
-    return RingEnd(monotonic: monotonicMillis() &+ left, wall: wallMillis() &+ left)
+  private func ringEnd(of call: Call) -> Int64 {
+    monotonicMillis() &+ call.deadlineMillis &+ Self.graceMillis &- max(context.serverMillis, call.startedMillis)
   }
 
-  /// Only the wall clock counts a sleep, but it can also be set. So it decides only while no node can.
-  private func isOver(_ end: RingEnd) -> Bool {
-    context.link.ended != nil || monotonicMillis() >= end.monotonic
-      || (context.link.session == nil && wallMillis() >= end.wall)
-  }
+  private func isOver(_ end: Int64) -> Bool { context.link.ended != nil || monotonicMillis() >= end }
 
   private func schedule() {
     timer?.cancel()
-    guard let next = ends.values.map(\.monotonic).min() else { return }
+    guard let next = ends.values.min() else { return }
     timer = scope.launch {
       try await sleep(millis: min(next &- monotonicMillis(), Self.checkMillis))
       self.endOverdue()

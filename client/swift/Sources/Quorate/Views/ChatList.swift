@@ -22,9 +22,7 @@ public final class ChatList: Sendable {
   /// Opens the list without waiting. A page has 1 to 100 chats.
   public init(_ client: Client, pageSize: Int = 50) {
     handle = ViewHandle(client, State()) { engine, scope, shown in
-      ChatListModel(
-        context: engine.context, watch: engine.chatWatch, scope: scope, shown: shown,
-        pageSize: UInt32(min(max(pageSize, 1), 100)))
+      ChatListModel(engine: engine, scope: scope, shown: shown, pageSize: UInt32(min(max(pageSize, 1), 100)))
     }
   }
 
@@ -44,19 +42,36 @@ public final class ChatList: Sendable {
 /// The session's one watch of chats, which all open lists share.
 @QuorateActor
 final class ChatWatch {
+  var resume = ChatResume()
+
   private let link: Link
   private var pageSizes: [UInt32] = []
+  private var hasStarted = false
 
   init(link: Link) { self.link = link }
 
-  /// Asks for a reset, and keeps the watch until the scope ends.
-  func start(pageSize: UInt32, during scope: TaskScope) throws -> PendingCall {
+  /// Notes a request that changes the watch, also one of the app.
+  func noteStart() {
+    hasStarted = true
+    resume.clear()
+  }
+
+  /// Continues from a stored list or asks for a reset, and keeps the watch until the scope ends.
+  func start(pageSize: UInt32, from saved: ChatSpan, during scope: TaskScope) throws -> (PendingCall, isResuming: Bool)
+  {
     pageSizes.append(pageSize)
     scope.onCancel { [self] in
       if let index = pageSizes.firstIndex(of: pageSize) { pageSizes.remove(at: index) }
       if pageSizes.isEmpty { link.startInBackground(WatchChats(stop: true), doing: "stop watching chats") }
     }
     // Every list gets the reset, so its page must fill the longest.
-    return try link.start(WatchChats(limit: pageSizes.max() ?? pageSize))
+    let watch = WatchChats(limit: pageSizes.max() ?? pageSize)
+    // The events of an earlier watch could not be told from those of this one.
+    guard !hasStarted, !saved.cursor.isEmpty, !saved.chats.isEmpty else { return (try link.start(watch), false) }
+    var stored = ChatResume()
+    stored.note(ChatsChanged(chats: saved.chats, reset: true, cursor: saved.cursor))
+    let call = try link.start(stored.request(continuing: watch))
+    resume = stored
+    return (call, true)
   }
 }

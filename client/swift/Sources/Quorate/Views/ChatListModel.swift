@@ -1,130 +1,175 @@
 /// The state behind a ``ChatList``.
 @QuorateActor
-final class ChatListModel {
-  private static let key = "chats"
-  private static let maxSaved = 200
-
+final class ChatListModel: OpenView {
   /// What is known since the cluster last reset the list.
   @QuorateActor private final class Listing {
     var chats: [String: Chat] = [:]
     /// An older page must not bring these back.
     var gone: Set<String> = []
-    var totals = Totals()
-    /// Where the next page begins, and the last chat before it as it was then.
-    var next = ""
+    var totals: Totals
+    var more: Bool
+    var cursor = ""
+    /// Where the next page begins. A stored list does not know, and pages from the top.
+    var next: String
+    /// The list has no gaps up to this chat, as it was then.
     var last: Chat?
-    var pages = 1
     var isRefilling = true
     var isCurrent = true
+
+    init(_ span: ChatSpan, next: String = "") {
+      self.next = next
+      (totals, more, last) = (span.totals, span.more, span.chats.last)
+      for chat in span.chats { chats[chat.id] = chat }
+    }
+
+    /// A chat beyond the loaded pages waits for those before it.
+    var top: [Chat] { chats.values.filter { covers($0) } }
+
+    func covers(_ chat: Chat) -> Bool { !more || last?.precedes(chat) != true }
   }
 
   private let context: Context
+  private let cache: Cache
+  private let actions: Actions
   private let scope: TaskScope
   private let shown: Observed<ChatList.State>
   private let pageSize: UInt32
   private let disappearing: DueTimer
+  /// As the cluster has it: without the user's actions, and with the previews whose time is over.
+  private var span = ChatSpan()
   private var listing: Listing?
-  private var wantedPages = 1
+  /// Whether the first event continues the stored list, unless it is a reset.
+  private var isResuming = false
+  private var wantedCount: Int
+  private var error: QuorateError?
 
-  init(context: Context, watch: ChatWatch, scope: TaskScope, shown: Observed<ChatList.State>, pageSize: UInt32) {
-    self.context = context
+  init(engine: Engine, scope: TaskScope, shown: Observed<ChatList.State>, pageSize: UInt32) {
+    (context, cache, actions) = (engine.context, engine.cache, engine.actions)
     self.scope = scope
     self.shown = shown
     self.pageSize = pageSize
+    wantedCount = Int(pageSize)
     disappearing = DueTimer(context: context, scope: scope)
-    disappearing.onDue = { [weak self] in self?.show { _ in } }
-    context.events.listen(during: scope) { event in
+    disappearing.onDue = { [weak self] in self?.showAndSave() }
+    cache.views.add(self, during: scope)
+    scope.launch { [watch = engine.chatWatch] in try await self.run(watch) }
+  }
+
+  var hasFailed: Bool { error != nil }
+  var isCurrent: Bool { listing.map { $0.isCurrent && !$0.isRefilling } ?? false }
+
+  func loadMore() async throws {
+    guard let list = listing, list.more else { return }
+    wantedCount = max(wantedCount, list.top.count + 1)
+    try await loadPage(of: list)
+  }
+
+  func reflects(_ actions: [ActionRecord]) -> Bool { span.overlaid(with: actions).chats == span.chats }
+
+  func show() {
+    guard scope.isActive else { return }
+    var visible = span.overlaid(with: actions.all)
+    visible.chats.removeDuePreviews(at: context.serverMillis)
+    disappearing.set(visible.chats.nextDue)
+    shown.update {
+      ($0.chats, $0.totals, $0.more) = (visible.chats, visible.totals, listing != nil && span.more)
+      ($0.current, $0.error) = (isCurrent, error)
+    }
+    cache.views.changed.notify()
+  }
+
+  private func run(_ watch: ChatWatch) async throws {
+    try await actions.waitUntilRead()
+    if let saved = await cache.chats.read() {
+      span = saved
+      showAndSave()  // a preview may have disappeared
+    }
+    try Task.checkCancellation()
+    context.events.listen(during: scope) { [self] event in
       switch event {
       case .chats(let change):
-        self.take(change)
+        take(change)
       case .connection(.disconnected), .connection(.ended):
-        self.listing?.isCurrent = false
-        shown.update { $0.current = false }
+        listing?.isCurrent = false
+        if shown.value.current { show() }
       default:
         break
       }
     }
-    let started = Result { try watch.start(pageSize: pageSize, during: scope) }
-    scope.launch {
-      do {
-        try await context.link.finish(try started.get(), as: WatchChats.self)
-      } catch let error as QuorateError {
-        shown.update { $0.error = error }
-      }
-    }
-    scope.launch {
-      guard let saved = await context.records.cached(ChatPage.self, forKey: Self.key), self.listing == nil else {
-        return
-      }
-      self.show { ($0.chats, $0.totals) = (saved.chats, saved.totals ?? Totals()) }
+    do {
+      let call: PendingCall
+      (call, isResuming) = try watch.start(pageSize: pageSize, from: span, during: scope)
+      try await context.link.finish(call, as: WatchChats.self)
+    } catch let failure as QuorateError {
+      error = failure
+      show()
     }
   }
 
-  func loadMore() async throws {
-    guard let list = listing, !list.next.isEmpty else { return }
-    let cursor = list.next
-    wantedPages = max(wantedPages, list.pages + 1)
-    let page = try await context.link.call(ListChats(after: cursor, limit: pageSize))
-    guard list.next == cursor else { return }
-    // Events are newer than pages.
-    for chat in page.chats where list.chats[chat.id] == nil && !list.gone.contains(chat.id) {
-      list.chats[chat.id] = chat
+  /// Reads until the list is longer. Concurrent calls add one page together.
+  private func loadPage(of list: Listing) async throws {
+    let before = list.last
+    while list.more, list.last == before {
+      let cursor = list.next
+      let page = try await context.link.call(ListChats(after: cursor, limit: pageSize))
+      guard list.more, list.next == cursor else { continue }
+      // Events are newer than pages.
+      for chat in page.chats where list.chats[chat.id] == nil && !list.gone.contains(chat.id) {
+        list.chats[chat.id] = chat
+      }
+      if let last = page.chats.last, before == nil || !list.covers(last) { list.last = last }
+      (list.next, list.more) = (page.next, !page.next.isEmpty)
     }
-    (list.next, list.last) = (page.next, page.chats.last ?? list.last)
-    list.pages += 1
     show(list)
   }
 
   private func take(_ change: ChatsChanged) {
+    let old = listing
     if change.reset {
-      let list = Listing()
-      (list.next, list.last) = (change.next, change.chats.last)
-      listing = list
-      scope.launch { await self.refill(list) }
+      listing = Listing(ChatSpan(chats: change.chats, more: !change.next.isEmpty), next: change.next)
+    } else if old == nil, isResuming {
+      listing = Listing(span)
     }
     guard let list = listing else { return }  // the event belongs to an earlier watch
-    list.isCurrent = true  // a resumed watch begins without a reset
+    (list.isCurrent, list.cursor) = (true, change.cursor)  // a resumed watch begins without a reset
     for chat in change.chats { list.chats[chat.id] = chat }
     for id in change.gone { list.chats[id] = nil }
     list.gone.formUnion(change.gone)
     list.totals = change.totals ?? list.totals
-    show(list)
+    if list === old { show(list) } else { scope.launch { await self.refill(list) } }
   }
 
-  /// Makes the list as long as it was before a reset, so that it does not shrink under the reader.
+  /// Reads as far as the list went before a reset, so that it does not shrink under the reader.
   private func refill(_ list: Listing) async {
     await context.events.reporting("reload the chat list") {
-      while listing === list, !list.next.isEmpty, list.pages < wantedPages { try await loadMore() }
+      while listing === list, list.more, isShort(list) { try await loadPage(of: list) }
       return true
     }
     list.isRefilling = false
     show(list)
   }
 
-  private func show(_ list: Listing) {
-    guard list === listing, !list.isRefilling else { return }
-    var chats = list.chats.values.sorted { $0.precedes($1) }
-    // A chat beyond the loaded pages waits for those before it.
-    if let last = list.last, !list.next.isEmpty { chats.removeAll { last.precedes($0) } }
-    show { ($0.chats, $0.totals, $0.more, $0.current) = (chats, list.totals, !list.next.isEmpty, list.isCurrent) }
+  private func isShort(_ list: Listing) -> Bool {
+    let lacksEnd = span.chats.last.map { !list.covers($0) } ?? false
+    return list.top.count < max(wantedCount, lacksEnd ? span.chats.count + StoredChats.maxSaved : 0)
   }
 
-  private func show(_ change: (inout ChatList.State) -> Void) {
-    guard scope.isActive else { return }
-    var state = shown.value
-    change(&state)
-    let now = context.serverMillis
-    for index in state.chats.indices where state.chats[index].last?.due ?? .max <= now { state.chats[index].last = nil }
-    disappearing.set(state.chats.compactMap { $0.last?.due }.min() ?? .max)
-    let saved = ChatPage(chats: Array(state.chats.prefix(Self.maxSaved)), totals: state.totals)
-    context.records.cache(saved, forKey: Self.key)
-    shown.update { $0 = state }
+  private func show(_ list: Listing) {
+    guard list === listing, !list.isRefilling else { return }
+    let chats = list.top.sorted { $0.precedes($1) }
+    span = ChatSpan(chats: chats, totals: list.totals, more: list.more, cursor: list.cursor)
+    showAndSave()
+  }
+
+  private func showAndSave() {
+    if scope.isActive { cache.chats.put(span) }
+    show()
   }
 }
 
 extension Chat {
   /// The cluster's order: pinned chats first, then the later activity, then the higher id.
-  fileprivate func precedes(_ other: Chat) -> Bool {
+  func precedes(_ other: Chat) -> Bool {
     if pinned != other.pinned { return pinned }
     if activeMillis != other.activeMillis { return activeMillis > other.activeMillis }
     return other.conversation.utf8.lexicographicallyPrecedes(conversation.utf8)

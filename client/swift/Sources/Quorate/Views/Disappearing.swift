@@ -15,6 +15,18 @@ extension [Message] {
   }
 }
 
+extension [Chat] {
+  var nextDue: Int64 { indices.reduce(.max) { Swift.min($0, self[$1].last?.due ?? .max) } }
+
+  /// Drops the previews whose time is over, and returns whether there were any.
+  @discardableResult
+  mutating func removeDuePreviews(at millis: Int64) -> Bool {
+    guard nextDue <= millis else { return false }
+    for index in indices where self[index].last?.due ?? .max <= millis { self[index].last = nil }
+    return true
+  }
+}
+
 /// Calls back when the cluster's clock reaches a time, with or without a connection.
 @QuorateActor
 final class DueTimer {

@@ -43,7 +43,11 @@ struct HistoryPages {
     if case .thread(let id) = filter { thread = id } else { thread = "" }
   }
 
-  func selects(_ message: Message) -> Bool { (thread.isEmpty && !withoutReplies) || message.thread == thread }
+  var selectsAll: Bool { thread.isEmpty && !withoutReplies }
+
+  func selects(_ message: Message) -> Bool { selectsAll || message.thread == thread }
+
+  func selects(_ unsent: Unsent) -> Bool { selectsAll || unsent.draft.thread == thread }
 
   /// Reads the messages before a sequence number, or the newest, until it has enough of them (newest first).
   func older(

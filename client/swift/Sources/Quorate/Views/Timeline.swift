@@ -4,8 +4,10 @@
 public final class Timeline: Sendable {
   /// What a timeline shows.
   public struct State: Sendable, Equatable, ViewState {
-    /// Messages without gaps, oldest first.
+    /// Messages without gaps, oldest first. Until they are ``loaded``, the chat list's preview may follow a gap.
     public internal(set) var messages: [Message] = []
+    /// The outbox's messages, to show below the others. Each moves to ``messages`` in one step.
+    public internal(set) var unsent: [Unsent] = []
     /// Whether ``Timeline/loadOlder()`` may find more.
     public internal(set) var more = false
     /// Whether ``Timeline/loadNewer()`` has anything to load. While it has, new messages are not added.
@@ -51,8 +53,7 @@ public final class Timeline: Sendable {
     self.conversation = conversation
     handle = ViewHandle(conversation.client, State()) { [id = conversation.id] engine, scope, shown in
       let pages = HistoryPages(link: engine.context.link, conversation: id, filter: filter, pageSize: pageSize)
-      return TimelineModel(
-        context: engine.context, stored: engine.storedTimelines, scope: scope, shown: shown, pages: pages, at: target)
+      return TimelineModel(engine: engine, scope: scope, shown: shown, pages: pages, at: target)
     }
   }
 

@@ -1,12 +1,15 @@
 /// The state behind a ``Timeline``: it reads pages, and then applies the log's entries to them.
 @QuorateActor
-final class TimelineModel {
+final class TimelineModel: OpenTimeline {
   /// How many messages may arrive on top of those that were loaded, before the oldest are dropped.
   private static let maxGrowth = 1000
   /// How long a subscription must last for the backoff between subscriptions to start again.
   private static let steadyMillis: Int64 = 1000
 
   private let context: Context
+  private let cache: Cache
+  private let actions: Actions
+  private let outbox: OutboxModel
   private let stored: StoredTimelines?
   private let scope: TaskScope
   private let shown: Observed<Timeline.State>
@@ -18,8 +21,16 @@ final class TimelineModel {
   private let lock = AsyncLock()
   private let changed = Signal()
 
+  /// As the cluster has it: without the user's actions, and with the messages whose time is over.
+  ///
   /// Its offset is that of the last applied entry. A page may be newer, which later entries repair.
   private var span = MessageSpan()
+  /// What the store had, until the first load.
+  private var restored: StoredTimeline?
+  /// The chat list's last message, if the stored timeline lacks it. It shows until the first load.
+  private var preview: Message?
+  /// How many messages the store has. A read of the newest must not replace them with fewer.
+  private var storedCount = 0
   private var isLoaded = false
   private var error: QuorateError?
   /// Where the first load opens.
@@ -31,12 +42,11 @@ final class TimelineModel {
   private var receiptsMissedUpto: UInt64 = 0
 
   init(
-    context: Context, stored: StoredTimelines, scope: TaskScope, shown: Observed<Timeline.State>, pages: HistoryPages,
-    at target: Timeline.Target?
+    engine: Engine, scope: TaskScope, shown: Observed<Timeline.State>, pages: HistoryPages, at target: Timeline.Target?
   ) {
     let id = pages.conversation
-    self.context = context
-    self.stored = pages.thread.isEmpty ? stored : nil
+    (context, cache, actions, outbox) = (engine.context, engine.cache, engine.actions, engine.outbox)
+    stored = pages.thread.isEmpty && engine.context.records.hasStore ? engine.cache.timelines : nil
     self.scope = scope
     self.shown = shown
     self.pages = pages
@@ -49,17 +59,23 @@ final class TimelineModel {
     streams.onChange = { [weak self] in self?.show() }
     receipts.onChange = { [weak self] in self?.show() }
     disappearing.onDue = { [weak self] in self?.show() }
-    context.events.listen(during: scope) { [streams, receipts] event in
+    context.events.listen(during: scope) { [self] event in
+      // A session corrects the clock, by which messages are hidden.
+      if case .connection(.connected) = event, known.messages.nextDue < .max { showAndSave() }
       if case .piece(let piece) = event, piece.conversation == id { streams.take(piece) }
       if case .receipt(let receipt) = event, receipt.conversation == id { receipts.take([receipt]) }
     }
-    self.stored?.claim(id, for: self)
-    scope.onCancel {
-      stored.claim(nil, for: self)
-      self.changed.notify()
-    }
+    cache.views.add(self, during: scope)
+    scope.onCancel { self.changed.notify() }
     scope.launch { try await self.run() }
   }
+
+  var conversation: String { pages.conversation }
+  var offset: UInt64 { span.offset }
+  var hasFailed: Bool { error != nil }
+  var isCurrent: Bool { isLoaded }
+  /// The store keeps the newest messages. Away from them, it catches up as for a closed timeline.
+  var isSaving: Bool { stored != nil && span.newerFrom == nil }
 
   func loadOlder() async throws {
     let oldest = span.messages.first?.seq
@@ -89,19 +105,21 @@ final class TimelineModel {
   func jump(to wanted: Timeline.Target) async throws -> Message? {
     jumps += 1
     let number = jumps
-    if let held = span.find(wanted) {
+    if let held = visible.find(wanted) {
       if !isLoaded { target = .seq(held.seq) }  // a message from the store must still be there after the load
       return held
     }
     let seq = try await pages.resolve(wanted)
-    return try await replaceMessages(jump: number) { try await pages.around(seq) } ? span.nearest(to: seq) : nil
+    return try await replaceMessages(jump: number) { try await pages.around(seq) } ? visible.nearest(to: seq) : nil
   }
 
   func jumpToLatest() async throws {
     jumps += 1
     target = nil
     guard span.newerFrom != nil else { return }
-    _ = try await replaceMessages(jump: jumps) { try await pages.older(than: nil) }
+    _ = try await replaceMessages(jump: jumps) {
+      try await pages.older(than: nil, limit: max(storedCount, pages.pageSize)) { $0.count >= max(storedCount, 1) }
+    }
   }
 
   /// Returns false if a later jump has overtaken this one.
@@ -122,20 +140,34 @@ final class TimelineModel {
   }
 
   private func run() async throws {
-    if let saved = await stored?.read(pages.conversation) {
-      let found = MessageSpan(messages: saved.messages.filter { pages.selects($0) }, more: saved.more)
-      if target.map({ found.find($0) != nil }) ?? true { span = found }
-      show()
-    }
+    try await restore()
     do {
       guard !pages.conversation.isEmpty else { throw QuorateError(.invalid, "the conversation's id is empty") }
       try await keepCurrent()
     } catch let failure as QuorateError {
       error = failure
       show()
-      stored?.claim(nil, for: self)
     }
   }
+
+  private func restore() async throws {
+    guard let stored else { return showUnsent() }
+    try await actions.waitUntilRead()
+    let saved = await stored.open(conversation)
+    let last = await cache.chats.read()?.chats.first { $0.id == conversation }?.last
+    (restored, span) = (saved, saved?.span ?? MessageSpan())
+    span.messages.removeAll { !pages.selects($0) }
+    storedCount = min(span.messages.count, StoredTimelines.maxSaved)
+    if let last, pages.selects(last), last.offset > span.offset, last.seq > span.messages.last?.seq ?? 0 {
+      preview = last.inConversation(conversation)
+      if saved == nil { span.more = last.seq > 1 }
+    }
+    if !hasTarget(known) { (span, preview) = (MessageSpan(), nil) }
+    capacity += span.messages.count
+    if saved == nil, preview == nil { showUnsent() } else { show() }
+  }
+
+  private func hasTarget(_ span: MessageSpan) -> Bool { target.map { span.find($0) != nil } ?? true }
 
   private func keepCurrent() async throws {
     var rounds = 0
@@ -146,9 +178,9 @@ final class TimelineModel {
         try await follow()
       } catch let failure as QuorateError where context.link.ended == nil && failure.isAccessLost {
         try await lock.withLock {
-          (span, isLoaded, error) = (MessageSpan(), false, failure)
+          (span, preview, isLoaded, error) = (MessageSpan(), nil, false, failure)
           show()
-          stored?.delete(pages.conversation)
+          stored?.put(nil, for: conversation)
         }
       } catch let failure as QuorateError where failure.code == .startOver {
         // The next load finds a new position.
@@ -160,17 +192,37 @@ final class TimelineModel {
 
   private func load() async throws {
     try await lock.withLock {
-      var next: MessageSpan
-      var wanted: Timeline.Target?
-      repeat {
-        wanted = target
-        if let around = try await readAround(wanted) { next = around } else { next = try await readHeld() }
-      } while wanted != target
+      let next = try await readAtTarget()
       if !isLoaded { capacity = next.messages.count + Self.maxGrowth }
-      (span, target, isLoaded, error) = (next, nil, true, nil)
+      (span, preview, target, isLoaded, error) = (next, nil, nil, true, nil)
       receipts.invalidate()
       showAndSave()
     }
+  }
+
+  private func readAtTarget() async throws -> MessageSpan {
+    if let saved = restored {
+      restored = nil
+      let newest = try await catchUp(saved)
+      if hasTarget(newest) { return newest }  // opening from a push notification must not cut the store back
+    }
+    while true {
+      let wanted = target
+      let next = if let around = try await readAround(wanted) { around } else { try await readHeld() }
+      if wanted == target { return next }
+    }
+  }
+
+  /// Continues from the stored messages, by the log if that is possible.
+  private func catchUp(_ saved: StoredTimeline) async throws -> MessageSpan {
+    guard !(saved.isPartial && pages.selectsAll), var next = try await cache.catchUp(saved, in: conversation)?.span
+    else { return try await readHeld() }
+    next.messages.removeAll { !pages.selects($0) }
+    guard next.more, next.messages.count < pages.pageSize else { return next }
+    guard let oldest = next.messages.first else { return try await readHeld() }
+    let older = try await pages.older(than: oldest.seq, limit: pages.pageSize - next.messages.count)
+    (next.messages, next.more) = (older.messages + next.messages, older.more)
+    return next
   }
 
   private func readAround(_ target: Timeline.Target?) async throws -> MessageSpan? {
@@ -183,10 +235,10 @@ final class TimelineModel {
     }
   }
 
-  /// Reads the last page, and as many more as it takes to replace the messages that were loaded before.
+  /// Reads the last page, and as many more as it takes to replace the messages that are shown or stored.
   private func readHeld() async throws -> MessageSpan {
-    let held = isLoaded ? span.messages : []
-    let (oldest, pageSize) = (held.first?.seq ?? .max, pages.pageSize)
+    let held = span.messages
+    let (oldest, pageSize) = (held.first?.seq ?? .max, max(pages.pageSize, isLoaded ? 0 : storedCount))
     var next = try await pages.older(than: span.newerFrom, limit: max(held.count, pageSize)) {
       $0.count >= capacity || ($0.count >= pageSize && $0[$0.count - 1].seq <= oldest)
     }
@@ -234,20 +286,11 @@ final class TimelineModel {
     defer { showAndSave() }
     var next: LogEntry? = first
     while let entry = next {
-      if invalidates(entry) { return false }
+      if span.isInvalidated(by: entry, user: context.user) { return false }
       take(entry)
       next = log.nextQueued()
     }
     return true
-  }
-
-  private func invalidates(_ entry: LogEntry) -> Bool {
-    switch entry.what {
-    case .policyChanged: true
-    case .membersAdded(let change), .membersRemoved(let change): change.users.contains(context.user)
-    case .rewritten(let range): !span.more || range.uptoSeq >= span.messages.first?.seq ?? 0
-    default: false
-    }
   }
 
   private func take(_ entry: LogEntry) {
@@ -256,11 +299,7 @@ final class TimelineModel {
       guard pages.selects(message), span.newerFrom == nil else { return }
       if entry.offset <= receiptsMissedUpto { receipts.refresh([message]) }
     }
-    if entry.cleared != nil { span.more = false }
-    if let trimmed = entry.trimmed, let oldest = span.messages.first, trimmed.uptoSeq &+ 1 >= oldest.seq {
-      span.more = false
-    }
-    span.messages.apply(entry, user: context.user)
+    span.apply(entry, user: context.user)
     if span.messages.count > capacity {
       span.messages.removeFirst(span.messages.count - capacity)
       span.more = true
@@ -275,27 +314,60 @@ final class TimelineModel {
 
   private func showAndSave() {
     show()
-    guard scope.isActive else { return }
-    // The store keeps the newest messages. Away from them, its record is checked like that of a closed timeline.
-    stored?.claim(span.newerFrom == nil ? pages.conversation : nil, for: self)
-    if span.newerFrom == nil {
-      stored?.put(pages.conversation, messages: span.messages, more: span.more, offset: span.offset)
+    guard scope.isActive, isLoaded, isSaving else { return }
+    storedCount = min(span.messages.count, StoredTimelines.maxSaved)
+    stored?.put(StoredTimeline(span: span, isPartial: !pages.selectsAll), for: conversation)
+  }
+
+  /// The span with the preview.
+  private var known: MessageSpan {
+    var known = span
+    if let preview { known.messages.append(preview) }
+    return known
+  }
+
+  private var visible: MessageSpan {
+    var visible = known
+    visible.messages.removeDue(at: context.serverMillis)
+    visible.messages = visible.messages.overlaid(with: lacking(of: actions.all))
+    return visible
+  }
+
+  /// Returns the actions after the last one that the log has brought. They run in order, but some have no offset.
+  private func lacking(of all: [ActionRecord]) -> ArraySlice<ActionRecord> {
+    let own = all.filter { $0.log == conversation }
+    let last = own.lastIndex { $0.isLogged(by: span.offset) }
+    return own.dropFirst(last.map { $0 + 1 } ?? 0)
+  }
+
+  func reflects(_ actions: [ActionRecord]) -> Bool {
+    span.messages.overlaid(with: lacking(of: actions)) == span.messages
+  }
+
+  func showUnsent() {
+    outbox.handOver(to: known, of: conversation) { all in
+      let unsent = all.filter { pages.selects($0) }
+      if unsent != shown.value.unsent { shown.update { $0.unsent = unsent } }
     }
   }
 
-  private func show() {
+  func show() {
     guard scope.isActive else { return }
-    span.messages.removeDue(at: context.serverMillis)
     streams.extend(&span.messages)
+    let messages = visible.messages
     receipts.drop(before: span.messages.first?.seq ?? .max)
-    disappearing.set(span.messages.nextDue)
-    shown.update {
-      ($0.messages, $0.more, $0.moreNewer) = (span.messages, span.more, span.newerFrom != nil)
-      ($0.loaded, $0.receipts, $0.error) = (isLoaded, receipts.counts, error)
+    disappearing.set(messages.nextDue)
+    outbox.handOver(to: known, of: conversation) { unsent in
+      shown.update {
+        ($0.messages, $0.more, $0.moreNewer) = (messages, span.more, span.newerFrom != nil)
+        ($0.loaded, $0.receipts, $0.error) = (isLoaded, receipts.counts, error)
+        $0.unsent = unsent.filter { pages.selects($0) }
+      }
     }
     changed.notify()
+    cache.views.changed.notify()
     // An empty list cannot be scrolled to load more.
-    guard span.messages.isEmpty, span.newerFrom != nil else { return }
+    guard messages.isEmpty, span.newerFrom != nil else { return }
     scope.launch { [self] in await context.events.reporting("load newer messages") { try await loadNewer() } }
   }
 }
