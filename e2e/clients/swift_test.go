@@ -22,9 +22,15 @@ var _ = register(language{
 	title:   "Swift",
 	phone:   true,
 	missing: func() error { return errors.Join(needProgram("swift"), needFile("../../.build/debug/ScenarioDriver")) },
-	// The toolchain may be in a root of its own, so only it can start the driver. The driver reads QUORATE_CA.
+	// "swift run" takes seconds, and starts one program at a time. The driver reads QUORATE_CA.
 	command: func(*testing.T, string) *exec.Cmd {
-		cmd := exec.Command("swift", "run", "--skip-build", "ScenarioDriver")
+		const driver = ".build/debug/ScenarioDriver"
+		cmd := exec.Command("swift")
+		if path, _ := filepath.EvalSymlinks(cmd.Path); strings.HasSuffix(path, "/.ci/swift") {
+			cmd.Env = append(cmd.Environ(), "SWIFT_PROGRAM="+driver) // its libraries are in that script's root
+		} else {
+			cmd = exec.Command(driver)
+		}
 		cmd.Dir = "../.."
 		return cmd
 	},
