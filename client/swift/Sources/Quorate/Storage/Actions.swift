@@ -11,7 +11,7 @@ final class Actions {
   typealias Pending<Value> = @QuorateActor () async throws -> Value
 
   private static let prefix = "action-"
-  private static let maxActions = 10_000
+  private static let maxEntries = 10_000
   /// How long a current view may take to show an action. It never does if a later one has undone it.
   private static let viewMillis: Int64 = 3000
 
@@ -163,7 +163,7 @@ final class Actions {
   }
 
   private func create(_ op: Request.Op) throws -> Entry {
-    guard entries.count < Self.maxActions else { throw QuorateError(.limit, "the outbox has \(entries.count) actions") }
+    guard entries.count < Self.maxEntries else { throw QuorateError(.limit, "the outbox has \(entries.count) actions") }
     var request = Request(op: op)
     guard request.encoded().count <= Link.maxRequestBytes else {
       throw QuorateError(.limit, "the request exceeds \(Link.maxRequestBytes) bytes")
@@ -184,7 +184,7 @@ final class Actions {
     if entry.record.done == nil, link.ended == nil { call = try link.start(entry.action, .init(isAction: true)) }
     entries.append(entry)
     if let edit = entry.action as? EditMessage { provisional.append((edit.id, entry.record.millis)) }
-    if provisional.count > Self.maxActions { provisional.removeFirst() }
+    if provisional.count > Self.maxEntries { provisional.removeFirst() }
     if let call { context.scope.launch { await self.settle(entry, by: call) } }
     return call
   }
