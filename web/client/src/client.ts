@@ -245,6 +245,7 @@ export class Client extends Emitter<ClientEvents> {
     if (op.name === "setForeground")
       this.#setForeground(!!op.params.foreground);
     else this.#connector.unpark();
+    if (op.name === "refreshToken") this.#connector.refetch();
     if (op.name === "watchChats") this.#standing.resume.clear();
     const given = { signal: options?.signal, wait: options?.wait };
     const answer = (await (this.#internals.keep?.(op, given) ??

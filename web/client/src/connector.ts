@@ -153,6 +153,11 @@ export class Connector {
     return undefined;
   }
 
+  /** Has the next attempt call the token function again, since the app has a newer token. */
+  refetch(): void {
+    this.#fetched &&= "";
+  }
+
   /** Keeps the tokens of a refresh for the next sign-in. */
   refreshed(appToken: string | undefined, sessionToken: string): void {
     this.#refreshedWith = appToken;
