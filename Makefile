@@ -286,7 +286,7 @@ c_windows_files := client/c/src/transport_winhttp.c client/c/test/windows_test.c
 c: c-build $(BIN)/vectors.tsv
 	mkdir -p $(BIN)/c/corpus && $(BIN)/c/test/unit_test $(BIN)/vectors.tsv $(BIN)/c/corpus
 
-clients: $(if $(and $(shell command -v cmake),$(shell command -v curl-config),$(wildcard /usr/include/openssl/hmac.h)),c-build)
+clients: $(if $(and $(shell command -v cmake),$(shell command -v c++),$(shell command -v curl-config),$(wildcard /usr/include/openssl/hmac.h)),c-build)
 c-build:
 	$(call c_build,c)
 

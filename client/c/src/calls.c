@@ -288,6 +288,16 @@ void qr_calls_take(quorate_client *client, quorate_message *response) {
   if (call->probe) call->lane->refusals = 0;
 }
 
+void qr_calls_confirm_sign_out(quorate_client *client) {
+  const char *own = quorate_get_string(client->session->welcome, quorate_Welcome_device);
+  for (qr_call *call = call_from(client->tasks); call; call = call_from(call->task.next)) {
+    if (!call->task.in_flight || call->request->type != quorate_SignOut) continue;
+    const char *device = quorate_get_string(call->request, quorate_SignOut_device);
+    bool named = !*device || strcmp(device, own) == 0, others = quorate_get_int(call->request, quorate_SignOut_others);
+    if (named != others) qr_task_finish(&call->task, &(quorate_message){.type = quorate_Done}, NULL);
+  }
+}
+
 void qr_calls_lose(quorate_client *client) {
   for (qr_call *call = call_from(client->tasks); call; call = call_from(call->task.next)) {
     if (call->task.in_flight) {

@@ -8,9 +8,8 @@ enum { DEFAULT_PAGE = 50, MAX_PEERS = 1000 };
 
 typedef struct qr_chat_list {
   qr_task task;
-  quorate_message *request;  // the app's WatchChats
-  quorate_message
-      *summary;  // a ChatsChanged with the totals, the cursor and the next page. NULL before the first reset
+  quorate_message *request;   // the app's WatchChats
+  quorate_message *summary;   // a ChatsChanged without its chats. NULL before the first reset
   quorate_message *boundary;  // the last chat of the loaded pages, as it was then
   qr_map chats;               // NULL marks a chat that is gone, so that an older page does not bring it back
   uint64_t asked;             // the epoch of the watch

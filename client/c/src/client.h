@@ -22,6 +22,7 @@ typedef struct qr_tokens {
   char *user;     // NULL until the options or a token name one
   char *current;  // for the next sign-in: an access token, or the latest session token
   unsigned uses;  // sign-ins with an access token. A session token counts as used
+  bool refused;   // a brand new token was, since the last session
   bool asking, answered;
   char *answer;
   unsigned failures;
@@ -95,7 +96,7 @@ void qr_tokens_poll(quorate_client *client);
 bool qr_tokens_welcome(quorate_client *client, const quorate_message *welcome);
 // Returns the token for a sign-in, which must exist.
 const char *qr_tokens_use(qr_tokens *tokens);
-// Drops a refused token. Returns false if it was brand new, so that another would not help.
+// Drops a refused token. Returns false for the second brand new one: the first may come from the app's cache.
 bool qr_tokens_refuse(qr_tokens *tokens, int64_t ask_at);
 
 // Sends a request of the library's own, and frees it. The call fails with its session, and is not retried: its sender
@@ -109,6 +110,8 @@ void qr_send_retrying(quorate_client *client, quorate_message *request, const ch
 void qr_calls_begin(quorate_client *client);
 void qr_calls_write(quorate_client *client);
 void qr_calls_take(quorate_client *client, quorate_message *response);
+// Completes a SignOut of this device. The node may end the session before it responds.
+void qr_calls_confirm_sign_out(quorate_client *client);
 void qr_calls_lose(quorate_client *client);
 void qr_calls_forget_idle_lanes(qr_calls *calls);
 

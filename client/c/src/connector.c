@@ -41,6 +41,7 @@ static void drop_session(quorate_client *client) {
 
 static void lose_session(quorate_client *client) {
   quorate_error error = client->session->error;
+  if (error.ended == QUORATE_END_REASON_SIGNED_OUT) qr_calls_confirm_sign_out(client);
   // The client's own attempt may have taken the tag. If another device has, the attempt is refused too.
   bool replaced = client->connector.attempt && error.code == QUORATE_CODE_CONFLICT;
   if (qr_is_fatal(&error) && !qr_needs_token(&error) && !replaced) qr_end(client, error);

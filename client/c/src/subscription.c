@@ -113,7 +113,9 @@ static void step_subscription(qr_task *task) {
   const quorate_client *client = task->client;
   if (self->position < self->last) self->push_deadline = QR_MIN(self->push_deadline, client->now + PUSH_MILLIS);
   if (client->now >= self->push_deadline) self->must_read = QR_MAX(self->must_read, self->last);
-  if (self->served != client->epoch) {
+  // A node would refuse to subscribe a removed user again, who may still have entries to read.
+  bool removed = self->served && self->stop != QR_NEVER;
+  if (self->served != client->epoch && !removed) {
     quorate_message *request = quorate_message_new(quorate_Subscribe);
     quorate_message *position = quorate_put_message(request, quorate_Subscribe_positions, NULL);
     put_log(position, quorate_Position_log, self->log);

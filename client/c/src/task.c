@@ -11,8 +11,8 @@ void *qr_task_new(quorate_client *client, const qr_task_kind *kind, quorate_call
                     .callback = callback,
                     .context = context,
                     .deadline = QR_NEVER,
-                    .ended = client->ending,
-                    .error = client->error};
+                    .ended = client->ending};
+  if (task->ended) task->error = client->error;
   *client->tasks_end = task;
   client->tasks_end = &task->next;
   return task;

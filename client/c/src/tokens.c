@@ -31,7 +31,10 @@ bool qr_tokens_refuse(qr_tokens *tokens, int64_t ask_at) {
   if (!uses) return true;  // a newer one has arrived meanwhile
   keep_token(tokens, "", 0);
   if (!tokens->asking) tokens->due_at = ask_at;
-  return uses > 1;
+  if (uses > 1) return true;
+  bool first = !tokens->refused;
+  tokens->refused = true;
+  return first;
 }
 
 static bool check_user(quorate_client *client, const char *user) {
@@ -52,6 +55,7 @@ static void renew(quorate_client *client, const char *session_token, int64_t exp
   qr_tokens *tokens = &client->tokens;
   if (*session_token) keep_token(tokens, session_token, 1);
   tokens->failures = 0;
+  tokens->refused = false;
   if (tokens->asking) return;
   int64_t life = server_now >= 0 && expires > server_now ? expires - server_now : 0;
   tokens->due_at = expires ? client->now + QR_MAX(life / 5 * 4, MIN_REFRESH_MILLIS) : QR_NEVER;

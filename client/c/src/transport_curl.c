@@ -45,6 +45,9 @@ static bool configure(qr_connection *self, const quorate_target *target, const c
       (network->ca_file && SET(CAINFO, network->ca_file))) {
     return false;
   }
+#if CURL_AT_LEAST_VERSION(7, 87, 0)
+  SET(QUICK_EXIT, 1L);  // closing leaves a DNS lookup to end on its own thread, instead of waiting for it
+#endif
   if (self->is_socket) {
     SET(HTTPPROXYTUNNEL, 1L);  // it fails if libcurl was built without proxies
     return !SET(CONNECT_ONLY, 1L);

@@ -1,10 +1,12 @@
 #include "websocket.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "platform.h"
+#include "sha1.h"
 
 enum { CONTINUATION = 0, BINARY = 2, CLOSE = 8, PING = 9, PONG = 10, FINAL = 0x80, MASKED = 0x80 };
 enum { MAX_SHORT_BYTES = 125, MAX_HEADER_BYTES = 16 * 1024, MAX_UNSENT_BYTES = 1 << 20 };
@@ -13,15 +15,26 @@ void qr_websocket_fail(qr_websocket *socket, const char *reason) {
   if (!socket->end.ended) socket->end = (quorate_read_status){.ended = true, .failure = reason};
 }
 
+static void encode_base64(char *out, const uint8_t *data, size_t size) {
+  static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=";
+  for (size_t at = 0; at < size; at += 3) {
+    uint32_t bits = 0;
+    for (size_t i = at; i < at + 3; i++) bits = bits << 8 | (i < size ? data[i] : 0U);
+    for (size_t i = 0; i < 4; i++) *out++ = digits[at + i <= size ? bits >> (18 - 6 * i) & 63 : 64];
+  }
+  *out = 0;
+}
+
 void qr_websocket_start(qr_websocket *socket, const char *url) {
   const char *host = strstr(url, "//") + 2, *path = strchr(host, '/');
-  char key[22] = {0}, request[1024];
-  if (!qr_random(key, sizeof key - 1)) qr_websocket_fail(socket, "the system gives no random numbers");
-  for (size_t i = 0; i < sizeof key - 1; i++) key[i] = (char)('a' + (uint8_t)key[i] % 26);
+  uint8_t nonce[16] = {0};
+  char request[1024];
+  if (!qr_random(nonce, sizeof nonce)) qr_websocket_fail(socket, "the system gives no random numbers");
+  encode_base64(socket->key, nonce, sizeof nonce);
   snprintf(request, sizeof request,
            "GET %s HTTP/1.1\r\nHost: %.*s\r\nUser-Agent: quorate-c\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-           "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: %sA==\r\nSec-WebSocket-Protocol: quorate.v1\r\n\r\n",
-           path, (int)(path - host), host, key);
+           "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: %s\r\nSec-WebSocket-Protocol: quorate.v1\r\n\r\n",
+           path, (int)(path - host), host, socket->key);
   qr_append_string(&socket->out, request);
 }
 
@@ -43,8 +56,29 @@ static void write_frame(qr_websocket *socket, int opcode, const void *data, size
 
 void qr_websocket_send(qr_websocket *socket, const void *data, size_t size) { write_frame(socket, BINARY, data, size); }
 
+// The name is in lower case, with its colon.
+static bool has_header(const char *response, const char *name, const char *value) {
+  for (const char *at = response; (at = strchr(at, '\n')) != NULL;) {
+    const char *rest = name;
+    for (at++; *rest && tolower((uint8_t)*at) == *rest; at++) rest++;
+    if (*rest) continue;
+    at += strspn(at, " \t");
+    return strcspn(at, " \t\r") == strlen(value) && strncmp(at, value, strlen(value)) == 0;
+  }
+  return false;
+}
+
+static bool is_accepted(const qr_websocket *socket, const char *response) {
+  char input[QR_SHA1_INPUT_BYTES + 1] = {0}, accept[29];
+  uint8_t digest[QR_SHA1_BYTES];
+  snprintf(input, sizeof input, "%s258EAFA5-E914-47DA-95CA-C5AB0DC85B11", socket->key);
+  qr_sha1(input, digest);
+  encode_base64(accept, digest, sizeof digest);
+  return has_header(response, "sec-websocket-accept:", accept) &&
+         has_header(response, "sec-websocket-protocol:", "quorate.v1");
+}
+
 // The read functions return the number of bytes that they have used, or 0 to wait for more.
-// The subprotocol shows that the server has understood the request, so Sec-WebSocket-Accept and its SHA-1 are left out.
 static size_t read_handshake(qr_websocket *socket) {
   char *response = socket->in.data, *end = strstr(response, "\r\n\r\n");
   if (!end) {
@@ -53,7 +87,7 @@ static size_t read_handshake(qr_websocket *socket) {
   }
   *end = 0;
   long status = strtol(response + strcspn(response, " "), NULL, 10);
-  socket->open = status == 101 && strstr(response, "quorate.v1");
+  socket->open = status == 101 && is_accepted(socket, response);
   if (!socket->open) {
     snprintf(socket->failure, sizeof socket->failure,
              "no WebSocket opens, with HTTP status %ld: check the scheme, the path and any proxy", status);

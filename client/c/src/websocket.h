@@ -8,6 +8,7 @@ typedef struct qr_websocket {
   qr_buffer in, out;   // the socket's bytes
   qr_buffer payload;   // of binary messages
   uint64_t remaining;  // of the current frame's payload
+  char key[25];        // Sec-WebSocket-Key
   bool open;
   quorate_read_status end;
   char failure[128];

@@ -139,21 +139,31 @@ static void test_json(void) {
   CHECK(!qr_json_member(json, "su") && !qr_json_string("\"open") && !qr_json_string("\"\\u12\""));
 }
 
+// The example of RFC 6455.
+#define KEY "dGhlIHNhbXBsZSBub25jZQ=="
+#define ACCEPT "Sec-Websocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n"
+#define UPGRADE "HTTP/1.1 101 OK\r\nSec-WebSocket-Protocol: quorate.v1\r\n"
+
 static void test_websocket(void) {
   // A message in two fragments with a ping between them, and a close with status 4009.
-  static const char input[] =
-      "HTTP/1.1 101 OK\r\nSec-WebSocket-Protocol: quorate.v1\r\n\r\n"
+  static const char input[] = UPGRADE ACCEPT
+      "\r\n"
       "\x02\x7e\0\2he\x89\1p\x80\x7f\0\0\0\0\0\0\0\3llo\x88\2\x0f\xa9";
-  qr_websocket socket = {0};
+  qr_websocket socket = {.key = KEY};
   for (size_t i = 0; i < sizeof input - 1; i++) qr_websocket_feed(&socket, &input[i], 1);
   CHECK_TEXT(socket.payload.data, "hello");
   CHECK(socket.end.ended && socket.end.status == 4009 && !socket.end.failure);
   CHECK(socket.out.size == 7 && socket.out.data[0] == '\x8a' && (socket.out.data[2] ^ socket.out.data[6]) == 'p');
   qr_websocket_clear(&socket);
 
-  static const char *const refused[] = {"HTTP/1.1 502 Bad Gateway\r\n\r\n", "\x81\1t", "\x82\x81mask"};
+  static const char *const refused[] = {"HTTP/1.1 502 Bad Gateway\r\n\r\n",
+                                        (UPGRADE "\r\n"),
+                                        (UPGRADE "Sec-WebSocket-Accept: S3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n"),
+                                        ("HTTP/1.1 101 quorate.v1\r\n" ACCEPT "\r\n"),
+                                        "\x81\1t",
+                                        "\x82\x81mask"};
   for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
-    socket = (qr_websocket){.open = i > 0};
+    socket = (qr_websocket){.key = KEY, .open = *refused[i] != 'H'};
     qr_websocket_feed(&socket, refused[i], strlen(refused[i]));
     CHECK(socket.end.failure && !socket.payload.size);
     qr_websocket_clear(&socket);

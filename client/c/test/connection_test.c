@@ -50,8 +50,11 @@ static void missing_server_needs_one_token(fake_node *node) {
 static void wrong_token_ends_client(fake_node *node) {
   node_call(node, quorate_ListLabels, "");
   node_send(node, "closing={code=6 op=hello text=secret}");
+  node_wait(node, 100);
+  EXPECT(node->results, "");  // the first token may have come from a cache
+  node_send(node, "closing={code=6}");
   EXPECT(node->results, "unauthenticated;");
-  CHECK(quorate_poll(node->client) == QUORATE_ENDED && node->tokens == 1);
+  CHECK(quorate_poll(node->client) == QUORATE_ENDED && node->tokens == 2);
 }
 
 static void refused_session_token_is_replaced(fake_node *node) {
@@ -151,6 +154,27 @@ static void rate_limit_holds_lane(fake_node *node) {
   EXPECT(node->requests, "id=4 n=2 " SEND_C);
 }
 
+static void retry_time_outlasts_earlier_success(fake_node *node) {
+  node_send(node, "closing={code=17}");
+  node_welcome(node);
+  node_call(node, quorate_SendMessage, "conversation=c");
+  node_call(node, quorate_SendMessage, "conversation=c");
+  node_send(node, "response={id=2 error={code=10 retry_after_millis=1000}}");
+  node_send(node, "response={id=1 sent={}}");
+  node_wait(node, 990);
+  EXPECT(node->requests, "id=1 n=1 " SEND_C "id=2 n=2 " SEND_C);
+}
+
+static void sign_out_needs_no_response(fake_node *node) {
+  node_welcome(node);
+  node_call(node, quorate_SignOut, "");
+  node_call(node, quorate_SignOut, "device=other");
+  char frame[64];
+  snprintf(frame, sizeof frame, "closing={code=6 ended=%d}", QUORATE_END_REASON_SIGNED_OUT);
+  node_send(node, frame);
+  EXPECT(node->results, ";unauthenticated unheard;");
+}
+
 static void window_waits_for_oldest(fake_node *node) {
   node_welcome(node);
   for (int i = 0; i <= 300; i++) node_call(node, quorate_SendMessage, "conversation=c");
@@ -222,6 +246,8 @@ void test_connection(void) {
                                                goaway_keeps_old_session,
                                                retries_keep_numbers,
                                                rate_limit_holds_lane,
+                                               retry_time_outlasts_earlier_success,
+                                               sign_out_needs_no_response,
                                                window_waits_for_oldest,
                                                watches_are_restored_first,
                                                each_call_ends_once,

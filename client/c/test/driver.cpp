@@ -147,8 +147,9 @@ class Actor {
   void run(Json json) {
     Command c{json["id"].number(),         json["size"].number(),  json["op"].text(),
               json["conversation"].text(), json["message"].text(), json["text"].text()};
-    if (c.op == "connect") return connect(c);
+    if (c.op == "connect") return json["login"]["tokens"].at ? reply(c.id, "") : connect(c);
     if (c.op == "status") return reply(c.id, client_.error() ? failure(*client_.error()) : "");
+    if (c.op == "logs") return reply(c.id, list("texts", logs_));
     if (c.op == "close") return close(c);
     if (c.op == "create") return create(c, json["users"].texts());
     if (c.op == "send") return send(c, json["texts"].texts());
@@ -196,7 +197,11 @@ class Actor {
     options.user = login["expected"].text();
     options.tag = login["tag"].text();
     options.device = device_;
-    options.on_token = [this, login](Client &client) { client.provide_token(sign_token(login, tokens_++ == 0)); };
+    options.on_token = [this, login, given = login["tokens"].texts()](Client &client) {
+      client.provide_token(given.empty() ? sign_token(login, !tokens_) : given[std::min(tokens_, given.size() - 1)]);
+      tokens_++;
+    };
+    options.on_log = [this](quorate_log_level, const char *line) { logs_ += ',' + quote(line); };
     options.on_state = [this](quorate_state, const quorate_error *) { stale_ = true; };
     return options;
   }
@@ -368,8 +373,8 @@ class Actor {
     });
   }
 
-  string device_, login_, chats_, room_;
-  int tokens_ = 0, resets_ = 0;
+  string device_, login_, chats_, room_, logs_;
+  size_t tokens_ = 0, resets_ = 0;
   bool stale_ = true;
   uint32_t closing_ = 0;
   quorate_task message_stream_ = 0;

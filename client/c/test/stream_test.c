@@ -21,6 +21,17 @@ static void subscription_fills_gaps(fake_node *node) {
   EXPECT(node->results, "after=4;offset=5;offset=6;offset=7;not_member;");
 }
 
+static void removed_user_reads_the_rest(fake_node *node) {
+  quorate_subscribe(node->client, "c", 4, node_record, node);
+  node_wait(node, 0);
+  node_send(node, "response={id=1 subscribed={logs={after=4}}}");
+  node_send(node, "events={logs={" LOG " after=4 upto=5 behind=1 ended=1}}");
+  node_drop(node);
+  node_welcome(node);
+  node_send(node, "response={id=3 log={after=4 upto=5 entries={offset=5}}}");
+  EXPECT(node->results, "after=4;offset=5;not_member;");
+}
+
 static void subscribe_waits_for_unsubscribe(fake_node *node) {
   quorate_task first = quorate_subscribe(node->client, "c", 0, node_record, node);
   quorate_subscribe(node->client, "c", 0, node_record, node);
@@ -111,10 +122,10 @@ static void download_survives_ignored_range(fake_node *node) {
 }
 
 void test_streams(void) {
-  static void (*const tests[])(fake_node *) = {subscription_fills_gaps,        subscribe_waits_for_unsubscribe,
-                                               receipts_are_gathered,          room_reloads_without_losing_entries,
-                                               chat_list_resumes_and_refills,  upload_resumes,
-                                               download_survives_ignored_range};
+  static void (*const tests[])(fake_node *) = {subscription_fills_gaps,         subscribe_waits_for_unsubscribe,
+                                               receipts_are_gathered,           room_reloads_without_losing_entries,
+                                               chat_list_resumes_and_refills,   upload_resumes,
+                                               download_survives_ignored_range, removed_user_reads_the_rest};
   for (size_t i = 0; i < sizeof tests / sizeof *tests; i++) {
     fake_node node;
     node_connect(&node);

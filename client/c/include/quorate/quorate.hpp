@@ -36,7 +36,7 @@ inline std::string text_of(const Message &message) {
   return text;
 }
 
-// Returns a request that sends a user's text. As a body, a text like {"_lctype":…} would be read as an attachment.
+// Returns a request that sends a user's text. As a body, a text like {"_lctype":-2} would be read as an attachment.
 inline SendMessage text_message(std::string_view conversation, std::string_view text) {
   SendMessage request;
   request.set_conversation(conversation);
