@@ -59,8 +59,12 @@ namespace Quorate
             Publish(IsCurrent);
         });
 
-        /// <summary>Stops following the chats.</summary>
-        public void Dispose() => _link.Loop.Post(() => Life.End(QuorateException.Closed()));
+        /// <summary>Stops following the chats. No handler starts after this, so its game object may be destroyed.</summary>
+        public void Dispose()
+        {
+            (Changed, Reset) = (null, null);
+            _link.Loop.Post(() => Life.End(QuorateException.Closed()));
+        }
 
         internal Task OpenAsync(CancellationToken cancel)
         {

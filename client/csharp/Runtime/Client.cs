@@ -210,7 +210,7 @@ namespace Quorate
         public void Dispose()
         {
             _loop.Post(End);
-            if (_loop.IsOnHost) _loop.Drain(untilEmpty: true);
+            _loop.Finish();
         }
 
         private static void RefuseSecond(Lifetime? first, string what)
@@ -241,11 +241,7 @@ namespace Quorate
             return Run(async () =>
             {
                 prepare(call.Request);
-                if (call.Operation is SetForeground state)
-                {
-                    _connector.IsInBackground = !state.Foreground;
-                    if (state.Foreground) _connector.Hurry();
-                }
+                if (call.Operation is SetForeground state) _connector.SetForeground(state.Foreground);
                 try
                 {
                     return await _link.CallAsync<T>(call, cancel);

@@ -12,7 +12,7 @@ namespace Quorate
         private readonly Link _link;
         private readonly string _id;
         private readonly Func<ulong, CancellationToken, Task<Subscription>> _subscribe;
-        private readonly Action<Message>? _onMessage;
+        private Action<Message>? _onMessage;
         private Lifetime _life = new();
         private ulong _offset;
 
@@ -31,8 +31,12 @@ namespace Quorate
         /// <summary>Why it is no longer kept current, as when the user has lost access, or null.</summary>
         public QuorateException? Error => _life.Error;
 
-        /// <summary>Stops following the room.</summary>
-        public void Dispose() => _link.Loop.Post(() => _life.End(QuorateException.Closed()));
+        /// <summary>Stops following the room. No handler starts after this, so its game object may be destroyed.</summary>
+        public void Dispose()
+        {
+            (Changed, _onMessage) = (null, null);
+            _link.Loop.Post(() => _life.End(QuorateException.Closed()));
+        }
 
         internal async Task<LiveRoom> OpenAsync(CancellationToken cancel)
         {

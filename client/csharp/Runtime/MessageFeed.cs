@@ -87,6 +87,11 @@ namespace Quorate
         /// <summary>A cluster whose format level is too low has no code of its own.</summary>
         private static bool NeedsUpgrade(QuorateException error) => error.Code == ErrorCode.Unavailable && error.Message.Contains("format level");
 
+        /// <summary>A node that does not know the request calls it invalid.</summary>
+        private static QuorateException Explain(QuorateException error) => error is { Code: ErrorCode.Invalid, Info: { Op: "request" } }
+            ? new(ErrorCode.Unavailable, "the message stream needs all nodes to be upgraded", error)
+            : error;
+
         private void Start()
         {
             var watch = _watch = new Lifetime(Life);
@@ -94,7 +99,7 @@ namespace Quorate
             {
                 Number++;
                 if (_isOpen || watch.Error!.Code == ErrorCode.Closed) _link.Stop(new WatchMessages { Stream = Number, Stop = true }, LaneKey);
-                if (_watch == watch) Life.End(watch.Error!);
+                if (_watch == watch) Life.End(Explain(watch.Error!));
             });
             _link.InEachSession(watch, _ => _link.CallBoundAsync(
                 new WatchMessages { Stream = ++Number, Resume = _received, Complete = true }, LaneKey, error => !_isOpen && NeedsUpgrade(error)));

@@ -10,6 +10,7 @@ internal sealed class Actor : IDisposable
 {
     private readonly Client _client;
     private readonly ConcurrentDictionary<string, Subscription> _logs = new();
+    private readonly ConcurrentQueue<string> _lines = new();
     private ChatList _chats = null!;
     private MessageFeed _messages = null!;
     private LiveRoom _room = null!;
@@ -23,9 +24,8 @@ internal sealed class Actor : IDisposable
         User = login.Expected,
         Device = device,
         Tag = login.Tag,
-        Token = _ => Task.FromResult(++_tokens == 1
-            ? AccessToken.Sign(login.App, login.User, login.Key, TimeSpan.FromSeconds(login.LifeSeconds))
-            : AccessToken.Sign(login.App, login.LaterUser.Length > 0 ? login.LaterUser : login.User, login.Key)),
+        Token = _ => Task.FromResult(TokenOf(login, _tokens++)),
+        Log = (_, line) => _lines.Enqueue(line),
     });
 
     public void Dispose() => _client.Dispose();
@@ -35,7 +35,7 @@ internal sealed class Actor : IDisposable
         var id = c.Conversation;
         await (c.Op switch
         {
-            "connect" => ConnectAsync(),
+            "connect" => ConnectAsync(waits: c.Login!.Tokens == null),
             "status" => _client.Error is { } error ? throw error : Task.CompletedTask,
             "close" => _client.CloseAsync(),
             "create" => _client.CallAsync(new CreateConversation { Id = id, Members = c.Users ?? [], Join = Join.Invited }),
@@ -54,6 +54,13 @@ internal sealed class Actor : IDisposable
         (reply["node"], reply["tokens"]) = (_client.Node, _tokens);
     }
 
+    private static string TokenOf(Login login, int index)
+    {
+        if (login.Tokens != null) return login.Tokens[Math.Min(index, login.Tokens.Length - 1)];
+        if (index == 0) return AccessToken.Sign(login.App, login.User, login.Key, TimeSpan.FromSeconds(login.LifeSeconds));
+        return AccessToken.Sign(login.App, login.LaterUser.Length > 0 ? login.LaterUser : login.User, login.Key);
+    }
+
     private static object? Show(Message? m) =>
         m == null ? null : new { m.Id, m.Seq, m.Offset, m.From, Time = m.TimestampMillis, Body = m.Text, Edited = m.EditedMillis, m.Recalled, m.Streaming };
 
@@ -67,11 +74,12 @@ internal sealed class Actor : IDisposable
         _ => "other",
     };
 
-    private async Task ConnectAsync()
+    private async Task ConnectAsync(bool waits)
     {
         try
         {
-            await _client.ConnectAsync();
+            var connected = _client.ConnectAsync();
+            if (waits) await connected;
         }
         catch (QuorateException)
         {
@@ -111,6 +119,9 @@ internal sealed class Actor : IDisposable
                 var query = new History { Conversation = c.Conversation, Limit = (uint)c.Size, Thread = c.Message };
                 var page = await (c.Strong ? _client.CallAsync(query) : _client.HistoryAsync(query));
                 (reply["messages"], reply["more"], reply["last"], reply["lastSeq"]) = (page.Messages.Select(Show), page.More, page.LastOffset, page.LastSeq);
+                break;
+            case "logs":
+                reply["texts"] = _lines;
                 break;
             case "follow":
                 _logs[c.Conversation] = await _client.SubscribeAsync(c.Conversation, 0);

@@ -113,6 +113,41 @@ internal static class ConnectionTests
         Assert.Equal("a", f.Client.Node);
     }
 
+    public static void AMoveKeepsTheLatestForegroundState()
+    {
+        using var f = new FakeCluster();
+        _ = f.Client.ConnectAsync();
+        f.Advance();
+        f.HoldsWelcome = true;
+        f.Send(new() { Goaway = new() });
+        f.Advance(100);
+        f.HoldsWelcome = false;
+        _ = f.Client.CallAsync(new SetForeground { Foreground = false });
+        f.Advance(100);
+        Assert.Equal(("b", true), (f.Client.Node, f.Hello.Background));
+    }
+
+    public static void ACloseStatusHasItsCode()
+    {
+        foreach (var (status, code) in new[] { (1002, ErrorCode.Invalid), (1009, ErrorCode.Invalid), (4009, ErrorCode.Conflict) })
+        {
+            using var f = new FakeCluster();
+            var sent = f.Client.SendAsync("c", "x");
+            f.Advance();
+            f.Listener.OnClose(status);
+            f.Fails(code, sent);
+        }
+    }
+
+    public static void ADisposedClientNeedsNoPoll()
+    {
+        using var f = new FakeCluster();
+        f.Client.Dispose();
+        var sent = f.Client.SendAsync("c", "x");
+        Assert.Equal(0, Task.WaitAny([sent], TimeSpan.FromMinutes(1)));
+        f.Fails(ErrorCode.Closed, sent);
+    }
+
     public static void AThrowingHandlerIsReported()
     {
         using var f = new FakeCluster();
@@ -121,7 +156,7 @@ internal static class ConnectionTests
         Assert.Equal((1, 1), (f.Requests().Length, f.Failures.RemoveAll(error => error.InnerException is IOException)));
     }
 
-    public static void EventsRunOnTheCallersContext()
+    public static void EventsAndContinuationsRunInOneFrameOfTheCallersContext()
     {
         var context = new MainThread();
         SynchronizationContext.SetSynchronizationContext(context);
@@ -130,8 +165,15 @@ internal static class ConnectionTests
             using var f = new FakeCluster(options => options.Polled = false);
             SynchronizationContext? seen = null;
             f.Client.Connected += () => seen = SynchronizationContext.Current;
-            var connected = f.Client.ConnectAsync();
-            while (context.Steps.TryDequeue(out var step)) step();
+            async Task AwaitOften()
+            {
+                for (var i = 0; i < 100; i++) await f.Client.ConnectAsync();
+                var inDialog = f.Client.ConnectAsync();
+                context.RunOne(); // as a modal dialog does
+                Assert.Equal(true, inDialog.IsCompleted);
+            }
+            var connected = AwaitOften();
+            context.RunOne();
             Assert.Equal((true, true), (seen == context, connected.IsCompletedSuccessfully));
         }
         finally
@@ -143,6 +185,11 @@ internal static class ConnectionTests
     private sealed class MainThread : SynchronizationContext
     {
         public ConcurrentQueue<Action> Steps { get; } = new();
+
+        public void RunOne()
+        {
+            if (Steps.TryDequeue(out var step)) step();
+        }
 
         public override void Post(SendOrPostCallback d, object? state) => Steps.Enqueue(() => d(state));
     }

@@ -3,7 +3,8 @@ using System.Text.Json;
 
 namespace Quorate.Tests;
 
-internal sealed record Login(string Server, string App, string Key, string User, string Expected, string LaterUser, string Tag, int LifeSeconds);
+internal sealed record Login(
+    string Server, string App, string Key, string User, string Expected, string LaterUser, string Tag, int LifeSeconds, string[]? Tokens);
 
 internal sealed record Command(
     int Id, string Client, string Op, Login? Login, string Conversation, string Message, string Text,

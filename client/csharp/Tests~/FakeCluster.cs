@@ -28,6 +28,8 @@ internal sealed class FakeCluster : IDisposable
     public Func<Uri, bool> IsDown { get; set; } = _ => false;
     public Func<Hello, ErrorInfo?> Refuse { get; set; } = _ => null;
     public bool IsSilent { get; set; }
+    public bool HoldsWelcome { get; set; }
+    public Hello Hello { get; private set; } = new();
     public int Tokens { get; private set; }
     public int OpenSockets { get; private set; }
     public List<string> Logs { get; } = [];
@@ -103,7 +105,8 @@ internal sealed class FakeCluster : IDisposable
         public void Send(byte[] message)
         {
             var frame = FieldTypes.ClientFrame.Read(new Codec(message));
-            if (frame.Hello != null) _cluster.Send(new() { Welcome = _cluster.Welcome, Closing = _cluster.Refuse(frame.Hello) });
+            _cluster.Hello = frame.Hello ?? _cluster.Hello;
+            if (frame.Hello != null && !_cluster.HoldsWelcome) _cluster.Send(new() { Welcome = _cluster.Welcome, Closing = _cluster.Refuse(frame.Hello) });
             if (frame.Ping != null && !_cluster.IsSilent) _cluster.Send(new() { Pong = new() });
             if (frame.Request != null) _cluster._requests.Add(frame.Request);
         }

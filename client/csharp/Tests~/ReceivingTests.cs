@@ -50,6 +50,32 @@ internal static class ReceivingTests
         Assert.Items("c a", list.Chats.Select(chat => chat.Conversation));
     }
 
+    public static void DisposedViewsAreSilent()
+    {
+        using var f = new FakeCluster();
+        var heard = new List<string>();
+        var room = f.Client.OpenRoomAsync("c", _ => heard.Add("message"));
+        f.Answer(new() { Room = new() { Offset = 1 } });
+        f.Answer(Subscribed(1));
+        var list = f.Client.OpenChatsAsync();
+        f.Push(new() { Chats = new() { Reset = true } });
+        f.Result(list).Changed += () => heard.Add("list");
+        f.Result(room).Changed += () => heard.Add("room");
+        f.Push(new() { Logs = { Batch(1, 2) } });
+        list.Result.Dispose();
+        room.Result.Dispose();
+        f.Advance();
+        Assert.Items("", heard);
+    }
+
+    public static void AnOldNodeHasNoMessageStream()
+    {
+        using var f = new FakeCluster();
+        var opening = f.Client.OpenMessagesAsync();
+        f.Answer(new() { Error = new() { Code = (uint)ErrorCode.Invalid, Op = "request" } });
+        f.Fails(ErrorCode.Unavailable, opening);
+    }
+
     public static void ARoomStartsOver()
     {
         using var f = new FakeCluster();

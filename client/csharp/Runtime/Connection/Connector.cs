@@ -18,20 +18,20 @@ namespace Quorate
         private readonly byte[] _instance = Guid.NewGuid().ToByteArray();
         private Session? _attempt;
         private int _failures, _tokenFailures;
-        private bool _wasTokenRefused;
+        private bool _wasTokenRefused, _isInBackground;
 
         public Connector(Link link, ClientOptions options, Credentials credentials) =>
             (_link, _options, _credentials, _servers, _hurry) = (link, options, credentials, new(options.Servers), new(link.Loop));
 
-        public bool IsInBackground { get; set; }
         public bool IsClosing { get; set; }
         public QuorateException? LastFailure { get; private set; }
 
-        /// <summary>Ends the backoff, because the network or the app's state has changed.</summary>
-        public void Hurry()
+        public void SetForeground(bool isInForeground)
         {
-            _failures = 0;
-            _hurry.Notify();
+            _isInBackground = !isInForeground;
+            if (isInForeground) Hurry();
+            // A move to another node has sent the old state, and the app's call may not reach that node.
+            if (_link.Session != null) _attempt?.Fail("was left, because the app's state has changed");
         }
 
         public void Reconnect()
@@ -62,6 +62,13 @@ namespace Quorate
             {
                 _link.Life.End(error as QuorateException ?? new(ErrorCode.Internal, "run the client", error));
             }
+        }
+
+        /// <summary>Ends the backoff, because the network or the app's state has changed.</summary>
+        private void Hurry()
+        {
+            _failures = 0;
+            _hurry.Notify();
         }
 
         /// <summary>Tries the servers round after round, until one admits the client or refuses it for good.</summary>
@@ -143,7 +150,7 @@ namespace Quorate
                 Instance = _instance,
                 Device = _options.Device,
                 Platform = _options.Platform,
-                Background = IsInBackground,
+                Background = _isInBackground,
                 Login = _link.Latest?.Welcome.Login ?? 0,
                 Tag = _options.Tag,
                 Reconnect = _link.Latest != null && !string.IsNullOrEmpty(_options.Tag), // whoever has taken the tag keeps it

@@ -28,15 +28,13 @@ namespace Quorate
         private Timer? _alarm;
         private long _lastTimer, _nextDue = long.MaxValue, _alarmDue = long.MaxValue;
         private int _isScheduled;
+        private volatile bool _isPolled;
 
-        public Loop(ClientOptions options) => _options = options;
+        public Loop(ClientOptions options) => (_options, _isPolled) = (options, options.Polled);
 
         public event Action<QuorateException>? Failed;
 
         public long Now => _options.Clock();
-
-        /// <summary>Whether the caller is where the app expects its events.</summary>
-        public bool IsOnHost => _options.Polled || _host != null && Current == _host;
 
         public override SynchronizationContext CreateCopy() => this;
 
@@ -59,8 +57,9 @@ namespace Quorate
         /// <summary>Runs work for the app. Works start in the order of the calls.</summary>
         public Task<T> Run<T>(Func<Task<T>> work)
         {
-            // Without Poll, a continuation that blocks must not stop the client.
-            var result = new TaskCompletionSource<T>(_options.Polled ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
+            // On the thread pool, a continuation that blocks must not stop the client.
+            // Elsewhere it runs at once: Unity's context would take two frames for each entry of a log.
+            var result = new TaskCompletionSource<T>(_isPolled || _host != null ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
             Post(async () =>
             {
                 try
@@ -140,12 +139,20 @@ namespace Quorate
                     }
                     SetSynchronizationContext(outer);
                 }
-                if (_options.Polled || _alarmDue == _nextDue) return;
+                if (_isPolled || _alarmDue == _nextDue) return;
                 _alarm?.Dispose();
                 _alarmDue = _nextDue;
                 var millis = Math.Min(Math.Max(_nextDue - Now, 1), int.MaxValue);
                 _alarm = _timers.Count == 0 ? null : new Timer(_ => Post(() => _alarmDue = -1), null, millis, Timeout.Infinite);
             }
+        }
+
+        /// <summary>Runs what is left, if the app expects its events here. Later steps, as of an aborted transfer, need no Poll.</summary>
+        public void Finish()
+        {
+            if (_isPolled || _host != null && Current == _host) Drain(untilEmpty: true);
+            _isPolled = false;
+            Schedule();
         }
 
         /// <summary>Reporting the failure of a logger or an error handler would call it again.</summary>
@@ -190,12 +197,23 @@ namespace Quorate
 
         private void Schedule()
         {
-            if (_options.Polled || Interlocked.Exchange(ref _isScheduled, 1) == 1) return;
-            if (_host != null) _host.Post(RunScheduled, null);
-            else ThreadPool.QueueUserWorkItem(RunScheduled);
+            if (_isPolled || Interlocked.Exchange(ref _isScheduled, 1) == 1) return;
+            if (_host != null) _host.Post(RunOnHost, null);
+            else ThreadPool.QueueUserWorkItem(RunOnPool);
         }
 
-        private void RunScheduled(object? state)
+        /// <summary>Steps are scheduled again meanwhile, so that the client goes on inside a modal dialog that the app opens.</summary>
+        private void RunOnHost(object? state)
+        {
+            lock (_timers)
+            {
+                Interlocked.Exchange(ref _isScheduled, 0);
+                Drain();
+            }
+            if (!_steps.IsEmpty) Schedule();
+        }
+
+        private void RunOnPool(object? state)
         {
             Drain();
             Interlocked.Exchange(ref _isScheduled, 0);

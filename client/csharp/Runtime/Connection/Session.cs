@@ -90,7 +90,7 @@ namespace Quorate
         {
             var code = status switch
             {
-                1009 => ErrorCode.Invalid,
+                1002 or 1009 => ErrorCode.Invalid,
                 4006 => ErrorCode.Unauthenticated,
                 4009 => ErrorCode.Conflict,
                 _ => ErrorCode.Unavailable,
