@@ -46,6 +46,23 @@ func (l language) runs(scenario string) bool {
 	return !slices.Contains(l.lacks, scenario) && (!l.thin || !slices.Contains(thinLacks, scenario))
 }
 
+// runsOnPhone is like runs, for the [phoneScenarios]. Two of them also work without a store.
+func (l language) runsOnPhone(scenario string) bool {
+	return l.runs(scenario) && (l.phone || l.thin && (scenario == "fetch" || scenario == "logs"))
+}
+
+// phoneCell tells a feature that the client lacks from one that its driver cannot test.
+func (l language) phoneCell(scenario string) string {
+	switch {
+	case l.runsOnPhone(scenario):
+		return "yes"
+	case l.runs(scenario) && slices.Contains([]string{"fetch", "clock", "logs"}, scenario):
+		return "not run"
+	default:
+		return "no"
+	}
+}
+
 func needFile(path string) error {
 	if _, err := os.Stat(path); err != nil {
 		return fmt.Errorf(`%w: "make clients" builds it, if the toolchain is installed`, err)
@@ -149,7 +166,7 @@ func TestTable(t *testing.T) {
 		row(s.feature, func(l language) string { return map[bool]string{true: "yes", false: "no"}[l.runs(s.name)] })
 	}
 	for _, s := range phoneScenarios {
-		row(s.feature, func(l language) string { return map[bool]string{true: "yes", false: "no"}[l.phone && l.runs(s.name)] })
+		row(s.feature, func(l language) string { return l.phoneCell(s.name) })
 	}
 
 	const path = "testdata/scenarios.golden"

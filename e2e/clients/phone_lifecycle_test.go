@@ -95,7 +95,22 @@ func storeIsLocked(t *testing.T, p *phone) {
 	equal(t, []string{"first", "second"}, p.storedTexts(t))
 }
 
-func logsHoldNoSecrets(t *testing.T, p *phone) {
+// sendSecrets receives and sends texts around an outage, without a store.
+func sendSecrets(t *testing.T, p *phone) {
+	t.Helper()
+	received := p.say(t, "secret question", "")
+	p.start(t, 10)
+	p.shows(t, "secret question")
+	p.network.cut()
+	p.awaitConnected(t, false)
+	p.network.restore()
+	p.do(t, command{Op: "send", Texts: []string{"secret answer"}})
+	p.expect(t, "forbidden", command{Op: "edit", Message: received, Text: "secret edit that is refused"})
+}
+
+// queueSecrets does the same through the outbox.
+func queueSecrets(t *testing.T, p *phone) {
+	t.Helper()
 	received := p.say(t, "secret question", "")
 	p.start(t, 10)
 	p.awaitFresh(t)
@@ -106,6 +121,14 @@ func logsHoldNoSecrets(t *testing.T, p *phone) {
 	p.network.restore()
 	p.do(t, command{Op: "flush"})
 	eventually(t, true, func() bool { return len(p.do(t, command{Op: "problems"}).Texts) > 0 })
+}
+
+func logsHoldNoSecrets(t *testing.T, p *phone) {
+	if p.language.thin {
+		sendSecrets(t, p)
+	} else {
+		queueSecrets(t, p)
+	}
 	records := p.do(t, command{Op: "logs"}).Texts
 	equal(t, true, len(records) >= 3) // connected, disconnected, connected
 	for _, record := range records {

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// phoneScenarios are about the faults of a device and its network. They run for the drivers that set [language.phone].
+// phoneScenarios are about the faults of a device and its network. See [language.runsOnPhone].
 var phoneScenarios = []struct {
 	name    string
 	feature string
@@ -37,7 +37,7 @@ var phoneScenarios = []struct {
 
 func TestPhones(t *testing.T) {
 	chosen := choose(t, *onlyScenarios, scenarioNames())
-	drivers := slices.DeleteFunc(chosenLanguages(t), func(l language) bool { return !l.phone })
+	drivers := slices.DeleteFunc(chosenLanguages(t), func(l language) bool { return !l.phone && !l.thin })
 	if len(drivers) == 0 {
 		t.Skip("no driver can run")
 	}
@@ -49,7 +49,7 @@ func TestPhones(t *testing.T) {
 	for _, l := range drivers {
 		shared := s.startProcess(t, l)
 		for _, one := range phoneScenarios {
-			if l.runs(one.name) && slices.Contains(chosen, one.name) {
+			if l.runsOnPhone(one.name) && slices.Contains(chosen, one.name) {
 				running.Go(func() {
 					t.Run(l.name+"/"+one.name, func(t *testing.T) { one.run(t, newPhone(t, s.newUser(t, l, shared, peer, one.name))) })
 				})
