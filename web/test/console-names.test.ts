@@ -60,9 +60,13 @@ describe.skipIf(!hasChromium)("the console's names, in Chromium", () => {
   afterAll(() => browser?.close());
 
   test("fault 14: a direct chat is named by its users", async () => {
-    for (const route of ["conversations", "users?id=bob", "reports"]) {
+    for (const [route, card] of Object.entries({
+      conversations: "Newest conversations",
+      "users?id=bob": "Member of",
+      reports: "Waiting for review",
+    })) {
       await tab.go(route);
-      await tab.page.getByRole("link", { name: "ann and bob" }).waitFor();
+      await tab.card(card).getByRole("link", { name: "ann and bob" }).waitFor();
     }
     await tab.go("conversations?name=ann");
     await expect
@@ -89,7 +93,7 @@ describe.skipIf(!hasChromium)("the console's names, in Chromium", () => {
       await tab.go(route);
       await tab.row(long).waitFor();
       const hidden = await tab.page
-        .locator(".scroll")
+        .locator(".scroll, article")
         .evaluateAll((all) =>
           all.map((table) => table.scrollWidth - table.clientWidth),
         );

@@ -13,6 +13,15 @@ export class ApiError extends Error {
   }
 }
 
+interface CallOptions {
+  /** Makes the server API act as this user. */
+  user?: string;
+  /** Accepts a response that has skipped some users or files. */
+  partial?: boolean;
+  idempotencyKey?: string;
+  signal?: AbortSignal;
+}
+
 /** Calls the HTTP APIs of the node that served the page, as one operator and for one app. */
 export class Api {
   constructor(
@@ -20,15 +29,17 @@ export class Api {
     readonly app = "",
   ) {}
 
-  /** Sends one request. With `user`, the server API acts as that user. */
+  /** Sends one request. */
   async call<T = void>(
     method: string,
     path: string,
     body?: unknown,
     {
       user,
+      partial,
+      idempotencyKey,
       signal = AbortSignal.timeout(60_000),
-    }: { user?: string; signal?: AbortSignal } = {},
+    }: CallOptions = {},
   ): Promise<T> {
     // A browser would resolve such a segment, even if encoded, and call another route.
     if (/^[^?]*\/\.\.?(\/|\?|$)/.test(path))
@@ -42,6 +53,7 @@ export class Api {
     };
     if (this.app) headers["X-Quorate-App"] = this.app;
     if (user) headers["X-Quorate-User"] = encodeURIComponent(user);
+    if (idempotencyKey) headers["Idempotency-Key"] = idempotencyKey;
 
     let response: Response, text: string;
     try {
@@ -76,9 +88,9 @@ export class Api {
         result.error ?? `Status ${response.status}`,
         response.status,
       );
-    // The server API reports a refusal for one of several users inside a success. The console names only one.
+    // The server API reports a refusal for one of several users inside a success. Most actions name only one.
     const skipped = result.skipped?.[0];
-    if (skipped) throw new ApiError(skipped.error.text, 409);
+    if (skipped && !partial) throw new ApiError(skipped.error.text, 409);
     return result;
   }
 }

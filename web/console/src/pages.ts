@@ -1,9 +1,9 @@
 import type { ComponentType } from "react";
 import { Audit } from "./access/audit.js";
 import { Operators } from "./access/operators.js";
+import { Announcements } from "./app/announcements.js";
 import { Keys } from "./app/keys.js";
 import { Push } from "./app/push.js";
-import { Reports } from "./app/reports.js";
 import { AppSettings } from "./app/settings.js";
 import { Usage } from "./app/usage.js";
 import { Webhooks } from "./app/webhooks.js";
@@ -14,6 +14,8 @@ import { Doctor } from "./cluster/doctor.js";
 import { Metrics } from "./cluster/metrics.js";
 import { Overview } from "./cluster/overview.js";
 import { Shards } from "./cluster/shards.js";
+import { Reports } from "./moderation/reports.js";
+import { Bans } from "./moderation/user-list.js";
 import { Classes } from "./support/classes.js";
 import { Conversations } from "./support/conversations.js";
 import { Users } from "./support/users.js";
@@ -22,6 +24,8 @@ interface Section {
   title: string;
   /** Whether its pages concern the selected app. */
   ofApp?: boolean;
+  /** Whether a moderator's key can use its pages. */
+  moderators?: boolean;
   pages: { path: string; title: string; View: ComponentType }[];
 }
 
@@ -48,14 +52,23 @@ export const sections: Section[] = [
       { path: "push", title: "Push", View: Push },
       { path: "webhooks", title: "Webhooks", View: Webhooks },
       { path: "words", title: "Word lists", View: Words },
+      { path: "announcements", title: "Announcements", View: Announcements },
+    ],
+  },
+  {
+    title: "Moderation",
+    ofApp: true,
+    moderators: true,
+    pages: [
       { path: "reports", title: "Reports", View: Reports },
+      { path: "users", title: "Users", View: Users },
+      { path: "bans", title: "Bans", View: Bans },
     ],
   },
   {
     title: "Support",
     ofApp: true,
     pages: [
-      { path: "users", title: "Users", View: Users },
       { path: "conversations", title: "Conversations", View: Conversations },
       { path: "classes", title: "Classes", View: Classes },
     ],

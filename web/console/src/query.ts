@@ -15,6 +15,10 @@ interface QueryOptions {
   user?: string;
   /** The polling interval in milliseconds. */
   every?: number;
+  /** Keeps the response when the page is refreshed. */
+  unchanging?: boolean;
+  /** Accepts a response that has skipped some users or files. */
+  partial?: boolean;
 }
 
 const retryMillis = 2000;
@@ -26,10 +30,10 @@ export function refresh(): void {
   changes.dispatchEvent(new Event("change"));
 }
 
-/** Reads a route, and retries transient errors. A hidden tab sends nothing. */
+/** Reads a route, and retries transient errors. A hidden tab sends nothing, and nor does an empty path. */
 export function useQuery<T>(
   path: string,
-  { body, user, every }: QueryOptions = {},
+  { body, user, every, unchanging, partial }: QueryOptions = {},
 ): Query<T> {
   const api = useApi();
   const json = body === undefined ? "" : JSON.stringify(body);
@@ -41,6 +45,7 @@ export function useQuery<T>(
   }>();
 
   useEffect(() => {
+    if (!path) return;
     let query: Query<T> = {};
     let timer: number | undefined;
     let current: AbortController | undefined;
@@ -66,7 +71,7 @@ export function useQuery<T>(
             json ? "POST" : "GET",
             path,
             json ? JSON.parse(json) : undefined,
-            { user, signal },
+            { user, signal, partial },
           ),
           at: Date.now(),
         };
@@ -81,12 +86,12 @@ export function useQuery<T>(
       if (wait) timer = setTimeout(start, wait);
     };
     start();
-    changes.addEventListener("change", start);
+    if (!unchanging) changes.addEventListener("change", start);
     return () => {
       stop();
       changes.removeEventListener("change", start);
     };
-  }, [api, request, path, json, user, every]);
+  }, [api, request, path, json, user, every, unchanging, partial]);
 
   return state?.api === api && state.request === request ? state.query : {};
 }

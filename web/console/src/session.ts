@@ -6,6 +6,8 @@ export interface Identity {
   name: string;
   read_only: boolean;
   app: string;
+  /** The key works only for the reports, users and bans of `app`. */
+  moderator?: boolean;
 }
 
 /** An app, with the settings that differ from the defaults. */
@@ -17,6 +19,14 @@ export interface App {
   settings: Record<string, string>;
   /** Retention and idle limits that get shorter. */
   shortened?: { setting: string; summary: string }[];
+}
+
+/** Names an app, with its id if another app has the same name. */
+export function appLabel({ id, name }: App, apps: App[]): string {
+  if (!name) return id;
+  return apps.some((a) => a.name === name && a.id !== id)
+    ? `${name} (${id})`
+    : name;
 }
 
 /** Provides the API for the selected app. */

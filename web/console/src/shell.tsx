@@ -8,10 +8,16 @@ import {
 } from "react";
 import { Api } from "./api.js";
 import type { Status } from "./cluster/status.js";
-import { sections } from "./pages.js";
+import { sections as allSections } from "./pages.js";
 import { refresh, useQuery } from "./query.js";
 import { link, navigate, queryString, useRoute } from "./route.js";
-import { ApiContext, useApi, useIdentity, type App } from "./session.js";
+import {
+  ApiContext,
+  appLabel,
+  useApi,
+  useIdentity,
+  type App,
+} from "./session.js";
 import { Dialogs } from "./ui/action.js";
 import { Badge, Notice, OutageContext } from "./ui/notice.js";
 
@@ -26,17 +32,21 @@ export function Shell({
   const me = useIdentity();
   const { key } = useApi();
   const route = useRoute();
-  const section = sections.find((s) =>
-    s.pages.some((p) => p.path === route.page),
-  );
-  const page = section?.pages.find((p) => p.path === route.page);
-  const title = page?.title ?? "No such page";
+  const sections = allSections.filter((s) => s.moderators || !me.moderator);
+  // Links and the sign-in lead to the overview.
+  const path =
+    me.moderator && route.page === "overview" ? "reports" : route.page;
+  const section = sections.find((s) => s.pages.some((p) => p.path === path));
+  const page = section?.pages.find((p) => p.path === path);
+  const title =
+    page?.title ?? (me.moderator ? "Not for moderators" : "No such page");
   const app = section?.ofApp ? route.params.app || me.app : "";
   const api = useMemo(() => new Api(key, app), [key, app]);
-  const status = useQuery<Status>("/v1/cluster/status", {
+  const status = useQuery<Status>(me.moderator ? "" : "/v1/cluster/status", {
     every: 300_000,
   }).data;
-  const apps = useQuery<{ apps: App[] }>("/v1/apps").data?.apps ?? [];
+  const apps =
+    useQuery<{ apps: App[] }>(me.moderator ? "" : "/v1/apps").data?.apps ?? [];
   const selected = apps.find((a) => a.id === app);
   const [menu, setMenu] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -53,7 +63,7 @@ export function Shell({
           <img src="icon.svg" alt="" width="32" height="32" />
           <div>
             <strong>Quorate</strong>
-            <small>{status?.cluster}</small>
+            <small>{me.moderator ? "Moderator" : status?.cluster}</small>
           </div>
           <button aria-expanded={menu} onClick={() => setMenu(!menu)}>
             Menu
@@ -87,7 +97,7 @@ export function Shell({
             {title}
           </h1>
           {me.read_only && <Badge tone="warn">Read-only key</Badge>}
-          {app && (
+          {app && !me.moderator && (
             <select
               aria-label="Selected app"
               value={app}
@@ -106,7 +116,11 @@ export function Shell({
         {outage && <Outage cause={outage} status={status} />}
         <ApiContext value={api}>
           <OutageContext value={!!outage}>
-            <Dialogs app={selected ? appLabel(selected, apps) : app}>
+            <Dialogs
+              app={
+                me.moderator ? "" : selected ? appLabel(selected, apps) : app
+              }
+            >
               <Boundary key={address}>{page && <page.View />}</Boundary>
             </Dialogs>
           </OutageContext>
@@ -114,14 +128,6 @@ export function Shell({
       </main>
     </div>
   );
-}
-
-/** Names an app, with its id if another app has the same name. */
-function appLabel({ id, name }: App, apps: App[]): string {
-  if (!name) return id;
-  return apps.some((a) => a.name === name && a.id !== id)
-    ? `${name} (${id})`
-    : name;
 }
 
 function Outage({ cause, status }: { cause: Error; status?: Status }) {

@@ -35,7 +35,7 @@ export class Tab {
   }
 
   row(text: string): Locator {
-    return this.page.locator("tbody tr", { hasText: text }).first();
+    return this.page.locator("tbody tr, article", { hasText: text }).first();
   }
 
   /** Opens a page, such as "users?id=tom", and waits for its first responses. */

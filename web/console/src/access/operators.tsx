@@ -2,7 +2,7 @@ import { Api, url } from "../api.js";
 import { time } from "../format.js";
 import { useQuery } from "../query.js";
 import { link } from "../route.js";
-import { useIdentity } from "../session.js";
+import { appLabel, useIdentity, type App } from "../session.js";
 import { Action } from "../ui/action.js";
 import { Card } from "../ui/card.js";
 import { Field, Secrets } from "../ui/form.js";
@@ -12,6 +12,7 @@ import { Table } from "../ui/table.js";
 interface Key {
   name: string;
   read_only?: boolean;
+  moderates?: string;
   created: string;
   created_by: string;
   expires?: string;
@@ -31,6 +32,7 @@ function signInLink(key: string): Promise<string> {
 export function Operators() {
   const me = useIdentity();
   const query = useQuery<{ keys: Key[] }>("/v1/operator/keys");
+  const apps = useApps();
   return (
     <Card
       title="Keys"
@@ -47,6 +49,7 @@ export function Operators() {
               {
                 name: values("name"),
                 read_only: values("access") === "read",
+                moderates: /^moderates (.*)/s.exec(values("access"))?.[1],
                 seconds: Number(values("days")) * 86400,
               },
             );
@@ -63,15 +66,7 @@ export function Operators() {
             required
             help="Letters, digits and . _ @ -"
           />
-          <Field
-            label="Access"
-            name="access"
-            options={[
-              ["read", "Read-only"],
-              ["full", "Full"],
-            ]}
-            help="Both kinds can read the messages of all apps."
-          />
+          <AccessField />
           <Field
             label="Expires"
             name="days"
@@ -97,7 +92,13 @@ export function Operators() {
                   {k.name === me.name && <Badge>you</Badge>}
                 </>
               ),
-              Access: (k) => (k.read_only ? "Read-only" : "Full"),
+              Access: (k) =>
+                [
+                  k.moderates && moderatorOf(k.moderates, apps),
+                  k.read_only && "Read-only",
+                ]
+                  .filter(Boolean)
+                  .join(", ") || "Full",
               Created: (k) => (
                 <>
                   {time(k.created)}
@@ -126,5 +127,33 @@ export function Operators() {
         )}
       </Loaded>
     </Card>
+  );
+}
+
+const useApps = () => useQuery<{ apps: App[] }>("/v1/apps").data?.apps ?? [];
+
+function moderatorOf(id: string, apps: App[]): string {
+  const app = apps.find((a) => a.id === id);
+  return `Moderator of ${app ? appLabel(app, apps) : id}`;
+}
+
+function AccessField() {
+  const apps = useApps();
+  return (
+    <Field
+      label="Access"
+      name="access"
+      options={[
+        ["read", "Read-only"],
+        ["full", "Full"],
+        ...apps
+          .filter((a) => !a.state)
+          .map((a): [string, string] => [
+            `moderates ${a.id}`,
+            moderatorOf(a.id, apps),
+          ]),
+      ]}
+      help="A moderator handles only one app’s reports and bans. The other keys can read the messages of all apps."
+    />
   );
 }

@@ -1,10 +1,14 @@
 import { bytes, count } from "../format.js";
-import { useQuery } from "../query.js";
+import { useQuery, type Query } from "../query.js";
 import type { App } from "../session.js";
 import { Card, Facts } from "../ui/card.js";
 import { Loaded, Missing } from "../ui/notice.js";
 import { Plot } from "../ui/plot.js";
 import { Settings } from "./settings.js";
+
+interface Stats {
+  days: { day: string; active_users: number; messages?: number }[];
+}
 
 /** What an app uses, and its quotas and rate limits. */
 export function Usage() {
@@ -13,10 +17,8 @@ export function Usage() {
     storage_bytes?: number;
     missing?: string[];
   }>("/v1/app/usage", { every: 10_000 });
-  const stats = useQuery<{ days: { day: string; active_users: number }[] }>(
-    "/v1/app/stats",
-    { every: 60_000 },
-  );
+  const stats = useQuery<Stats>("/v1/app/stats", { every: 60_000 });
+  const messages = useQuery<Stats>("/v1/app/stats?messages=true"); // too costly to poll
   const settings = useQuery<App>("/v1/app").data?.settings;
   const quota = (name: string) =>
     settings && (
@@ -37,6 +39,8 @@ export function Usage() {
               of={{
                 "Active users today":
                   stats.data && count(stats.data.days[0]?.active_users),
+                "Messages today":
+                  messages.data && count(messages.data.days[0]?.messages),
                 Sessions: (
                   <>
                     {count(sessions)}
@@ -59,22 +63,44 @@ export function Usage() {
           </>
         )}
       </Loaded>
-      <Card
-        title="Daily active users"
-        help="Users who signed in on each UTC day."
-      >
-        <Loaded query={stats}>
-          {({ days }) => (
-            <Plot
-              daily
-              leastMax={4}
-              times={days.map((d) => Date.parse(d.day) / 1000).reverse()}
-              series={{ Users: days.map((d) => d.active_users).reverse() }}
-            />
-          )}
-        </Loaded>
-      </Card>
+      <div className="columns">
+        <Card
+          title="Daily active users"
+          help="Users who signed in on each UTC day."
+        >
+          <Daily query={stats} label="Users" field="active_users" />
+        </Card>
+        <Card
+          title="Daily messages"
+          help="Without deleted conversations, and days past retention."
+        >
+          <Daily query={messages} label="Messages" field="messages" />
+        </Card>
+      </div>
       <Settings title="Quotas and rate limits" names={/^(quota|rate)\./} />
     </>
+  );
+}
+
+function Daily({
+  query,
+  label,
+  field,
+}: {
+  query: Query<Stats>;
+  label: string;
+  field: "active_users" | "messages";
+}) {
+  return (
+    <Loaded query={query}>
+      {({ days }) => (
+        <Plot
+          daily
+          leastMax={4}
+          times={days.map((d) => Date.parse(d.day) / 1000).reverse()}
+          series={{ [label]: days.map((d) => d[field] ?? 0).reverse() }}
+        />
+      )}
+    </Loaded>
   );
 }

@@ -1,9 +1,17 @@
 import { Fragment, useState } from "react";
 import { count, enumWord, time } from "../format.js";
+import {
+  Content,
+  fileIds,
+  renewLinksMillis,
+  type FileLinks,
+  type Message,
+  type Page,
+} from "../moderation/content.js";
 import { useQuery } from "../query.js";
 import { Action } from "../ui/action.js";
 import { Card, Facts, JsonDetails } from "../ui/card.js";
-import { Badge, Loaded } from "../ui/notice.js";
+import { Loaded } from "../ui/notice.js";
 import { pageSize, Table, useCursor } from "../ui/table.js";
 import { Erase } from "./erase.js";
 import { directChatUsers, UserLink, type Named } from "./links.js";
@@ -15,14 +23,6 @@ interface Info extends Named {
   last_seq?: string;
   policy?: object;
   properties?: object;
-}
-interface Message {
-  id: string;
-  from?: string;
-  text?: string;
-  timestamp_millis: string;
-  recalled?: boolean;
-  elements?: object[];
 }
 
 /** One conversation with its members and bans. Its messages are read only on request. */
@@ -85,11 +85,9 @@ export function Conversation({ id }: { id: string }) {
 
 function Messages({ conversation }: { conversation: string }) {
   const [from_seq, pager] = useCursor();
-  const query = useQuery<{
-    messages?: Message[];
-    more?: boolean;
-    next_seq?: string;
-  }>("/v1/history", { body: { conversation, from_seq, limit: pageSize } });
+  const query = useQuery<Page>("/v1/history", {
+    body: { conversation, from_seq, limit: pageSize },
+  });
   return (
     <>
       <Loaded query={query}>
@@ -100,43 +98,65 @@ function Messages({ conversation }: { conversation: string }) {
             columns={{
               Time: (m) => time(m.timestamp_millis),
               From: (m) => <UserLink id={m.from} />,
-              Message: (m) =>
-                m.recalled ? (
-                  <Badge>recalled</Badge>
-                ) : (
-                  <>
-                    <p className="message" dir="auto">
-                      {m.text}
-                    </p>
-                    {(!m.text || m.elements?.some((e) => !("text" in e))) && (
-                      <JsonDetails summary="Content" value={m.elements ?? m} />
-                    )}
-                  </>
-                ),
-              Actions: (m) =>
-                !m.recalled && (
-                  <Action
-                    label="Recall"
-                    title="Recall the message for everyone"
-                    kind="danger"
-                    run={(api) =>
-                      api.call("POST", "/v1/recall_message", {
-                        conversation,
-                        id: m.id,
-                      })
-                    }
-                  >
-                    <p className="message" dir="auto">
-                      {m.text}
-                    </p>
-                  </Action>
-                ),
+              Message: (m) => (
+                <WithFiles conversation={conversation} message={m} />
+              ),
+              Actions: (m) => (
+                <Recall conversation={conversation} message={m} />
+              ),
             }}
           />
         )}
       </Loaded>
       {pager(query.data?.more ? query.data.next_seq : undefined)}
     </>
+  );
+}
+
+interface MessageProps {
+  conversation: string;
+  message: Message;
+}
+
+function WithFiles({ conversation, message }: MessageProps) {
+  const file_ids = fileIds(message);
+  const query = useQuery<FileLinks>(
+    file_ids.length ? "/v1/get_file_links" : "",
+    {
+      body: { conversation, file_ids },
+      every: renewLinksMillis,
+      partial: true,
+    },
+  );
+  return file_ids.length && !query.error ? (
+    <Loaded query={query}>
+      {(files) => <Content message={message} attached={{ files }} />}
+    </Loaded>
+  ) : (
+    <Content message={message} />
+  );
+}
+
+/** The button that recalls a message, unless it is recalled. */
+export function Recall({ conversation, message }: MessageProps) {
+  return (
+    !message.recalled && (
+      <Action
+        label="Recall"
+        title="Recall the message for everyone"
+        kind="danger"
+        run={(api) =>
+          api.call("POST", "/v1/recall_message", {
+            conversation,
+            id: message.id,
+          })
+        }
+      >
+        <p className="message" dir="auto">
+          {message.text}
+        </p>
+      </Action>
+    )
   );
 }
 

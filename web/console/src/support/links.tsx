@@ -36,18 +36,23 @@ export function ConversationLink({ id, name }: { id: string; name?: string }) {
       {name && !directChatId.test(id) ? (
         <bdi className="id">{name}</bdi>
       ) : (
-        <ConversationName id={id} />
+        <LookedUpName id={id} />
       )}
     </a>
   );
 }
 
-function ConversationName({ id }: { id: string }) {
-  const { data = {} } = useQuery<Named>("/v1/get_conversation", {
+function LookedUpName({ id }: { id: string }) {
+  const { data } = useQuery<Named>("/v1/get_conversation", {
     body: { conversation: id, members: 2 },
   });
-  const [first, second] = directChatUsers(id, data) ?? [];
-  if (!first) return <bdi className="id">{data.name || id}</bdi>;
+  return <ConversationName id={id} of={data} />;
+}
+
+/** A conversation's name, the users of a direct chat, or else its id. */
+export function ConversationName({ id, of = {} }: { id: string; of?: Named }) {
+  const [first, second] = directChatUsers(id, of) ?? [];
+  if (!first) return <bdi className="id">{of.name || id}</bdi>;
   return (
     <>
       <bdi className="id">{first}</bdi>

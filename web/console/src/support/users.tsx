@@ -1,10 +1,13 @@
 import { url } from "../api.js";
 import { enumWord, jsonText, time } from "../format.js";
+import { Access, BanActions, type User } from "../moderation/ban.js";
+import { ReportList } from "../moderation/reports.js";
+import { UserList, UserSearch } from "../moderation/user-list.js";
 import { useQuery } from "../query.js";
-import { navigate, useRoute } from "../route.js";
+import { useRoute } from "../route.js";
+import { useIdentity } from "../session.js";
 import { Action } from "../ui/action.js";
 import { Card, Facts, JsonDetails } from "../ui/card.js";
-import { Field, Form } from "../ui/form.js";
 import { Badge, Loaded } from "../ui/notice.js";
 import { pageSize, Table, useCursor } from "../ui/table.js";
 import { Erase } from "./erase.js";
@@ -22,31 +25,28 @@ interface Device {
   last_login_millis?: string;
 }
 
-/** Finds a user, and shows their profile, devices and conversations. */
+/** Lists users, or shows one with their reports. Moderators see no accounts, devices or conversations. */
 export function Users() {
-  const { id } = useRoute().params;
+  const { id, query: text = id } = useRoute().params;
+  const { moderator } = useIdentity();
   return (
     <>
-      <Form
-        className="filters"
-        role="search"
-        submit={(values) => navigate("users", { id: values("id") })}
-      >
-        <Field label="User" name="id" defaultValue={id} required />
-        <button className="primary">Find</button>
-      </Form>
+      <UserSearch />
+      {text && !moderator && <Accounts text={text} />}
       {id ? (
         <>
-          <Accounts text={id} />
           <Profile user={id} />
-          <Devices user={id} />
-          <Memberships user={id} />
+          <ReportList title="Pending reports" user={id} />
+          <ReportList title="Earlier reports" user={id} decided />
+          {!moderator && (
+            <>
+              <Devices user={id} />
+              <Memberships user={id} />
+            </>
+          )}
         </>
       ) : (
-        <p className="card empty">
-          Enter a user id, or the username, e-mail address or phone number of a
-          LeanCloud account.
-        </p>
+        <UserList />
       )}
     </>
   );
@@ -67,7 +67,7 @@ function Accounts({ text }: { text: string }) {
         results.length > 0 && (
           <Card
             title="Matching accounts"
-            help="Select an account’s user id to manage it. The cards below treat what you typed as a user id."
+            help="Select an account’s user id to manage it."
           >
             <Table
               rows={results}
@@ -87,78 +87,51 @@ function Accounts({ text }: { text: string }) {
 }
 
 function Profile({ user }: { user: string }) {
-  const banPath = url`/v1/users/${user}/ban`;
-  const ban = useQuery<{ banned: boolean }>(banPath);
-  const query = useQuery<{ people?: Person[] }>("/v1/get_people", {
-    body: { users: [user] },
-  });
+  const { moderator } = useIdentity();
+  const query = useQuery<User>(url`/v1/users/${user}`);
+  const { profile, presence } =
+    useQuery<{ people?: Person[] }>(moderator ? "" : "/v1/get_people", {
+      body: { users: [user] },
+    }).data?.people?.[0] ?? {};
   return (
     <Card
       title="Profile"
       actions={
         <>
-          <Action
-            label="Sign out everywhere"
-            title={`Sign out ${user}`}
-            run={(api) => api.call("POST", "/v1/kick_user", { user })}
-          >
-            <p>All their sessions end. They can sign in again.</p>
-          </Action>
-          {ban.data &&
-            (ban.data.banned ? (
+          {query.data && <BanActions user={query.data} />}
+          {!moderator && (
+            <>
               <Action
-                label="Lift ban"
-                title={`Lift the ban of ${user}`}
-                run={(api) => api.call("DELETE", banPath)}
+                label="Sign out everywhere"
+                title={`Sign out ${user}`}
+                run={(api) => api.call("POST", "/v1/kick_user", { user })}
               >
-                <p>They can sign in again.</p>
+                <p>All their sessions end. They can sign in again.</p>
               </Action>
-            ) : (
-              <Action
-                label="Ban"
-                title={`Ban ${user}`}
-                kind="danger"
-                run={(api) => api.call("PUT", banPath)}
-              >
-                <p>
-                  Their sessions end, and they cannot sign in until the ban is
-                  lifted. Their messages stay.
-                </p>
-              </Action>
-            ))}
-          <Erase kind="user" id={user} />
+              <Erase kind="user" id={user} />
+            </>
+          )}
         </>
       }
     >
       <Loaded query={query}>
-        {({ people }) => {
-          const { profile, presence } = people?.[0] ?? {};
-          return (
-            <>
-              <Facts
-                of={{
-                  ID: user,
-                  Name: profile?.name,
-                  Online: enumWord(presence?.online) || "unknown",
-                  "Last seen": time(presence?.seen_millis),
-                  Access: (
-                    <Loaded query={ban}>
-                      {({ banned }) => (
-                        <Badge tone={banned ? "bad" : "good"}>
-                          {banned ? "banned" : "allowed"}
-                        </Badge>
-                      )}
-                    </Loaded>
-                  ),
-                }}
-              />
-              {profile?.properties && (
-                <JsonDetails summary="Properties" value={profile.properties} />
-              )}
-            </>
-          );
-        }}
+        {(summary) => (
+          <Facts
+            of={{
+              ID: user,
+              Name: summary.name ?? profile?.name,
+              ...(!moderator && {
+                Online: enumWord(presence?.online) || "unknown",
+              }),
+              "Last seen": time(summary.seen ?? presence?.seen_millis),
+              Access: <Access user={summary} />,
+            }}
+          />
+        )}
       </Loaded>
+      {profile?.properties && (
+        <JsonDetails summary="Properties" value={profile.properties} />
+      )}
     </Card>
   );
 }
