@@ -67,7 +67,7 @@ export function SignIn({
         )}
         {error && (
           <div className="qr-danger" role="alert">
-            {error instanceof QuorateError && error.ended
+            {error instanceof QuorateError && error.ended && !error.ban
               ? texts.signedOut
               : errorText(error, locale.startsWith("zh") ? zh : en)}
           </div>

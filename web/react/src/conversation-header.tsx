@@ -38,7 +38,7 @@ export function ConversationHeader({
 }: ConversationHeaderProps): ReactNode {
   const { CallButtons, NotificationDialog, strings } = useConfig();
   const [muting, setMuting] = useState(false);
-  const { client, report } = useSession();
+  const { outbox, report } = useSession();
   const chat = useChatFields(conversation, shownFields);
   const rights = useRights(conversation);
   const { openProfile } = useNavigation();
@@ -123,7 +123,7 @@ export function ConversationHeader({
                 icon="pin"
                 label={chat.pinned ? strings.unpin : strings.pin}
                 onClick={() =>
-                  void client
+                  void outbox
                     .call("setChats", { conversations, pinned: !chat.pinned })
                     .catch(report)
                 }

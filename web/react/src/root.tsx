@@ -13,6 +13,7 @@ import * as callParts from "./calls/components.js";
 import * as compose from "./compose/components.js";
 import * as discover from "./discover/components.js";
 import * as find from "./find/components.js";
+import { isTouchScreen } from "./layout.js";
 import * as media from "./media/components.js";
 import * as people from "./people/components.js";
 import { Avatar } from "./avatar.js";
@@ -113,6 +114,7 @@ const defaults: Required<Components> = {
 const defaultReactions = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
 /** A failover is over before the banner would move the page. */
 const bannerDelayMillis = 2000;
+const redialMillis = 20_000;
 const toastMillis = 10_000;
 
 /** Gives the components inside it their theme and language, shows errors, and tells the cluster when the user is away. */
@@ -232,7 +234,15 @@ function useForeground(): void {
       client.setForeground(!away).catch(report);
     };
     update();
-    return onAwayChange(update);
+    const stop = onAwayChange(update);
+    // A client in the background soon dials only rarely. On a desktop, calls must still ring and messages show.
+    const redial = setInterval(() => {
+      if (away && !client.node && !isTouchScreen()) client.reconnect();
+    }, redialMillis);
+    return () => {
+      stop();
+      clearInterval(redial);
+    };
   }, [client, report]);
 }
 

@@ -37,6 +37,7 @@ declare global {
     openSockets(): number;
     /** Counts the unsent messages that a reload would find. */
     countUnsent(user: string): Promise<number>;
+    countActions(user: string): Promise<number>;
     /** Returns the stored drafts, edits and preferences as JSON. */
     readKitRecords(user: string): Promise<string>;
     clearStore(user: string): Promise<void>;
@@ -143,6 +144,10 @@ window.openSockets = () =>
   sockets.filter((one) => one.readyState === WebSocket.OPEN).length;
 window.countUnsent = async (user) =>
   (await new IndexedDBStore(user).all("unsent")).length;
+window.countActions = async (user) =>
+  (await new IndexedDBStore(user).all("chats")).flatMap(
+    ({ actions }) => actions ?? [],
+  ).length;
 window.readKitRecords = async (user) =>
   JSON.stringify(
     toPlain(

@@ -89,6 +89,40 @@ describe.runIf(hasChromium)("habits", () => {
     await sees(".qr-refused-bar").toEqual([]);
   });
 
+  test("what is done offline shows at once, survives a reload, and is then sent", async () => {
+    const [ann, bob] = await stage.group();
+    await focusWindow(false);
+    await bob.send("Tea?");
+    const page = await stage.show(ann);
+    await sees(".qr-badge").toEqual(["1"]);
+    await message(1).waitFor();
+    await input().press("Escape");
+    await offline(true);
+    await focusWindow(true);
+    await page.locator(".qr-chat-row").click();
+    await message(1).click({ button: "right" });
+    await button("👍").click();
+    await sees(".qr-reaction").toEqual(["👍 1"]);
+    await sees(".qr-badge").toEqual([]);
+    await button("Chat options").click();
+    await button("Pin").click();
+    await page.locator(".qr-chat-row .qr-icon-pin").waitFor();
+    await expect
+      .poll(() =>
+        page.evaluate((user) => window.countActions(user), ann.client.user),
+      )
+      .toBe(3);
+    await reloadPage(page);
+    await offline(false);
+    await stage.show(ann, { conversation: "" });
+    await expect
+      .poll(async () => (await ann.client.call("listChats", {})).chats)
+      .toMatchObject([{ pinned: true, unread: 0n }]);
+    expect((await messagesOf(bob, 1))[0]!.reactions).toMatchObject([
+      { emoji: "👍" },
+    ]);
+  });
+
   test("a thread's draft shows in the list, on its root and under Threads, also after a reload", async () => {
     const [ann, bob] = await stage.group();
     await bob.send("Tea?");
@@ -367,6 +401,31 @@ describe.runIf(hasChromium)("habits", () => {
     await input().press("Escape");
     await button("Sign out all other devices").focus();
     await inspect("settings");
+  });
+
+  test("a banned user reads why and until when, also after a reload", async () => {
+    const [ann] = await stage.group();
+    const { user } = ann.client;
+    const page = await stage.show(ann);
+    await stage.api(
+      `users/${user}/ban`,
+      { reason: "<b>Spam</b>", seconds: 3600 },
+      "PUT",
+    );
+    const banner = [
+      expect.stringMatching(
+        /Your account is banned until .*\d:\d\d.* Reason: <b>Spam<\/b>$/,
+      ),
+    ];
+    await sees("[role=status] > .qr-banner").toEqual(banner);
+    await inspect("banned");
+    await reloadPage(page);
+    await page.evaluate((view) => window.show(view), {
+      user,
+      options: await stage.options(user),
+      conversation: "",
+    });
+    await sees("[role=status] > .qr-banner").toEqual(banner);
   });
 
   test("the chat with a deleted user says so, and offers neither writing nor calls", async () => {

@@ -332,6 +332,7 @@ export class Drafts {
     const { text, saved, savingMillis = 0 } = this.get(conversation, "") ?? {};
     const chat = this.chats.get(conversation);
     if (
+      this.#closed ||
       sync.saving > 0 ||
       text !== saved ||
       !chat ||

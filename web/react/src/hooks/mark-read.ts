@@ -14,9 +14,8 @@ export function useMarkRead(
   conversation: string,
   thread?: string,
 ): (messages: readonly Message[]) => void {
-  const { client, user, report, rights, writes } = useSession();
+  const { client, outbox, user, report, rights, writes } = useSession();
   return useMemo(() => {
-    const to = client.conversation(conversation);
     const sent = new Set<string>();
     let readSeq = 0n;
     // Visitors and viewers of a room have no cursor, and a policy can turn receipts off.
@@ -35,8 +34,8 @@ export function useMarkRead(
         readSeq = newest;
         send(
           thread
-            ? to.call("markThreadRead", { thread, readSeq })
-            : to.markRead(readSeq),
+            ? outbox.call("markThreadRead", { conversation, thread, readSeq })
+            : outbox.call("moveCursor", { conversation, readSeq }),
         );
       }
       if (sent.size > maxRemembered) sent.clear();
@@ -50,8 +49,15 @@ export function useMarkRead(
         )
         .map(({ id }) => id);
       for (const id of ids) sent.add(id);
-      while (ids.length > 0)
-        send(to.call("sendReceipts", { ids: ids.splice(0, idsPerRequest) }));
+      while (ids.length > 0) {
+        const receipts = { conversation, ids: ids.splice(0, idsPerRequest) };
+        // In the outbox they would wait for the cursor's response, which a closing page may not see.
+        send(
+          client.node
+            ? client.call("sendReceipts", receipts)
+            : outbox.call("sendReceipts", receipts),
+        );
+      }
     };
-  }, [client, user, report, rights, writes, conversation, thread]);
+  }, [client, outbox, user, report, rights, writes, conversation, thread]);
 }

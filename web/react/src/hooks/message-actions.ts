@@ -30,14 +30,15 @@ export function useMessageActions(
   conversation: string,
   message: Message,
 ): MessageActions {
-  const { client, drafts, report } = useSession();
+  const { client, drafts, outbox, report } = useSession();
   const { id, thread, reactions } = message;
   const to = client.conversation(conversation);
   const run = (request: Promise<unknown>) => void request.catch(report);
   return {
     toggleReaction: (emoji) =>
       run(
-        to.call("react", {
+        outbox.call("react", {
+          conversation,
           id,
           emoji,
           remove: reactions.some(
@@ -54,8 +55,8 @@ export function useMessageActions(
       drafts.update(conversation, thread, {
         edit: { message, text: sourceOf(message) ?? "" },
       }),
-    recall: () => run(to.recall(id)),
-    hide: () => run(to.call("hideMessages", { ids: [id] })),
+    recall: () => run(outbox.call("recallMessage", { conversation, id })),
+    hide: () => run(outbox.call("hideMessages", { conversation, ids: [id] })),
     togglePin: () => run(to.call("pinMessage", { id, unpin: message.pinned })),
     vote: (options) => run(to.vote(id, options)),
     stop: () => run(to.stop(id)),

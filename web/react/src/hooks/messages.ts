@@ -98,7 +98,7 @@ export function useMessages(
     ]),
   );
   const snapshot = useSnapshot(opened?.timeline);
-  const unsent = useUnsent(conversation, thread ?? "", snapshot.messages);
+  const unsent = useUnsent(conversation, thread ?? "");
   const functions = useMemo(
     () => ({
       loadOlder: async () => opened?.timeline.loadOlder().catch(opened.fail),

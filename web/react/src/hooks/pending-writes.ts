@@ -2,7 +2,7 @@ import type { Client } from "@quorate/client";
 
 const graceMillis = 2000;
 
-/** Tracks the receipts and drafts that closing the client would lose. Unlike messages, they have no outbox. */
+/** Tracks the receipts and drafts that closing the client would lose, or delay until the next start. */
 export class PendingWrites {
   readonly #all = new Set<Promise<unknown>>();
 

@@ -64,8 +64,6 @@ export class Session {
   readonly error = new Cell<Error | undefined>(undefined);
   /** The id of the thread that the user has last followed or unfollowed on this device. */
   readonly threadFollowed = new Cell("");
-  /** The `clientId` of the message that the user has discarded last. */
-  discarded = "";
   readonly #stopWarning: () => void;
   readonly #stopListening: () => void;
   #closed = false;

@@ -1,7 +1,10 @@
 import type { Session } from "./session.js";
 
+/** Losing these is not worth a question. */
+const readMarks = ["moveCursor", "markThreadRead", "sendReceipts"];
+
 /**
- * Has the browser ask before it unloads a page whose unsent messages, edits, forwards or attached files
+ * Has the browser ask before it unloads a page whose unsent messages, actions, forwards or attached files
  * are only in memory, until the returned function is called. Outside a browser it does nothing.
  */
 export function warnBeforeUnload(
@@ -22,6 +25,8 @@ export function warnBeforeUnload(
     const atRisk =
       forwards.get() > 0 ||
       (!durable && edits.get().length > 0) ||
+      (!durable &&
+        outbox.actions.some(({ name }) => !readMarks.includes(name))) ||
       attached
         .get()
         .some(({ stored, status }) => !stored && status !== "lost") ||

@@ -1,93 +1,29 @@
-import {
-  Kind,
-  type Draft,
-  type Info,
-  type Message,
-  type Unsent,
-} from "@quorate/client";
-import { useCallback, useMemo, useSyncExternalStore } from "react";
-import { Cell } from "./cell.js";
+import { Kind, type Draft, type Info, type Unsent } from "@quorate/client";
+import { useMemo, useSyncExternalStore } from "react";
 import { useSession } from "./provider.js";
-import { subscribeToNothing, useResource } from "./resource.js";
-import type { Session } from "./session.js";
 
-/** An acknowledgement can arrive before its message. The row stays for up to this long, so that it does not blink. */
-const lingerMillis = 3000;
-/** How many of the newest messages are searched for the stored copy of an unsent one. */
-const searchDepth = 2000;
-
-const none: readonly Unsent[] = [];
-
-function watchOutbox(session: Session, conversation: string, thread: string) {
-  const shown = new Cell(none);
-  const lingering = new Map<Unsent, ReturnType<typeof setTimeout>>();
-  let pending = none;
-  const update = () => {
-    const before = pending;
-    pending = session.outbox.unsent.filter(
-      (one) =>
-        one.conversation === conversation &&
-        (one.draft.thread ?? "") === thread,
-    );
-    const ids = new Set(pending.map((one) => one.clientId)).add(
-      session.discarded,
-    );
-    for (const one of before)
-      if (!ids.has(one.clientId) && !one.failure)
-        lingering.set(
-          one,
-          setTimeout(() => {
-            lingering.delete(one);
-            update();
-          }, lingerMillis),
-        );
-    const all = [...lingering.keys(), ...pending];
-    const old = shown.get();
-    if (all.length !== old.length || all.some((one, i) => one !== old[i]))
-      shown.set(all);
-  };
-  const stop = session.outbox.subscribe(update);
-  update();
-  return {
-    shown,
-    arrived: new WeakSet<Unsent>(),
-    close() {
-      stop();
-      for (const timer of lingering.values()) clearTimeout(timer);
-    },
-  };
-}
-
-/** Returns the outbox's messages for a conversation or thread, without those that `messages` has. */
+/** Follows the outbox's messages for a conversation or thread. One leaves when a timeline shows it. */
 export function useUnsent(
   conversation: string,
   thread: string,
-  messages: readonly Message[],
 ): readonly Unsent[] {
-  const session = useSession();
-  const watch = useResource(
-    useCallback(
-      () => watchOutbox(session, conversation, thread),
-      [session, conversation, thread],
-    ),
+  const { outbox } = useSession();
+  return useSyncExternalStore(
+    outbox.subscribe,
+    useMemo(() => {
+      let held: readonly Unsent[] = [];
+      return () => {
+        const all = outbox.unsent.filter(
+          (one) =>
+            one.conversation === conversation &&
+            (one.draft.thread ?? "") === thread,
+        );
+        if (all.length !== held.length || all.some((one, i) => one !== held[i]))
+          held = all;
+        return held;
+      };
+    }, [outbox, conversation, thread]),
   );
-  const unsent = useSyncExternalStore(
-    watch?.shown.subscribe ?? subscribeToNothing,
-    () => watch?.shown.get() ?? none,
-  );
-  return useMemo(() => {
-    if (unsent.length === 0) return none;
-    const ids = new Set(
-      messages
-        .slice(-searchDepth)
-        .filter(({ from }) => from === session.user)
-        .map(({ clientId }) => clientId),
-    );
-    // A message that is recalled or deleted right after it has arrived must not come back as unsent.
-    for (const one of unsent)
-      if (ids.has(one.clientId)) watch?.arrived.add(one);
-    return unsent.filter((one) => !watch?.arrived.has(one));
-  }, [unsent, messages, session, watch]);
 }
 
 /** Follows the upload of an unsent message's files, from 0 to 1. It is undefined while no upload runs. */
@@ -128,12 +64,8 @@ export function useUnsentActions({
   draft,
   failure,
 }: Unsent): UnsentActions {
-  const session = useSession();
-  const { client, outbox, report } = session;
-  const discard = () => {
-    session.discarded = clientId;
-    void outbox.discard(clientId);
-  };
+  const { client, outbox, report } = useSession();
+  const discard = () => void outbox.discard(clientId);
   const retry = async () => {
     const changes: Draft =
       draft.askReceipts &&

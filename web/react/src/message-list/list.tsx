@@ -17,7 +17,7 @@ import { useChatFields } from "../hooks/chats.js";
 import { useNotices } from "../hooks/actions/notices.js";
 import { useSelection } from "../hooks/actions/selection.js";
 import { useDelivered } from "../hooks/delivered.js";
-import { useMarkRead, useMessages } from "../hooks/index.js";
+import { useConnection, useMarkRead, useMessages } from "../hooks/index.js";
 import { useRights } from "../hooks/people/rights.js";
 import { useSession } from "../hooks/provider.js";
 import { useResource, useStable } from "../hooks/resource.js";
@@ -47,6 +47,8 @@ export interface MessageListProps {
 }
 
 const highlightMillis = 2500;
+/** After this long without a node, stored messages count as read too. A failover is shorter. */
+const offlineMillis = 1500;
 const bufferPixels = 600;
 const maxKeptRows = 60;
 const fieldsAfterStart = ["peer", "peerErased", "preset"] as const;
@@ -68,6 +70,12 @@ function FromFirstUnread(props: MessageListProps): ReactNode {
     start && fieldsAfterStart,
   );
   const room = useRights(props.conversation).info?.kind === Kind.ROOM;
+  const unreachable = !!useConnection().error;
+  const [offline, setOffline] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setOffline(unreachable), offlineMillis);
+    return () => clearTimeout(timer);
+  }, [unreachable]);
   if (!start && current && chat !== undefined)
     setStart(
       chat?.unread && !props.thread
@@ -79,7 +87,7 @@ function FromFirstUnread(props: MessageListProps): ReactNode {
       key={start?.unread?.seq}
       {...props}
       firstUnread={start?.unread}
-      marksRead={!!start}
+      marksRead={!!start || offline}
       direct={!!(chat?.peer || chat?.peerErased)}
       room={room}
       community={chat?.preset === Preset.COMMUNITY}

@@ -51,9 +51,9 @@ export function useSelection(loaded: readonly Message[]): MessageSelection {
 export function useHideMessages(
   conversation: string,
 ): (messages: readonly Message[]) => void {
-  const { client, report } = useSession();
+  const { outbox, report } = useSession();
   return (messages) =>
-    void client
+    void outbox
       .call("hideMessages", { conversation, ids: messages.map(({ id }) => id) })
       .catch(report);
 }

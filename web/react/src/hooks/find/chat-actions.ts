@@ -2,6 +2,7 @@ import { Notify, type Client, type Done } from "@quorate/client";
 import { useCallback, useMemo } from "react";
 import { requireAll } from "../people/action.js";
 import { useSession } from "../provider.js";
+import type { Session } from "../session.js";
 import { readPages } from "./read-pages.js";
 import { unreadMark } from "./unread-mark.js";
 
@@ -41,11 +42,18 @@ async function readAll(
 }
 
 async function markChatRead(
-  client: Client,
+  { client, chats, outbox }: Session,
   conversation: string,
 ): Promise<void> {
   const conversations = [conversation];
-  await client.call("setChats", { conversations, unmark: unreadMark });
+  // This much works offline. Threads and topics must be listed first.
+  const { last, unread } = chats.get(conversation) ?? {};
+  await Promise.all([
+    outbox.call("setChats", { conversations, unmark: unreadMark }),
+    unread &&
+      last &&
+      outbox.call("moveCursor", { conversation, readSeq: last.seq }),
+  ]);
   const [chat] = (await client.call("listChats", { conversations })).chats;
   if (!chat) return;
   await readAll(client, conversation, chat);
@@ -61,8 +69,9 @@ async function markChatRead(
 
 /** Returns the actions of a chat's menu. */
 export function useChatActions(conversation: string): ChatActions {
-  const { client, report } = useSession();
+  const session = useSession();
   return useMemo(() => {
+    const { client, outbox, report } = session;
     const conversations = [conversation];
     const attempt = (work: Promise<void>) =>
       work.then(
@@ -75,22 +84,22 @@ export function useChatActions(conversation: string): ChatActions {
     const run = (call: Promise<Done>) => attempt(call.then(requireAll));
     return {
       setPinned: (pinned) =>
-        run(client.call("setChats", { conversations, pinned })),
+        run(outbox.call("setChats", { conversations, pinned })),
       setMuted: (muted) =>
         run(
-          client.call("setNotify", {
+          outbox.call("setNotify", {
             conversations,
             notify: muted ? Notify.QUIET : Notify.ALL,
           }),
         ),
       markUnread: () =>
-        run(client.call("setChats", { conversations, mark: unreadMark })),
-      markRead: () => attempt(markChatRead(client, conversation)),
+        run(outbox.call("setChats", { conversations, mark: unreadMark })),
+      markRead: () => attempt(markChatRead(session, conversation)),
       clearHistory: () => run(client.call("clearHistory", { conversation })),
       deleteChat: () =>
         run(client.call("clearHistory", { conversation, deleteChat: true })),
     };
-  }, [client, report, conversation]);
+  }, [session, conversation]);
 }
 
 /** What `useMarkAllRead` marks. "all" is every chat, thread, topic and mention. */

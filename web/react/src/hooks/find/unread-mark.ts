@@ -11,22 +11,23 @@ export const isMarkedUnread = ({ marks }: Pick<Chat, "marks">): boolean =>
 /** Removes a chat's unread mark when the user opens it. A mark that is set while it is open stays. */
 export function useClearUnreadMark(open: string): void {
   const conversation = communityOf(open) ?? open;
-  const { client, chats, report } = useSession();
+  const { client, chats, outbox, report } = useSession();
   useEffect(() => {
     const opened = new AbortController();
     const { signal } = opened;
     const conversations = [conversation];
     const clear = async () => {
       const chat =
-        (chats.current && chats.get(conversation)) ||
+        ((chats.current || !!client.connectionError) &&
+          chats.get(conversation)) ||
         (await client.call("listChats", { conversations }, { signal }).then(
           (page) => page.chats[0],
           () => undefined, // the header reports a chat that cannot be read
         ));
       if (chat && isMarkedUnread(chat))
-        await client.call("setChats", { conversations, unmark: unreadMark });
+        await outbox.call("setChats", { conversations, unmark: unreadMark });
     };
     clear().catch(report);
     return () => opened.abort();
-  }, [client, chats, report, conversation]);
+  }, [client, chats, outbox, report, conversation]);
 }
