@@ -287,7 +287,7 @@ export const ChatRow = memo(function ChatRow({
             {titleOf(chat, strings)}
           </b>
           {(chat.account || isAnnouncements(conversation)) && (
-            <Icon name="announcement" label={strings.officialAccount} />
+            <Icon name="official" label={strings.officialAccount} />
           )}
           {isMuted(chat) && <Icon name="muted" label={strings.muted} />}
           {chat.notify === Notify.MENTIONS && (

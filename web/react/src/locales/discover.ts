@@ -5,7 +5,7 @@ export const discoverEn = {
   listGroup: "Anyone can find it in Discover",
   announcements: "Announcements",
   officialAccount: "Official account",
-  privateAccountChat: "Only you and this account see this chat",
+  privateAccountChat: "Only you and this account",
   privateTitle: (name: string) => `${name} (private)`,
   subscribe: "Subscribe",
   unsubscribe: "Unsubscribe",
