@@ -227,7 +227,7 @@ web: build web/node_modules/.package-lock.json
 
 # The same without the formatter, the linter and the type checks of the pages. CORE=1 leaves out the browser tests of the kit's single features.
 web-test: build web/node_modules/.package-lock.json
-	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/*' --exclude 'test/demo-day*') $(ARGS)
+	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/*' --exclude 'test/demo-*') $(ARGS)
 
 # Only the TypeScript client, in Node.
 web-client: build web/node_modules/.package-lock.json

@@ -45,6 +45,8 @@ type Cluster struct {
 	BeforeSignIn func(context.Context, wire.UserID)
 	// LiveKitURL, if set, returns the app setting "livekit.url" at each load of the page, which may connect there.
 	LiveKitURL func(context.Context) string
+	// Panel, if set, serves /nodes and the POST requests below it, for the page's cluster panel.
+	Panel http.Handler
 }
 
 // User is a user with a display name.
@@ -107,6 +109,10 @@ func (b *backend) handler() http.Handler {
 	mux.HandleFunc("POST /token", b.token)
 	mux.HandleFunc("POST /files", b.storePicture)
 	mux.HandleFunc("GET /files/", b.file)
+	if b.Panel != nil {
+		mux.Handle("GET /nodes", b.Panel)
+		mux.Handle("POST /nodes/", b.Panel)
+	}
 	return b.guard(http.NewCrossOriginProtection().Handler(mux))
 }
 

@@ -30,6 +30,7 @@ func start(t *testing.T) *Demo {
 		}
 	}))
 	c := Cluster{App: "app", Key: "secret"}
+	c.Panel = http.HandlerFunc(func(rw http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(rw, "panel") })
 	for _, node := range []*httptest.Server{dead, troubled, good} {
 		t.Cleanup(node.Close)
 		c.Nodes = append(c.Nodes, node.Listener.Addr().String())
@@ -79,6 +80,13 @@ func TestDemo(t *testing.T) {
 		{"no token for a page at another port", "POST token", "Sec-Fetch-Site: same-site", tom, 403, ""},
 		{"no token for a foreign page in an old browser", "POST token", "Origin: https://example.org", tom, 403, ""},
 		{"no token under a foreign name", "POST token", "Host: example.org:7404", tom, 403, ""},
+		{"a kill", "POST nodes/n1/kill", "Sec-Fetch-Site: same-origin", "", 200, "panel"},
+		{"no kill by GET", "GET nodes/n1/kill", "", "", 404, ""},
+		{"no kill from a foreign page", "POST nodes/n1/kill", "Sec-Fetch-Site: cross-site", "", 403, ""},
+		{"no kill from a page at another port", "POST nodes/n1/kill", "Sec-Fetch-Site: same-site", "", 403, ""},
+		{"no kill from a foreign page in an old browser", "POST nodes/n1/kill", "Origin: https://example.org", "", 403, ""},
+		{"no kill under a foreign name", "POST nodes/n1/kill", "Host: localhost.example.org:7404", "", 403, ""},
+		{"no status under a foreign name", "GET nodes", "Host: example.org:7404", "", 403, ""},
 		{"a picture is stored", "POST files", "", png, 200, `{"path":"/files/app/1.png"}`},
 		{"and read", "GET files/app/1.png", "", "", 200, png},
 		{"a page is no picture", "POST files", "", "<html>", 415, ""},

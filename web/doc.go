@@ -2,8 +2,8 @@
 // page of web/demo, and what an app's own server would do for it. It signs
 // tokens, and stores pictures with the app's key.
 //
-// It signs a token for any user, without a password. So nodes serve only the page,
-// and these always hold:
+// It signs a token for any user, without a password, and lets the page kill nodes.
+// So nodes serve only the page, and these always hold:
 //
 //   - It listens on loopback alone.
 //   - It answers only requests that name it by a loopback name: a foreign page

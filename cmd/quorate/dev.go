@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -29,7 +30,7 @@ type devCmd struct {
 	Port    int    `help:"Client port of the first node. Node n adds 10 × (n − 1)." default:"7400"`
 	Shards  int    `help:"Number of shards in a new cluster. Default: one per node."`
 	Zones   int    `help:"Number of zones of a new cluster, named z1, z2 and so on. The nodes are dealt to them in turn."`
-	Samples bool   `help:"Create sample chats, once, for everyone who signs in to the demo chat."`
+	Samples bool   `help:"Create sample chats, once, for everyone who signs in to the demo chat, and run a scripted assistant."`
 	Verbose bool   `help:"Print each node's command line and log."`
 	JSON    bool   `name:"json" help:"Print one line of JSON when the cluster is ready."`
 
@@ -41,7 +42,7 @@ type devCmd struct {
 func (devCmd) Help() string {
 	return `Each node is a separate process, with its data in DIR/n1, DIR/n2 and so on. Ctrl-C stops all of them. The command creates an app with keys and writes the profile, so other commands use the cluster that was started last. It does not overwrite a profile from "quorate profile save". In that case, or to use several clusters, set QUORATE_PROFILE to DIR/profile.json.
 
-A demo chat is served at the first port + 4, on 127.0.0.1 only. Anyone who can open it can sign in as any user.
+A demo chat is served at the first port + 4, on 127.0.0.1 only. Anyone who can open it can sign in as any user, and kill and restart nodes.
 
 The nodes read settings from the environment, such as QUORATE_LOG_LEVEL or QUORATE_CHAT_PAGE, except for their names, directories, addresses, certificates, bucket and backups.
 
@@ -132,7 +133,15 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 	backend.LiveKitURL = d.liveKitURL
 	if d.cmd.Samples {
 		d.addSamples(ctx, &backend)
+		report := func(err error) { d.e.say("the sample assistant cannot answer: %s", plain(err)) }
+		if stop, err := startAssistant(ctx, d.layout.profile(), report); err != nil {
+			report(err)
+		} else {
+			defer stop()
+		}
 	}
+	backend.Panel, d.control = d.panel(), make(chan struct{}, 1)
+	defer func() { d.control <- struct{}{} }() // no node starts after this
 	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, backend, clock.System)
 	if err != nil {
 		return err
@@ -155,7 +164,11 @@ type devCluster struct {
 	cmd    *devCmd
 	e      *env
 	layout *devLayout
-	keep   []*os.File // their end tells the nodes that this process has ended
+
+	// The nodes read this pipe. Its end tells them that this process has ended.
+	pipeRead, pipeWrite *os.File
+
+	control chan struct{} // full while the cluster panel kills or restarts a node
 
 	environment []string // of the nodes
 
@@ -178,28 +191,27 @@ func (d *devCluster) start(places []devPlace) error {
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
 	}
-	read, write, err := os.Pipe()
-	if err != nil {
-		return fmt.Errorf("make a pipe: %w", err)
+	if d.pipeRead == nil {
+		if d.pipeRead, d.pipeWrite, err = os.Pipe(); err != nil {
+			return fmt.Errorf("make a pipe: %w", err)
+		}
 	}
-	d.keep = append(d.keep, write)
-	defer func() { _ = read.Close() }() // the nodes have it
 	for _, p := range places {
-		if err := d.startNode(exe, p, read); err != nil {
+		if err := d.startNode(exe, p); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (d *devCluster) startNode(exe string, p devPlace, pipe *os.File) error {
+func (d *devCluster) startNode(exe string, p devPlace) error {
 	log, err := os.OpenFile(filepath.Join(p.dir, "quorate.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return fmt.Errorf("open the log of node %s: %w", p.name, err)
 	}
 	n := &devNode{place: p, log: log, ended: make(chan struct{})}
 	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // it outlives the signal, to stop in order
-	n.cmd.ExtraFiles = []*os.File{pipe}
+	n.cmd.ExtraFiles = []*os.File{d.pipeRead}
 	// With an arena for each thread, glibc keeps up to three times the stores' cache. The user's own setting wins.
 	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, d.environment...), parentFD+"=3")
 	n.cmd.Stderr = log
@@ -212,7 +224,11 @@ func (d *devCluster) startNode(exe string, p devPlace, pipe *os.File) error {
 		return errors.Join(fmt.Errorf("start node %s: %w", p.name, err), log.Close())
 	}
 	d.mu.Lock()
-	d.nodes = append(d.nodes, n)
+	if i := slices.IndexFunc(d.nodes, func(old *devNode) bool { return old.place.name == p.name }); i >= 0 {
+		d.nodes[i] = n
+	} else {
+		d.nodes = append(d.nodes, n)
+	}
 	d.mu.Unlock()
 	d.waits.Go(func() { d.watch(exe, n) })
 	return nil
@@ -246,12 +262,24 @@ func (d *devCluster) watch(exe string, n *devNode) {
 
 // removed tells whether the node has ended because it is not of the cluster any more.
 func (n *devNode) removed() bool {
+	return !n.running() && strings.Contains(lastLines(n.log.Name(), 1), identity.WasRemoved)
+}
+
+func (n *devNode) running() bool {
 	select {
 	case <-n.ended:
-		return strings.Contains(lastLines(n.log.Name(), 1), identity.WasRemoved)
-	default:
 		return false
+	default:
+		return true
 	}
+}
+
+// members returns the latest process of each node that was not removed.
+func (d *devCluster) members() []*devNode {
+	d.mu.Lock()
+	nodes := slices.Clone(d.nodes)
+	d.mu.Unlock()
+	return slices.DeleteFunc(nodes, (*devNode).removed)
 }
 
 // awaitReady waits until every node serves, and says for which one when it takes
@@ -351,10 +379,7 @@ type devReadyNode struct {
 func (d *devCluster) announce(profile, chat, console string) error {
 	app := d.layout.App
 	ready := devReady{App: app, Chat: chat, Console: console}
-	for _, n := range d.nodes {
-		if n.removed() {
-			continue
-		}
+	for _, n := range d.members() {
 		ready.Nodes = append(ready.Nodes, devReadyNode{
 			Name: n.place.name, PID: n.cmd.Process.Pid, HTTP: "http://" + n.place.client, QUIC: n.place.client, Dir: n.place.dir, Role: n.place.role,
 		})
@@ -439,9 +464,7 @@ func (d *devCluster) stop() {
 	})
 	d.waits.Wait()
 	timeout.Stop()
-	for _, pipe := range d.keep {
-		_ = pipe.Close()
-	}
+	_, _ = d.pipeRead.Close(), d.pipeWrite.Close() // they may be nil
 }
 
 // prefixed writes lines to stderr with the node's name, and to its log.

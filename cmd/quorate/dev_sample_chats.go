@@ -1,22 +1,31 @@
 package main
 
-import (
-	_ "embed" // the picture
+import "github.com/quorate/quorate/web"
 
-	"github.com/quorate/quorate/web"
-)
-
-// The ids of the sample users, who are characters of old novels, and of their group.
+// The ids of the sample users, who are characters of old novels, and of their chats.
 const (
 	sampleAlice     = "sample-alice"
 	sampleHatter    = "sample-hatter"
 	sampleWukong    = "sample-wukong"
 	sampleAssistant = "sample-assistant"
 	sampleGroup     = "sample-tea-party"
+	sampleCommunity = "sample-wonderland"
+	sampleRoom      = "sample-croquet"
+	sampleAccount   = "sample-post"
 )
 
-//go:embed dev_sample.jpg
-var samplePicture []byte
+// sampleIDPrefix begins the client ids of messages that no person has written.
+const sampleIDPrefix = "sample-"
+
+const sampleBrewing = `Use about **2 g of leaves** per cup:
+
+| Tea | Water | Time |
+|---|---|---|
+| Green | 80 °C | 2 min |
+| Oolong | 90 °C | 3 min |
+| Black | 100 °C | 4 min |
+
+Warm the pot first, and check it for *dormice*.`
 
 // sampleMessage is one message of a sample chat.
 type sampleMessage struct {
@@ -24,7 +33,10 @@ type sampleMessage struct {
 	quote      string // of the previous message, which this one answers
 	inThread   bool   // of the previous message that is in none
 	streamed   bool   // as Markdown
-	picture    []byte // a JPEG
+	pinned     bool
+	files      []sampleFile
+	options    []string // of a poll, whose question is the text
+	votes      map[string]int
 	reactions  []sampleReaction
 }
 
@@ -36,38 +48,68 @@ func sampleUsers() []web.User {
 
 func sampleGroupChat() []sampleMessage {
 	return []sampleMessage{
-		{from: sampleHatter, text: "Tea is at six on Friday. We have green, oolong and black."},
+		{from: sampleHatter, text: "Tea is at six on Friday. We have green, oolong and black.", pinned: true},
 		{from: sampleAlice, text: "Assistant, how long does each of those steep?"},
-		{from: sampleAssistant, streamed: true, reactions: []sampleReaction{{sampleAlice, "🙏"}}, text: `Use about **2 g of leaves** per cup:
-
-| Tea | Water | Time |
-|---|---|---|
-| Green | 80 °C | 2 min |
-| Oolong | 90 °C | 3 min |
-| Black | 100 °C | 4 min |
-
-Warm the pot first, and check it for *dormice*.`},
-		{
-			from: sampleAlice, text: "The table is ready in the garden.", picture: samplePicture,
-			reactions: []sampleReaction{{sampleHatter, "❤️"}, {sampleWukong, "❤️"}, {sampleHatter, "🎩"}},
-		},
+		{from: sampleAssistant, streamed: true, reactions: []sampleReaction{{sampleAlice, "🙏"}}, text: sampleBrewing},
 		{from: sampleHatter, text: "Splendid! Who is bringing what?"},
 		{from: sampleAlice, inThread: true, text: "Jam tarts, if the Queen can spare them."},
 		{from: sampleWukong, inThread: true, text: "Peaches. Don't ask where I got them 🍑"},
 		{from: sampleHatter, inThread: true, text: "Then I'll see to the bread and butter."},
 		{from: sampleWukong, text: "我六点准时到，一个筋斗的事！", reactions: []sampleReaction{{sampleAlice, "👍"}, {sampleHatter, "👍"}}},
-		{from: sampleAlice, quote: "我六点准时到", text: "See you at six, then!"},
+		{from: sampleHatter, quote: "我六点准时到", text: "See you at six, then!"},
+		{
+			from: sampleAlice, text: "The table is ready in the garden.",
+			files:     []sampleFile{samplePhoto("cup.jpg", 60, 300, 240), samplePhoto("teapot.jpg", 240, 100, 420), samplePhoto("sun.jpg", 620, 20, 280)},
+			reactions: []sampleReaction{{sampleHatter, "❤️"}, {sampleWukong, "❤️"}, {sampleHatter, "🎩"}},
+		},
+		{from: sampleHatter, files: []sampleFile{{"twinkle.wav", sampleTune}}},
+		{
+			from: sampleWukong, text: "Which tea shall we pour first?", options: []string{"Dragon Well 龙井", "Earl Grey"},
+			votes: map[string]int{sampleWukong: 0, sampleAlice: 0, sampleHatter: 1},
+		},
+	}
+}
+
+// sampleChat is a conversation that all users share.
+type sampleChat struct {
+	id, name, emoji string
+	preset          string // empty: an official account
+	listed          bool
+	script          []sampleMessage
+	topics          []sampleChat
+}
+
+func sampleChats() []sampleChat {
+	return []sampleChat{
+		{id: sampleAccount, name: "Wonderland Post", emoji: "📯", listed: true, script: []sampleMessage{
+			{text: "The Queen's tarts have been found. The trial is off."},
+			{text: "This is an official account: only the app's back end posts here."},
+		}},
+		{id: sampleRoom, name: "Croquet final", emoji: "🦩", preset: "PRESET_LIVE", listed: true, script: []sampleMessage{
+			{from: sampleHatter, text: "We are live from the Queen's croquet ground!"},
+			{from: sampleAlice, text: "My hedgehog has just walked off."},
+			{from: sampleWukong, text: "加油！Send Alice a like ❤️"},
+		}},
+		{
+			id: sampleCommunity, name: "Wonderland", emoji: "🍄", preset: "PRESET_COMMUNITY", listed: true,
+			script: []sampleMessage{{from: sampleAlice, text: "This is a community. Choose one of its topics above."}},
+			topics: []sampleChat{
+				{name: "Riddles", script: []sampleMessage{
+					{from: sampleHatter, text: "Why is a raven like a writing-desk?"},
+					{from: sampleAlice, text: "I give up. What's the answer?"},
+					{from: sampleHatter, text: "I haven't the slightest idea.", reactions: []sampleReaction{{sampleWukong, "😂"}}},
+				}},
+				{name: "Travel", script: []sampleMessage{{from: sampleWukong, text: "Heading west on Monday. There is room for one more on my cloud."}}},
+			},
+		},
+		{id: sampleGroup, name: "Tea party", emoji: "🫖", preset: "PRESET_WORK", script: sampleGroupChat()},
 	}
 }
 
 // sampleDirectChats returns what sample users write to each new user.
 func sampleDirectChats() [][]sampleMessage {
 	return [][]sampleMessage{
-		{{from: sampleAssistant, streamed: true, text: "These chats are **samples**, so nobody in them will answer. Things to try:\n\n" +
-			"1. Sign in under another name in a second tab, and chat with yourself.\n" +
-			"2. Send a photo, react to it, or reply in a thread.\n" +
-			"3. Kill a node, and keep chatting. This shows which nodes are up:\n\n" +
-			"```sh\nquorate cluster status\n```\n\nTo build your own app, start with `docs/tutorial.md`."}},
+		{{from: sampleAssistant, streamed: true, text: "Hello! I am a sample bot, and my answers are scripted. " + assistantTopics}},
 		{
 			{from: sampleWukong, text: "你好！周五的茶会你来吗？"},
 			{from: sampleWukong, text: "我从花果山带了些新茶，给你留一罐 🍵"},

@@ -1,26 +1,31 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 
 	"github.com/quorate/quorate/web"
 	"github.com/quorate/quorate/wire"
 )
 
 // seededProperty is the profile property of users who have their sample chats. On the group's
-// owner, it says that the group is complete.
-const seededProperty = "has_samples"
+// owner, it says that the shared chats are complete. Its value is samplesVersion, so the data directory
+// of an older version gets the present samples too.
+const (
+	seededProperty = "has_samples"
+	samplesVersion = "2"
+)
 
 // jsonFields is a JSON object of the server API.
 type jsonFields = map[string]any
 
-// addSamples creates the sample group, and has the demo give the samples to whoever signs in. The
+// addSamples creates the shared chats, and has the demo give the samples to whoever signs in. The
 // app's settings may forbid a step, so a failure is reported and stops neither a start nor a sign-in.
 func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 	once := func(ctx context.Context, user string, seed func(*seeder, context.Context, string)) {
@@ -29,13 +34,13 @@ func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 		s := &seeder{profile: d.layout.profile()}
 		if !s.seeded(ctx, user) {
 			seed(s, ctx, user)
-			s.call(ctx, "", "set_profile", jsonFields{"user": user, "set": jsonFields{seededProperty: true}})
+			s.call(ctx, "", "set_profile", jsonFields{"user": user, "set": jsonFields{seededProperty: samplesVersion}})
 		}
 		if s.err != nil {
 			d.e.say("the sample chats of %q are incomplete: %v", user, s.err)
 		}
 	}
-	once(ctx, sampleHatter, (*seeder).createGroup)
+	once(ctx, sampleHatter, (*seeder).createChats)
 	demo.Users = sampleUsers()
 	demo.BeforeSignIn = func(ctx context.Context, user wire.UserID) {
 		if user != sampleAssistant && !slices.ContainsFunc(demo.Users, func(u web.User) bool { return u.ID == user }) {
@@ -53,10 +58,10 @@ type seeder struct {
 
 // seederResponse has the fields that the seeder reads from any response.
 type seederResponse struct {
-	ID, URL string
-	FileID  string `json:"file_id"`
-	Image   json.RawMessage
-	People  []struct {
+	ID, URL      string
+	FileID       string `json:"file_id"`
+	Image, Audio json.RawMessage
+	People       []struct {
 		Profile struct{ Properties jsonFields }
 	}
 }
@@ -79,43 +84,79 @@ func (s *seeder) request(ctx context.Context, what string, q question) (response
 
 func (s *seeder) seeded(ctx context.Context, user string) bool {
 	people := s.call(ctx, "", "get_people", jsonFields{"users": []string{user}}).People
-	return len(people) == 1 && people[0].Profile.Properties[seededProperty] != nil
+	return len(people) == 1 && people[0].Profile.Properties[seededProperty] == samplesVersion
 }
 
-func (s *seeder) createGroup(ctx context.Context, owner string) {
+func (s *seeder) createChats(ctx context.Context, owner string) {
+	faces := map[wire.UserID]string{sampleAlice: "🐇", sampleHatter: "🎩", sampleWukong: "🐒", sampleAssistant: "🤖"}
 	var members []wire.UserID
 	for _, u := range append(sampleUsers(), web.User{ID: sampleAssistant, Name: "Sample Assistant"}) {
-		s.call(ctx, "", "set_profile", jsonFields{"user": u.ID, "name": u.Name})
+		s.call(ctx, "", "set_profile", jsonFields{"user": u.ID, "name": u.Name, "avatar": sampleAvatar(faces[u.ID])})
 		members = append(members, u.ID)
 	}
-	s.call(ctx, "", "create_conversation", jsonFields{
-		"id": sampleGroup, "name": "Tea party", "preset": "PRESET_WORK", "owner": owner, "members": members,
-		"policy": jsonFields{"past": true, "member_limit": 10_000},
-	})
-	if errors.As(s.err, new(*refusedError)) {
-		s.err = nil // it exists after an interrupted run; otherwise the first send fails
+	for _, chat := range sampleChats() {
+		policy := jsonFields{"past": true, "listed": chat.listed}
+		fields := jsonFields{"id": chat.id, "name": chat.name, "policy": policy, "properties": jsonFields{"avatar": sampleAvatar(chat.emoji)}}
+		switch chat.id {
+		case sampleAccount:
+			fields["kind"] = "KIND_SYSTEM"
+		case sampleRoom:
+			fields["preset"] = chat.preset
+		default:
+			fields["preset"], fields["owner"], fields["members"], policy["member_limit"] = chat.preset, owner, members, 10_000
+		}
+		s.create(ctx, "create_conversation", fields)
+		s.play(ctx, chat.id, chat.script)
+		for _, topic := range chat.topics {
+			if id := s.create(ctx, "create_topic", jsonFields{"conversation": chat.id, "name": topic.name, "key": topic.name}); id != "" {
+				s.play(ctx, id, topic.script)
+			}
+		}
 	}
-	s.play(ctx, sampleGroup, sampleGroupChat())
+	s.call(ctx, "", "change_counters", jsonFields{"conversation": sampleRoom, "set": jsonFields{"likes": 42}})
+}
+
+// create ignores a refusal, because the conversation exists after an interrupted run. If it does not, the first send fails.
+func (s *seeder) create(ctx context.Context, operation string, fields jsonFields) (id string) {
+	if s.err != nil {
+		return ""
+	}
+	id = s.call(ctx, "", operation, fields).ID
+	if errors.As(s.err, new(*refusedError)) {
+		s.err = nil
+	}
+	return id
 }
 
 func (s *seeder) welcome(ctx context.Context, user string) {
 	for _, chat := range sampleDirectChats() {
 		s.play(ctx, s.call(ctx, chat[0].from, "open_pair", jsonFields{"user": user}).ID, chat)
 	}
-	s.call(ctx, "", "add_members", jsonFields{"conversation": sampleGroup, "users": []string{user}})
+	for _, id := range []string{sampleAccount, sampleCommunity, sampleGroup} {
+		s.call(ctx, "", "add_members", jsonFields{"conversation": id, "users": []string{user}})
+	}
+	fields := sampleFields(sampleGroup, fmt.Sprintf("%.16x", sha256.Sum256([]byte(user))))
+	fields["text"], fields["mentions"] = "@"+user+" there you are! Cast your vote, and say hello.", []string{user}
+	s.call(ctx, sampleAlice, "send_message", fields)
+}
+
+// sampleFields begins a message that is sent once for its key, without a push notification.
+func sampleFields(conversation string, key any) jsonFields {
+	id := fmt.Sprintf("%s%s-%v", sampleIDPrefix, samplesVersion, key)
+	return jsonFields{"conversation": conversation, "client_id": id, "push_options": jsonFields{"disabled": true}}
 }
 
 func (s *seeder) play(ctx context.Context, conversation string, script []sampleMessage) {
 	var previous string // the last message outside a thread
 	for i, m := range script {
-		fields := jsonFields{"conversation": conversation, "client_id": "sample-" + strconv.Itoa(i), "push_options": jsonFields{"disabled": true}}
+		fields := sampleFields(conversation, i)
 		switch {
 		case m.streamed:
 			fields["streaming"], fields["content_type"] = true, "text/markdown"
-		case m.picture != nil:
-			fields["elements"] = []jsonFields{{"image": s.upload(ctx, conversation, m)}, {"text": m.text}}
+		case m.options != nil:
+			fields["poll"] = jsonFields{"question": m.text, "options": m.options}
 		default:
-			fields["elements"] = []jsonFields{{"text": m.text}}
+			fields["elements"] = s.elements(ctx, conversation, m)
 		}
 		if m.inThread {
 			fields["thread"] = previous
@@ -127,6 +168,12 @@ func (s *seeder) play(ctx context.Context, conversation string, script []sampleM
 		if m.streamed {
 			s.call(ctx, m.from, "append_message", jsonFields{"conversation": conversation, "id": id, "at": 0, "text": m.text, "end": true})
 		}
+		if m.pinned {
+			s.call(ctx, m.from, "pin_message", jsonFields{"conversation": conversation, "id": id})
+		}
+		for voter, option := range m.votes {
+			s.call(ctx, voter, "vote", jsonFields{"conversation": conversation, "id": id, "options": []int{option}})
+		}
 		for _, r := range m.reactions {
 			s.call(ctx, r.from, "react", jsonFields{"conversation": conversation, "id": id, "emoji": r.emoji})
 		}
@@ -136,9 +183,22 @@ func (s *seeder) play(ctx context.Context, conversation string, script []sampleM
 	}
 }
 
-// upload stores a message's picture, and returns its Media.
-func (s *seeder) upload(ctx context.Context, conversation string, m sampleMessage) json.RawMessage {
-	file := s.call(ctx, m.from, "begin_upload", jsonFields{"conversation": conversation, "name": "garden.jpg", "size": len(m.picture)})
-	s.request(ctx, "upload a picture", question{method: http.MethodPut, path: file.URL, body: json.RawMessage(m.picture)}) // sent as it is
-	return s.call(ctx, m.from, "finish_upload", jsonFields{"conversation": conversation, "file_id": file.FileID}).Image
+// elements uploads a message's files, and returns them with its text.
+func (s *seeder) elements(ctx context.Context, conversation string, m sampleMessage) (elements []jsonFields) {
+	for _, f := range m.files {
+		content, err := f.content()
+		s.err = cmp.Or(s.err, err)
+		file := s.call(ctx, m.from, "begin_upload", jsonFields{"conversation": conversation, "name": f.name, "size": len(content)})
+		s.request(ctx, "upload "+f.name, question{method: http.MethodPut, path: file.URL, body: json.RawMessage(content)}) // sent as it is
+		file = s.call(ctx, m.from, "finish_upload", jsonFields{"conversation": conversation, "file_id": file.FileID})
+		if file.Audio != nil {
+			elements = append(elements, jsonFields{"audio": file.Audio})
+		} else {
+			elements = append(elements, jsonFields{"image": file.Image})
+		}
+	}
+	if m.text != "" {
+		elements = append(elements, jsonFields{"text": m.text})
+	}
+	return elements
 }

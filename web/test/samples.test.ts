@@ -40,7 +40,14 @@ test("any user gets the samples, also from two tabs at once", async () => {
   await Promise.all([signIn(user), signIn(user)]);
   await expect
     .poll(chats)
-    .toEqual(["Alice 2", "Sample Assistant 1", "Tea party 10", "孙悟空 2"]);
+    .toEqual([
+      "Alice 2",
+      "Sample Assistant 1",
+      "Tea party 13",
+      "Wonderland 1",
+      "Wonderland Post 2",
+      "孙悟空 2",
+    ]);
   const messages = await history(user);
   for (const part of [
     '"replies":"3"',
@@ -48,7 +55,7 @@ test("any user gets the samples, also from two tabs at once", async () => {
     '"quote":"我六点准时到"',
     "STREAM_END_FINISHED",
     "| Oolong |",
-    '"width":900',
+    '"width":420',
   ])
     expect(messages).toContain(part);
 });

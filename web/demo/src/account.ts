@@ -132,6 +132,7 @@ export function followSignOut(
 /** Deletes the stored chats, and keeps a reload from signing in again. A link stays, because a node refuses it with the reason. */
 export async function forget(store: Store): Promise<void> {
   sessionStorage.removeItem("user");
+  sessionStorage.removeItem("welcomed");
   await store.clear();
 }
 

@@ -11,12 +11,7 @@ import {
   useUser,
 } from "@quorate/react";
 import { liveKit } from "@quorate/react/livekit";
-import {
-  useState,
-  useSyncExternalStore,
-  useEffect,
-  type ReactNode,
-} from "react";
+import { useState, useEffect, type ReactNode } from "react";
 import {
   followSignOut,
   forget,
@@ -25,8 +20,11 @@ import {
   uploadAvatar,
   type Account,
 } from "./account.js";
+import { ClusterPanel } from "./cluster-panel.js";
 import { linkPreview } from "./link-preview.js";
 import type { Preferences } from "./preferences.js";
+import { chatHash, inviteUrl, useRoute } from "./route.js";
+import { OpenSampleGroup, Tour } from "./samples.js";
 import { SignIn } from "./sign-in.js";
 
 /** The page of a signed-in user. */
@@ -52,22 +50,18 @@ interface Props {
   preferences: Preferences;
 }
 
-function onHashChange(listener: () => void): () => void {
-  addEventListener("hashchange", listener);
-  return () => removeEventListener("hashchange", listener);
-}
-
 /** Allows the app's own files, such as photos of users. Only the path counts, so no other host learns who reads a message. */
 function mediaUrl(url: string): string | undefined {
+  if (!needsLink && url.startsWith("data:image/")) return url; // the samples' avatars
   const path = URL.canParse(url, location.href)
     ? new URL(url, location.href).pathname
     : "";
   return path.startsWith("/files/") ? path : undefined;
 }
 
-/** The address says which chat is open, so reloading and going back work. */
 function RoutedChat(props: Props): ReactNode {
-  const hash = useSyncExternalStore(onHashChange, () => location.hash);
+  const { chat = "", invite } = useRoute();
+  const { texts, locale } = props.preferences;
   const { status, error } = useConnection();
   const signedOut = error instanceof QuorateError && !!error.ended;
   useEffect(() => {
@@ -88,18 +82,30 @@ function RoutedChat(props: Props): ReactNode {
       />
     );
   return (
-    <Chat
-      conversation={new URLSearchParams(hash.slice(1)).get("chat") ?? ""}
-      onConversationChange={(id) =>
-        (location.hash = id && `chat=${encodeURIComponent(id)}`)
-      }
-      theme={props.preferences.theme}
-      mediaUrl={mediaUrl}
-      linkPreview={linkPreview}
-      callMedia={liveKit}
-      uploadAvatar={needsLink ? undefined : uploadAvatar}
-      footer={<AccountBar {...props} />}
-    />
+    <>
+      <Chat
+        conversation={chat}
+        onConversationChange={(id) => (location.hash = chatHash(id))}
+        invite={invite}
+        inviteUrl={inviteUrl}
+        // With strings, the kit would declare its English texts to be in any other language.
+        strings={/^(en|zh)/.test(locale) ? texts.kit : undefined}
+        theme={props.preferences.theme}
+        mediaUrl={mediaUrl}
+        linkPreview={linkPreview}
+        callMedia={liveKit}
+        uploadAvatar={needsLink ? undefined : uploadAvatar}
+        footer={<AccountBar {...props} />}
+      />
+      {!needsLink && (
+        <>
+          <OpenSampleGroup />
+          <ClusterPanel conversation={chat} preferences={props.preferences}>
+            <Tour texts={texts} />
+          </ClusterPanel>
+        </>
+      )}
+    </>
   );
 }
 

@@ -1,0 +1,109 @@
+package main
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/wire"
+)
+
+// assistantPace is the time between two appends, of two words each.
+const assistantPace = 80 * time.Millisecond
+
+const (
+	assistantTopics = "Ask me about **failover**, **bots**, **calls**, **building an app** or **tea**."
+	assistantNote   = "\n\n*This answer is scripted, not written by a model.*"
+)
+
+// scriptedAnswer returns the answer of the first pattern that a question matches.
+func scriptedAnswer(question string) string {
+	for _, line := range []struct{ pattern, answer string }{
+		{`\b(fail|kill|node|cluster|raft|lead|crash)|节点|集群|故障`, "Every chat is a **Raft log** with a replica on three nodes. " +
+			"A message counts as sent once two of them have it on disk. When its leader dies:\n\n" +
+			"1. The other two elect a new one.\n2. Clients reconnect, and retry without duplicates.\n" +
+			"3. The node comes back, and fetches what it has missed.\n\nTry it: click **Kill** in the cluster panel, even while I am writing."},
+		{`\b(bots?|ai|llm|model|stream\w*)\b|机器人|模型`, "I am an ordinary user, run by the Go client's `StartBot`. I stream like this:\n\n" +
+			"```go\nstream, err := chat.Stream(ctx, client.Draft{})\nerr = stream.Append(ctx, \"Hello, \")\nerr = stream.End(ctx, \"world\")\n```\n\n" +
+			"To connect a real model, see `docs/guides/bots.md`."},
+		{`\b(call|video|livekit)|通话|视频`, "Quorate rings, and keeps the record of a call: try it with a second tab. " +
+			"Sound and video need a **LiveKit** server, which `docs/guides/calls.md` sets up."},
+		{`\b(build|apps?\b|react|sdk|code)|开发|应用`, "This messenger is one component of the React kit:\n\n" +
+			"```tsx\n<QuorateProvider user={user} options={options}>\n  <Chat />\n</QuorateProvider>\n```\n\n`docs/tutorial.md` builds a whole app with it."},
+		{`\b(teas?|steep|brew)\b|茶`, sampleBrewing},
+	} {
+		if regexp.MustCompile("(?i)" + line.pattern).MatchString(question) {
+			return line.answer + assistantNote
+		}
+	}
+	return "I know only a few answers. " + assistantTopics + assistantNote
+}
+
+// assistant is the sample bot. It answers in direct chats and when it is mentioned. It also greets each
+// user's first message of the day in the sample group, so that nobody writes there without an answer.
+type assistant struct{ client *client.Client }
+
+// startAssistant runs the bot until ctx ends or stop is called.
+func startAssistant(ctx context.Context, p profile, report func(error)) (stop func(), _ error) {
+	dialing, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	c, err := client.Dial(dialing, client.Options{Servers: p.Servers, App: wire.AppID(p.App), User: sampleAssistant, Key: p.MasterKey})
+	if err != nil {
+		return nil, err
+	}
+	bot, err := c.StartBot(ctx, client.BotOptions{OnMessage: assistant{c}.answer, OnError: report})
+	if err != nil {
+		_ = c.Close() // it has sent nothing
+		return nil, err
+	}
+	return func() { _, _ = c.Close(), bot.Wait() }, nil // both only say that it has stopped
+}
+
+func (a assistant) answer(ctx context.Context, m client.Message) error {
+	// The samples and the cluster panel's test messages have such ids.
+	if strings.HasPrefix(m.ClientID, sampleIDPrefix) || m.From == "" || m.StreamEnd != 0 || len(m.Targets) > 0 {
+		return nil
+	}
+	chat := a.client.Conversation(m.Conversation)
+	info, err := chat.Get(ctx, 0)
+	if err != nil {
+		return err
+	}
+	question, _ := m.Text()
+	draft := client.Draft{ClientID: string(m.ID), Thread: m.Thread, ContentType: "text/markdown"}
+	switch {
+	case info.Policy != nil && info.Policy.Preset == client.Pair, slices.Contains(m.Mentions, sampleAssistant):
+		return streamWords(ctx, chat, draft, scriptedAnswer(question))
+	case m.Conversation == sampleGroup:
+		draft.ClientID, draft.ReplyTo = string(m.From), m.ID // deduplicated for a day
+		return streamWords(ctx, chat, draft, "Welcome to the table! Type **@** to mention me, and I will answer. "+assistantTopics+assistantNote)
+	default:
+		return nil
+	}
+}
+
+func streamWords(ctx context.Context, chat *client.Conversation, draft client.Draft, text string) error {
+	stream, err := chat.Stream(ctx, draft)
+	if err != nil || stream.Ended {
+		return err
+	}
+	for words := range slices.Chunk(strings.SplitAfter(text, " "), 2) {
+		if err = clock.Sleep(ctx, assistantPace); err != nil {
+			return err
+		}
+		if err = stream.Append(ctx, strings.Join(words, "")); err != nil {
+			break
+		}
+	}
+	if err == nil {
+		err = stream.End(ctx, "")
+	}
+	if wire.CodeOf(err) == wire.CodeGone { // a reader has stopped it
+		return nil
+	}
+	return err
+}
