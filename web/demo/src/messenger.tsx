@@ -94,6 +94,7 @@ function RoutedChat(props: Props): ReactNode {
         mediaUrl={mediaUrl}
         linkPreview={linkPreview}
         callMedia={liveKit}
+        alerts
         uploadAvatar={needsLink ? undefined : uploadAvatar}
         footer={<AccountBar {...props} />}
       />
