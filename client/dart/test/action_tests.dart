@@ -151,18 +151,13 @@ void actionTests() {
     expect((await node.next()).editMessage!.ifEditedMillis, 0);
     node.disconnect();
     node.fail(await node.next(), Code.conflict);
-    await settle();
-    final second = node.requests.singleWhere((one) => one.editMessage != null);
-    expect(second.editMessage!.ifEditedMillis, null);
-    final read = node.requests.singleWhere((one) => one.getMessages != null);
-    node
-      ..reply(second, done)
-      ..reply(
-        read,
-        Response(
-          messages: MessagePage(messages: [message(1, text: 'b')]),
-        ),
-      );
+    final page = MessagePage(messages: [message(1, text: 'a').copyWith(editedMillis: 7)]);
+    for (final read in [await node.next(), await node.next()]) {
+      node.reply(read, Response(messages: page));
+    }
+    final second = await node.next();
+    expect(second.editMessage!.ifEditedMillis, 7);
+    node.reply(second, done);
     await Future.wait(edits);
   });
 

@@ -308,7 +308,7 @@ final class Actor {
       case 'logs':
         return {'texts': _logged};
       default:
-        await outbox.perform(_actionOf(c));
+        await outbox.perform(_actionOf(c, () => _timeline.state.messages));
     }
     return const {};
   }
@@ -325,13 +325,18 @@ final class Actor {
 
 void _setClock(int seconds) => wallClock = () => DateTime.now().add(Duration(seconds: seconds));
 
-Operation<Done> _actionOf(Fields c) {
+Operation<Done> _actionOf(Fields c, List<Message> Function() shown) {
   final (chat, id) = (c.text('conversation'), c.text('message'));
   final (text, on) = (c.text('text'), c.flag('on'));
   return switch (c.text('op')) {
     'queueRead' => MoveCursor(conversation: chat, readSeq: c.number('size')),
     'queueReact' => React(conversation: chat, id: id, emoji: text, remove: !on),
-    'queueEdit' => EditMessage(conversation: chat, id: id, body: utf8.encode(text)),
+    'queueEdit' => EditMessage(
+      conversation: chat,
+      id: id,
+      body: utf8.encode(text),
+      ifEditedMillis: on ? shown().firstWhere((one) => one.id == id).editedMillis : null,
+    ),
     'queueRecall' => RecallMessage(conversation: chat, id: id),
     'queueHide' => HideMessages(conversation: chat, ids: [id]),
     'queuePin' => SetChats(conversations: [chat], pinned: on),

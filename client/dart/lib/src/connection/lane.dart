@@ -47,17 +47,20 @@ final class PendingCall extends LinkedListEntry<PendingCall> {
     required this.serial,
     this.notAfterMillis,
     this.giveUp,
+    this.prepare,
   }) : number = operation.countingLog == null ? 0 : ++lane.lastNumber;
 
   final Operation<WireMessage> operation;
 
-  /// The operation as a field of [Request]. It is encoded once, so that every copy is the same.
-  final List<int> payload;
+  /// The operation as a field of [Request]. Every copy that is written is the same.
+  List<int> payload;
   final Lane lane;
   final bool bound;
   final bool serial;
   final int? notAfterMillis;
   final bool Function(QuorateException)? giveUp;
+  Future<Operation<WireMessage>> Function()? prepare;
+  bool isPreparing = false;
 
   /// With the client's instance id, this is the idempotency key. 0: it has none.
   final int number;
@@ -91,7 +94,7 @@ final class Lane {
 
   /// Returns the call that may be written now.
   PendingCall? next() {
-    if (calls.isEmpty || _pause != null) return null;
+    if (calls.isEmpty || calls.first.isPreparing || _pause != null) return null;
     final oldest = calls.first;
     if (refusals > 0 || oldest.number == 0) {
       return calls.any((call) => call.inFlight) ? null : oldest;

@@ -82,6 +82,7 @@ final class Link {
   ///
   /// A [serial] call is an action of the outbox, which limits their number. It waits for the
   /// responses to the earlier calls of its lane. It may run twice, so it never becomes too old.
+  /// When its turn has come, [prepare] returns what is written in its place.
   Future<R> call<R extends WireMessage>(
     Operation<R> operation, {
     Cancellation? cancel,
@@ -89,6 +90,7 @@ final class Link {
     bool serial = false,
     int? notAfterMillis,
     bool Function(QuorateException)? giveUp,
+    Future<Operation<R>> Function()? prepare,
   }) async {
     _admit(operation, bound, serial);
     cancel?.throwIfCancelled();
@@ -102,6 +104,7 @@ final class Link {
       serial: serial,
       notAfterMillis: notAfterMillis,
       giveUp: giveUp,
+      prepare: prepare,
     );
     bound ? lane.calls.addFirst(call) : lane.calls.add(call);
     _pending.add(call);
@@ -233,9 +236,22 @@ final class Link {
       final lane = _due.first;
       _due.remove(lane);
       if (lane.next() case final call?) {
-        _write(session, call);
+        call.prepare == null ? _write(session, call) : unawaited(_prepare(call));
         _due.add(lane);
       }
+    }
+  }
+
+  Future<void> _prepare(PendingCall call) async {
+    call.isPreparing = true;
+    try {
+      call
+        ..payload = encodeOperation(await call.prepare!())
+        ..prepare = null
+        ..isPreparing = false;
+      _wake(call.lane);
+    } on Exception catch (error) {
+      _fail(call, error);
     }
   }
 

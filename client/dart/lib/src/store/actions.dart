@@ -51,7 +51,7 @@ final class Actions {
   final _byConversation = <String, Set<_Action>>{};
 
   /// The versions that edits have shown before the cluster chose the real ones, oldest first.
-  final _provisional = <(String id, int millis)>{};
+  final _provisional = <(String id, int? millis), EditMessage>{};
   Future<void>? _loading;
   bool _isLoaded = false;
   int _lastOrder = 0;
@@ -146,12 +146,11 @@ final class Actions {
     if (_actions.length >= _maxActions) {
       throw QuorateException(Code.limit, 'the outbox has $_maxActions actions already', op: op);
     }
-    var copy = decodeActionRequest(encodeOperation(request)); // the app may change its lists later
-    if (copy is EditMessage && _provisional.contains((copy.id, copy.ifEditedMillis ?? 0))) {
-      copy = copy.copyWith(ifEditedMillis: () => null);
-    }
+    final copy = decodeActionRequest(encodeOperation(request)); // the app may change its lists
+    final base = copy is EditMessage ? _provisional[(copy.id, copy.ifEditedMillis)] : null;
+    final record = (request: copy, millis: _core.serverMillis, done: null, base: base);
     final key = _prefix + (++_lastOrder).toRadixString(16).padLeft(_orderDigits, '0');
-    return _add(_Action(key, (request: copy, millis: _core.serverMillis, done: null), stage));
+    return _add(_Action(key, record, stage));
   }
 
   _Action _add(_Action action) {
@@ -159,9 +158,9 @@ final class Actions {
     for (final id in action.targets) {
       (_byConversation[id] ??= {}).add(action);
     }
-    if (action.record.request case EditMessage(:final id)) {
-      _provisional.add((id, action.record.millis));
-      if (_provisional.length > _maxActions) _provisional.remove(_provisional.first);
+    if (action.record.request case final EditMessage edit) {
+      _provisional[(edit.id, action.record.millis)] = edit;
+      if (_provisional.length > _maxActions) _provisional.remove(_provisional.keys.first);
     }
     return action;
   }
@@ -224,14 +223,16 @@ final class Actions {
   }
 
   Future<Done> _send(_Action action) async {
-    final request = action.record.request;
+    final ActionRecord(:request, :base) = action.record;
+    final prepare = request is EditMessage && base != null ? () => _rebase(request, base) : null;
     try {
-      return await _core.link.call(request, cancel: action.cancel, serial: true);
+      return await _core.link.call(request, cancel: action.cancel, serial: true, prepare: prepare);
     } on QuorateException catch (error) {
       final mayHaveRun = action.isRestored || error.unheard;
       if (request is! EditMessage || error.code != Code.conflict || !mayHaveRun) rethrow;
       // An edit whose response was lost conflicts with itself. A later one may have run by now.
-      final edits = all.map((one) => one.request).whereType<EditMessage>().toList();
+      final later = _actions.skipWhile((one) => one != action);
+      final edits = later.map((one) => one.record.request).whereType<EditMessage>().toList();
       final query = GetMessages(conversation: request.conversation, ids: [request.id]);
       final found = await _core.call(query, cancel: action.cancel);
       bool isOwn(Message message) =>
@@ -241,8 +242,16 @@ final class Actions {
     }
   }
 
+  /// Gives an edit the real version of its base. If the message has other content, it conflicts.
+  Future<EditMessage> _rebase(EditMessage edit, EditMessage base) async {
+    final page = await _core.call(GetMessages(conversation: edit.conversation, ids: [edit.id]));
+    final found = page.messages.where((message) => hasContent(message, base)).firstOrNull;
+    return found == null ? edit : edit.copyWith(ifEditedMillis: () => found.editedMillis);
+  }
+
   Future<void> _acknowledge(_Action action, Done done) async {
-    action.record = (request: action.record.request, millis: action.record.millis, done: done);
+    final ActionRecord(:request, :millis) = action.record;
+    action.record = (request: request, millis: millis, done: done, base: null);
     _update(action.targets);
     action.response?.complete(done);
     for (final info in done.skipped.map((one) => one.error).nonNulls) {

@@ -54,7 +54,9 @@ typedef ChatsHead = ({int version, int count, Totals totals, bool more, String c
 typedef ChatRow = ({int version, Chat chat});
 
 /// What the user has done and when, with the response once there is one.
-typedef ActionRecord = ({Operation<Done> request, int millis, Done? done});
+///
+/// `base` is the queued edit whose result an edit changes.
+typedef ActionRecord = ({Operation<Done> request, int millis, Done? done, EditMessage? base});
 
 /// A message in the outbox.
 ///
@@ -185,6 +187,7 @@ Uint8List encodeAction(ActionRecord record) {
     ..tag(bytesTag(1)).bytes(encodeOperation(record.request))
     ..tag(varintTag(2)).int64(record.millis);
   if (record.done case final done?) writer.tag(bytesTag(3)).bytes(done.toBytes());
+  if (record.base case final base?) writer.tag(bytesTag(4)).bytes(base.toBytes());
   return writer.toBytes();
 }
 
@@ -194,6 +197,7 @@ ActionRecord decodeAction(Uint8List bytes) {
     request: decodeActionRequest(fields.one(1)),
     millis: fields.number(2),
     done: fields.all(3).map(Done.fromBytes).lastOrNull,
+    base: fields.all(4).map(EditMessage.fromBytes).lastOrNull,
   );
 }
 
