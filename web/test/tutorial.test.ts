@@ -284,6 +284,8 @@ describe.runIf(runs)("the tutorial", () => {
       return body.messages.map(({ from }) => from);
     };
     const before = await senders();
+    // A client keeps its token, so this tab must get none before the user changes.
+    await ann.route("**/api/token", (route) => route.abort());
     await setOffline(ann, true);
     await ann.goto(`${reader.url}?chat=${encodeURIComponent(id)}`);
     await say(ann, "Ann wrote this");
@@ -302,6 +304,7 @@ describe.runIf(runs)("the tutorial", () => {
     await logIn(second, "bob", "Sign in");
     await second.getByRole("button", { name: "Sign out" }).waitFor();
     await setOffline(second, false);
+    await ann.unroute("**/api/token");
     await setOffline(ann, false);
     await ann
       .locator(".qr-banner", { hasText: 'the token is for "bob"' })
