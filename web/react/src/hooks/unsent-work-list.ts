@@ -51,7 +51,10 @@ function collect({
   for (const { conversation, thread, text } of drafts.list())
     if (text?.trim()) add(conversation, thread, "draft", text);
   return [...all.values()].sort(
-    (a, b) => byUrgency.indexOf(a.state) - byUrgency.indexOf(b.state),
+    (a, b) =>
+      byUrgency.indexOf(a.state) - byUrgency.indexOf(b.state) ||
+      // The open chat shows its own draft, but not those of its threads.
+      b.thread.length - a.thread.length,
   );
 }
 
