@@ -10,6 +10,8 @@ import {
   RequestSchema,
   type Chat,
   type Done,
+  type EditMessage,
+  type Message,
 } from "./gen/quorate_pb.js";
 import { handOverOf } from "./hand-over.js";
 import { randomHex } from "./ids.js";
@@ -24,9 +26,9 @@ import {
   type Effect,
 } from "./overlay.js";
 import { ownedStore } from "./owned-store.js";
-import { Deferred, sleep } from "./pause.js";
+import { Deferred, abortable, sleep } from "./pause.js";
 import { perStore } from "./per-client.js";
-import type { Operation, Params } from "./requests.js";
+import { placeOf, type Operation, type Params } from "./requests.js";
 import type { Store, StoredAction } from "./store.js";
 
 /** These are harmless to repeat. `clearHistory` and `markAllRead` are not: run late, they would hit unseen messages. */
@@ -68,7 +70,10 @@ interface Queued extends StoredAction {
 
 const overlap = (a: Queued, b: Queued) =>
   conversationsOf(a.op).some((id) => conversationsOf(b.op).includes(id));
-const isUnanswered = ({ offset }: Queued) => offset === undefined;
+const isUnanswered = ({ offset }: StoredAction) => offset === undefined;
+const hasEdit = (message: Message | undefined, edit: Effect) =>
+  message?.recalled === false &&
+  overlayMessages([message], edit)[0] === message;
 
 /**
  * Keeps what a user does until the views have it from the cluster. An action goes through three stages:
@@ -91,6 +96,8 @@ export class Actions extends Live {
   readonly #dirty = new Set<Queued>();
   #saved: Promise<unknown> = Promise.resolve();
   #restoring = true;
+  /** How many calls wait for `restored`. */
+  #deferred = 0;
   #reading = 0;
   readonly #views = handOverOf(this.client);
   readonly #internals = internalsOf(this.client);
@@ -107,12 +114,19 @@ export class Actions extends Live {
     this.listen("connected", () => {
       if (this.#queue.length > 0) void this.#read();
     });
-    const { keep: other, writers } = this.#internals;
+    const { keep: other, link, writers } = this.#internals;
     writers.add(() => this.#saved.catch(() => {}));
-    this.#internals.keep = (op, options) =>
-      this.keepers.size > 0 && !this.#refusal(op)
-        ? this.call(op, options)
-        : other?.(op, options);
+    this.#internals.keep = (op, options) => {
+      if (this.keepers.size > 0 && !this.#refusal(op))
+        return this.call(op, options);
+      // A command must not overtake an action that waits for the store.
+      if (this.#deferred > 0 && placeOf(op).log !== undefined)
+        return this.#inTurn(
+          () => other?.(op, options) ?? link.call(op.name, op.params, options),
+          options.signal,
+        );
+      return other?.(op, options);
+    };
   }
 
   get unanswered(): Action[] {
@@ -122,8 +136,29 @@ export class Actions extends Live {
   }
 
   /** Implements `Outbox.call`. */
-  async call(op: Operation, { signal, wait }: CallOptions = {}): Promise<Done> {
-    if (this.#restoring) await this.restored;
+  call(op: Operation, options: CallOptions = {}): Promise<Done> {
+    return this.#inTurn(() => this.#call(op, options), options.signal);
+  }
+
+  /** Implements `Outbox.perform`. */
+  perform(op: Operation): Promise<void> {
+    return this.#inTurn(() => this.#perform(op));
+  }
+
+  /** Starts calls in their order, after the actions of earlier runs. */
+  async #inTurn<T>(start: () => Promise<T>, signal = this.signal): Promise<T> {
+    if (this.#restoring || this.#deferred > 0) {
+      this.#deferred++;
+      try {
+        await abortable(this.restored, signal);
+      } finally {
+        this.#deferred--;
+      }
+    }
+    return start();
+  }
+
+  #call(op: Operation, { signal, wait }: CallOptions): Promise<Done> {
     throwIfAborted(signal);
     const action = this.#add(op, wait);
     void this.attempt(this.#save(action));
@@ -134,9 +169,7 @@ export class Actions extends Live {
     );
   }
 
-  /** Implements `Outbox.perform`. */
-  async perform(op: Operation): Promise<void> {
-    if (this.#restoring) await this.restored;
+  async #perform(op: Operation): Promise<void> {
     const action = this.#add(op);
     action.held = true;
     try {
@@ -166,20 +199,22 @@ export class Actions extends Live {
     const refusal = this.#refusal(operation);
     if (refusal) throw refusal;
     const { name, params } = operation;
-    const value = { ...params } as Params<"editMessage">;
-    // The earlier edit changes the version.
-    if (
-      name === "editMessage" &&
-      this.unanswered.some(
-        (one) => one.name === name && one.params.id === value.id,
-      )
-    )
-      value.ifEditedMillis = undefined;
+    const value = params as Params<"editMessage">;
+    const base =
+      value.ifEditedMillis === undefined
+        ? undefined
+        : this.#editsOf(value.id).filter(isUnanswered).at(-1)?.request;
     const request = encodeRequest({
       op: { case: name, value },
     } as MessageInitShape<typeof RequestSchema>);
     this.#internals.unpark();
-    return this.#start({ id: randomHex(8), request }, false, wait);
+    return this.#start({ id: randomHex(8), request, base }, false, wait);
+  }
+
+  #editsOf(id?: string): Queued[] {
+    return this.#queue.filter(
+      ({ op }) => op.case === "editMessage" && op.value.id === id,
+    );
   }
 
   #start(record: StoredAction, restored: boolean, wait?: boolean): Queued {
@@ -231,7 +266,8 @@ export class Actions extends Live {
   }
 
   async #send(action: Queued, wait?: boolean): Promise<Done> {
-    const { op, stop } = action;
+    const { op, stop, base } = action;
+    const prepare = base && (() => this.#rebase(op, base));
     const ready = () =>
       !action.held &&
       this.#reading === 0 &&
@@ -242,29 +278,49 @@ export class Actions extends Live {
       return await this.#internals.link.call(
         op.case as ActionName,
         op.value as Params<ActionName>,
-        { signal: stop.signal, wait, ready },
+        { signal: stop.signal, wait, ready, prepare },
       );
     } catch (error) {
       if (stop.signal.aborted && action.offset !== undefined)
         return create(DoneSchema, { offset: action.offset });
-      // It may have failed because an earlier copy has succeeded.
+      // It may have failed because another copy has succeeded, perhaps another tab's. A later edit may have run by now.
+      const { code, unheard } = error as QuorateError;
       if (
         (op.case === "editMessage" || op.case === "recallMessage") &&
-        (action.restored || (error as QuorateError).unheard)
+        (action.restored || unheard || code === "conflict")
       ) {
-        const { conversation, id } = op.value;
-        const { messages, lastOffset } = await this.client.call("getMessages", {
-          conversation,
-          ids: [id],
-        });
+        const edits = this.#editsOf(op.value.id);
+        const own = edits.slice(edits.indexOf(action));
+        const found = await this.#message(op.value);
         if (
-          messages[0]?.recalled === (op.case === "recallMessage") &&
-          overlayMessages(messages, op)[0] === messages[0]
+          op.case === "recallMessage"
+            ? found?.recalled
+            : own.some((one) => hasEdit(found, one.op))
         )
-          return create(DoneSchema, { offset: lastOffset });
+          return create(DoneSchema);
       }
       throw error;
     }
+  }
+
+  /** Encodes an edit with the version that its base has made. If the message has other content, the condition stays. */
+  async #rebase(op: Effect, base: Uint8Array): Promise<Uint8Array> {
+    const value = { ...(op.value as EditMessage) };
+    const found = await this.#message(value);
+    if (hasEdit(found, decode(RequestSchema, base).op))
+      value.ifEditedMillis = found!.editedMillis;
+    return encodeRequest({ op: { case: "editMessage", value } });
+  }
+
+  async #message({
+    conversation,
+    id,
+  }: Pick<Message, "conversation" | "id">): Promise<Message | undefined> {
+    const page = await this.client.call("getMessages", {
+      conversation,
+      ids: [id],
+    });
+    return page.messages[0];
   }
 
   /** Undoes the effect on the conversations for which it was refused. */
@@ -385,13 +441,18 @@ export class Actions extends Live {
       const changes = [...dirty];
       if (changes.length === 0) return;
       dirty.clear();
+      // Whether the record has unanswered actions, which may be another tab's.
+      let waiting: boolean | undefined = true;
       try {
         await this.#owned.updateRecord!("actions", (old) => {
           const all = new Map(old?.actions?.map((one) => [one.id, one]));
-          for (const { id, request, offset, op, stored } of changes)
+          for (const { id, request, base, offset, op, stored } of changes)
             if (!this.#views.effects.has(op)) all.delete(id);
             else if (!stored || all.has(id))
-              all.set(id, { id, request, offset });
+              all.set(id, { id, request, base, offset });
+          waiting = old?.actions?.some(
+            ({ id }) => all.has(id) && isUnanswered(all.get(id)!),
+          );
           // The store may have been cleared.
           return old || all.size > 0
             ? { chats: [], actions: [...all.values()] }
@@ -403,10 +464,7 @@ export class Actions extends Live {
         for (const one of all)
           if (one.stored || this.#queue.includes(one)) dirty.add(one);
         // The next run must not repeat an answered action over a later one. A full store can still delete.
-        if (
-          changes.some((one) => one.stored) &&
-          !this.#queue.some((one) => one.stored && isUnanswered(one))
-        )
+        if (changes.some((one) => one.stored) && !waiting)
           await this.#owned.delete("chats", "actions");
         throw error;
       }

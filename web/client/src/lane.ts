@@ -9,7 +9,7 @@ const window = 255n;
 export interface Call {
   readonly lane: Lane;
   /** The encoded operation. */
-  readonly payload: Uint8Array;
+  payload: Uint8Array;
   /** Its number in the lane; 0: it has none. */
   readonly n: bigint;
   /** It is never written twice. */
@@ -21,7 +21,9 @@ export interface Call {
   /** Selects temporary refusals that fail it, without a retry. */
   readonly giveUp?: (error: QuorateError) => boolean;
   /** For a call that is harmless to repeat at any age: it is written only as the first of its lane, and when this is true. */
-  readonly ready?: () => boolean;
+  ready?: () => boolean;
+  /** When such a call's turn has come, this returns the payload to write. The lane waits for it. */
+  prepare?: () => Promise<Uint8Array>;
   /** It is written to the present session, and not answered. */
   flying: boolean;
   /** It was written alone, while its lane held the others back. */

@@ -34,6 +34,7 @@ interface LinkOptions extends CallOptions {
   bound?: boolean;
   giveUp?: Call["giveUp"];
   ready?: Call["ready"];
+  prepare?: Call["prepare"];
 }
 
 function behindLimit(lane: Lane): QuorateError {
@@ -103,7 +104,7 @@ export class Link {
 
   #start(
     op: Operation,
-    { signal, wait = true, bound = false, giveUp, ready }: LinkOptions,
+    { signal, wait = true, bound = false, giveUp, ready, prepare }: LinkOptions,
   ): Promise<Response> {
     if (this.ended) throw this.ended;
     throwIfAborted(signal);
@@ -145,6 +146,7 @@ export class Link {
         waits: wait,
         giveUp,
         ready,
+        prepare,
         n: place.log === undefined ? 0n : ++lane.last,
         flying: false,
         probe: false,
@@ -281,9 +283,22 @@ export class Link {
       this.#due.delete(lane);
       const call = lane.next();
       if (!call) continue;
-      session.write(this.#launch(call));
+      if (call.prepare) this.#prepare(call);
+      else session.write(this.#launch(call));
       this.#due.add(lane);
     }
+  }
+
+  #prepare(call: Call): void {
+    const { ready } = call;
+    call.ready = () => false;
+    call.prepare!().then(
+      (payload) => {
+        Object.assign(call, { payload, ready, prepare: undefined });
+        this.#wake(call.lane);
+      },
+      (error: unknown) => this.#finish(call, asError(error)),
+    );
   }
 
   #launch(call: Call): Uint8Array<ArrayBuffer> {

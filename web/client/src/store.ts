@@ -48,6 +48,8 @@ export interface StoredAction {
   id: string;
   /** An encoded `Request`. */
   request: Uint8Array;
+  /** Likewise: the queued edit whose result this edit changes. */
+  base?: Uint8Array;
   /** The offset in its acknowledgement. Undefined: it has none yet. */
   offset?: bigint;
 }

@@ -279,18 +279,23 @@ export class Timeline extends Live {
   /** Shows the newest messages, without loading those in between. */
   async jumpToLatest(options?: CallOptions): Promise<void> {
     const isLatest = this.#beginJump();
-    if (this.moreNewer)
-      await this.#jump(
-        isLatest,
-        () =>
-          readNewest(
-            this.#source,
-            this.#limit,
-            ({ length }) => length > 0,
-            options,
-          ),
-        options,
-      );
+    if (!this.moreNewer) return;
+    // They will replace the stored messages, so they must not be fewer.
+    const saved =
+      this.#stored &&
+      (await this.attempt(this.#stored.open(this.conversation.id)));
+    const count = saved?.messages.length || 1;
+    await this.#jump(
+      isLatest,
+      () =>
+        readNewest(
+          this.#source,
+          Math.max(this.#limit, count),
+          ({ length }) => length >= count,
+          options,
+        ),
+      options,
+    );
   }
 
   override close(): void {

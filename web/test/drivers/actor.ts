@@ -399,7 +399,14 @@ export class Actor {
           remove: !c.on,
         });
       case "queueEdit":
-        return outbox.perform("editMessage", { ...message, ...text(c.text) });
+        return outbox.perform("editMessage", {
+          ...message,
+          ...text(c.text),
+          ifEditedMillis: c.on
+            ? this.#timeline.messages.find(({ id }) => id === c.message)
+                ?.editedMillis
+            : undefined,
+        });
       case "queueRecall":
         return outbox.perform("recallMessage", message);
       case "queueHide":

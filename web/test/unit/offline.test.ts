@@ -171,6 +171,61 @@ test("a tab does not repeat an action that another has sent and undone", async (
   ]).toEqual([[], []]);
 });
 
+test("a tab whose write fails keeps another tab's action", async () => {
+  const store = new MemoryStore();
+  const [first, second] = [await start(store), await start(store)];
+  await second.outbox.perform("setChats", { conversations: ["b"], draft: "b" });
+  await first.outbox.perform("setChats", { conversations: ["a"], draft: "a" });
+  await second.client.close();
+  first.outbox.on("error", () => {});
+  vi.spyOn(store, "put").mockRejectedValue(new Error("the disk is full"));
+  const node = await first.connect();
+  await node.answer(await node.one("setChats"));
+  expect((await start(store)).outbox.actions[0]).toMatchObject({
+    params: { draft: "b" },
+  });
+});
+
+test("an edit does not conflict with the copy that another tab has sent", async () => {
+  const { tea, connect } = await start(new MemoryStore());
+  const edited = outcome(tea.edit(create(MessageSchema, { id: "m" }), "new"));
+  const node = await connect();
+  await node.refuse(await node.one("editMessage"), codes.conflict);
+  await node.answer(await node.one("getMessages"), {
+    case: "messages",
+    value: { messages: [{ id: "m", ...text("new") }] },
+  });
+  expect(await edited).not.toBeInstanceOf(Error);
+});
+
+test("a command does not overtake an action while the store is read", async () => {
+  const { client, node, tea } = await signedIn();
+  new Outbox(client, new MemoryStore());
+  void outcome(tea.recall("m"));
+  void outcome(tea.send("instead"));
+  expect((await node.take()).map(({ op }) => op.case)).toEqual([
+    "recallMessage",
+    "sendMessage",
+  ]);
+});
+
+test("jumping to the latest messages reads as many as are stored", async () => {
+  const store = new MemoryStore();
+  await store.put("timelines", "tea", { ...recordOf("new"), more: true });
+  const { node, tea } = await signedIn();
+  const timeline = new Timeline(tea, { store, pageSize: 1, at: { seq: 1n } });
+  await node.answer(
+    (await node.take()).find(({ op }) => op.case === "history")!,
+    {
+      case: "messages",
+      value: { messages: [{ seq: 2n }], more: true, nextSeq: 3n },
+    },
+  );
+  await node.one("subscribe");
+  void outcome(timeline.jumpToLatest());
+  expect((await node.one("history")).op.value.limit).toBe(2);
+});
+
 test("a stored list resumes, and then pages on from its last chat", async () => {
   const store = new MemoryStore();
   const page = (conversation: string) => ({
