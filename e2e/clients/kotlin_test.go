@@ -21,7 +21,7 @@ var (
 // kotlin declares a build of the driver, by the file in which "make kotlin" leaves its class path.
 func kotlin(name, title, classPathFile string) language {
 	return language{
-		name: name, title: title,
+		name: name, title: title, phone: true,
 		missing: func() error { return needFile(classPathFile) },
 		command: func(t *testing.T, ca string) *exec.Cmd { return kotlinDriver(t, classPathFile, ca) },
 	}

@@ -62,12 +62,6 @@ func allFrames(*pb.ServerFrame) bool        { return true }
 func eventFrames(f *pb.ServerFrame) bool    { return f.GetEvents() != nil }
 func responseFrames(f *pb.ServerFrame) bool { return f.GetResponse() != nil }
 
-func (n *network) isHealthy() bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return !n.down && n.delays == nil
-}
-
 // restore ends a cut or a delay.
 func (n *network) restore() {
 	n.mu.Lock()

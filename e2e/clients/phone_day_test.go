@@ -128,10 +128,6 @@ func (d *day) setFull(t *testing.T, full bool) {
 
 // accepts runs an action of the user. Only a full disk may refuse it.
 func (d *day) accepts(t *testing.T, c command) bool {
-	if d.full && !d.network.isHealthy() { // an action that cannot be stored may wait for its response
-		d.network.cut()
-		d.awaitConnected(t, false)
-	}
 	r := d.try(t.Context(), c)
 	t.Logf("  %s in %s: %s %q %q %t %d %s", c.Op, d.talk.ID(), c.Message, c.Text, c.Texts, c.On, c.Size, r.Error)
 	if r.Error != "" && !d.full {

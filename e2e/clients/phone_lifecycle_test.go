@@ -53,6 +53,13 @@ func clockJumps(t *testing.T, p *phone) {
 	p.awaitFresh(t)
 	p.flush(t)
 	equal(t, want, p.storedTexts(t))
+
+	must(t, p.talk.SetDisappearing(t.Context(), 5*time.Second))
+	p.say(t, "a slow clock must not keep this", "")
+	p.awaitFresh(t)
+	p.network.cut()
+	p.setClock(t, -48*time.Hour)
+	p.shows(t, want...)
 }
 
 func backgroundStopsDialling(t *testing.T, p *phone) {

@@ -29,6 +29,16 @@ internal fun List<Message>.applyEntry(entry: LogEntry, user: String): List<Messa
     else -> this
 }
 
+/** Whether messages must be read again after this entry. [more] says whether there are older ones. */
+internal fun LogEntry.invalidates(messages: List<Message>, more: Boolean, user: String): Boolean = hasPolicyChanged() ||
+    user in membersAdded.usersList ||
+    user in membersRemoved.usersList ||
+    (hasRewritten() && (!more || rewritten.uptoSeq >= (messages.firstOrNull()?.seq ?: 0)))
+
+/** Whether nothing is left before the messages after this entry. */
+internal fun LogEntry.removesOlder(messages: List<Message>): Boolean =
+    hasCleared() || (hasTrimmed() && trimmed.uptoSeq + 1 >= (messages.firstOrNull()?.seq ?: Long.MAX_VALUE))
+
 /** Quotes go with their message, without an entry of their own. */
 internal fun List<Message>.withoutQuotesOf(seqs: Set<Long>): List<Message> =
     map { if (it.reply.seq in seqs) it.toBuilder().setReply(it.reply.toBuilder().clearQuote()).build() else it }
@@ -36,7 +46,7 @@ internal fun List<Message>.withoutQuotesOf(seqs: Set<Long>): List<Message> =
 private fun List<Message>.change(seq: Long, to: Message.Builder.() -> Message.Builder): List<Message> =
     map { if (it.seq == seq) it.toBuilder().to().build() else it }
 
-private fun Message.Builder.react(change: Reacted, byUser: Boolean): Message.Builder {
+internal fun Message.Builder.react(change: Reacted, byUser: Boolean): Message.Builder {
     val index = reactionsList.indexOfFirst { it.emoji == change.emoji }
     val own = if (byUser) !change.removed else index >= 0 && getReactions(index).own
     val reaction = Reaction.newBuilder().setEmoji(change.emoji).setCount(change.count).setOwn(own)

@@ -38,15 +38,14 @@ public data class CallsState(val ringing: List<Call> = emptyList(), val byId: Ma
  * its deadline times out, also without a connection and whatever the device's clock says.
  */
 public class Calls(private val client: Client) : Closeable {
-    /** When a ring is over, by each of the device's clocks. */
-    private class RingEnd(val monotonic: Long, val wall: Long)
-
     private val scope = client.loop.childScope()
     private val shown = MutableStateFlow(CallsState())
 
     /** In the order of their last change. */
     private val calls = LinkedHashMap<String, Call>()
-    private val ends = HashMap<String, RingEnd>()
+
+    /** When each ring is over, by the monotonic clock. */
+    private val ends = HashMap<String, Long>()
     private var timer: Job? = null
     private var failures = 0
 
@@ -112,18 +111,17 @@ public class Calls(private val client: Client) : Closeable {
         schedule()
     }
 
-    private fun endOf(call: Call): RingEnd {
+    private fun endOf(call: Call): Long {
         // The call has started, even if the monotonic clock has fallen behind.
-        val left = call.deadlineMillis + GRACE_MILLIS - maxOf(client.monotonicServerMillis, call.startedMillis)
-        return RingEnd(monotonicMillis() + left, now() + left)
+        val left = call.deadlineMillis + GRACE_MILLIS - maxOf(client.serverMillis, call.startedMillis)
+        return monotonicMillis() + left
     }
 
-    /** Only the wall clock counts a sleep, but it can also be set. So it decides only while no node can. */
-    private fun isOver(end: RingEnd) = monotonicMillis() >= end.monotonic || (client.node == null && now() >= end.wall)
+    private fun isOver(end: Long) = monotonicMillis() >= end
 
     private fun schedule() {
         timer?.cancel()
-        val next = ends.values.minOfOrNull { it.monotonic } ?: return
+        val next = ends.values.minOrNull() ?: return
         timer = scope.launch {
             delay(minOf(next - monotonicMillis(), CHECK_MILLIS))
             for (id in ends.filterValues(::isOver).keys) set(id, calls[id])

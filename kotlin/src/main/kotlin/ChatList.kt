@@ -9,17 +9,14 @@ import kotlinx.coroutines.flow.asStateFlow
 import kotlinx.coroutines.flow.update
 import kotlinx.coroutines.launch
 import quorate.v1.Chat
-import quorate.v1.ChatPage
 import quorate.v1.ChatsChanged
 import quorate.v1.Totals
 import java.io.Closeable
 
-private const val KEY = "chats"
-private const val MAX_SAVED = 200
 private const val MAX_PAGE = 100
 
 /** The cluster's order: pinned chats first, then the later activity, then the higher id. */
-private val chatOrder = compareByDescending<Chat> { it.pinned }.thenByDescending { it.activeMillis }.thenByDescending { it.conversation }
+internal val chatOrder = compareByDescending<Chat> { it.pinned }.thenByDescending { it.activeMillis }.thenByDescending { it.conversation }
 
 /**
  * What a [ChatList] shows.
@@ -44,22 +41,37 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
         require(pageSize in 1..MAX_PAGE) { "pageSize must be 1 to $MAX_PAGE" }
     }
 
-    /** What is known since the cluster last reset the list. */
-    private class Listing(var next: String, var last: Chat?) {
+    /**
+     * What is known since the cluster last reset the list.
+     *
+     * @property next Where the next page begins. A stored list does not know, and pages from the top.
+     * @property last The list has no gaps up to this chat, as it was then.
+     */
+    private class Listing(var next: String, var last: Chat?, var more: Boolean) {
         /** Null marks a chat that is gone, so that an older page does not bring it back. */
         val chats = HashMap<String, Chat?>()
         var totals: Totals = Totals.getDefaultInstance()
-        var pages = 1
+        var cursor = ""
         var refilling = true
         var current = true
+        val covered get() = chats.values.filterNotNull().filter(::covers)
+
+        /** A chat beyond the loaded pages waits for those before it. */
+        fun covers(chat: Chat) = !more || last == null || chatOrder.compare(chat, last) <= 0
     }
 
     private val job = SupervisorJob(client.loop.job)
     private val scope = CoroutineScope(client.loop.scope.coroutineContext + job)
     private val shown = MutableStateFlow(ChatListState())
-    private val disappearing = DueTimer(scope, { client.serverMillis }) { show(shown.value) }
+    private val disappearing = DueTimer(scope, { client.serverMillis }) { show(top) }
+    private val views = client.cache.views
+    private val view = OpenList { publish() }
+    private var top = ListTop()
     private var listing: Listing? = null
-    private var wantedPages = 1
+    private var wanted = 0
+
+    /** Whether the first event continues the stored list, unless it is a reset. */
+    private var resuming = false
 
     /** The current state. */
     public val state: StateFlow<ChatListState> = shown.asStateFlow()
@@ -67,40 +79,57 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
     init {
         job.invokeOnCompletion { shown.update { it.copy(current = false, error = client.error ?: it.error) } }
         scope.launch {
-            client.records.cached(KEY) { ChatPage.parseFrom(it) }?.let { show(ChatListState(it.chatsList, it.totals)) }
-            client.loop.listen(scope) { event ->
-                if (event is Event.Chats) take(event.change)
-                if (event is ConnectionState.Disconnected) {
-                    listing?.current = false
-                    shown.update { it.copy(current = false) }
+            views.lists += view
+            try {
+                client.loop.reporting("read the outbox") { client.actions.load() }
+                client.cache.chats.get()?.let { show(it) }
+                client.loop.listen(scope) { event ->
+                    if (event is Event.Chats) take(event.change)
+                    if (event is ConnectionState.Disconnected) {
+                        listing?.current = false
+                        publish()
+                    }
                 }
+                watch()
+            } finally {
+                views.lists -= view
+                views.changed()
             }
-            watch()
         }
     }
 
     /** Adds the next page. If the cluster resets the list meanwhile, the page comes with a later state. */
     public suspend fun loadMore(): Unit = client.loop.confined {
-        val list = listing?.takeIf { it.next.isNotEmpty() } ?: return@confined
-        val cursor = list.next
-        wantedPages = maxOf(wantedPages, list.pages + 1)
-        val page = client.call(Requests.listChats) { setAfter(cursor).setLimit(pageSize) }
-        if (list.next != cursor) return@confined
-        for (chat in page.chatsList) if (chat.conversation !in list.chats) list.chats[chat.conversation] = chat // events are newer than pages
-        list.next = page.next
-        list.last = page.chatsList.lastOrNull() ?: list.last
-        list.pages++
-        show(list)
+        val list = listing?.takeIf { it.more } ?: return@confined
+        wanted = maxOf(wanted, list.covered.size + 1)
+        loadPage(list)
     }
 
     /** Stops keeping it current. */
     override fun close(): Unit = job.cancel()
 
+    private suspend fun loadPage(list: Listing) {
+        val before = list.last
+        while (list.more && list.last === before) {
+            val cursor = list.next
+            val page = client.call(Requests.listChats) { setAfter(cursor).setLimit(pageSize) }
+            if (list.next != cursor) continue
+            for (chat in page.chatsList) if (chat.conversation !in list.chats) list.chats[chat.conversation] = chat // events are newer than pages
+            list.last = page.chatsList.lastOrNull()?.takeIf { before == null || !list.covers(it) } ?: list.last
+            list.next = page.next
+            list.more = page.next.isNotEmpty()
+        }
+        show(list)
+    }
+
     private suspend fun watch() {
         val sizes = client.chatListSizes
         sizes += pageSize
         try {
-            client.call(Requests.watchChats) { limit = sizes.max() } // every list gets the reset, so its page must fill the longest
+            val resumed = client.resumeChats(top, pageSize)
+            resuming = resumed != null
+            // Every list gets the reset, so its page must fill the longest.
+            if (resumed == null) client.call(Requests.watchChats) { limit = sizes.max() } else client.link.call(resumed)
             awaitCancellation()
         } catch (e: QuorateException) {
             shown.update { it.copy(error = e) }
@@ -113,35 +142,55 @@ public class ChatList(private val client: Client, private val pageSize: Int = 50
     }
 
     private fun take(change: ChatsChanged) {
-        if (change.reset) listing = Listing(change.next, change.chatsList.lastOrNull()).also { scope.launch { refill(it) } }
+        val old = listing
+        if (change.reset) {
+            listing = Listing(change.next, change.chatsList.lastOrNull(), more = change.next.isNotEmpty())
+        } else if (old == null && resuming) {
+            wanted = pageSize
+            listing = Listing("", top.chats.last(), top.more).apply {
+                top.chats.associateByTo(chats) { it.conversation }
+                totals = top.totals
+            }
+        }
         val list = listing ?: return // the event belongs to an earlier watch
         list.current = true // a resumed watch begins without a reset
         for (chat in change.chatsList) list.chats[chat.conversation] = chat
         for (id in change.goneList) list.chats[id] = null
         if (change.hasTotals()) list.totals = change.totals
-        show(list)
+        list.cursor = change.cursor
+        if (list === old) show(list) else scope.launch { refill(list) }
     }
 
-    /** Makes the list as long as it was before a reset, so that it does not shrink under the reader. */
+    /** Reads as far as the list went before a reset, so that it does not shrink under the reader. */
     private suspend fun refill(list: Listing) {
-        client.loop.reporting("reload the chat list") { while (listing === list && list.next.isNotEmpty() && list.pages < wantedPages) loadMore() }
+        val before = top.chats
+        fun needed() = if (before.isEmpty() || list.covers(before.last())) wanted else before.size + MAX_STORED_CHATS
+        client.loop.reporting("reload the chat list") { while (listing === list && list.more && list.covered.size < needed()) loadPage(list) }
         list.refilling = false
         show(list)
     }
 
     private fun show(list: Listing) {
         if (list !== listing || list.refilling) return
-        // A chat beyond the loaded pages waits for those before it.
-        val last = list.last?.takeIf { list.next.isNotEmpty() }
-        val chats = list.chats.values.filterNotNull().filter { last == null || chatOrder.compare(it, last) <= 0 }
-        show(ChatListState(chats.sortedWith(chatOrder), list.totals, more = list.next.isNotEmpty(), current = list.current))
+        shown.update { it.copy(error = client.error) }
+        show(ListTop(list.covered.sortedWith(chatOrder), list.totals, list.more, list.cursor))
     }
 
-    private fun show(next: ChatListState) {
+    private fun show(next: ListTop) {
         if (!job.isActive) return
-        val chats = next.chats.map { if (it.last.due <= client.serverMillis) it.toBuilder().clearLast().build() else it }
-        disappearing.set(chats.map { it.last }.nextDue())
-        client.records.cache(KEY, ChatPage.newBuilder().addAllChats(chats.take(MAX_SAVED)).setTotals(next.totals).build())
-        shown.value = next.copy(chats = chats)
+        top = next
+        client.cache.chats.put(next)
+        publish()
+    }
+
+    private fun publish() {
+        if (!job.isActive) return
+        val millis = client.serverMillis
+        view.chats = top.chats.map { it.withoutDuePreview(millis) }
+        view.current = listing?.run { current && !refilling } == true
+        views.changed()
+        disappearing.set(view.chats.map { it.last }.nextDue())
+        val (chats, totals) = top.copy(chats = view.chats).overlay(client.actions.all)
+        shown.update { ChatListState(chats, totals, more = listing != null && top.more, view.current, it.error) }
     }
 }

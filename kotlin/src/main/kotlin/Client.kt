@@ -15,6 +15,7 @@ import kotlinx.coroutines.launch
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
 import okhttp3.OkHttpClient
+import quorate.v1.ChatsChanged
 import quorate.v1.CreateConversation
 import quorate.v1.Device
 import quorate.v1.EndReason
@@ -57,31 +58,29 @@ public class Client(private val options: Options) {
         .connectTimeout((options.attemptMillis / ADDRESSES_PER_ATTEMPT).coerceIn(1, Int.MAX_VALUE.toLong()), TimeUnit.MILLISECONDS)
         .followSslRedirects(false)
         .build()
-    internal val link = Link(loop.scope, options.maxPending, ::keepForNextSession) { loop.emit(Event.Refused(it)) }
+    private val logger = Logger(options, loop)
     private val identity = Identity(options, ::end)
-    internal val records = Records(options.store, identity, loop)
-    private val connector = Connector(options, identity, http, loop.scope) { publish(ConnectionState.Disconnected(it)) }
+    internal val records = Records(options.store, identity, loop, ::end)
+    private val clock = ServerClock(records)
+    internal val link = Link(loop.scope, clock, options.maxPending, ::keepForNextSession) { loop.emit(Event.Refused(it)) }
+    internal val connector = Connector(options, identity, http, loop.scope, logger) { publish(ConnectionState.Disconnected(it)) }
+    internal val cache = Cache(records, link, clock, logger, options.cacheBytes)
+    internal val actions = Actions(records, link, clock, cache)
     private val subscriptions = Subscriptions(link)
     private val messageWatch = MessageWatch(link)
     private val watches = Watches()
     private val deliveries: Deliveries = Deliveries(link, loop.scope)
     private val connection = MutableStateFlow<ConnectionState>(ConnectionState.Disconnected(null))
     private var closing = false
+    private var hasWatchedChats = false
 
     @Volatile private var welcome = Welcome.getDefaultInstance()
 
-    @Volatile private var clockOffset = 0L
-    private var monotonicOffset = 0L
-
-    /** The latest node's time, which a change of the device's clock does not affect. It falls behind while a phone sleeps. */
-    internal val monotonicServerMillis get() = monotonicMillis() + monotonicOffset
-
     /** The page sizes of the open chat lists, which share the session's one watch. */
     internal val chatListSizes = ArrayList<Int>()
-    internal val storedTimelines = StoredTimelines(this)
     internal val peopleWatch by lazy { PeopleWatch(this) }
 
-    /** Sends messages that survive a restart of the app, if there is an [Options.store]. */
+    /** Sends messages and actions that survive a restart of the app, if there is an [Options.store]. */
     public val outbox: Outbox = Outbox(this)
 
     /** The state of the connection. */
@@ -99,8 +98,8 @@ public class Client(private val options: Options) {
         channel.close()
     }.buffer(MAX_UNREAD_EVENTS)
 
-    /** The token's user. It is empty until the first sign-in. */
-    public val user: String get() = welcome.user
+    /** The user. It is empty until the options, a token or the store has named them. */
+    public val user: String get() = records.user
 
     /** The device that the token or the options name. It is empty until the first sign-in. */
     public val device: String get() = welcome.device
@@ -111,8 +110,8 @@ public class Client(private val options: Options) {
     /** Why the client has ended, or null. */
     public val error: QuorateException? get() = (state.value as? ConnectionState.Ended)?.error
 
-    /** The time by the clock of the latest node, or before the first sign-in by the device's. */
-    public val serverMillis: Long get() = now() + clockOffset
+    /** The time by the clock of the latest node, or before the first sign-in an estimate. Setting the device's clock does not move it. */
+    public val serverMillis: Long get() = clock.millis
 
     /** The URL of the latest node, to which the paths of file links are appended. */
     @Volatile public var httpBase: String = ""
@@ -120,8 +119,9 @@ public class Client(private val options: Options) {
 
     init {
         if (options.http == null) loop.job.invokeOnCompletion { http.dispatcher.executorService.shutdown() } // idle threads keep a JVM alive
+        loop.scope.launch { clock.restore() }
         outbox.start()
-        if (options.store != null) loop.scope.launch { storedTimelines.keepCurrent() }
+        if (options.store != null) loop.scope.launch { cache.keepCurrent() }
         loop.scope.launch { attempt { keepConnected() }.onFailure { end(it.wrapped(Code.INTERNAL, "run the client")) } }
     }
 
@@ -135,7 +135,10 @@ public class Client(private val options: Options) {
         }
     }
 
-    /** Sends any of the [Requests], and retries it until it has a response. A cancelled command may still run. */
+    /**
+     * Sends any of the [Requests], and retries it until it has a response. A cancelled command may still run. With a store, the actions of
+     * [Outbox.perform] are queued as there, and stay queued if the caller is cancelled or the client closed.
+     */
     public suspend fun <B : MessageLite.Builder, A> call(type: RequestType<B, A>, fill: B.() -> Unit = {}): A {
         val builder = type.newBuilder()
         if (builder is History.Builder) builder.atLeastOffset = UNSET
@@ -195,14 +198,21 @@ public class Client(private val options: Options) {
         }
     }
 
-    /** Says whether the user is looking at the app. A device in the background gets push notifications. It holds across reconnects. */
+    /**
+     * Says whether the user is looking at the app, which holds across reconnects. In the background, the device gets push notifications, and the
+     * client soon stops dialling. In the foreground, it replaces a stale connection. That takes effect at once, but the call waits for a node.
+     */
     public suspend fun setForeground(foreground: Boolean) {
         call(Requests.setForeground) { setForeground(foreground) }
     }
 
     /** Replaces the connection without waiting for it to time out. Call it when the device's network has changed. Pending calls continue. */
     public fun reconnect() {
-        loop.scope.launch { link.session?.end(QuorateException(Code.UNAVAILABLE, "the app has asked for a new connection")) }
+        loop.scope.launch {
+            val reason = QuorateException(Code.UNAVAILABLE, "the app has asked for a new connection")
+            link.session?.end(reason)
+            connector.restart(reason)
+        }
     }
 
     /** Ends the client and its views, and waits for the store's writes. The device stays signed in. Pending calls throw [Code.CLOSED]. */
@@ -213,6 +223,15 @@ public class Client(private val options: Options) {
             end(closedByCaller())
         }
         loop.job.join()
+        records.lock?.released?.join()
+    }
+
+    /** Returns a watch that continues a stored list. Only a client's first watch can, because events do not say which one they belong to. */
+    internal fun resumeChats(stored: ListTop, pageSize: Int): Operation? {
+        if (hasWatchedChats || stored.chats.isEmpty()) return null
+        hasWatchedChats = true
+        watches.resume.note(ChatsChanged.newBuilder().setReset(true).addAllChats(stored.chats).setCursor(stored.cursor).build())
+        return watches.resume.operation(pageSize)
     }
 
     private fun setDefaults(builder: MessageLite.Builder) {
@@ -225,12 +244,29 @@ public class Client(private val options: Options) {
     }
 
     private suspend fun execute(operation: Operation): Response {
-        if (operation.request.hasSetForeground()) connector.background = !operation.request.setForeground.foreground
-        if (operation.request.hasWatchChats()) watches.resume.clear()
+        if (operation.request.hasSetForeground()) enter(operation.request.setForeground.foreground) else connector.unpark()
+        if (records.hasStore && operation.request.isAction) return actions.call(operation)
+        if (operation.log != null) actions.awaitTurn()
+        if (operation.request.hasWatchChats()) {
+            hasWatchedChats = true
+            watches.resume.clear()
+        }
         val response = link.call(operation)
         if (!response.hasMessages()) return response
         val messages = response.messages.messagesList.map { it.inConversation(operation.conversation) }
         return response.toBuilder().setMessages(response.messages.toBuilder().clearMessages().addAllMessages(messages)).build()
+    }
+
+    private fun enter(foreground: Boolean) {
+        if (foreground) {
+            val reason = QuorateException(Code.UNAVAILABLE, "the app was suspended")
+            link.session?.takeIf { it.stale }?.end(reason)
+            if (connector.background) connector.restart(reason)
+        } else {
+            clock.save()
+            loop.scope.launch { records.flush() } // the process may be killed without another warning
+        }
+        connector.background = !foreground
     }
 
     private fun keepForNextSession(request: Request, response: Response) {
@@ -242,8 +278,10 @@ public class Client(private val options: Options) {
 
     /** Goes from session to session, and throws the reason why there is no next one. */
     private suspend fun keepConnected() {
+        // The lock comes first, because a sign-in would take the tag of the client that has the store.
+        val locked = loop.reporting("lock the store") { records.lock?.acquire() } != null
         var session = connector.connect()
-        records.claim()
+        if (locked) records.claim()
         while (true) {
             begin(session)
             session.leaving.await()
@@ -260,8 +298,7 @@ public class Client(private val options: Options) {
     private fun begin(session: Session) {
         welcome = session.welcome
         httpBase = httpBaseOf(session.server)
-        clockOffset = welcome.serverMillis - now()
-        monotonicOffset = welcome.serverMillis - monotonicMillis()
+        clock.set(welcome.serverMillis, at = session.heard)
         deliveries.welcome = session.welcome
         link.begin(session)
         subscriptions.begin(session)
@@ -271,6 +308,7 @@ public class Client(private val options: Options) {
                 loop.reporting("restore a watch") { link.call(operation, bound = true) } ?: watches.forgetRoom(operation.conversation)
             }
         }
+        session.scope.launch { loop.reporting("read the outbox") { actions.load() } } // a store that has failed may have recovered
         session.scope.launch { keepTokenFresh(session.welcome) }
         session.start(options.silenceMillis, { link.owed }) { if (it.hasResponse()) link.take(it.response) else take(it.events) }
         publish(ConnectionState.Connected(welcome.node))
@@ -311,13 +349,16 @@ public class Client(private val options: Options) {
         if (error != null) return
         connection.value = next
         loop.emit(next)
+        cache.views.changed()
     }
 
     private fun end(reason: QuorateException) {
         if (error != null) return
         publish(ConnectionState.Ended(reason))
+        clock.save()
         loop.job.cancel()
         link.end(reason)
+        actions.end(reason)
         subscriptions.end(reason)
         messageWatch.end(reason)
     }

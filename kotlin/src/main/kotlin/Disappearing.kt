@@ -4,6 +4,7 @@ import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.launch
+import quorate.v1.Chat
 import quorate.v1.Message
 
 internal const val NEVER = Long.MAX_VALUE
@@ -22,6 +23,8 @@ internal fun List<Message>.withoutDue(millis: Long): List<Message> {
     val (gone, kept) = partition { it.due <= millis }
     return kept.withoutQuotesOf(gone.map { it.seq }.toSet())
 }
+
+internal fun Chat.withoutDuePreview(millis: Long): Chat = if (last.due <= millis) toBuilder().clearLast().build() else this
 
 /** Calls back when the [clock] reaches a time, with or without a connection. */
 internal class DueTimer(private val scope: CoroutineScope, private val clock: () -> Long, private val onDue: () -> Unit) {

@@ -27,7 +27,7 @@ public sealed interface Event {
     /** The cluster has refused a request for now, and the client will retry it. */
     public data class Refused(val error: QuorateException) : Event
 
-    /** Background work has failed: the store, a token refresh, a watch, or restoring a room. */
+    /** Background work has failed: the store, a token refresh, a watch, restoring a room, or a queued action, which is then undone. */
     public data class Failed(val error: QuorateException) : Event
 }
 

@@ -1,10 +1,14 @@
 package quorate.client
 
+import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.Job
+import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.SupervisorJob
 import kotlinx.coroutines.job
+import kotlinx.coroutines.launch
 import kotlinx.coroutines.withContext
 import java.util.concurrent.ConcurrentLinkedQueue
 import java.util.concurrent.CopyOnWriteArrayList
@@ -31,6 +35,13 @@ internal class EventLoop {
     fun childScope() = CoroutineScope(dispatcher + SupervisorJob(job))
 
     suspend fun <T> confined(block: suspend CoroutineScope.() -> T): T = withContext(dispatcher, block)
+
+    /** Runs a change in the client's scope: a cancelled caller must not leave it half done, and [Client.close] waits for it. */
+    suspend fun <T> uninterrupted(block: suspend () -> T): T = confined {
+        val result = CompletableDeferred<Result<T>>()
+        scope.launch(start = CoroutineStart.UNDISPATCHED) { withContext(NonCancellable) { result.complete(attempt { block() }) } }
+        result.await().getOrThrow()
+    }
 
     fun emit(event: Event) {
         for (listener in listeners) listener(event)

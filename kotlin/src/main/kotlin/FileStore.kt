@@ -6,6 +6,7 @@ import java.io.File
 import java.io.FileOutputStream
 import java.io.IOException
 import java.nio.ByteBuffer
+import java.nio.channels.OverlappingFileLockException
 import java.util.zip.CRC32
 
 private const val FORMAT_VERSION: Byte = 1
@@ -15,12 +16,43 @@ private const val HEADER_BYTES = 5
 private const val SUFFIX = ".record"
 private val validKey = Regex("[a-z0-9-]{1,100}")
 
+/** The lock files that this process has open. Closing a second descriptor of one would release its lock. */
+private val lockFiles = HashMap<File, FileOutputStream>()
+
 /**
  * A [Store] with one file for each record, in a [directory] that it creates. A record is written to a temporary file, synced and renamed, so
  * a crash leaves the old record or the new one. Reading a damaged record throws [DamagedRecordException].
  */
-public class FileStore(private val directory: File) : Store {
+public class FileStore(private val directory: File) : LockableStore {
     private var swept = false
+    private var locked: File? = null
+
+    override fun tryLock(): Boolean = synchronized(lockFiles) {
+        directory.mkdirs()
+        val file = File(directory, "lock").canonicalFile
+        if (file in lockFiles) return false
+        val stream = try {
+            FileOutputStream(file, true)
+        } catch (e: IOException) {
+            if (directory.isDirectory && !file.exists()) return true // a full disk must not keep the app from reading
+            throw e
+        }
+        val free = try {
+            stream.channel.tryLock() != null
+        } catch (_: OverlappingFileLockException) {
+            false // a client of another class loader has it
+        } catch (_: IOException) {
+            true // the file system has no locks
+        }
+        if (free) lockFiles[file] = stream else stream.close()
+        if (free) locked = file
+        free
+    }
+
+    override fun unlock(): Unit = synchronized(lockFiles) {
+        locked?.let(lockFiles::remove)?.close()
+        locked = null
+    }
 
     override fun keys(): List<String> {
         val names = directory.list() ?: if (directory.exists()) throw IOException("cannot list $directory") else return emptyList()

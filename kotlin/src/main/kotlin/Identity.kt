@@ -8,8 +8,10 @@ import kotlinx.coroutines.CompletableDeferred
  */
 internal class Identity(options: Options, private val end: (QuorateException) -> Unit) {
     private val prefix = "${options.app} "
-    private var user = options.user.ifEmpty { null }
     private var fromStore = false
+
+    @Volatile var user = options.user.ifEmpty { null }
+        private set
 
     /** Completes when the first attempt to get a token is over. */
     val settled = CompletableDeferred<Unit>()

@@ -18,6 +18,7 @@ internal class PendingCall(
     val operation: Operation,
     val lane: Lane,
     val bound: Boolean,
+    val serial: Boolean,
     val notAfterMillis: Long,
     val giveUp: (QuorateException) -> Boolean,
 ) {
@@ -34,6 +35,8 @@ internal class PendingCall(
 
     /** An earlier copy may have run. */
     var repeated = false
+
+    /** By the cluster's clock, which also counts the time that a laptop has slept. */
     var firstWritten: Long? = null
 }
 
@@ -51,14 +54,14 @@ internal class Lane(var lastNumber: Long = 0) {
     fun next(): PendingCall? {
         val oldest = calls.firstOrNull()?.takeIf { pause == null } ?: return null
         if (refusals > 0 || oldest.number == 0L) return oldest.takeIf { calls.none { it.inFlight } }
-        return calls.find { !it.inFlight }?.takeIf { it.number - oldest.number < WINDOW }
+        return calls.find { !it.inFlight }?.takeIf { if (it.serial) it === oldest else it.number - oldest.number < WINDOW }
     }
 
     /** Holds the lane for at least that long. */
     fun pauseFor(millis: Long, scope: CoroutineScope, resume: () -> Unit) {
-        if (pause != null && now() + millis <= pauseEnds) return
+        if (pause != null && monotonicMillis() + millis <= pauseEnds) return
         endPause()
-        pauseEnds = now() + millis
+        pauseEnds = monotonicMillis() + millis
         pause = scope.launch {
             delay(millis)
             pause = null

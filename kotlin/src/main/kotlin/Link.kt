@@ -18,6 +18,7 @@ private const val UNHEALTHY_MILLIS = 3000
 /** Carries calls over one session after another, until each has its response. [onSuccess] also hears of calls that were cancelled. */
 internal class Link(
     private val scope: CoroutineScope,
+    private val clock: ServerClock,
     private val maxPending: Int,
     private val onSuccess: (Request, Response) -> Unit,
     private val onRefused: (QuorateException) -> Unit,
@@ -48,19 +49,21 @@ internal class Link(
      * Queues a request before it first suspends, so that requests keep the order of their calls.
      *
      * @param bound The call is about the current session: it goes first in its lane, and fails with the session.
-     * @param notAfterMillis After this time, the call fails with [Code.TOO_OLD] instead of being written.
+     * @param serial The call is an action: it waits for the earlier ones of its lane, and is never too old, since repeating it does no harm.
+     * @param notAfterMillis After this time of the cluster, the call fails with [Code.TOO_OLD] instead of being written.
      * @param giveUp Selects temporary refusals that fail the call, without a retry.
      */
     suspend fun call(
         operation: Operation,
         bound: Boolean = false,
+        serial: Boolean = false,
         notAfterMillis: Long = Long.MAX_VALUE,
         giveUp: (QuorateException) -> Boolean = { false },
     ): Response {
         currentCoroutineContext().ensureActive()
-        admit(operation, bound)
+        admit(operation, bound, serial)
         val lane = lanes[operation.lane]
-        val call = PendingCall(operation, lane, bound, notAfterMillis, giveUp)
+        val call = PendingCall(operation, lane, bound, serial, notAfterMillis, giveUp)
         if (bound) lane.calls.addFirst(call) else lane.calls.addLast(call)
         pending += call
         wake(lane)
@@ -74,7 +77,7 @@ internal class Link(
 
     fun begin(session: Session) {
         this.session = session
-        succeeded = now()
+        succeeded = monotonicMillis()
         for (call in pending) wake(call.lane)
     }
 
@@ -112,15 +115,17 @@ internal class Link(
             remove(call)
             call.response.complete(response)
         }
-        succeeded = now()
+        succeeded = monotonicMillis()
         if (call.probe) call.lane.refusals = 0
     }
 
-    private fun admit(operation: Operation, bound: Boolean) {
+    /** Throws if [call] would refuse the operation. */
+    fun admit(operation: Operation, bound: Boolean, serial: Boolean) {
         val size = operation.request.serializedSize
         throw ended ?: when {
             size > MAX_REQUEST_BYTES -> QuorateException(Code.LIMIT, "the request has $size bytes, want at most $MAX_REQUEST_BYTES", operation.name)
-            !bound && pending.size >= maxPending -> QuorateException(Code.LIMIT, "$maxPending calls are pending already", operation.name)
+            !bound && !serial && pending.size >= maxPending ->
+                QuorateException(Code.LIMIT, "$maxPending calls are pending already", operation.name)
             (bound || operation.once) && session == null -> QuorateException(Code.UNAVAILABLE, "there is no connection", operation.name)
             else -> return
         }
@@ -133,10 +138,10 @@ internal class Link(
         val millis = maxOf(error.retryAfterMillis, if (lane.refusals == 0 || call.probe) backoff(++lane.refusals) else 0)
         if (millis > 0) lane.pauseFor(millis, scope) { wake(lane) }
         if (error.retryAfterMillis > 0) {
-            succeeded = now() // the node works, and another would say the same
+            succeeded = monotonicMillis() // the node works, and another would say the same
             if (!call.repeated) call.firstWritten = null // no copy has run, so waiting does not make it too old
         }
-        if (error.code == Code.CLOSED || now() - succeeded > UNHEALTHY_MILLIS) session?.leave(0)
+        if (error.code == Code.CLOSED || monotonicMillis() - succeeded > UNHEALTHY_MILLIS) session?.leave(0)
         onRefused(error)
     }
 
@@ -168,11 +173,12 @@ internal class Link(
     }
 
     private fun write(session: Session, call: PendingCall) {
-        if (now() > call.notAfterMillis) return fail(call, QuorateException(Code.TOO_OLD, "it is no longer known whether the message has arrived"))
+        val millis = clock.millis
+        if (millis > call.notAfterMillis) return fail(call, QuorateException(Code.TOO_OLD, "it is no longer known whether the message has arrived"))
         val first = call.firstWritten
-        val age = if (first == null) 0 else (now() - first).coerceIn(1, Int.MAX_VALUE.toLong()).toInt()
+        val age = if (first == null) 0 else (millis - first).coerceIn(1, if (call.serial) 1 else Int.MAX_VALUE.toLong()).toInt()
         call.repeated = first != null
-        call.firstWritten = first ?: now()
+        call.firstWritten = first ?: millis
         call.inFlight = true
         call.probe = call.lane.refusals > 0
         inFlight[++lastId] = call

@@ -3,6 +3,8 @@ package quorate.client
 import okhttp3.OkHttpClient
 import quorate.v1.Will
 
+internal const val DEFAULT_CACHE_BYTES = 32L shl 20
+
 /**
  * Says where and as whom a client signs in.
  *
@@ -21,7 +23,10 @@ import quorate.v1.Will
  * @property maxPending How many calls may wait for their responses. One more fails with [Code.LIMIT].
  * @property user The user whom the app expects. Another user's token or store ends the client. Default: the user of the first token, or
  * offline that of the store.
- * @property token Fetches an access token from the app's server: at the start, before the last one expires, and again if it throws.
+ * @property cacheBytes How much of the store the chat list and timelines may take. The least recently opened timelines go first.
+ * @property logLevel The lowest level that [onLog] gets.
+ * @property onLog Gets the client's log, in order, on an I/O thread.
+ * @property token Fetches an access token from the app's server: at the start, before the last one expires, after a refusal, and if it throws.
  */
 public class Options(
     public val servers: List<String>,
@@ -37,6 +42,9 @@ public class Options(
     public val attemptMillis: Long = 10_000,
     public val maxPending: Int = 16_384,
     public val user: String = "",
+    public val cacheBytes: Long = DEFAULT_CACHE_BYTES,
+    public val logLevel: ClientLogLevel = ClientLogLevel.INFO,
+    public val onLog: ((ClientLog) -> Unit)? = null,
     public val token: suspend () -> String,
 ) {
     /** For callers that pass every argument by position, without [user]. */
@@ -56,7 +64,29 @@ public class Options(
         token: suspend () -> String,
     ) : this(servers, app, device, platform, background, tag, will, store, http, silenceMillis, attemptMillis, maxPending, "", token)
 
+    /** For callers that pass every argument by position, up to [user]. */
+    public constructor(
+        servers: List<String>,
+        app: String,
+        device: String,
+        platform: String,
+        background: Boolean,
+        tag: String,
+        will: Will?,
+        store: Store?,
+        http: OkHttpClient?,
+        silenceMillis: Long,
+        attemptMillis: Long,
+        maxPending: Int,
+        user: String,
+        token: suspend () -> String,
+    ) : this(
+        servers, app, device, platform, background, tag, will, store, http, silenceMillis, attemptMillis, maxPending, user,
+        onLog = null, token = token,
+    )
+
     init {
+        require(cacheBytes >= 0) { "cacheBytes is negative" }
         require(silenceMillis > 0 && attemptMillis > 0 && maxPending > 0) { "silenceMillis, attemptMillis and maxPending must be positive" }
     }
 }

@@ -1,23 +1,25 @@
 package quorate.client
 
-import kotlinx.coroutines.CompletableDeferred
-import kotlinx.coroutines.CoroutineStart
-import kotlinx.coroutines.Dispatchers
+import com.google.protobuf.MessageLite
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.ensureActive
 import kotlinx.coroutines.flow.MutableStateFlow
 import kotlinx.coroutines.flow.StateFlow
 import kotlinx.coroutines.flow.asStateFlow
-import kotlinx.coroutines.flow.update
+import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
 import kotlinx.coroutines.withContext
 import quorate.client.records.FileRecord
 import quorate.client.records.UnsentRecord
+import quorate.v1.Done
+import quorate.v1.Message
+import quorate.v1.Request
 import quorate.v1.SendMessage
 import java.io.File
-import java.io.IOException
 import quorate.v1.Error as WireError
 
 /** The cluster remembers a client id for a day. An hour is left for clocks that differ. */
@@ -26,7 +28,7 @@ private const val MAX_UNSENT = 10_000
 private const val PREFIX = "unsent-"
 
 /**
- * A message that the cluster has not acknowledged.
+ * A message on its way to the timeline.
  *
  * @property progress That of the file which is being uploaded.
  */
@@ -43,8 +45,14 @@ public class Unsent internal constructor(internal val key: String, internal val 
     /** When it was queued. */
     public val millis: Long get() = record.millis
 
-    /** The attached files. */
-    public val files: List<File> get() = record.filesList.map { File(it.path) }
+    /** The files that [Outbox.send] has attached. */
+    public val files: List<File> get() = record.filesList.filter { it.copy.isEmpty() }.map { File(it.path) }
+
+    /** The names of the attached files, including the copies of [Outbox.sendFiles]. */
+    public val fileNames: List<String> get() = record.filesList.map { it.name.ifEmpty { File(it.path).name } }
+
+    /** The time of its first transmission, or 0. Until then it cannot be doubled, and does not age. */
+    internal val sentMillis: Long get() = if (record.hasSentMillis()) record.sentMillis else record.millis
 
     /** Why it was refused. It then waits for [Outbox.retry] or [Outbox.discard]. */
     public val failure: QuorateException? = if (record.hasFailure()) errorOf(record.failure) else null
@@ -56,7 +64,16 @@ public class Unsent internal constructor(internal val key: String, internal val 
  */
 public class Outbox internal constructor(private val client: Client) {
     private val loop = client.loop
-    private val items = MutableStateFlow(emptyList<Unsent>())
+    private val views = client.cache.views
+    private val storedFiles = StoredFiles(client.records, client.cache)
+    private val shown = MutableStateFlow(emptyList<Unsent>())
+
+    /** By key, oldest first. */
+    private val items = LinkedHashMap<String, Unsent>()
+
+    /** The keys of those that only wait for the timelines, and of those that one has shown. Either can happen first. */
+    private val acknowledged = HashSet<String>()
+    private val arrived = HashSet<String>()
 
     /** Guards each change of both the store and [items]. It starts locked, until the store is read. */
     private val mutex = Mutex(locked = true)
@@ -65,39 +82,62 @@ public class Outbox internal constructor(private val client: Client) {
     private val sending = HashMap<String, Pair<String, Job>>()
     private var lastNumber = 0L
 
-    /** What is not acknowledged, oldest first, including what was refused. */
-    public val unsent: StateFlow<List<Unsent>> = items.asStateFlow()
+    /** What is on its way, oldest first, including what was refused. A chat's screen shows [TimelineState.unsent]. */
+    public val unsent: StateFlow<List<Unsent>> = shown.asStateFlow()
+
+    /** The actions that the cluster has not answered, oldest first. See [perform]. */
+    public val actions: StateFlow<List<Request>> = client.actions.unanswered.asStateFlow()
 
     /**
      * Queues a message, and returns when it is in the store. If the store fails, it throws and nothing is sent.
      *
-     * @param files They are not copied, so keep them unchanged until the message has left [unsent].
+     * @param files They are not copied, so keep them unchanged until the message has left [unsent]. [sendFiles] copies them.
      */
     public suspend fun send(conversation: String, text: String = "", files: List<File> = emptyList(), draft: Draft = {}): Unsent {
-        val message = draftOf(text, draft, asElement = files.isNotEmpty()).toBuilder().setConversation(client.conversation(conversation).id)
-        if (message.transient) throw QuorateException(Code.INVALID, "a transient message cannot be queued")
-        if (message.build().serializedSize > MAX_REQUEST_BYTES) throw QuorateException(Code.LIMIT, "the message exceeds $MAX_REQUEST_BYTES bytes")
-        if (message.clientId.isEmpty()) message.clientId = randomHex(16)
-        return change {
-            if (find(message.clientId) != null) throw QuorateException(Code.EXISTS, "a message with this client id is queued already")
-            if (items.value.size >= MAX_UNSENT) throw QuorateException(Code.LIMIT, "the outbox has $MAX_UNSENT messages already")
-            val record = UnsentRecord.newBuilder().setDraft(message).setMillis(now()).addAllFiles(files.map { describe(it) })
-            Unsent("$PREFIX${(++lastNumber).toHexString()}-${randomHex(8)}", record.build()).also { item ->
-                write(item)
-                items.update { it + item }
-            }
+        val message = messageOf(conversation, draftOf(text, draft, asElement = files.isNotEmpty()))
+        return change { add(message, files.map { storedFiles.describe(it) }) }
+    }
+
+    /** Copies files into the store, and then queues a message with them. Use it for a `content://` URI, whose permission does not last. */
+    public suspend fun sendFiles(conversation: String, files: List<FileSource>, text: String = "", draft: Draft = {}): Unsent {
+        val message = messageOf(conversation, draftOf(text, draft, asElement = true))
+        val copies = change { files.map { storedFiles.describe(it) } }
+        var queued = false
+        try {
+            for ((file, copy) in files.zip(copies)) storedFiles.copy(file, copy)
+            return change { add(message, copies).also { queued = true } }
+        } finally {
+            // If the client has ended, the next one deletes them.
+            withContext(NonCancellable) { attempt { change { if (!queued) storedFiles.delete(copies) } } }
         }
     }
 
-    /** Waits until each message is acknowledged or refused, including those of earlier runs. */
-    public suspend fun flush() {
-        while (true) change { sending.values.firstOrNull()?.second }?.join() ?: return
+    /**
+     * Queues an action, and returns when it is in the store. If the store fails, it throws and nothing is sent.
+     *
+     * The actions are `moveCursor`, `react`, `editMessage`, `recallMessage`, `hideMessages`, `setChats`, `setNotify` and `archiveChats`. Views
+     * show them at once, and they are sent in order. One that is refused is undone, and reported as an [Event.Failed].
+     */
+    public suspend fun <B : MessageLite.Builder> perform(type: RequestType<B, Done>, fill: B.() -> Unit) {
+        val operation = type.operation(fill)
+        loop.confined {
+            client.connector.unpark()
+            client.actions.perform(operation)
+        }
+    }
+
+    /** Waits until each message and action has arrived or was refused, including those of earlier runs. */
+    public suspend fun flush(): Unit = loop.confined {
+        change {}
+        views.await { client.error != null || (actions.value.isEmpty() && items.values.all { it.failure != null }) }
+        client.error?.let { throw it }
     }
 
     /** Sends a refused message again. After [Code.TOO_OLD], it may then be in the conversation twice. */
     public suspend fun retry(clientId: String): Unit = change {
         val item = find(clientId)?.takeIf { it.failure != null } ?: return@change
-        show(Unsent(item.key, item.record.toBuilder().clearFailure().setMillis(now()).build()).also { write(it) })
+        val record = item.record.toBuilder().clearFailure().setMillis(maxOf(client.serverMillis, item.millis + 1)).setSentMillis(0)
+        store(Unsent(item.key, record.build()))
     }
 
     /** Forgets a message, and stops sending it. If it has reached the cluster, it stays there. */
@@ -106,15 +146,54 @@ public class Outbox internal constructor(private val client: Client) {
         client.records.access { delete(item.key) }
         if (sending[item.conversation]?.first == clientId) sending.remove(item.conversation)?.second?.cancel()
         forget(item)
+        storedFiles.delete(item.record.filesList)
     }
 
     internal fun start() {
         loop.scope.launch {
-            val keys = loop.reporting("list the store") { client.records.access { keys() } }.orEmpty().filter { it.startsWith(PREFIX) }.sorted()
+            loop.reporting("read the outbox") { client.actions.load() }
+            val keys = loop.reporting("list the store") { client.records.keys(PREFIX) } ?: return@launch
             lastNumber = keys.lastOrNull()?.removePrefix(PREFIX)?.substringBefore('-')?.toLongOrNull(16) ?: 0
-            items.value = keys.mapNotNull { read(it) }
+            val found = keys.mapNotNull { read(it) }
+            found.associateByTo(items) { it.key }
+            publish(found)
             sendNext()
+            // An unreadable message has no conversation, and its files are not known.
+            if (found.none { it.conversation.isEmpty() }) storedFiles.sweep(found.flatMap { it.record.filesList })
         }.invokeOnCompletion { mutex.unlock() }
+    }
+
+    /** Divides a conversation's queued messages into those that a timeline has among its [messages], and the others. */
+    internal fun partition(conversation: String, messages: List<Message>): Pair<List<Unsent>, List<Unsent>> {
+        val times by lazy { messages.filter { it.from == client.user }.associate { it.clientId to it.timestampMillis } }
+        return items.values.filter { it.conversation == conversation }.partition { item ->
+            // An app may use a client id again once the cluster has forgotten it.
+            val since = (item.sentMillis.takeIf { it > 0 } ?: client.serverMillis) - MAX_AGE_MILLIS
+            times[item.clientId]?.let { it >= since } == true
+        }
+    }
+
+    /** Takes messages out of [unsent], because a timeline shows them. That overrules a failure. */
+    internal fun noteArrived(some: List<Unsent>) {
+        val added = some.filter { arrived.add(it.key) }.ifEmpty { return }
+        publish(emptyList())
+        for (item in added) if (item.failure != null) loop.scope.launch { finish(item.key, null) }
+    }
+
+    private fun messageOf(conversation: String, draft: SendMessage): SendMessage {
+        val message = draft.toBuilder().setConversation(client.conversation(conversation).id)
+        if (message.transient) throw QuorateException(Code.INVALID, "a transient message cannot be queued")
+        if (message.build().serializedSize > MAX_REQUEST_BYTES) throw QuorateException(Code.LIMIT, "the message exceeds $MAX_REQUEST_BYTES bytes")
+        return message.setClientId(message.clientId.ifEmpty { randomHex(16) }).build()
+    }
+
+    private suspend fun add(message: SendMessage, files: List<FileRecord>): Unsent {
+        if (find(message.clientId) != null) throw QuorateException(Code.EXISTS, "a message with this client id is queued already")
+        if (items.size >= MAX_UNSENT) throw QuorateException(Code.LIMIT, "the outbox has $MAX_UNSENT messages already")
+        val record = UnsentRecord.newBuilder().setDraft(message).setMillis(client.serverMillis).addAllFiles(files)
+        val leavesAtOnce = client.node != null && files.isEmpty() && message.conversation !in sending
+        record.sentMillis = if (leavesAtOnce) record.millis else 0 // which spares a second write
+        return Unsent("$PREFIX${(++lastNumber).toHexString()}-${randomHex(8)}", record.build()).also { store(it) }
     }
 
     /** An unreadable record becomes a failed message, so that the app learns of it. */
@@ -122,65 +201,98 @@ public class Outbox internal constructor(private val client: Client) {
         .getOrElse { UnsentRecord.newBuilder().setDraft(SendMessage.newBuilder().setClientId(key)).failed(it.wrapped(Code.INTERNAL, "read $key")) }
         ?.let { Unsent(key, it) }
 
-    /** Runs a change in the client's scope: a cancelled caller must not leave it half done, and [Client.close] waits for it. */
-    private suspend fun <T> change(block: suspend () -> T): T = loop.confined {
-        val result = CompletableDeferred<Result<T>>()
-        loop.scope.launch(start = CoroutineStart.UNDISPATCHED) {
-            withContext(NonCancellable) {
-                mutex.withLock {
-                    result.complete(client.error?.let { Result.failure(it) } ?: attempt { block() })
-                    sendNext()
-                }
-            }
+    private suspend fun <T> change(block: suspend () -> T): T = loop.uninterrupted {
+        mutex.withLock {
+            client.error?.let { throw it }
+            client.connector.unpark()
+            block().also { sendNext() }
         }
-        result.await().getOrThrow()
     }
 
     private fun sendNext() {
-        for (item in items.value) {
-            if (item.failure == null) sending.getOrPut(item.conversation) { item.clientId to loop.scope.launch { deliver(item) } }
+        for (item in items.values.filter { it.failure == null && it.key !in acknowledged }) {
+            sending.getOrPut(item.conversation) { item.clientId to loop.scope.launch { deliver(item) } }
         }
     }
 
     private suspend fun deliver(item: Unsent) {
-        val failure = attempt {
+        val result = attempt {
+            if (item.record.hasSent()) return@attempt item.record.sent
             val draft = uploadFiles(item)
-            client.link.call(Requests.sendMessage.operation { mergeFrom(draft) }, notAfterMillis = item.millis + MAX_AGE_MILLIS)
-        }.exceptionOrNull()?.wrapped(Code.INVALID, "send a file")
-        mutex.withLock {
-            val latest = find(item.clientId) ?: return
-            val failed = failure?.let { Unsent(item.key, latest.record.toBuilder().failed(it)) }
-            // If the store fails, the next run sends the message again, which is harmless.
-            loop.reporting("update the outbox") { if (failed == null) client.records.access { delete(item.key) } else write(failed) }
-            if (failed == null) forget(item) else show(failed)
-            sending -= item.conversation
-            sendNext()
+            client.link.call(Requests.sendMessage.operation { mergeFrom(draft) }, notAfterMillis = markSent(item) + MAX_AGE_MILLIS).sent
         }
+        result.onFailure { finish(item.key, it.wrapped(Code.INVALID, "send a file")) }.onSuccess { acknowledged += item.key }
+        currentCoroutineContext().ensureActive() // after a discard, the next message is being sent
+        sending -= item.conversation
+        sendNext()
+        val sent = result.getOrNull() ?: return
+        withContext(NonCancellable) { mutex.withLock { update(item.key) { setSent(sent).build() } } } // or a later run could find it too old
+        client.cache.reach(item.conversation, sent.offset)
+        client.records.flush() // the stored timeline has it first
+        finish(item.key, null)
+    }
+
+    /** Returns [Unsent.sentMillis], which it sets once there is a connection. */
+    private suspend fun markSent(item: Unsent): Long {
+        if (item.sentMillis > 0) return item.sentMillis
+        client.state.first { it is ConnectionState.Connected }
+        val millis = client.serverMillis
+        mutex.withLock { update(item.key) { setSentMillis(millis).build() } }
+        return millis
+    }
+
+    /** If the store fails, the next run sends the message again, which is harmless. */
+    private suspend fun finish(key: String, failure: QuorateException?): Unit = mutex.withLock {
+        if (failure != null) update(key) { failed(failure) }
+        val item = items[key]?.takeIf { failure == null || key in arrived } ?: return
+        loop.reporting("update the outbox") {
+            client.records.access { delete(key) }
+            storedFiles.delete(item.record.filesList)
+        }
+        forget(item)
     }
 
     /** Returns the draft with its files. An upload's key resumes it after a restart, and changes with [retry], because uploads expire. */
     private suspend fun uploadFiles(item: Unsent): SendMessage {
         val elements = item.record.filesList.mapIndexed { index, stored ->
-            val file = File(stored.path)
-            if (describe(file) != stored) throw IOException("$file has changed since the message was queued")
-            val source = FileSource(file.name, stored.size) { file.inputStream() }
-            client.conversation(item.conversation).upload(source, "${item.key}-${item.millis}-$index") { show(Unsent(item.key, item.record, it)) }
+            client.conversation(item.conversation).upload(storedFiles.open(stored), "${item.key}-${item.millis}-$index") { progress ->
+                loop.scope.launch { items[item.key]?.let { show(Unsent(it.key, it.record, progress)) } }
+            }
         }
         return item.draft.toBuilder().addAllElements(elements).build()
     }
 
-    private suspend fun describe(file: File): FileRecord = withContext(Dispatchers.IO) {
-        if (!file.isFile || !file.canRead()) throw IOException("$file is not a readable file")
-        FileRecord.newBuilder().setPath(file.absolutePath).setSize(file.length()).setModifiedMillis(file.lastModified()).build()
+    private suspend fun store(item: Unsent) {
+        client.cache.putEvicting(item.key, item.record.toByteArray())
+        show(item)
     }
 
-    private suspend fun write(item: Unsent) = client.records.access { put(item.key, item.record.toByteArray()) }
+    /** Changes a message even if the store is full, since sending is what empties it. */
+    private suspend fun update(key: String, to: UnsentRecord.Builder.() -> UnsentRecord) {
+        val item = items[key] ?: return
+        val record = item.record.toBuilder().to()
+        loop.reporting("update the outbox") { client.records.put(key, record) }
+        show(Unsent(key, record, item.progress.takeUnless { record.hasFailure() }))
+    }
 
-    private fun find(clientId: String) = items.value.find { it.clientId == clientId }
+    private fun find(clientId: String) = items.values.find { it.clientId == clientId }
 
-    private fun show(item: Unsent) = items.update { all -> all.map { if (it.key == item.key) item else it } }
+    private fun show(item: Unsent) {
+        items[item.key] = item
+        publish(listOf(item))
+    }
 
-    private fun forget(item: Unsent) = items.update { all -> all.filter { it.key != item.key } }
+    private fun forget(item: Unsent) {
+        items -= item.key
+        acknowledged -= item.key
+        arrived -= item.key
+        publish(listOf(item))
+    }
+
+    private fun publish(changed: List<Unsent>) {
+        views.publish(changed.map { it.conversation })
+        shown.value = items.values.filter { it.key !in arrived }
+    }
 
     private fun UnsentRecord.Builder.failed(error: QuorateException): UnsentRecord =
         setFailure(WireError.newBuilder().setCode(error.code.ordinal).setText(error.message).setOp(error.op)).build()

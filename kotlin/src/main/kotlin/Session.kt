@@ -39,7 +39,7 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
     private val socket = http.newWebSocket(okhttp3.Request.Builder().url(server).header("Sec-WebSocket-Protocol", "quorate.v1").build(), Reader())
     private var quietTicks = 0
     private var ticksSincePing: Int? = null
-    private var wrote = now()
+    private var wrote = monotonicMillis()
     private var leave: Job? = null
 
     /** Is cancelled when the session ends. */
@@ -47,7 +47,7 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
 
     /** Completes when it is time to move to another node, or the session has ended. */
     val leaving = CompletableDeferred<Unit>()
-    val began = now()
+    val began = monotonicMillis()
     var welcome: Welcome = Welcome.getDefaultInstance()
         private set
     var nodes = emptyList<NodeInfo>()
@@ -56,6 +56,14 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
         private set
     var ended: QuorateException? = null
         private set
+
+    /** When the latest frame has arrived. */
+    var heard = began
+        private set
+    private val heartbeatMillis get() = welcome.heartbeatMillis.unsigned().takeIf { it > 0 } ?: 30_000
+
+    /** Whether it has been silent for so long that the process must have been suspended. */
+    val stale get() = monotonicMillis() - heard > heartbeatMillis
 
     init {
         // A child of its own completes at the cancellation, without waiting for the others.
@@ -79,16 +87,15 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
             attempt { while (ended == null) take(read(), onFrame) }.onFailure { end(it.wrapped(Code.INTERNAL, "handle a frame")) }
         }
         scope.launch {
-            val heartbeatMillis = welcome.heartbeatMillis.unsigned().takeIf { it > 0 } ?: 30_000
             while (true) {
                 delay(maxOf(minOf(silenceMillis, heartbeatMillis) / TICKS_OF_SILENCE, 1))
-                tick(if (owed()) 1 else TICKS_WHILE_IDLE, heartbeatMillis)
+                tick(if (owed()) 1 else TICKS_WHILE_IDLE)
             }
         }
     }
 
     fun write(frame: ClientFrame.Builder) {
-        wrote = now()
+        wrote = monotonicMillis()
         socket.send(Buffer().also { frame.build().writeDelimitedTo(it.outputStream()) }.readByteString())
     }
 
@@ -102,12 +109,16 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
 
     /** Ends the session, and returns the first reason that it was given. */
     fun end(reason: QuorateException): QuorateException {
+        inbox.close(reason)
         job.cancel()
         leaving.complete(Unit)
         return ended ?: reason.also { ended = it }
     }
 
-    private suspend fun read(): ServerFrame = inbox.receive().also { if (it.hasClosing()) throw errorOf(it.closing) }
+    private suspend fun read(): ServerFrame = inbox.receive().also {
+        heard = monotonicMillis()
+        if (it.hasClosing()) throw errorOf(it.closing)
+    }
 
     private fun take(frame: ServerFrame, onFrame: (ServerFrame) -> Unit) {
         quietTicks = 0
@@ -123,12 +134,12 @@ internal class Session(val server: HttpUrl, http: OkHttpClient, parent: Coroutin
         }
     }
 
-    private fun tick(maxQuietTicks: Int, heartbeatMillis: Long) {
+    private fun tick(maxQuietTicks: Int) {
         val waited = ticksSincePing?.inc()
         ticksSincePing = waited
         if (waited != null) {
             if (waited >= TICKS_OF_SILENCE - 1) end(QuorateException(Code.UNAVAILABLE, "$name does not respond"))
-        } else if (++quietTicks > maxQuietTicks || now() - wrote >= heartbeatMillis / 2) {
+        } else if (++quietTicks > maxQuietTicks || monotonicMillis() - wrote >= heartbeatMillis / 2) {
             ticksSincePing = 0
             write(ClientFrame.newBuilder().setPing(Ping.getDefaultInstance()))
         }

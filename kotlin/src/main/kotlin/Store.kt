@@ -28,3 +28,12 @@ public interface Store {
         for (key in keys().sortedBy { it in ownerKeys }) delete(key) // after a crash, what is left still has its owner
     }
 }
+
+/** A [Store] that keeps a second client off its data, also in another process. That client ends with [Code.CONFLICT]. */
+public interface LockableStore : Store {
+    /** Returns false at once if the lock is taken. The end of the process must release it. */
+    public fun tryLock(): Boolean
+
+    /** Releases the lock, after the client's last write. */
+    public fun unlock()
+}

@@ -31,6 +31,7 @@ private const val STEADY_MILLIS = 1000
  * @property receipts The readers of the user's own messages that ask for receipts, by message id.
  * @property error Why it is not kept current. If the user has lost access, it is empty, and resumes when they join again.
  * @property moreNewer Whether [Timeline.loadNewer] has anything to load. While it has, new messages are not added.
+ * @property unsent What the [Outbox] has for this timeline, to show below it. Each moves to [messages] within one change of the state.
  */
 public data class TimelineState @JvmOverloads constructor(
     val messages: List<Message> = emptyList(),
@@ -39,6 +40,7 @@ public data class TimelineState @JvmOverloads constructor(
     val receipts: Map<String, Receipt> = emptyMap(),
     val error: QuorateException? = null,
     val moreNewer: Boolean = false,
+    val unsent: List<Unsent> = emptyList(),
 )
 
 /**
@@ -62,13 +64,18 @@ public class Timeline @JvmOverloads constructor(
     private val client = conversation.client
     private val job = SupervisorJob(client.loop.job)
     private val scope = CoroutineScope(client.loop.scope.coroutineContext + job)
-    private val stored = client.storedTimelines.takeIf { thread.isEmpty() }
+    private val stored = client.cache.timelines.takeIf { thread.isEmpty() && client.records.hasStore }
+    private val views = client.cache.views
+    private val view: OpenTimeline = OpenTimeline(conversation.id) { show(held) }
     private val history = TimelineHistory(conversation, pageSize, thread, withoutReplies)
     private val shown = MutableStateFlow(TimelineState())
-    private val messages get() = shown.value.messages
-    private val streams = StreamReader(conversation, scope) { show(shown.value) }
-    private val receipts = ReceiptCounts(conversation, scope) { show(shown.value) }
-    private val disappearing = DueTimer(scope, { client.serverMillis }) { show(shown.value) }
+
+    /** As the cluster has it: without the outbox, and with the messages whose time is over. */
+    private var held = TimelineState()
+    private val messages get() = held.messages
+    private val streams = StreamReader(conversation, scope) { show(held) }
+    private val receipts = ReceiptCounts(conversation, scope) { show(held) }
+    private val disappearing = DueTimer(scope, { client.serverMillis }) { show(held) }
 
     /** Is held during each read of a page and each entry, so that no page misses an entry. */
     private val mutex = Mutex()
@@ -83,13 +90,11 @@ public class Timeline @JvmOverloads constructor(
     /** Counts the jumps. Only the latest takes effect. */
     private var jumps = 0
 
-    /** Whether this timeline keeps the store's record current. That holds the newest messages, so it does only at the end. */
-    private var saving = false
-        set(value) {
-            if (value && !field) stored?.open(conversation.id)
-            if (field && !value) stored?.close(conversation.id)
-            field = value
-        }
+    /** What the store had, until the first load. */
+    private var restored: StoredTimeline? = null
+
+    /** The chat list's last message, if the stored timeline lacks it. It shows until the first load. */
+    private var preview: Message? = null
 
     /** The current state. */
     public val state: StateFlow<TimelineState> = shown.asStateFlow()
@@ -99,17 +104,19 @@ public class Timeline @JvmOverloads constructor(
         client.loop.listen(scope) {
             if (it is Event.Piece && it.piece.conversation == conversation.id) streams.take(it.piece)
             if (it is Event.Receipt && it.receipt.conversation == conversation.id) receipts.take(listOf(it.receipt))
+            if (it is ConnectionState.Connected && messages.nextDue() != NEVER) showAndSave(held) // a session corrects the clock
         }
         scope.launch {
             try {
-                saving = true
-                val saved = stored?.get(conversation.id)?.let { TimelineState(it.messagesList.filter(history::selects), it.more) }
-                if (saved != null && at.let { it == null || saved.find(it) != null }) show(saved)
+                views.timelines += view
+                show(held)
+                client.loop.reporting("read the store") { restore() }
                 keepCurrent()
             } catch (e: QuorateException) {
-                show(shown.value.copy(error = e))
+                show(held.copy(error = e))
             } finally {
-                saving = false
+                views.timelines -= view
+                views.changed()
             }
         }
     }
@@ -117,9 +124,9 @@ public class Timeline @JvmOverloads constructor(
     /** Adds a page of older messages. Concurrent calls add one page together. It does nothing until the state is `loaded`. */
     public suspend fun loadOlder(): Unit = client.loop.confined {
         val oldest = messages.firstOrNull()?.seq
-        if (!shown.value.loaded) return@confined
+        if (!held.loaded) return@confined
         mutex.withLock {
-            if (!shown.value.more || messages.firstOrNull()?.seq != oldest) return@confined
+            if (!held.more || messages.firstOrNull()?.seq != oldest) return@confined
             val before = oldest ?: newerFrom
             val page = history.older(before)
             val older = page.messages.filter { before != null || it.offset <= position }
@@ -134,7 +141,7 @@ public class Timeline @JvmOverloads constructor(
             if (newerFrom != from) return@confined
             val page = history.newer(from)
             newerFrom = page.newerFrom
-            showRead(messages + page.messages, shown.value.more, page.messages)
+            showRead(messages + page.messages, held.more, page.messages)
         }
     }
 
@@ -143,20 +150,23 @@ public class Timeline @JvmOverloads constructor(
      * throws [Code.NOT_FOUND]. It returns null if there are no messages, or if a later jump has overtaken this one.
      */
     public suspend fun jumpTo(target: TimelineTarget): Message? = client.loop.confined {
-        val held = shown.value.find(target)
-        val jump = beginJump(held)
-        held ?: history.resolve(target).let { seq -> if (replace(jump) { history.around(seq) }) messages.nearest(seq) else null }
+        val found = shown.value.find(target)
+        val jump = beginJump(found)
+        found ?: history.resolve(target).let { seq -> if (replace(jump) { history.around(seq) }) shown.value.messages.nearest(seq) else null }
     }
 
     /** Shows the newest messages, without loading those in between. */
     public suspend fun jumpToLatest(): Unit = client.loop.confined {
         val jump = beginJump(null)
-        if (newerFrom != null) replace(jump) { history.older(null) }
+        if (newerFrom == null) return@confined
+        // They will replace the stored messages, so they must not be fewer.
+        val count = client.loop.reporting("read the store") { client.loop.uninterrupted { stored?.get(conversation.id) } }?.messages?.size ?: 0
+        replace(jump) { history.older(null, maxOf(pageSize, count)) { it.size >= maxOf(count, 1) } }
     }
 
-    /** Overtakes earlier jumps and [at]. A [held] message that came from the store must still be there after the first load. */
-    private fun beginJump(held: Message?): Int {
-        if (!shown.value.loaded) at = held?.let { TimelineTarget.Seq(it.seq) }
+    /** Overtakes earlier jumps and [at]. A [found] message that came from the store must still be there after the first load. */
+    private fun beginJump(found: Message?): Int {
+        if (!held.loaded) at = found?.let { TimelineTarget.Seq(it.seq) }
         return ++jumps
     }
 
@@ -164,7 +174,7 @@ public class Timeline @JvmOverloads constructor(
     private suspend fun replace(jump: Int, read: suspend () -> Span): Boolean {
         scope.launch { shown.first { it.loaded || it.error != null } }.join()
         mutex.withLock {
-            shown.value.error?.let { throw it }
+            held.error?.let { throw it }
             if (!job.isActive) throw client.error ?: closedByCaller()
             val span = if (jump == jumps) read() else null
             if (span == null || jump != jumps) return false
@@ -177,40 +187,70 @@ public class Timeline @JvmOverloads constructor(
     /** Stops keeping it current. */
     override fun close(): Unit = job.cancel()
 
+    private suspend fun restore() {
+        if (stored == null) return
+        client.loop.reporting("read the outbox") { client.actions.load() }
+        val saved = stored.open(conversation.id).also { restored = it }
+        val selected = saved?.messages.orEmpty().filter(history::selects)
+        val last = client.cache.chats.get()?.chats?.find { it.conversation == conversation.id }?.last
+            ?.takeIf { history.selects(it) && it.offset > (saved?.offset ?: 0) && it.seq > (selected.lastOrNull()?.seq ?: 0) }
+        val more = saved?.more ?: (last != null && last.seq > 1)
+        if (!hasTarget(selected + listOfNotNull(last), more)) return
+        preview = last?.inConversation(conversation.id)
+        position = saved?.offset ?: 0
+        capacity += selected.size
+        show(TimelineState(selected, more))
+    }
+
+    private fun hasTarget(messages: List<Message>, more: Boolean) = at.let { it == null || TimelineState(messages, more).find(it) != null }
+
     private suspend fun keepCurrent() {
         var rounds = 0
         while (true) {
-            val began = now()
+            val began = monotonicMillis()
             try {
-                if (shown.value.error == null) load() else loadAfterJoin()
+                if (held.error == null) load() else loadAfterJoin()
                 follow()
             } catch (e: QuorateException) {
                 if (client.error != null || !(e.accessLost || e.code == Code.START_OVER)) throw e
                 if (e.accessLost) {
                     mutex.withLock {
                         newerFrom = null
+                        preview = null
                         show(TimelineState(error = e))
                     }
-                    stored?.delete(conversation.id)
+                    stored?.put(conversation.id, null)
                 }
             }
-            if (now() - began >= STEADY_MILLIS) rounds = 0
+            if (monotonicMillis() - began >= STEADY_MILLIS) rounds = 0
             delay(backoff(++rounds))
         }
     }
 
     private suspend fun load() = mutex.withLock {
-        var span: Span
-        do {
+        var span = (catchUp() ?: if (messages.isEmpty()) null else readHeld())?.takeIf { hasTarget(it.messages, it.more) }
+        while (span == null) {
             val target = at
-            span = target?.let { readAt(it) } ?: readHeld()
-        } while (at != target)
+            span = (target?.let { readAt(it) } ?: readHeld()).takeIf { at == target }
+        }
         at = null
+        preview = null
         position = span.offset
         newerFrom = span.newerFrom
-        capacity = maxOf(capacity, span.messages.size)
+        capacity = maxOf(capacity, span.messages.size + if (held.loaded) 0 else MAX_GROWTH)
         receipts.invalidate()
         showAndSave(TimelineState(span.messages, span.more, loaded = true))
+    }
+
+    /** Continues from the stored messages, if the log allows it. */
+    private suspend fun catchUp(): Span? {
+        val saved = restored?.takeUnless { it.partial && history.selectsAll }
+        restored = null
+        val fresh = client.cache.catchUp(conversation.id, saved ?: return null) ?: return null
+        val selected = fresh.messages.filter(history::selects)
+        if (!fresh.more || selected.size >= pageSize) return Span(selected, fresh.offset, fresh.more)
+        val older = history.older(selected.firstOrNull()?.seq ?: return null, pageSize - selected.size)
+        return Span(older.messages + selected, fresh.offset, older.more)
     }
 
     private suspend fun readAt(target: TimelineTarget): Span? {
@@ -219,11 +259,10 @@ public class Timeline @JvmOverloads constructor(
         return seq?.let { history.around(it) }
     }
 
-    /** Reads the last page, and as many more as it takes to replace the messages that were loaded before. */
+    /** Reads the last page, and as many more as it takes to replace the messages that are shown. */
     private suspend fun readHeld(): Span {
-        val held = if (shown.value.loaded) messages else emptyList()
-        val oldest = held.firstOrNull()?.seq ?: Long.MAX_VALUE
-        val span = history.older(newerFrom, held.size.coerceIn(pageSize, MAX_HISTORY_PAGE)) {
+        val oldest = messages.firstOrNull()?.seq ?: Long.MAX_VALUE
+        val span = history.older(newerFrom, messages.size.coerceIn(pageSize, MAX_HISTORY_PAGE)) {
             it.size >= capacity || (it.size >= pageSize && it.last().seq <= oldest)
         }
         val needed = span.messages.filterIndexed { index, message -> index >= span.messages.size - pageSize || message.seq >= oldest }
@@ -255,7 +294,7 @@ public class Timeline @JvmOverloads constructor(
                 log.onServed()
                 while (true) {
                     val entry = log.next()
-                    mutex.withLock { if (invalidates(entry)) return else take(entry) }
+                    mutex.withLock { if (entry.invalidates(messages, held.more, client.user)) return else take(entry) }
                     if (entry.offset <= missedUpto) receipts.refresh(listOf(entry.message))
                 }
             }
@@ -264,37 +303,43 @@ public class Timeline @JvmOverloads constructor(
         }
     }
 
-    private fun invalidates(entry: LogEntry): Boolean = entry.hasPolicyChanged() ||
-        client.user in entry.membersAdded.usersList ||
-        client.user in entry.membersRemoved.usersList ||
-        (entry.hasRewritten() && (!shown.value.more || entry.rewritten.uptoSeq >= (messages.firstOrNull()?.seq ?: 0)))
-
     private fun take(entry: LogEntry) {
         position = entry.offset
-        if (entry.hasMessage() && (newerFrom != null || !history.selects(entry.message))) return
-        val noOlder = entry.hasCleared() || (entry.hasTrimmed() && entry.trimmed.uptoSeq + 1 >= (messages.firstOrNull()?.seq ?: Long.MAX_VALUE))
+        if (entry.hasMessage() && (newerFrom != null || !history.selects(entry.message))) return showAndSave(held)
+        val noOlder = entry.removesOlder(messages)
         val all = messages.applyEntry(entry, client.user)
-        showAndSave(shown.value.copy(messages = all.takeLast(capacity), more = all.size > capacity || (shown.value.more && !noOlder)))
+        showAndSave(held.copy(messages = all.takeLast(capacity), more = all.size > capacity || (held.more && !noOlder)))
     }
 
     private fun showRead(all: List<Message>, more: Boolean, added: List<Message>) {
         capacity = all.size + MAX_GROWTH
-        showAndSave(shown.value.copy(messages = all, more = more))
+        showAndSave(held.copy(messages = all, more = more))
         receipts.refresh(added)
     }
 
     private fun showAndSave(next: TimelineState) {
         show(next)
-        saving = job.isActive && newerFrom == null && next.error == null
-        if (saving) stored?.put(conversation.id, messages, next.more, position)
+        if (!job.isActive || !view.saving || !next.loaded) return
+        stored?.put(conversation.id, StoredTimeline(messages, next.more, position, partial = !history.selectsAll))
     }
 
     private fun show(next: TimelineState) {
         if (!job.isActive) return
-        val visible = streams.extend(next.messages.withoutDue(client.serverMillis))
+        held = next.copy(messages = streams.extend(next.messages))
+        val visible = (messages + listOfNotNull(preview)).withoutDue(client.serverMillis)
         receipts.dropBefore(if (next.error != null) Long.MAX_VALUE else visible.firstOrNull()?.seq ?: 0)
         disappearing.set(visible.nextDue())
-        shown.value = next.copy(messages = visible, receipts = receipts.counts, moreNewer = newerFrom != null)
+        view.offset = if (next.error != null) Long.MAX_VALUE else position.takeIf { next.loaded }
+        view.saving = stored != null && newerFrom == null && next.error == null // the store holds only the newest messages
+        views.changed()
+        val (arrived, unsent) = client.outbox.partition(conversation.id, visible)
+        shown.value = next.copy(
+            messages = client.actions.after(conversation.id, position).fold(visible) { all, action -> all.overlay(action) },
+            receipts = receipts.counts,
+            moreNewer = newerFrom != null,
+            unsent = unsent.filter { history.selectsThread(it.draft.thread) },
+        )
+        client.outbox.noteArrived(arrived)
         // An empty list cannot be scrolled to load more.
         if (visible.isEmpty() && newerFrom != null) scope.launch { client.loop.reporting("load newer messages") { loadNewer() } }
     }

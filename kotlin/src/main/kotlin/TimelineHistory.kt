@@ -21,7 +21,11 @@ internal class TimelineHistory(
     private val thread: String,
     private val withoutReplies: Boolean,
 ) {
-    fun selects(message: Message): Boolean = (thread.isEmpty() && !withoutReplies) || message.thread == thread
+    val selectsAll = thread.isEmpty() && !withoutReplies
+
+    fun selects(message: Message): Boolean = selectsThread(message.thread)
+
+    fun selectsThread(root: String): Boolean = selectsAll || root == thread
 
     /** Reads back from [before], or from the end, until it has [enough] messages, which it gets newest first. */
     suspend fun older(before: Long?, limit: Int = pageSize, enough: (List<Message>) -> Boolean = { it.isNotEmpty() }): Span {
@@ -58,15 +62,19 @@ internal class TimelineHistory(
 
     private fun query() = History.newBuilder().setThread(thread).setWithoutReplies(withoutReplies)
 
-    /** A page can be empty and still have a next one. The result has the offset of the first page. */
-    private suspend fun read(query: History, enough: (List<Message>) -> Boolean): MessagePage {
-        val all = conversation.history { mergeFrom(query).setAtLeastOffset(0) }.toBuilder()
-        while (all.more && all.nextSeq > 0 && !enough(all.messagesList)) {
-            val page = conversation.history { mergeFrom(query).setFromSeq(all.nextSeq) }
-            all.addAllMessages(page.messagesList).setMore(page.more).setNextSeq(page.nextSeq)
-        }
-        return all.build()
+    private suspend fun read(query: History, enough: (List<Message>) -> Boolean): MessagePage = readPages(enough) { from ->
+        conversation.history { if (from == null) mergeFrom(query).setAtLeastOffset(0) else mergeFrom(query).setFromSeq(from) }
     }
+}
+
+/** Joins pages until there are [enough] messages. A page can be empty and still have a next one. The result has the offset of the first page. */
+internal suspend fun readPages(enough: (List<Message>) -> Boolean, read: suspend (fromSeq: Long?) -> MessagePage): MessagePage {
+    val all = read(null).toBuilder()
+    while (all.more && all.nextSeq > 0 && !enough(all.messagesList)) {
+        val page = read(all.nextSeq)
+        all.addAllMessages(page.messagesList).setMore(page.more).setNextSeq(page.nextSeq)
+    }
+    return all.build()
 }
 
 internal fun noSuchMessage() = QuorateException(Code.NOT_FOUND, "the timeline has no such message")

@@ -5,8 +5,10 @@ import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.async
 import kotlinx.coroutines.awaitCancellation
 import kotlinx.coroutines.cancel
+import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.flow.first
 import kotlinx.coroutines.launch
+import okhttp3.WebSocketListener
 import okhttp3.mockwebserver.MockResponse
 import okio.Buffer
 import org.junit.Assert.assertArrayEquals
@@ -106,6 +108,31 @@ class ClientTest {
         assertEquals(first.n, next().answer().n)
         assertEquals(2, hellos.size)
         send.join()
+    }
+
+    @Test fun `the foreground replaces a connection only after a suspension`() = withNode {
+        val client = client()
+        launch { repeat(3) { next().answer() } }
+        client.setForeground(true)
+        client.setForeground(false)
+        assertEquals(1, hellos.size)
+        val before = DeviceClock.monotonic
+        DeviceClock.monotonic = { before() + 3_600_000 } // it stays, because this clock never goes back
+        client.setForeground(true)
+        assertEquals(2, hellos.size)
+    }
+
+    @Test fun `reconnect gives up an attempt that hangs`() = withNode {
+        val dials = Channel<Unit>(Channel.UNLIMITED)
+        files = {
+            dials.trySend(Unit)
+            MockResponse().withWebSocketUpgrade(object : WebSocketListener() {})
+        }
+        val client = client(path = "/silent", user = "tom")
+        dials.receive()
+        client.reconnect()
+        dials.receive()
+        assertEquals("tom" to null, client.user to client.error)
     }
 
     @Test fun `close does not wait for a token function that blocks`() = withNode {

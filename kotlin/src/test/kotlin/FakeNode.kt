@@ -73,10 +73,11 @@ internal class FakeNode(scope: CoroutineScope) : CoroutineScope by scope {
         path: String = "/",
         silenceMillis: Long = 600_000,
         user: String = "",
+        app: String = "app",
         token: suspend () -> String = { "tom" },
     ): Client {
         val servers = listOf(server.url(path).toString())
-        val options = Options(servers, "app", store = store, silenceMillis = silenceMillis, attemptMillis = 600_000, user = user, token = token)
+        val options = Options(servers, app, store = store, silenceMillis = silenceMillis, attemptMillis = 600_000, user = user, token = token)
         return Client(options).also { clients += it }
     }
 

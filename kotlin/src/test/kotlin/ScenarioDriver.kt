@@ -10,9 +10,11 @@ import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.launch
 import okio.Buffer
 import quorate.v1.Attribute
+import quorate.v1.Chat
 import quorate.v1.Join
 import quorate.v1.LogEntry
 import quorate.v1.Message
+import quorate.v1.Notify
 import quorate.v1.Online
 import java.io.File
 import java.io.IOException
@@ -58,6 +60,9 @@ internal class Login(
     val lifeSeconds: Long,
     val store: String?,
     val offline: Boolean,
+    val tokens: List<String>?,
+    val clock: Int,
+    val cacheBytes: Long,
 )
 
 internal class Command(
@@ -91,6 +96,8 @@ private class Actor(private val scope: CoroutineScope) {
     private lateinit var calls: Calls
     private lateinit var room: LiveRoom
     private val problems = CopyOnWriteArrayList<String>()
+    private val logged = CopyOnWriteArrayList<String>()
+    private var store: MeteredStore? = null
 
     suspend fun execute(c: Command): Json {
         if (c.op == "connect") start(c.client, c.login)
@@ -116,7 +123,9 @@ private class Actor(private val scope: CoroutineScope) {
             "stream" -> stream = talk.stream(c.text)
             "append" -> stream.append(c.text)
             "end" -> stream.end(c.text)
-            "queue" -> for (text in c.texts) client.outbox.send(talk.id, text, if (c.text.isEmpty()) emptyList() else listOf(File(c.text)))
+            "queue" -> for (text in c.texts) {
+                if (c.text.isEmpty()) client.outbox.send(talk.id, text) else client.outbox.sendFiles(talk.id, listOf(FileSource(File(c.text))), text)
+            }
             "flush" -> client.outbox.flush()
             "retry" -> for (item in failed()) client.outbox.retry(item.clientId)
             "discard" -> for (item in failed()) client.outbox.discard(item.clientId)
@@ -131,6 +140,19 @@ private class Actor(private val scope: CoroutineScope) {
             "setPush" -> client.call(Requests.setDevice) { setId(c.client).setService("webhook").setToken(c.text) }
             "removePush" -> client.call(Requests.removeDevice) { id = c.client }
             "foreground" -> client.setForeground(c.on)
+            "closeTimeline" -> timeline.close()
+            "clock" -> setClock(c.size)
+            "disk" -> store?.apply { full = c.on }?.writesUntilCrash?.set(c.size)
+            "queueRead" -> client.outbox.perform(Requests.moveCursor) { setConversation(talk.id).setReadSeq(c.size.toLong()) }
+            "queueReact" -> client.outbox.perform(Requests.react) { setConversation(talk.id).setId(c.message).setEmoji(c.text).setRemove(!c.on) }
+            "queueEdit" -> client.outbox.perform(Requests.editMessage) { setConversation(talk.id).setId(c.message).setBody(draftOf(c.text, {}).body) }
+            "queueRecall" -> client.outbox.perform(Requests.recallMessage) { setConversation(talk.id).setId(c.message) }
+            "queueHide" -> client.outbox.perform(Requests.hideMessages) { setConversation(talk.id).addIds(c.message) }
+            "queuePin" -> client.outbox.perform(Requests.setChats) { addConversations(talk.id).setPinned(c.on) }
+            "queueDraft" -> client.outbox.perform(Requests.setChats) { addConversations(talk.id).setDraft(c.text) }
+            "queueMute" -> client.outbox.perform(Requests.setNotify) {
+                addConversations(talk.id).setNotify(if (c.on) Notify.NOTIFY_QUIET else Notify.NOTIFY_ALL)
+            }
             else -> return query(talk, c)
         }
         return emptyMap()
@@ -146,7 +168,13 @@ private class Actor(private val scope: CoroutineScope) {
             mapOf("messages" to page.messagesList.map { it.json() }, "more" to page.more, "last" to page.lastOffset, "lastSeq" to page.lastSeq)
         }
         "next" -> mapOf("entry" to logs.getValue(talk.id).next().json())
-        "timeline" -> timeline.state.value.run { mapOf("messages" to messages.map { it.json() }, "more" to more, "moreNewer" to moreNewer) }
+        "timeline" -> timeline.state.value.run {
+            val texts = unsent.map { it.draft.text }
+            mapOf("messages" to messages.map { it.json() }, "more" to more, "moreNewer" to moreNewer, "stale" to !loaded, "texts" to texts)
+        }
+        "rows" -> chats.state.value.let { state -> mapOf("texts" to state.chats.map { it.row() }, "stale" to !state.current) }
+        "usage" -> mapOf("read" to store?.read, "written" to store?.written)
+        "logs" -> mapOf("texts" to logged.toList())
         "chats" -> {
             chats.loadMore()
             val state = chats.state.value
@@ -185,19 +213,30 @@ private class Actor(private val scope: CoroutineScope) {
     private fun failed() = client.outbox.unsent.value.filter { it.failure != null }
 
     private suspend fun start(device: String, login: Login) {
-        val store = login.store?.let { FileStore(File(it)) }
-        val options = Options(listOf(login.server), login.app, device, tag = login.tag, store = store, user = login.expected) {
+        setClock(login.clock)
+        store = login.store?.let { MeteredStore(FileStore(File(it))) }
+        val options = Options(
+            listOf(login.server), login.app, device, tag = login.tag, store = store, user = login.expected,
+            cacheBytes = login.cacheBytes.takeIf { it > 0 } ?: DEFAULT_CACHE_BYTES, logLevel = ClientLogLevel.DEBUG, onLog = { logged += "$it" },
+        ) {
             if (login.offline) throw IOException("offline")
-            if (tokens.incrementAndGet() == 1) {
-                signToken(login.app, login.user, login.key, lifeSeconds = login.lifeSeconds)
-            } else {
-                signToken(login.app, login.laterUser.ifEmpty { login.user }, login.key)
+            val earlier = tokens.getAndIncrement()
+            when {
+                login.tokens != null -> login.tokens[minOf(earlier, login.tokens.lastIndex)]
+                earlier == 0 -> signToken(login.app, login.user, login.key, lifeSeconds = login.lifeSeconds)
+                else -> signToken(login.app, login.laterUser.ifEmpty { login.user }, login.key)
             }
         }
-        client = if (login.offline) Client(options) else connect(options)
+        client = if (login.offline || login.tokens != null) Client(options) else connect(options)
         scope.launch { client.events.collect { if (it is Event.Failed) problems += it.error.message } }
     }
 }
+
+private fun setClock(seconds: Int) {
+    DeviceClock.wall = { System.currentTimeMillis() + 1000L * seconds }
+}
+
+private fun Chat.row() = "$conversation|$unread|$pinned|${notify == Notify.NOTIFY_QUIET}|$draft|${last.text.orEmpty()}"
 
 private fun Message.json(): Json = mapOf(
     "id" to id,

@@ -102,7 +102,6 @@ class StoreTest {
             assertTrue(begin.hasBeginUpload() && next().answer().hasFinishUpload())
             assertEquals(1, next().refuse(Code.MUTED).sendMessage.elementsCount)
             outbox.flush()
-            while (now() == queued.millis) yield()
             outbox.retry(queued.clientId)
             begin.beginUpload.key
         }

@@ -98,6 +98,13 @@ class TimelineJumpTest {
         assertEquals(listOf(18L, 19L, 20L), offline.state.first { it.messages.isNotEmpty() }.messages.map { it.seq })
     }
 
+    @Test fun `a return to the end has as many messages as the store`() = withTimeline(null, FileStore(folder.root)) { timeline ->
+        timeline.loadOlder()
+        timeline.jumpTo(TimelineTarget.Seq(5))
+        timeline.jumpToLatest()
+        timeline.shows(15..20, moreNewer = false)
+    }
+
     @Test fun `only the latest jump takes effect`() = withNode {
         val timeline = Timeline(client().conversation("c"), pageSize = 3)
         repeat(2) { respond(next()) }
