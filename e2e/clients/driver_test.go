@@ -50,6 +50,7 @@ type login struct {
 	Tokens     []string `json:"tokens,omitempty"` // what the token function returns; the last one repeats
 	Clock      int      `json:"clock"`            // seconds that the device's clock is fast
 	CacheBytes int      `json:"cacheBytes"`
+	Exclusive  bool     `json:"exclusive,omitempty"` // asks for the lock of a store that is otherwise shared
 }
 
 // reply answers the command with its ID. Commands run concurrently.

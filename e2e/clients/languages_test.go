@@ -24,6 +24,9 @@ type language struct {
 	phone bool     // it also runs the [phoneScenarios], which need a store
 	thin  bool     // it has no store, and no views but the chat list and live rooms
 
+	// optionalLock says that a store is locked only on request, and only within a process.
+	optionalLock bool
+
 	// missing says why the driver cannot run here. It may be nil.
 	missing func() error
 	// command returns a new process of the driver, which must trust the CA in a PEM file.

@@ -77,12 +77,17 @@ func backgroundStopsDialling(t *testing.T, p *phone) {
 
 // storeIsLocked opens the store as a push handler would: in the app's process, and then in another.
 func storeIsLocked(t *testing.T, p *phone) {
+	p.login.Exclusive = p.language.optionalLock
 	p.network.cut()
 	p.start(t, 0)
 	p.do(t, command{Op: "queue", Texts: []string{"first"}})
 	extension, process := p.inOwnProcess(t, "extension")
 	defer process.kill()
-	for _, second := range []*actor{p.device("handler"), extension} {
+	refused := []*actor{p.device("handler")}
+	if !p.language.optionalLock {
+		refused = append(refused, extension)
+	}
+	for _, second := range refused {
 		r := second.try(t.Context(), command{Op: "connect"})
 		eventually(t, true, func() bool {
 			if r.Error == "" {

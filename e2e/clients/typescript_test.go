@@ -13,8 +13,7 @@ import (
 const esbuild = "../../web/node_modules/.bin/esbuild"
 
 var _ = register(language{
-	name: "typescript", title: "TypeScript", phone: true,
-	lacks:   []string{"lock"}, // tabs share a store, and an exclusive one is locked only within a program
+	name: "typescript", title: "TypeScript", phone: true, optionalLock: true,
 	missing: func() error { return needFile(esbuild) },
 	command: func(t *testing.T, ca string) *exec.Cmd {
 		return nodeCommand(ca, bundle(t, "drivers/node.ts", forNode...))

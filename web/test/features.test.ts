@@ -29,11 +29,21 @@ describe.runIf(hasChromium)("in Chromium", () => {
     page = await browser.newPage({ bypassCSP: true });
     await page.goto(`${cluster.servers[0]}/healthz`); // any page of loopback will do
     await page.addScriptTag({
-      content: await bundle(`export * from "./test/features/index.ts"`, {
-        format: "iife",
-        globalName: "features",
-      }),
+      content: await bundle(
+        `export * from "./test/features/index.ts"; export * from "./test/features/released-database.ts"`,
+        {
+          format: "iife",
+          globalName: "features",
+        },
+      ),
     });
+  });
+
+  test("a database of release 0cf5fcdd opens whole", async () => {
+    const dump = path.join(web, "test/unit/testdata/store-0cf5fcdd.json");
+    await page.evaluate(
+      `features.openReleasedDatabase(${readFileSync(dump, "utf8")})`,
+    );
   });
 
   for (const name of features.names) {

@@ -54,6 +54,7 @@ export class KeyValueStore implements Store {
   #mayBeClearing = true;
 
   /**
+   * @param storage Stores with one name must get the same object, on which they take turns. Two processes cannot share a store.
    * @param name Give each app and user their own. Other keys of the storage are left alone.
    * @param options `onDamaged` is told of a record that cannot be decoded, which then counts as missing. Default: `console.warn`.
    * Cached messages and chats are cut to `maxValueBytes`. Default: 1,800,000, since Android cannot read a row above 2 MB.

@@ -65,6 +65,7 @@ export interface Command {
     tokens?: string[];
     clock?: number;
     cacheBytes?: number;
+    exclusive?: boolean;
   };
   conversation: string;
   message: string;

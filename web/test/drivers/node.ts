@@ -12,13 +12,16 @@ import { serve } from "./serve.js";
 
 serve(({ login }) => {
   const disk = new Disk();
+  // A lock is on the name, and all scenarios share the process.
+  const name = login.exclusive ? "exclusive" : "app";
   const actor = new Actor({
     connect: (options) => connect({ ...options, WebSocket }),
     construct: (options) => new Client({ ...options, WebSocket }),
     signToken,
     disk,
     openStore: (onDamaged) =>
-      new KeyValueStore(new DirectoryStorage(login.store!, disk), "app", {
+      new KeyValueStore(new DirectoryStorage(login.store!, disk), name, {
+        exclusive: login.exclusive,
         onDamaged,
       }),
     fileAt: async (path) => new File([await readFile(path)], basename(path)),
