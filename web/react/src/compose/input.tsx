@@ -64,10 +64,19 @@ export function Input({
   useLayoutEffect(() => fitHeight(field.current), [field, text]);
   // The field is inert until the emoji dialog has closed, and React drops an input event while it commits.
   const picked = useRef<string[]>([]);
+  const pickEmoji = (one: string) => {
+    const input = field.current!;
+    input.focus();
+    // An app's own picker need not be modal, and jsdom has no modal dialogs.
+    const inert = document.activeElement !== input;
+    if (!inert) insert(one);
+    picked.current.push(inert ? one : "");
+  };
   useLayoutEffect(() => {
-    if (!emojiButton)
-      queueMicrotask(() => insert(picked.current.splice(0).join("")));
-  }, [emojiButton, insert]);
+    if (emojiButton || picked.current.length === 0) return;
+    field.current?.focus();
+    queueMicrotask(() => insert(picked.current.splice(0).join("")));
+  }, [field, emojiButton, insert]);
   useTypingAnywhere(field, (data) =>
     meansFiles(data)
       ? onFiles([...data.files])
@@ -139,7 +148,7 @@ export function Input({
       {emojiButton && (
         <EmojiPicker
           anchor={emojiButton}
-          onPick={(one) => picked.current.push(one)}
+          onPick={pickEmoji}
           onClose={() => setEmojiButton(undefined)}
         />
       )}
