@@ -1,7 +1,8 @@
 import { EndReason, type Code } from "@quorate/client";
 import type { Formats } from "./formats.js";
 import type { Denial } from "./hooks/people/rules.js";
-import type { AllStrings } from "./locales/en.js";
+import { en, type AllStrings, type Strings } from "./locales/en.js";
+import { withDefaults } from "./locales/translation.js";
 
 /** The keys of the texts that take no arguments. */
 type Text = {
@@ -61,9 +62,10 @@ const systemFormat: TimeFormat = {
 /** Describes a refusal, or the `failure` of an unsent message, in the user's language. Any other error keeps its message. */
 export function errorText(
   error: unknown,
-  strings: AllStrings,
+  given: Strings,
   formats = systemFormat,
 ): string {
+  const strings = withDefaults(given, en);
   const {
     code,
     message = String(error),
@@ -123,9 +125,10 @@ const byReason: Record<Exclude<Denial["reason"], "slowMode">, Text> = {
 /** Says in the user's language why they may not do something. For slow mode it has the seconds that are left now. */
 export function denialText(
   { reason, until, peerErased }: Denial,
-  strings: AllStrings,
+  given: Strings,
   formats = systemFormat,
 ): string {
+  const strings = withDefaults(given, en);
   if (peerErased) return strings.deniedPeerErased;
   if (reason === "slowMode")
     return strings.deniedSlowMode(

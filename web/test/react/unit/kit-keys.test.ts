@@ -1,6 +1,7 @@
 // The kit merges its texts and icons from several files, where a later key would silently replace an earlier one.
 import { readFileSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
+import { errorText } from "../../../react/src/error-text.js";
 import { en } from "../../../react/src/locales/en.js";
 import { withDefaults } from "../../../react/src/locales/translation.js";
 
@@ -41,4 +42,11 @@ test("an older translation still labels the search field", () => {
   ]);
   const own = withDefaults({ search: "a", searchEverything: "b" }, en);
   expect(own.searchEverything).toBe("b");
+});
+
+test("an older translation still describes a ban", () => {
+  const ban = { reason: "", untilMillis: 0 };
+  expect(errorText({ ban }, { ...en, accountBanned: undefined })).toBe(
+    "Your account is banned.",
+  );
 });
