@@ -34,7 +34,9 @@ async function request(path: string, init: RequestInit): Promise<Response> {
 }
 
 function withLastPositions(next: Status, before: Status): Status {
-  if (next.shard !== before.shard) return next;
+  // A failed poll names no shard.
+  const shard = next.error ? before.shard : next.shard;
+  if (shard !== before.shard) return next;
   const nodes = next.nodes.map((node) => ({
     applied: before.nodes.find(({ name }) => name === node.name)?.applied,
     ...node,
@@ -42,7 +44,7 @@ function withLastPositions(next: Status, before: Status): Status {
       ({ applied = 0 }) => applied > (node.applied ?? 0),
     ),
   }));
-  return { ...next, nodes };
+  return { ...next, shard, nodes };
 }
 
 type Control = (name: string, action: "kill" | "restart") => Promise<void>;
