@@ -25,7 +25,7 @@ export const ban = (api: Api, user: string, values: Values): Promise<void> =>
   });
 
 /** A user's record, and the terms of their ban. */
-export function BanFields({ user, reason }: { user: string; reason?: string }) {
+export function BanFields({ user, present }: { user: string; present?: User }) {
   const earlier = useQuery<{
     reports: { decision: { verdict: string } }[];
     count: number;
@@ -46,13 +46,14 @@ export function BanFields({ user, reason }: { user: string; reason?: string }) {
       <Field
         label="Reason"
         name="reason"
-        defaultValue={reason}
+        defaultValue={present?.reason}
         help="The user sees this."
       />
       <Field
         label="Duration"
         name="hours"
-        defaultValue="24"
+        // A corrected reason must not end a permanent ban.
+        defaultValue={present?.banned && !present.until ? "0" : "24"}
         options={[
           ["1", "An hour"],
           ["24", "A day"],
@@ -92,7 +93,7 @@ export function BanActions({ user }: { user: User }) {
             now.
           </p>
         )}
-        <BanFields user={id} reason={user.reason} />
+        <BanFields user={id} present={user} />
       </Action>
     </>
   );
