@@ -167,6 +167,10 @@ describe.runIf(hasChromium)("discovery and quiet chats", () => {
     await fromHeader("Notifications");
     await choose("Mute for 8 hours");
     await mark("Muted").waitFor();
+    await texts("dialog").toEqual([]); // the mark shows before the response
+    await expect
+      .poll(() => chatOf(ann))
+      .toMatchObject({ notify: Notify.QUIET });
     const { quietUntilMillis } = await chatOf(ann);
     expect(
       Math.round((Number(quietUntilMillis) - Date.now()) / 3_600_000),
@@ -208,7 +212,7 @@ describe.runIf(hasChromium)("discovery and quiet chats", () => {
     await press("Unarchive");
     await texts(".qr-archive").toEqual([]);
     await texts(".qr-chat-title").toContain("Newer");
-    expect((await chatOf(bob)).archived).toBe(false);
+    await expect.poll(() => chatOf(bob)).toMatchObject({ archived: false });
   });
 
   // This comes last, because the app's later users would have the announcements too.
