@@ -106,6 +106,13 @@ export function retryable(error: unknown): boolean {
   );
 }
 
+/** Reports whether the node does not know a request, or the cluster's format level is too low for it. Neither has a code of its own. */
+export function needsUpgrade(error: QuorateError): boolean {
+  return error.code === "invalid"
+    ? error.op === "request"
+    : error.code === "unavailable" && error.message.includes("format level");
+}
+
 /** Makes an Error of whatever was thrown. */
 export function asError(thrown: unknown): Error {
   return thrown instanceof Error ? thrown : new Error(String(thrown));

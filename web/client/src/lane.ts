@@ -16,7 +16,7 @@ export interface Call {
   readonly once: boolean;
   /** It belongs to one session, and fails with it. */
   readonly bound: boolean;
-  /** It waits for slow mode and rate limits. */
+  /** It waits for slow mode, rate limits and upgrades. */
   readonly waits: boolean;
   /** Selects temporary refusals that fail it, without a retry. */
   readonly giveUp?: (error: QuorateError) => boolean;

@@ -1,7 +1,13 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { reasonOf, throwIfAborted } from "./abort.js";
 import { Deliveries } from "./deliveries.js";
-import { QuorateError, asError, errorOf, retryable } from "./errors.js";
+import {
+  QuorateError,
+  asError,
+  errorOf,
+  needsUpgrade,
+  retryable,
+} from "./errors.js";
 import { encodeRequest, maxPayloadBytes, requestFrame } from "./frames.js";
 import type { RequestSchema, Response } from "./gen/quorate_pb.js";
 import { Lanes, type Call, type Lane } from "./lane.js";
@@ -25,7 +31,7 @@ const sickAfterMillis = 3000;
 export interface CallOptions {
   /** Ends the wait. A command may have been carried out all the same. */
   signal?: AbortSignal;
-  /** With false, the call fails with `limit` where it would wait for slow mode or a rate limit. */
+  /** With false, the call fails with `limit` where it would wait for slow mode or a rate limit, and with `unavailable` where it would wait for the cluster's upgrade. */
   wait?: boolean;
 }
 
@@ -214,7 +220,9 @@ export class Link {
     const error = errorOf(response.result.value);
     const limited =
       error.code === "limit" && error.retryAfterMillis > 0 && call.waits;
-    if (!call.once && (limited || retryable(error)) && !call.giveUp?.(error))
+    const givesUp =
+      call.giveUp?.(error) || (!call.waits && needsUpgrade(error));
+    if (!call.once && (limited || retryable(error)) && !givesUp)
       return this.#hold(call, error);
     error.unheard = call.unheard && call.n > 0n;
     this.#answered(call, error);

@@ -1,4 +1,4 @@
-import { QuorateError, retryable } from "./errors.js";
+import { QuorateError, needsUpgrade, retryable } from "./errors.js";
 import type { NewMessages } from "./gen/quorate_pb.js";
 import type { Link } from "./link.js";
 import {
@@ -90,11 +90,4 @@ export class MessageWatch {
   end(error: Error): void {
     this.#queue?.fail(error);
   }
-}
-
-/** Reports whether the node does not know a request, or the cluster's format level is too low for it. Neither has a code of its own. */
-function needsUpgrade(error: QuorateError): boolean {
-  return error.code === "invalid"
-    ? error.op === "request"
-    : error.code === "unavailable" && error.message.includes("format level");
 }

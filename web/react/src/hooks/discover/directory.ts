@@ -1,6 +1,7 @@
 import { Preset, type Info } from "@quorate/client";
 import { useCallback, useMemo } from "react";
 import { spellingsOf } from "../../search-matches.js";
+import { noWait } from "../newer-features.js";
 import { usePages, type Pages } from "../pages.js";
 import { useFindGroup } from "../people/group.js";
 import { useClient } from "../provider.js";
@@ -25,7 +26,7 @@ export function useDirectory(text: string | undefined): Pages<Info> {
           client.call(
             "searchDirectory",
             { query, after, largestFirst: true },
-            { signal },
+            { signal, ...noWait },
           ),
           // Like the directory, this leaves out a group that has banned the user.
           query && !after ? find(query).catch(() => undefined) : undefined,

@@ -1,5 +1,6 @@
 import type { Invitation } from "@quorate/client";
 import { useCallback } from "react";
+import { noWait } from "../newer-features.js";
 import { usePages, type Pages } from "../pages.js";
 import { useReloadOn } from "../people/requests.js";
 import { useClient } from "../provider.js";
@@ -13,7 +14,7 @@ export function useInvitations(conversation = ""): Pages<Invitation> {
         const { invitations, next } = await client.call(
           "listInvitations",
           { conversation, after, limit: 100 },
-          { signal },
+          { signal, ...noWait },
         );
         return { items: invitations, next };
       },

@@ -7,6 +7,7 @@ import {
 } from "@quorate/client";
 import { useCallback, useEffect, useMemo } from "react";
 import { useChats } from "../chats.js";
+import { noWait } from "../newer-features.js";
 import { usePages, type Pages } from "../pages.js";
 import { requireAll } from "../people/action.js";
 import { useClient, useSession } from "../provider.js";
@@ -85,7 +86,7 @@ function useSelectedChats(folder?: string): Pages<Chat> {
         const { chats, next } = await client.call(
           "listChats",
           { folder, archive, after, limit: 50 },
-          { signal },
+          { signal, ...(archive && noWait) },
         );
         return { items: chats, next };
       },
