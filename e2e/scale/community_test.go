@@ -86,7 +86,7 @@ func compareCommunities(t *testing.T, sizes ...int) {
 	var out table
 	out.header("Operation", "Members", "Rows read", "Rows written", "Peer messages")
 	compare := func(name string, perMember bool, operation func(*community) error) {
-		var first work
+		var first, previous work
 		for i, c := range all {
 			got := w.workOf(func() { w.must(name, operation(c)) })
 			out.row(name, strconv.Itoa(c.size), fmt.Sprint(got[0]), fmt.Sprint(got[1]), fmt.Sprint(got[2]))
@@ -95,13 +95,14 @@ func compareCommunities(t *testing.T, sizes ...int) {
 			}
 			for k, noise := range (work{200, 30, 40}) { // of periodic jobs that fall into one window only
 				most := first[k] * 3 / 2
-				if perMember {
-					most = first[k] * int64(c.size) / int64(all[0].size)
+				if perMember && i > 0 { // from the smallest, an error of one message would count a hundred times
+					most = previous[k] * int64(c.size) / int64(all[i-1].size)
 				}
 				if got[k] > most+noise {
 					t.Errorf("%s costs %v among %d members, and %v among %d", name, got, c.size, first, all[0].size)
 				}
 			}
+			previous = got
 		}
 	}
 	ctx := t.Context()
