@@ -123,7 +123,10 @@ final class ScenarioActor {
     switch c.op {
     case "queueRead": MoveCursor(conversation: id, readSeq: UInt64(c.size))
     case "queueReact": React(conversation: id, id: c.message, emoji: c.text, remove: !c.on)
-    case "queueEdit": EditMessage(conversation: id, id: c.message, body: Data(c.text.utf8))
+    case "queueEdit":
+      EditMessage(
+        conversation: id, id: c.message, body: Data(c.text.utf8),
+        ifEditedMillis: c.on ? timeline?.state.messages.first { $0.id == c.message }?.editedMillis : nil)
     case "queueRecall": RecallMessage(conversation: id, id: c.message)
     case "queueHide": HideMessages(conversation: id, ids: [c.message])
     case "queuePin": SetChats(conversations: [id], pinned: c.on)

@@ -16,7 +16,7 @@ final class PendingCall {
     static var bound: Rules { Rules(isBound: true) }
   }
 
-  let op: Request.Op
+  var op: Request.Op
   let rules: Rules
   let lane: Lane
   /// The conversation that it is about, or "".
@@ -30,6 +30,8 @@ final class PendingCall {
   var isInFlight = false
   /// It keeps its place in the lane, but is not written until the link releases it.
   var isHeld = false
+  /// When the turn of an action has come, this returns what is written in its place. The lane waits for it.
+  var prepare: (@QuorateActor @Sendable () async throws -> Request.Op)?
   /// It was written alone, while its lane held the others back.
   var isProbe = false
   /// A session that carried it was lost.

@@ -198,6 +198,15 @@ final class Link {
   }
 
   private func write(_ call: PendingCall, to session: Session) {
+    if let prepare = call.prepare {
+      call.prepare = nil
+      call.isHeld = true
+      scope.launch { [self] in
+        do { call.op = try await prepare() } catch { settle(call, .failure(error)) }
+        release(call)
+      }
+      return
+    }
     let now = monotonicMillis()
     guard now <= call.rules.notAfterMillis else {
       return settle(call, .failure(QuorateError(.tooOld, "it is no longer known whether the message has arrived")))

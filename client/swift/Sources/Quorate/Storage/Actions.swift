@@ -41,7 +41,7 @@ final class Actions {
   /// What must not overtake the actions of earlier runs. Nil: the store is not being read.
   private var deferred: [@QuorateActor () -> Void]?
   /// The versions that edits have shown before the cluster chose the real ones, oldest first.
-  private var provisional: [(id: String, millis: Int64)] = []
+  private var provisional: [(edit: EditMessage, millis: Int64)] = []
   private var isLoaded: Bool
   private var lastNumber: UInt64 = 0
   private var link: Link { context.link }
@@ -164,16 +164,15 @@ final class Actions {
 
   private func create(_ op: Request.Op) throws -> Entry {
     guard entries.count < Self.maxEntries else { throw QuorateError(.limit, "the outbox has \(entries.count) actions") }
-    var request = Request(op: op)
+    let request = Request(op: op)
     guard request.encoded().count <= Link.maxRequestBytes else {
       throw QuorateError(.limit, "the request exceeds \(Link.maxRequestBytes) bytes")
     }
-    if case .editMessage(var edit) = op, provisional.contains(where: { $0 == edit.id && $1 == edit.ifEditedMillis }) {
-      edit.ifEditedMillis = nil
-      request.op = edit.requestOp
+    var record = ActionRecord(request: request, millis: context.serverMillis)
+    if case .editMessage(let edit) = op {
+      record.base = provisional.last { $0.edit.id == edit.id && $0.millis == edit.ifEditedMillis }?.edit
     }
     lastNumber += 1
-    let record = ActionRecord(request: request, millis: context.serverMillis)
     return try Entry(key: Self.prefix + hex(lastNumber, digits: 16), record: record)
   }
 
@@ -183,7 +182,10 @@ final class Actions {
     var call: PendingCall?
     if entry.record.done == nil, link.ended == nil { call = try link.start(entry.action, .init(isAction: true)) }
     entries.append(entry)
-    if let edit = entry.action as? EditMessage { provisional.append((edit.id, entry.record.millis)) }
+    if let edit = entry.action as? EditMessage {
+      provisional.append((edit, entry.record.millis))
+      if let base = entry.record.base { call?.prepare = { try await self.rebase(edit, on: base) } }
+    }
     if provisional.count > Self.maxEntries { provisional.removeFirst() }
     if let call { context.scope.launch { await self.settle(entry, by: call) } }
     return call
@@ -198,7 +200,7 @@ final class Actions {
   private func settle(_ entry: Entry, by call: PendingCall) async {
     var refusals: [any Error]
     do {
-      let done = try await acknowledgement(of: call)
+      let done = try await acknowledgement(of: entry, by: call)
       (entry.record.done, entry.outcome) = (done, .success(done))
       refusals = done.skipped.compactMap(\.error).map { QuorateError($0) }
       publish([entry])
@@ -215,14 +217,25 @@ final class Actions {
     for refusal in refusals where !entry.isAwaited { context.events.report(refusal, doing: "send an action") }
   }
 
-  private func acknowledgement(of call: PendingCall) async throws -> Done {
+  /// Gives an edit the real version of its base. If the message has other content, it conflicts.
+  private func rebase(_ edit: EditMessage, on base: EditMessage) async throws -> Request.Op {
+    var edit = edit
+    if let found = try await message(of: edit), found.hasContent(of: base) { edit.ifEditedMillis = found.editedMillis }
+    return edit.requestOp
+  }
+
+  private func message(of edit: EditMessage) async throws -> Message? {
+    try await link.call(GetMessages(conversation: edit.conversation, ids: [edit.id])).messages.first
+  }
+
+  private func acknowledgement(of entry: Entry, by call: PendingCall) async throws -> Done {
     do {
       return try await call.settled.value { call.outcome }.get().done ?? Done()
     } catch let error as QuorateError where error.code == .conflict && error.unheard {
       // An edit whose response was lost conflicts with itself. A later one may have run by now.
       guard case .editMessage(let edit) = call.op else { throw error }
-      let found = try await link.call(GetMessages(conversation: edit.conversation, ids: [edit.id])).messages.first
-      let edits = entries.compactMap { $0.action as? EditMessage }
+      let found = try await message(of: edit)
+      let edits = entries.drop { $0 !== entry }.compactMap { $0.action as? EditMessage }
       guard let found, edits.contains(where: found.hasContent) else { throw error }
       return Done()
     }

@@ -89,12 +89,15 @@ struct ActionRecord: WireMessage {
   /// When it was queued.
   var millis: Int64 = 0
   var done: Done?
+  /// The queued edit whose result this edit changes.
+  var base: EditMessage?
 
   mutating func decodeField(_ number: Int, from reader: inout WireReader) throws {
     switch number {
     case 1: try reader.read(&request)
     case 2: try reader.read(&millis)
     case 3: try reader.readOptional(&done)
+    case 4: try reader.readOptional(&base)
     default: try reader.skip()
     }
   }
@@ -103,6 +106,7 @@ struct ActionRecord: WireMessage {
     writer.write(1, request)
     writer.write(2, millis)
     writer.writeOptional(3, done)
+    writer.writeOptional(4, base)
   }
 }
 
