@@ -47,10 +47,12 @@ func previewIsStored(t *testing.T, p *phone) {
 	p.start(t, 10)
 	p.awaitFresh(t)
 	p.do(t, command{Op: "closeTimeline"})
-	p.say(t, "wait", "")
+	settled(t, writeDelay, p.network.downloaded.Load) // closing may refresh the store too
+	p.say(t, "let me look", "")
 	p.say(t, "gate 14", "")
 	eventually(t, []string{string(p.talk.ID()) + "|3|false|false||gate 14"}, func() []string { return p.do(t, command{Op: "rows"}).Texts })
-	eventually(t, []string{"which gate?", "wait", "gate 14"}, func() []string {
+	eventually(t, true, func() bool { return p.store.has("let me look") })
+	eventually(t, []string{"which gate?", "let me look", "gate 14"}, func() []string {
 		p.network.delay(allFrames)
 		defer p.network.restore()
 		p.do(t, command{Op: "open", Size: 10})
@@ -79,7 +81,7 @@ func sentMessageStays(t *testing.T, p *phone) {
 	}
 	queue("acknowledged first", eventFrames)
 	eventually(t, texts, func() []string { return p.storedTexts(t) })
-	p.do(t, command{Op: "history", Size: 1}) // its response follows the acknowledgement
+	settled(t, writeDelay, p.network.downloaded.Load) // the outbox has had time to act on the acknowledgement
 	equal(t, texts, p.screen(t))
 	p.network.restore()
 	reachesTimeline()
