@@ -11,6 +11,7 @@ import kotlinx.coroutines.sync.withLock
 import kotlinx.coroutines.withContext
 import quorate.client.records.ActionRecord
 import quorate.v1.Done
+import quorate.v1.EditMessage
 import quorate.v1.Request
 import quorate.v1.Response
 
@@ -70,7 +71,7 @@ internal class Actions(private val records: Records, private val link: Link, pri
     private val actions = LinkedHashSet<Action>()
 
     /** The versions that edits have shown before the cluster chose the real ones, with their messages' ids. */
-    private val provisional = LinkedHashSet<Pair<String, Long>>()
+    private val provisional = LinkedHashMap<Pair<String, Long>, EditMessage>()
     private val loading = Mutex()
     private var loaded = false
     private var lastNumber = 0L
@@ -145,16 +146,16 @@ internal class Actions(private val records: Records, private val link: Link, pri
         if (!operation.request.isAction) throw QuorateException(Code.INVALID, "${operation.name} cannot be queued: send it with call", operation.name)
         link.admit(operation, bound = false, serial = true)
         if (actions.size >= MAX_ACTIONS) throw QuorateException(Code.LIMIT, "the outbox has $MAX_ACTIONS actions already", operation.name)
-        val request = operation.request.toBuilder()
-        val edit = request.editMessage
-        if (edit.id to edit.ifEditedMillis in provisional) request.setEditMessage(edit.toBuilder().clearIfEditedMillis())
-        return add(Action(PREFIX + (++lastNumber).toHexString(), ActionRecord.newBuilder().setRequest(request).setMillis(clock.millis).build()))
+        val record = ActionRecord.newBuilder().setRequest(operation.request).setMillis(clock.millis)
+        val edit = operation.request.editMessage
+        if (edit.hasIfEditedMillis()) provisional[edit.id to edit.ifEditedMillis]?.let { record.setBase(it) }
+        return add(Action(PREFIX + (++lastNumber).toHexString(), record.build()))
     }
 
     private fun add(action: Action): Action {
         actions += action
-        if (action.request.hasEditMessage()) provisional += action.request.editMessage.id to action.record.millis
-        if (provisional.size > MAX_ACTIONS) provisional -= provisional.first()
+        if (action.request.hasEditMessage()) provisional[action.request.editMessage.id to action.record.millis] = action.request.editMessage
+        if (provisional.size > MAX_ACTIONS) provisional -= provisional.keys.first()
         return action
     }
 
@@ -188,15 +189,25 @@ internal class Actions(private val records: Records, private val link: Link, pri
     }
 
     private suspend fun send(action: Action): Response = try {
-        link.call(Operation(action.request, action.order, if (action.order == Order.USER) "" else action.targets.single()), serial = true)
+        val operation = Operation(action.request, action.order, if (action.order == Order.USER) "" else action.targets.single())
+        val prepare = suspend { rebase(action.request.editMessage, action.record.base) }
+        link.call(operation, serial = true, prepare = prepare.takeIf { action.record.hasBase() })
     } catch (e: QuorateException) {
         if (!action.request.hasEditMessage() || e.code != Code.CONFLICT || !(action.restored || e.unheard)) throw e
         // An edit whose response was lost conflicts with itself. A later one may have run by now.
         val edit = action.request.editMessage
-        val own = actions.map { it.request.editMessage }.filter { it.id == edit.id }
-        val found = link.call(Requests.getMessages.operation { setConversation(edit.conversation).addIds(edit.id) }).messages
-        if (found.messagesList.any { own.any(it::hasContentOf) }) Response.getDefaultInstance() else throw e
+        val own = actions.dropWhile { it !== action }.map { it.request.editMessage }.filter { it.id == edit.id }
+        if (read(edit).any { own.any(it::hasContentOf) }) Response.getDefaultInstance() else throw e
     }
+
+    /** Gives an edit the real version of its base. If the message has other content, it conflicts. */
+    private suspend fun rebase(edit: EditMessage, base: EditMessage): Operation {
+        val version = read(edit).find { it.hasContentOf(base) }?.editedMillis ?: edit.ifEditedMillis
+        return Requests.editMessage.operation { mergeFrom(edit).setIfEditedMillis(version) }
+    }
+
+    private suspend fun read(edit: EditMessage) =
+        link.call(Requests.getMessages.operation { setConversation(edit.conversation).addIds(edit.id) }).messages.messagesList
 
     private suspend fun acknowledge(action: Action, done: Done) {
         action.record = action.record.toBuilder().setDone(done).build()

@@ -15,7 +15,7 @@ private const val MAX_LANES = 8192
 
 /** One request from its start to its response, over as many sessions as that takes. [Link.call] explains the parameters. */
 internal class PendingCall(
-    val operation: Operation,
+    var operation: Operation,
     val lane: Lane,
     val bound: Boolean,
     val serial: Boolean,
@@ -36,6 +36,10 @@ internal class PendingCall(
     /** An earlier copy may have run. */
     var repeated = false
 
+    /** See [Link.call]. The lane waits while it runs. */
+    var prepare: (suspend () -> Operation)? = null
+    var preparing = false
+
     /** By the cluster's clock, which also counts the time that a laptop has slept. */
     var firstWritten: Long? = null
 }
@@ -52,7 +56,7 @@ internal class Lane(var lastNumber: Long = 0) {
 
     /** Returns the call that may be written now. */
     fun next(): PendingCall? {
-        val oldest = calls.firstOrNull()?.takeIf { pause == null } ?: return null
+        val oldest = calls.firstOrNull()?.takeIf { pause == null && !it.preparing } ?: return null
         if (refusals > 0 || oldest.number == 0L) return oldest.takeIf { calls.none { it.inFlight } }
         return calls.find { !it.inFlight }?.takeIf { if (it.serial) it === oldest else it.number - oldest.number < WINDOW }
     }

@@ -51,6 +51,7 @@ internal class Link(
      * @param bound The call is about the current session: it goes first in its lane, and fails with the session.
      * @param serial The call is an action: it waits for the earlier ones of its lane, and is never too old, since repeating it does no harm.
      * @param notAfterMillis After this time of the cluster, the call fails with [Code.TOO_OLD] instead of being written.
+     * @param prepare When the turn of a [serial] call has come, it returns what is written in its place.
      * @param giveUp Selects temporary refusals that fail the call, without a retry.
      */
     suspend fun call(
@@ -58,12 +59,13 @@ internal class Link(
         bound: Boolean = false,
         serial: Boolean = false,
         notAfterMillis: Long = Long.MAX_VALUE,
+        prepare: (suspend () -> Operation)? = null,
         giveUp: (QuorateException) -> Boolean = { false },
     ): Response {
         currentCoroutineContext().ensureActive()
         admit(operation, bound, serial)
         val lane = lanes[operation.lane]
-        val call = PendingCall(operation, lane, bound, serial, notAfterMillis, giveUp)
+        val call = PendingCall(operation, lane, bound, serial, notAfterMillis, giveUp).also { it.prepare = prepare }
         if (bound) lane.calls.addFirst(call) else lane.calls.addLast(call)
         pending += call
         wake(lane)
@@ -172,7 +174,22 @@ internal class Link(
         }
     }
 
+    private fun prepare(call: PendingCall, replacement: suspend () -> Operation) {
+        call.prepare = null
+        call.preparing = true
+        scope.launch {
+            try {
+                call.operation = replacement()
+                call.preparing = false
+                wake(call.lane)
+            } catch (e: QuorateException) {
+                fail(call, e)
+            }
+        }
+    }
+
     private fun write(session: Session, call: PendingCall) {
+        call.prepare?.let { return prepare(call, it) }
         val millis = clock.millis
         if (millis > call.notAfterMillis) return fail(call, QuorateException(Code.TOO_OLD, "it is no longer known whether the message has arrived"))
         val first = call.firstWritten

@@ -112,7 +112,8 @@ class OfflineTest {
         next().answer { setMessages(MessagePage.newBuilder().addMessages(shown)) }
         editing.join()
         val again = launch { talk.edit(shown, "two") }
-        assertEquals(false, next().answer().editMessage.hasIfEditedMillis())
+        next().answer { setMessages(MessagePage.newBuilder().addMessages(shown.toBuilder().setEditedMillis(7))) }
+        assertEquals(7, next().answer().editMessage.ifEditedMillis)
         again.join()
     }
 

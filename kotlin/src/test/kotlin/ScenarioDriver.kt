@@ -145,7 +145,10 @@ private class Actor(private val scope: CoroutineScope) {
             "disk" -> store?.apply { full = c.on }?.writesUntilCrash?.set(c.size)
             "queueRead" -> client.outbox.perform(Requests.moveCursor) { setConversation(talk.id).setReadSeq(c.size.toLong()) }
             "queueReact" -> client.outbox.perform(Requests.react) { setConversation(talk.id).setId(c.message).setEmoji(c.text).setRemove(!c.on) }
-            "queueEdit" -> client.outbox.perform(Requests.editMessage) { setConversation(talk.id).setId(c.message).setBody(draftOf(c.text, {}).body) }
+            "queueEdit" -> client.outbox.perform(Requests.editMessage) {
+                setConversation(talk.id).setId(c.message).setBody(draftOf(c.text, {}).body)
+                if (c.on) setIfEditedMillis(timeline.state.value.messages.first { it.id == c.message }.editedMillis)
+            }
             "queueRecall" -> client.outbox.perform(Requests.recallMessage) { setConversation(talk.id).setId(c.message) }
             "queueHide" -> client.outbox.perform(Requests.hideMessages) { setConversation(talk.id).addIds(c.message) }
             "queuePin" -> client.outbox.perform(Requests.setChats) { addConversations(talk.id).setPinned(c.on) }
