@@ -142,6 +142,33 @@ func offlineActions(t *testing.T, p *phone) {
 	eventually(t, want, shown)
 }
 
+// offlineEdits edits each message three times, each time from what the screen shows. Another device edits the first.
+func offlineEdits(t *testing.T, p *phone) {
+	p.start(t, 10)
+	texts := []string{"contested", "uncontested", "recalled"}
+	for _, text := range texts {
+		p.do(t, command{Op: "send", Texts: []string{text}})
+	}
+	p.awaitFresh(t)
+	own := p.freshMessages(t, p.talk.ID())
+	p.network.cut()
+	for i, m := range own {
+		for range 3 {
+			texts[i] += "!"
+			p.do(t, command{Op: "queueEdit", Message: m.ID, Text: texts[i], On: true})
+			p.shows(t, texts...)
+		}
+	}
+	p.do(t, command{Op: "queueRecall", Message: own[2].ID}) // an edit that it overtook would be refused
+	p.restartOffline(t, 10)
+	must(t, p.self.Conversation(p.talk.ID()).Edit(t.Context(), own[0].ID, client.Text("from the laptop")))
+	p.network.restore()
+	p.do(t, command{Op: "flush"})
+	equal(t, []string{"from the laptop", "uncontested!!!", ""}, textsOf(p.freshMessages(t, p.talk.ID())))
+	p.awaitFresh(t)
+	eventually(t, 3, func() int { return len(p.do(t, command{Op: "problems"}).Texts) })
+}
+
 // summaries returns what actions change in messages.
 func summaries(messages []message) (all []string) {
 	for _, m := range messages {

@@ -25,6 +25,7 @@ var phoneScenarios = []struct {
 	{"preview", "A previewed message is in its stored chat", previewIsStored},
 	{"handover", "A sent message is always in one place", sentMessageStays},
 	{"actions", "Offline actions show at once, and survive a restart", offlineActions},
+	{"edits", "Offline edits do not overwrite another device's", offlineEdits},
 	{"cost", "A message's bytes do not grow with the store", messageCost},
 	{"budget", "The cache has a budget, and a start reads little of it", cacheBudget},
 	{"fetch", "Tokens are fetched at the start and after a refusal", tokenFetches},
