@@ -72,7 +72,7 @@ final class MessageWatch {
 
 extension QuorateError {
   /// The node does not know a request, or the cluster's format level is too low for it. Neither has a code of its own.
-  fileprivate var needsUpgrade: Bool {
+  var needsUpgrade: Bool {
     (code == .invalid && op == "request") || (code == .unavailable && message.range(of: "format level") != nil)
   }
 }

@@ -180,7 +180,10 @@ final class Actions {
   @discardableResult
   private func add(_ entry: Entry) throws -> PendingCall? {
     var call: PendingCall?
-    if entry.record.done == nil, link.ended == nil { call = try link.start(entry.action, .init(isAction: true)) }
+    if entry.record.done == nil, link.ended == nil {
+      // An upgrade can be held for days, and the action would block its lane meanwhile.
+      call = try link.start(entry.action, .init(isAction: true, givesUp: { $0.needsUpgrade }))
+    }
     entries.append(entry)
     if let edit = entry.action as? EditMessage {
       provisional.append((edit, entry.record.millis))
