@@ -112,6 +112,16 @@ void actionTests() {
     expect(stored.state.messages.first.reactions.length, 0);
   });
 
+  test('an action that needs an upgrade is undone and reported', () async {
+    final node = FakeNode();
+    final client = node.client(store: MemoryStore());
+    await client.outbox.perform(const ArchiveChats(conversations: ['c']));
+    final error = ErrorInfo(code: Code.unavailable.index, text: 'this needs a newer format level');
+    node.reply(await node.next(), Response(error: error));
+    expect((await client.errors.first).code, Code.unavailable);
+    expect(client.outbox.state.actions.length, 0);
+  });
+
   test('a command does not overtake an action at the start', () async {
     final node = FakeNode();
     node.client(store: MemoryStore()).conversation('c')

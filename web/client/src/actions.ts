@@ -3,7 +3,7 @@ import { abortWith, reasonOf, throwIfAborted } from "./abort.js";
 import { cachesOf, reached } from "./cache.js";
 import type { Client } from "./client.js";
 import { decode } from "./codec.js";
-import { QuorateError, asError, errorOf } from "./errors.js";
+import { QuorateError, asError, errorOf, needsUpgrade } from "./errors.js";
 import { encodeRequest } from "./frames.js";
 import {
   DoneSchema,
@@ -278,7 +278,8 @@ export class Actions extends Live {
       return await this.#internals.link.call(
         op.case as ActionName,
         op.value as Params<ActionName>,
-        { signal: stop.signal, wait, ready, prepare },
+        // An upgrade can be held for days, and the action would block its lane meanwhile.
+        { signal: stop.signal, wait, ready, prepare, giveUp: needsUpgrade },
       );
     } catch (error) {
       if (stop.signal.aborted && action.offset !== undefined)

@@ -198,6 +198,22 @@ test("an edit does not conflict with the copy that another tab has sent", async 
   expect(await edited).not.toBeInstanceOf(Error);
 });
 
+test("an action that needs an upgrade is undone and reported", async () => {
+  const { outbox, connect } = await start(new MemoryStore());
+  const failed = vi.fn();
+  outbox.on("error", failed);
+  await outbox.perform("archiveChats", { conversations: ["tea"] });
+  const node = await connect();
+  await node.answer(await node.one("archiveChats"), {
+    case: "error",
+    value: { code: codes.unavailable, text: "this needs a newer format level" },
+  });
+  expect([outbox.actions, failed.mock.calls]).toMatchObject([
+    [],
+    [[{ code: "unavailable" }]],
+  ]);
+});
+
 test("a command does not overtake an action while the store is read", async () => {
   const { client, node, tea } = await signedIn();
   new Outbox(client, new MemoryStore());

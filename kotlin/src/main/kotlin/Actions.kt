@@ -191,7 +191,8 @@ internal class Actions(private val records: Records, private val link: Link, pri
     private suspend fun send(action: Action): Response = try {
         val operation = Operation(action.request, action.order, if (action.order == Order.USER) "" else action.targets.single())
         val prepare = suspend { rebase(action.request.editMessage, action.record.base) }
-        link.call(operation, serial = true, prepare = prepare.takeIf { action.record.hasBase() })
+        // An upgrade can be held for days, and the action would block its lane meanwhile.
+        link.call(operation, serial = true, prepare = prepare.takeIf { action.record.hasBase() }, giveUp = { it.needsUpgrade })
     } catch (e: QuorateException) {
         if (!action.request.hasEditMessage() || e.code != Code.CONFLICT || !(action.restored || e.unheard)) throw e
         // An edit whose response was lost conflicts with itself. A later one may have run by now.

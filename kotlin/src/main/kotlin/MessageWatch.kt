@@ -60,4 +60,5 @@ internal class MessageWatch(private val link: Link) {
 }
 
 /** The node does not know a request, or the cluster's format level is too low for it. Neither has a code of its own. */
-private val QuorateException.needsUpgrade get() = (code == Code.INVALID && op == "request") || (code == Code.UNAVAILABLE && "format level" in message)
+internal val QuorateException.needsUpgrade
+    get() = (code == Code.INVALID && op == "request") || (code == Code.UNAVAILABLE && "format level" in message)

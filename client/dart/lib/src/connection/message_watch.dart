@@ -69,7 +69,7 @@ final class MessageWatch {
       resume: stop ? '' : queue.received,
       complete: true,
     );
-    bool giveUp(QuorateException error) => (stop || !queue.isOpen) && _needsUpgrade(error);
+    bool giveUp(QuorateException error) => (stop || !queue.isOpen) && needsUpgrade(error);
     try {
       await _link.call(request, bound: true, cancel: cancel, giveUp: giveUp);
     } on CancelledException {
@@ -89,6 +89,6 @@ final class MessageWatch {
 /// The node does not know a request, or the cluster's format level is too low for it.
 ///
 /// Neither has a code of its own.
-bool _needsUpgrade(QuorateException error) =>
+bool needsUpgrade(QuorateException error) =>
     error.code == Code.invalid && error.op == 'request' ||
     error.code == Code.unavailable && error.message.contains('format level');

@@ -5,6 +5,7 @@ import '../cancellation.dart';
 import '../connection/core.dart';
 import '../connection/lane.dart';
 import '../connection/link.dart';
+import '../connection/message_watch.dart';
 import '../exception.dart';
 import '../streams.dart';
 import '../views/open_views.dart';
@@ -226,7 +227,14 @@ final class Actions {
     final ActionRecord(:request, :base) = action.record;
     final prepare = request is EditMessage && base != null ? () => _rebase(request, base) : null;
     try {
-      return await _core.link.call(request, cancel: action.cancel, serial: true, prepare: prepare);
+      // An upgrade can be held for days, and the action would block its lane meanwhile.
+      return await _core.link.call(
+        request,
+        cancel: action.cancel,
+        serial: true,
+        prepare: prepare,
+        giveUp: needsUpgrade,
+      );
     } on QuorateException catch (error) {
       final mayHaveRun = action.isRestored || error.unheard;
       if (request is! EditMessage || error.code != Code.conflict || !mayHaveRun) rethrow;
