@@ -85,6 +85,7 @@ function AllChats(props: ChatListProps): ReactNode {
       <Rows
         key={`${inArchive}`}
         {...props}
+        empty={hasArchive ? undefined : strings.noChats}
         pages={
           inArchive ? archive : { items, loading: !current, more, loadMore }
         }
@@ -94,15 +95,20 @@ function AllChats(props: ChatListProps): ReactNode {
 }
 
 function FolderChats(props: ChatListProps): ReactNode {
-  return <Rows {...props} pages={useFolderChats(props.folder!)} />;
+  const { strings } = useConfig();
+  const pages = useFolderChats(props.folder!);
+  return <Rows {...props} empty={strings.emptyFolder} pages={pages} />;
 }
 
 function Rows({
   selected,
   onSelect,
-  folder,
+  empty,
   pages,
-}: ChatListProps & { pages: Omit<Pages<Chat>, "reload"> }): ReactNode {
+}: ChatListProps & {
+  empty?: string;
+  pages: Omit<Pages<Chat>, "reload">;
+}): ReactNode {
   const { strings, ChatMenu } = useConfig();
   const { openChat } = useNavigation();
   const ended = useConnection().status === "ended";
@@ -121,9 +127,7 @@ function Rows({
         label={strings.chats}
         loading={pages.loading && !ended}
         more={pages.more && !ended}
-        empty={
-          ended ? undefined : folder ? strings.emptyFolder : strings.noChats
-        }
+        empty={ended ? undefined : empty}
         keyOf={(chat) => chat.conversation}
       >
         {(chat) => (
