@@ -160,7 +160,7 @@ func (s *stage) checkUserList(key string, eve *actor) {
 }
 
 func (s *stage) checkTimedBan(key string, eve *actor) {
-	for _, body := range []string{`{"seconds":-1}`, `{"seconds":"1d"}`, `{"seconds":9000000000000000000}`, `{"reason":"` + strings.Repeat("x", 1025) + `"}`} {
+	for _, body := range []string{`{"secconds":60}`, `{"seconds":-1}`, `{"seconds":"1d"}`, `{"seconds":9000000000000000000}`, `{"reason":"` + strings.Repeat("x", 1025) + `"}`} {
 		s.wantStatus(400, "PUT /v1/users/eve/ban", body, key)
 	}
 	ban := mustWeb[UserInfo](s.testCluster, s.nodes[1], "PUT /v1/users/eve/ban", `{"reason":"spam","seconds":10}`, key)

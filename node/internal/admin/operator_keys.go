@@ -68,7 +68,7 @@ func (h *OperatorKeys) create(rw http.ResponseWriter, r *http.Request) {
 
 		Moderates *wire.AppID `json:"moderates"` // an empty id must not create a full key
 	}
-	if !readKeyRequest(rw, r, &request, `with "name", and may have "read_only", "moderates" and "seconds"`) {
+	if !readStrict(rw, r, &request, `with "name", and may have "read_only", "moderates" and "seconds"`) {
 		return
 	}
 	if request.Seconds < 0 || request.Seconds > maxKeySeconds {
@@ -103,9 +103,9 @@ func (h *OperatorKeys) needApp(rw http.ResponseWriter, r *http.Request, app wire
 	return exists
 }
 
-// readKeyRequest refuses unknown fields, because a misspelled "read_only" must not create a full key.
-// If it fails, it has responded.
-func readKeyRequest(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
+// readStrict refuses unknown fields, because a misspelled "read_only" must not create a full key,
+// nor a misspelled "seconds" a permanent ban. If it fails, it has responded.
+func readStrict(rw http.ResponseWriter, r *http.Request, into any, expected string) bool {
 	var body json.RawMessage
 	if !httpjson.Read(rw, r, &body) {
 		return false

@@ -21,7 +21,7 @@ const linkTTL = 24 * time.Hour
 // have an operator's own key, which signing out cannot revoke.
 func (h *OperatorKeys) createLink(rw http.ResponseWriter, r *http.Request) {
 	var request adminapi.NewLink
-	if !readKeyRequest(rw, r, &request, `that may have "read_only"`) {
+	if !readStrict(rw, r, &request, `that may have "read_only"`) {
 		return
 	}
 	now := h.wall.Millis()

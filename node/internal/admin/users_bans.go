@@ -101,7 +101,7 @@ func (h *Users) get(rw http.ResponseWriter, r *http.Request) {
 func (h *Users) ban(rw http.ResponseWriter, r *http.Request) {
 	var terms adminapi.NewBan
 	user, ok := pathUser(rw, r)
-	if !ok || hasBody(r) && !httpjson.Read(rw, r, &terms) {
+	if !ok || hasBody(r) && !readStrict(rw, r, &terms, `that may have "reason" and "seconds"`) {
 		return
 	}
 	c := &state.BanUser{User: user, Terms: state.BanTerms{Millis: 1000 * terms.Seconds, Reason: terms.Reason}}
