@@ -181,9 +181,10 @@ export class Connector {
         isLoginEnded(error)
       )
         throw error;
-      this.#token = "";
       this.#fetched = undefined;
-      return this.#signIn(server);
+      if (!this.#token) return this.#signIn(server);
+      this.#token = "";
+      return this.#attempt(server);
     }
   }
 

@@ -17,7 +17,10 @@ test("the callback is asked for a token at first, and when the session's is refu
   await second.say(closing(codes.unauthenticated));
   const third = await dialled();
   expect(third.hello?.token).toBe("token 2");
-  await third.say(closing(codes.unauthenticated));
+  await third.say(closing(codes.unauthenticated)); // it may be from the app's cache
+  const fourth = await dialled();
+  expect(fourth.hello?.token).toBe("token 3");
+  await fourth.say(closing(codes.unauthenticated));
   expect(client.error).toMatchObject({ code: "unauthenticated" });
 });
 
