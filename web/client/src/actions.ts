@@ -30,6 +30,7 @@ import { Deferred, abortable, sleep } from "./pause.js";
 import { perStore } from "./per-client.js";
 import { placeOf, type Operation, type Params } from "./requests.js";
 import type { Store, StoredAction } from "./store.js";
+import { supersede } from "./supersede.js";
 
 /** These are harmless to repeat. `clearHistory` and `markAllRead` are not: run late, they would hit unseen messages. */
 const names = [
@@ -53,7 +54,7 @@ export type Action = Extract<Operation, { name: ActionName }>;
 
 /** All share one record, since a store cannot list a part of a table. */
 const maxActions = 1000;
-/** How long a current chat list may lack an effect, which another device may have undone. */
+/** How long a current view may lack an effect, which another device may have undone. */
 const listMillis = 3000;
 const listPollMillis = 100;
 
@@ -83,8 +84,9 @@ const hasEdit = (message: Message | undefined, edit: Effect) =>
  * 2. Acknowledged. Its record gets an offset, so that it is never sent again.
  * 3. Retired, when the open and the stored views have caught up. Its record and its effect are removed.
  *
- * Tabs share the record, and change only their actions in it. After a reconnect they read it again, or one could
- * repeat what another has sent and undone since.
+ * Tabs share the record. They read it on each connection, or one could repeat what another has sent and undone
+ * since. An acknowledged action supersedes the unanswered ones of other tabs before it. Those tabs may have closed,
+ * so this one takes over what remains when its own queue is empty.
  */
 export class Actions extends Live {
   /** The open outboxes that keep the client's own calls. */
@@ -99,6 +101,8 @@ export class Actions extends Live {
   /** How many calls wait for `restored`. */
   #deferred = 0;
   #reading = 0;
+  /** Whether an action has overtaken another tab's. */
+  #overtook = false;
   readonly #views = handOverOf(this.client);
   readonly #internals = internalsOf(this.client);
   readonly #owned: Store;
@@ -111,9 +115,7 @@ export class Actions extends Live {
     this.#owned = ownedStore(client, store);
     this.restored = this.#read();
     void this.restored.then(() => (this.#restoring = false));
-    this.listen("connected", () => {
-      if (this.#queue.length > 0) void this.#read();
-    });
+    this.listen("connected", () => void this.#read());
     const { keep: other, link, writers } = this.#internals;
     writers.add(() => this.#saved.catch(() => {}));
     this.#internals.keep = (op, options) => {
@@ -261,7 +263,7 @@ export class Actions extends Live {
     const { conversation } = op.value as { conversation?: string };
     if (conversation)
       await reached(client, this.store, conversation, action.offset!);
-    await this.#reachLists(action);
+    await this.#reachViews(action);
     this.#remove(action);
   }
 
@@ -333,15 +335,24 @@ export class Actions extends Live {
     action.request = encodeRequest({ op: action.op });
   }
 
-  /** Waits until the open and the stored chat lists have an action's effect, and the earlier actions are retired. */
-  async #reachLists(action: Queued): Promise<void> {
+  /** Waits until the open views and the stored chat lists have an action's effect, and the earlier actions are retired. */
+  async #reachViews(action: Queued): Promise<void> {
     const { op } = action;
     const views = this.#views;
     const lists = () => [...views.lists];
-    const isCurrent = () => lists().every((list) => list.current());
+    // A repeat is acknowledged without an offset, perhaps before the log has caught up.
+    const timelineLacks = () =>
+      !action.offset &&
+      [...views.timelines].some(
+        (one) => conversationsOf(op).includes(one.id) && one.lacks(op),
+      );
+    const isCurrent = () =>
+      lists().every((list) => list.current()) &&
+      (this.client.node || !timelineLacks());
     for (
       let waited = 0;
-      waited < listMillis && lists().some((list) => list.lags(op));
+      waited < listMillis &&
+      (timelineLacks() || lists().some((list) => list.lags(op)));
       waited += listPollMillis
     ) {
       if (!isCurrent()) waited = 0;
@@ -359,7 +370,7 @@ export class Actions extends Live {
       const list =
         views.lists.size === 0 && (await this.attempt(cache.getList()));
       if (list && list.chats.some((chat) => change(chat) !== chat)) {
-        if (views.lists.size > 0) return this.#reachLists(action); // one has opened meanwhile
+        if (views.lists.size > 0) return this.#reachViews(action); // one has opened meanwhile
         cache.putList({
           ...list,
           chats: list.chats.map(change),
@@ -435,6 +446,25 @@ export class Actions extends Live {
     this.#internals.link.wakeAll();
   }
 
+  /** Removes from other tabs' unanswered actions what later, acknowledged ones have replaced. */
+  #overtake(records: StoredAction[], changes: Queued[]): StoredAction[] {
+    const own = new Set(
+      [...this.#queue, ...this.#dirty, ...changes].map(({ id }) => id),
+    );
+    for (const action of changes) {
+      if (isUnanswered(action) && this.#views.effects.has(action.op)) continue;
+      const at = action.stored
+        ? records.findIndex(({ id }) => id === action.id)
+        : Infinity;
+      records = records.flatMap((one, i) => {
+        if (i > at || own.has(one.id) || !isUnanswered(one)) return one;
+        this.#overtook = true;
+        return isUnanswered(action) ? one : supersede(one, action.op);
+      });
+    }
+    return records;
+  }
+
   /** Writes an action's state, together with all other changes that wait. After a failure they stay for the next write. */
   #save(action: Queued): Promise<unknown> {
     const dirty = this.#dirty.add(action);
@@ -443,15 +473,16 @@ export class Actions extends Live {
       if (changes.length === 0) return;
       dirty.clear();
       // Whether the record has unanswered actions, which may be another tab's.
-      let waiting: boolean | undefined = true;
+      let waiting = true;
       try {
         await this.#owned.updateRecord!("actions", (old) => {
-          const all = new Map(old?.actions?.map((one) => [one.id, one]));
+          const records = this.#overtake(old?.actions ?? [], changes);
+          const all = new Map(records.map((one) => [one.id, one]));
           for (const { id, request, base, offset, op, stored } of changes)
             if (!this.#views.effects.has(op)) all.delete(id);
             else if (!stored || all.has(id))
               all.set(id, { id, request, base, offset });
-          waiting = old?.actions?.some(
+          waiting = records.some(
             ({ id }) => all.has(id) && isUnanswered(all.get(id)!),
           );
           // The store may have been cleared.
@@ -472,6 +503,10 @@ export class Actions extends Live {
       for (const one of changes) {
         one.stored = true;
         this.#replaceMarks(one);
+      }
+      if (this.#overtook && this.#queue.length === 0 && !this.client.error) {
+        this.#overtook = false;
+        void this.#read();
       }
     };
     return (this.#saved = this.#saved.then(write, write));

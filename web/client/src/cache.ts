@@ -35,6 +35,8 @@ const minSkewMillis = 60_000;
 type Stored = Tables["timelines"];
 type List = Tables["chats"];
 
+const previewsOf = ({ chats }: List) => chats.flatMap(({ last }) => last ?? []);
+
 /**
  * Owns the timelines and the chat list in a store, for as long as the client lives. It keeps them within
  * `cacheBytes`, and holds only an index of the timelines in memory.
@@ -155,8 +157,9 @@ export class Cache extends Live {
           more: record.more || from > 0,
           dropped: Math.max(record.dropped ?? 0, ...times),
         })
-        .catch((error: unknown) => {
+        .catch(async (error: unknown) => {
           entry.offset = undefined; // the next check tries again
+          await this.#dropRecalled("timelines", id, all);
           throw error;
         });
     });
@@ -192,13 +195,20 @@ export class Cache extends Live {
       while (storedSize(saved) > room) saved.pop();
       this.#makeRoom(0);
       const chats = saved.map((chat) => withoutDuePreview(chat, this.client));
-      return this.store.put("chats", "list", {
-        ...list,
-        chats,
-        more: list.more || chats.length < list.chats.length,
-        // The cluster would not send a preview again that a wrong clock has removed.
-        cursor: chats.every((chat, i) => chat === saved[i]) ? list.cursor : "",
-      });
+      return this.store
+        .put("chats", "list", {
+          ...list,
+          chats,
+          more: list.more || chats.length < list.chats.length,
+          // The cluster would not send a preview again that a wrong clock has removed.
+          cursor: chats.every((chat, i) => chat === saved[i])
+            ? list.cursor
+            : "",
+        })
+        .catch(async (error: unknown) => {
+          await this.#dropRecalled("chats", "list", previewsOf(list));
+          throw error;
+        });
     });
   }
 
@@ -228,6 +238,20 @@ export class Cache extends Live {
       if (this.client.error) throw this.client.error;
     }
     await this.flush();
+  }
+
+  /** After a failed write, deletes the old record if it has a recalled message's content. A full store can still delete. */
+  async #dropRecalled(
+    table: "timelines" | "chats",
+    key: string,
+    current: readonly Message[],
+  ): Promise<void> {
+    const ids = current.filter((one) => one.recalled).map(({ id }) => id);
+    const old = ids.length > 0 && (await this.store.get(table, key));
+    if (!old) return;
+    const stored = "messages" in old ? old.messages : previewsOf(old);
+    if (stored.some(({ id, recalled }) => !recalled && ids.includes(id)))
+      await this.store.delete(table, key);
   }
 
   #write(key: string, write: () => Promise<unknown> | void): void {

@@ -11,6 +11,8 @@ export interface OpenTimeline {
   messages(): readonly Message[];
   /** Reports whether it still has to read its log up to an offset. */
   lags(offset: bigint): boolean;
+  /** Reports whether its messages from the cluster lack an effect. */
+  lacks(effect: Effect): boolean;
 }
 
 /** What is needed of an open chat list. */

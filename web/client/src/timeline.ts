@@ -159,6 +159,10 @@ export class Timeline extends Live {
       id: conversation.id,
       messages: () => this.messages,
       lags: (offset) => !this.error && (this.#position ?? 0n) < offset,
+      lacks: (effect) => {
+        const changed = overlayMessages(this.#held, effect);
+        return this.#held.some((message, i) => message !== changed[i]);
+      },
     };
     this.#views.timelines.add(this.#asOpen);
     this.signal.addEventListener(

@@ -14,7 +14,14 @@ import {
 } from "@quorate/client";
 import { expect, test, vi } from "vitest";
 import { KeyValueStore } from "../../client/src/key-value-store.js";
-import { codes, fakeClient, outcome, pass, signedIn } from "../lib/fake.js";
+import {
+  codes,
+  fakeClient,
+  outcome,
+  pass,
+  signedIn,
+  subscribed,
+} from "../lib/fake.js";
 import { storageOver } from "../lib/storage.js";
 
 const hour = 3600_000;
@@ -169,6 +176,139 @@ test("a tab does not repeat an action that another has sent and undone", async (
     await (await second.connect()).take(),
     second.outbox.actions,
   ]).toEqual([[], []]);
+});
+
+/** Returns a tab, after another has stored a pin and a draft for two chats, and has closed. */
+async function besideClosedTab(store: Store) {
+  const [open, closed] = [await start(store), await start(store)];
+  await closed.outbox.perform("setChats", {
+    conversations: ["a", "b"],
+    pinned: true,
+    draft: "old",
+  });
+  await closed.client.close();
+  return open;
+}
+
+test("a tab that connects sends a closed tab's action", async () => {
+  const node = await (await besideClosedTab(new MemoryStore())).connect();
+  expect((await node.one("setChats")).op.value.draft).toBe("old");
+});
+
+test.for([false, true])(
+  "a closed tab's action yields only to a newer setting that is accepted (refused: %s)",
+  async (refused) => {
+    const store = new MemoryStore();
+    const { client, connect } = await besideClosedTab(store);
+    void outcome(
+      client.call("setChats", { conversations: ["a"], draft: "new" }),
+    );
+    const node = await connect();
+    const newer = await node.one("setChats");
+    await (refused ? node.refuse(newer, codes.forbidden) : node.answer(newer));
+    for (const want of refused
+      ? [["a,b", true, "old"]]
+      : [
+          ["b", true, "old"],
+          ["a", true, undefined],
+        ]) {
+      const request = await node.one("setChats");
+      const { conversations, pinned, draft } = request.op.value;
+      expect([conversations.join(), pinned, draft]).toEqual(want);
+      await node.answer(request);
+    }
+    expect((await start(store)).outbox.actions).toEqual([]);
+  },
+);
+
+test("a tab that was offline does not send a reaction that another has removed since", async () => {
+  const store = new MemoryStore();
+  const [online, offline] = [await start(store), await start(store)];
+  const node = await online.connect();
+  const like = { conversation: "tea", id: "m", emoji: "👍" };
+  await offline.outbox.perform("react", like);
+  await online.outbox.perform("react", { ...like, remove: true });
+  await node.answer(await node.one("react"));
+  expect([await node.take(), await (await offline.connect()).take()]).toEqual([
+    [],
+    [],
+  ]);
+});
+
+/** Opens a timeline with the message "m". `pushRecall` delivers the log entry that recalls it. */
+async function withMessage(store: Store) {
+  const { outbox, tea, connect } = await start(store);
+  const node = await connect();
+  const timeline = new Timeline(tea, { store });
+  const message = { id: "m", seq: 1n, offset: 1n };
+  await node.answer(await node.one("history"), {
+    case: "messages",
+    value: { messages: [{ ...message, ...text("regretted") }], lastOffset: 1n },
+  });
+  await node.answer(await node.one("subscribe"), subscribed(1n));
+  const what = {
+    case: "recalled",
+    value: { ...message, recalled: true },
+  } as const;
+  const pushRecall = () =>
+    node.push({
+      logs: [
+        {
+          log: { conversation: "tea" },
+          after: 1n,
+          upto: 2n,
+          entries: [{ offset: 2n, what }],
+        },
+      ],
+    });
+  return { outbox, node, timeline, pushRecall };
+}
+
+test.for([true, false])(
+  "an action acknowledged without an offset shows while its entry may come (it comes: %s)",
+  async (comes) => {
+    const store = new MemoryStore();
+    const { outbox, node, timeline, pushRecall } = await withMessage(store);
+    await outbox.perform("recallMessage", { conversation: "tea", id: "m" });
+    await node.answer(await node.one("recallMessage"));
+    await pass(2000);
+    expect(timeline.messages).toMatchObject([{ recalled: true }]);
+    if (comes) await pushRecall();
+    await pass(comes ? 200 : 1200);
+    expect(timeline.messages).toMatchObject([{ recalled: comes }]);
+    expect((await store.get("chats", "actions"))?.actions).toEqual([]);
+  },
+);
+
+test("a full store does not keep a recalled message", async () => {
+  const store = new MemoryStore();
+  const { timeline, pushRecall } = await withMessage(store);
+  timeline.on("error", () => {});
+  expect(await store.all("timelines")).toHaveLength(1);
+  vi.spyOn(store, "put").mockRejectedValue(new Error("the disk is full"));
+  await pushRecall();
+  await pass(1000);
+  expect(await store.all("timelines")).toEqual([]);
+});
+
+test("a full store keeps its list until a preview is recalled", async () => {
+  const store = new MemoryStore();
+  const { client, node } = await signedIn();
+  new ChatList(client, { store }).on("error", () => {});
+  const storedAfter = async (last: object) => {
+    await node.push({
+      chats: {
+        reset: true,
+        chats: [{ conversation: "tea", last: { id: "m", ...last } }],
+      },
+    });
+    await pass(1000);
+    return store.get("chats", "list");
+  };
+  await storedAfter(text("regretted"));
+  vi.spyOn(store, "put").mockRejectedValue(new Error("the disk is full"));
+  expect(await storedAfter(text("edited"))).toBeDefined();
+  expect(await storedAfter({ recalled: true })).toBeUndefined();
 });
 
 test("a tab whose write fails keeps another tab's action", async () => {
