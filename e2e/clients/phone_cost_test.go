@@ -66,25 +66,33 @@ func (p *phone) measure(t *testing.T, chats int) map[string]int64 {
 	p.do(t, command{Op: "open", Size: 1000})
 	p.loadAll(t, chats)
 	usage := func() int64 { return p.do(t, command{Op: "usage"}).Written }
-	say := func() (awaitStored func()) {
+	say := func() string {
 		text := fmt.Sprint(time.Now().UnixMicro(), sampleText)
 		p.say(t, text, "")
-		return func() { eventually(t, true, func() bool { return p.store.has(text) }) }
+		return text
 	}
-	say()() // the pages are written before this message
-	written, downloaded := settled(t, 2*writeDelay, usage), p.network.downloaded.Load()
+	// A message is saved when a page and the list's row have it, and the records that they replace are gone.
+	var previous string
+	save := func() {
+		text := say()
+		eventually(t, true, func() bool { return p.store.copies(text) >= 2 && (previous == "" || p.store.copies(previous) == 1) })
+		previous = text
+	}
+	save() // this save may include all that was loaded, and it ends before the next begins
+	save()
+	written, downloaded := settled(t, writeDelay, usage), p.network.downloaded.Load()
 	const samples = 3
 	for range samples {
-		say()()
-		settled(t, writeDelay, usage)
+		save()
+		settled(t, writeDelay, usage) // counts needless later writes too; a stall can hide only the list's head
 	}
 	cost := map[string]int64{"written": (usage() - written) / samples, "downloaded": (p.network.downloaded.Load() - downloaded) / samples}
 
 	p.restartOffline(t, 0)
-	awaitStored := say()
+	missed := say()
 	downloaded = p.network.downloaded.Load()
 	p.network.restore()
-	awaitStored()
+	eventually(t, true, func() bool { return p.store.has(missed) })
 	p.do(t, command{Op: "close"})
 	cost["downloaded at a start"] = p.network.downloaded.Load() - downloaded
 	return cost

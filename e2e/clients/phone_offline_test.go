@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/wire/pb"
@@ -67,14 +68,21 @@ func sentMessageStays(t *testing.T, p *phone) {
 	p.start(t, 10)
 	p.awaitFresh(t)
 	var texts []string
+	var queued time.Time
+	showsOnce := func() {
+		const handOverTimeout = 10 * time.Second // then an outbox may stop waiting for the timeline
+		if shown := p.screen(t); len(shown) != len(texts)-1 || time.Since(queued) < handOverTimeout {
+			equal(t, texts, shown)
+		}
+	}
 	queue := func(text string, delayed func(*pb.ServerFrame) bool) {
-		texts = append(texts, text)
+		texts, queued = append(texts, text), time.Now()
 		p.network.delay(delayed)
 		p.do(t, command{Op: "queue", Texts: []string{text}})
 	}
 	reachesTimeline := func() {
 		eventually(t, texts, func() []string {
-			equal(t, texts, p.screen(t))
+			showsOnce()
 			return textsOf(p.do(t, command{Op: "timeline"}).Messages)
 		})
 		equal(t, texts, p.screen(t))
@@ -82,7 +90,7 @@ func sentMessageStays(t *testing.T, p *phone) {
 	queue("acknowledged first", eventFrames)
 	eventually(t, texts, func() []string { return p.storedTexts(t) })
 	settled(t, writeDelay, p.network.downloaded.Load) // the outbox has had time to act on the acknowledgement
-	equal(t, texts, p.screen(t))
+	showsOnce()
 	p.network.restore()
 	reachesTimeline()
 

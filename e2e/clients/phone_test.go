@@ -212,15 +212,17 @@ func fill(t *testing.T, chat *client.Conversation, texts []string) {
 	}
 }
 
-// settled returns a counter's value once it has not changed for a while.
+// settled returns a counter's value once it has not changed for a while. A stalled driver is quiet too,
+// so it only gives a fault time to show. Wait for a state if a correct client must have finished something.
 func settled(t *testing.T, quiet time.Duration, count func() int64) int64 {
 	t.Helper()
 	last, since := count(), time.Now()
 	eventually(t, true, func() bool {
+		asked := time.Now() // a slow reply is not quiet time
 		if next := count(); next != last {
 			last, since = next, time.Now()
 		}
-		return time.Since(since) >= quiet
+		return asked.Sub(since) >= quiet
 	})
 	return last
 }

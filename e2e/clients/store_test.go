@@ -33,17 +33,19 @@ func (d storeDir) files() (paths []string) {
 	return paths
 }
 
-// has reports whether a record has a message's text, as bytes or in base64.
-func (d storeDir) has(text string) bool {
+func (d storeDir) has(text string) bool { return d.copies(text) > 0 }
+
+// copies counts the records that have a message's text, as bytes or in base64.
+func (d storeDir) copies(text string) int {
 	forms := []string{text}
 	for skip := range 3 { // inside a record in base64, the text has any alignment
 		rest := text[skip:]
 		forms = append(forms, base64.StdEncoding.EncodeToString([]byte(rest[:len(rest)/3*3])))
 	}
-	return slices.ContainsFunc(d.files(), func(path string) bool {
+	return len(slices.DeleteFunc(d.files(), func(path string) bool {
 		data, _ := os.ReadFile(path)
-		return slices.ContainsFunc(forms, func(form string) bool { return bytes.Contains(data, []byte(form)) })
-	})
+		return !slices.ContainsFunc(forms, func(form string) bool { return bytes.Contains(data, []byte(form)) })
+	}))
 }
 
 // added returns the files that appear while write runs.
