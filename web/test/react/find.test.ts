@@ -448,7 +448,7 @@ describe.runIf(hasChromium)("finding", () => {
     await shows(page, ".qr-reaction").toEqual(["👍 2"]);
     await reply.send({ ...text("In a thread"), thread: id });
     await reply.recall(answer.id);
-    await page.getByText("Message recalled").waitFor();
+    await page.locator(".qr-scroller").getByText("Message recalled").waitFor();
     await page.locator("textarea").fill("A draft");
     await intact();
 
