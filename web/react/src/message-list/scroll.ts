@@ -19,6 +19,9 @@ import { indexAt, isUnsent, nextStage, type Row } from "./rows.js";
 const endPixels = 8;
 /** The next page is requested this far before the user reaches it. */
 const preloadPixels = 1200;
+/** The virtualiser holds a goal for 150 ms after each measurement. Its timer can be late. */
+const heldMillis = 1000;
+const pastTheEnd = 1e9;
 
 /** A message to scroll to, once it is among the rows. */
 interface Goal {
@@ -68,6 +71,8 @@ export function useScroll(
     jumping: !startsAtEnd,
     /** Whether the virtualiser has yet to scroll to a goal. A page that is loaded for the old offset would cancel that. */
     landing: false,
+    /** Until when the virtualiser may scroll back to its last goal, as it does while rows are being measured. */
+    heldUntil: 0,
     offset: 0,
     jumps: 0,
     /** Whether a row was appended since the last measurement. */
@@ -148,8 +153,10 @@ export function useScroll(
       });
       setGoal(undefined);
       state.landing = true;
+      state.heldUntil = Infinity;
       requestAnimationFrame(() => {
         state.landing = false;
+        state.heldUntil = performance.now() + heldMillis;
         settle(true);
       });
     }
@@ -206,6 +213,8 @@ export function useScroll(
     state.jumping = false;
     state.following = true;
     absence.current = undefined;
+    // Only another target makes the virtualiser give its last one up.
+    if (performance.now() < state.heldUntil) list.current?.scrollTo(pastTheEnd);
     render(); // settles once the new rows are rendered
   });
 
@@ -218,6 +227,8 @@ export function useScroll(
     jumpToEnd,
     onScroll: () => settle(false),
     onResize: () => {
+      const now = performance.now();
+      if (now < state.heldUntil) state.heldUntil = now + heldMillis;
       state.unmeasured = false;
       settle(true);
     },
