@@ -1,6 +1,7 @@
 // What the kit offers must be what a cluster allows.
 import {
   Befriend,
+  ChatList,
   Join,
   MemoryStore,
   QuorateError,
@@ -48,15 +49,18 @@ beforeAll(async () => {
   const report = (error: unknown) => void errors.push(error);
   const userLog = new UserLog(ann, report);
   const records = new LocalRecords(ann, new MemoryStore(), () => false);
+  const chats = new ChatList(ann);
   cache = new RightsCache({
     client: ann,
     user: "ann",
+    chats,
     userLog,
     records,
     report,
   });
   return async () => {
     cache.close();
+    chats.close();
     userLog.close();
     await Promise.all([ann.close(), bob.close()]);
     expect(errors).toEqual([]);
