@@ -83,14 +83,22 @@ function expand(item: { $typeName?: string; last?: object }): Item {
   } as Item;
 }
 
-const sizes = /* @__PURE__ */ new WeakMap<Item, number>();
+/** Of the views' items, which never change. Encoding them all for each write would cost more than a frame. */
+const encoded = /* @__PURE__ */ new WeakMap<
+  Item,
+  [text: string, bytes: number]
+>();
+
+const textOf = (item: Item) =>
+  encoded.get(item)?.[0] ?? encodeRecord(compact(item));
 
 /** Returns about how many bytes messages or chats take in their pages, and rather too many. */
 export function storedSize(items: readonly Item[]): number {
   return items.reduce((sum, item) => {
-    if (!sizes.has(item))
-      sizes.set(item, encodeUtf8(encodeRecord(compact(item))).length + 32);
-    return sum + sizes.get(item)!;
+    const text = textOf(item);
+    if (!encoded.has(item))
+      encoded.set(item, [text, encodeUtf8(text).length + 32]);
+    return sum + encoded.get(item)![1];
   }, 0);
 }
 
@@ -146,7 +154,7 @@ export class PagedRecords {
       this.#remembered.get(head?.paged?.[1]) ??
       new Map(
         (await readPages(rows, table, key, head)).map((page, i) => [
-          encodeRecord(page),
+          page?.map((item) => encodeRecord(item)).join(),
           old[i]!,
         ]),
       );
@@ -161,13 +169,16 @@ export class PagedRecords {
     try {
       let free = 0;
       for (const page of split((record as Row)[field]!)) {
-        const text = encodeRecord(page);
+        const text = page.map(textOf).join();
         while (old.includes(free)) free++;
         const id = known.get(text) ?? free++;
         ids.push(id);
         written.set(text, id);
         if (!known.has(text))
-          await rows.put("chats", pageKey(table, key, id), { chats: [], page });
+          await rows.put("chats", pageKey(table, key, id), {
+            chats: [],
+            page: page.map(compact),
+          });
       }
       await rows.put(table, key, {
         ...record,
@@ -225,11 +236,11 @@ function readPages(rows: Rows, table: Table, key: string, head?: Row) {
   );
 }
 
-function split(items: Item[]): object[][] {
-  const pages: object[][] = [];
+function split(items: Item[]): Item[][] {
+  const pages: Item[][] = [];
   items.forEach((item, i) => {
     if (!samePage(items[i - 1], item)) pages.push([]);
-    pages.at(-1)!.push(compact(item));
+    pages.at(-1)!.push(item);
   });
   return pages;
 }

@@ -1,10 +1,12 @@
-import { Kind, codeOf, type Message } from "@quorate/client";
+import { Kind, codeOf, type Action, type Message } from "@quorate/client";
 import { useMemo } from "react";
 import { useSession } from "./provider.js";
 
 const idsPerRequest = 100;
 /** Past this many remembered receipts, some may be sent twice, which is harmless. */
 const maxRemembered = 10_000;
+/** A mark that is not answered within this time goes to the outbox. */
+const storeAfterMillis = 1000;
 
 /**
  * Returns a function to call with the messages that are on screen. It sends a read receipt for each
@@ -22,7 +24,18 @@ export function useMarkRead(
     const fail = (error: unknown) =>
       ["not_member", "forbidden"].includes(codeOf(error) ?? "") ||
       report(error);
-    const send = (call: Promise<unknown>) => writes.add(call.catch(fail));
+    // Storing every mark would double the cost of a new message. Sending one twice is harmless.
+    const send = ({ name, params }: Action) => {
+      const store = () => writes.add(outbox.call(name, params).catch(fail));
+      if (!client.node) return store();
+      const timer = setTimeout(store, storeAfterMillis);
+      writes.add(
+        client
+          .call(name, params)
+          .catch(fail)
+          .finally(() => clearTimeout(timer)),
+      );
+    };
     return (messages) => {
       // Each viewer of a busy room would send a request a second, in vain.
       if (rights.get(conversation).info?.kind === Kind.ROOM) return;
@@ -34,8 +47,11 @@ export function useMarkRead(
         readSeq = newest;
         send(
           thread
-            ? outbox.call("markThreadRead", { conversation, thread, readSeq })
-            : outbox.call("moveCursor", { conversation, readSeq }),
+            ? {
+                name: "markThreadRead",
+                params: { conversation, thread, readSeq },
+              }
+            : { name: "moveCursor", params: { conversation, readSeq } },
         );
       }
       if (sent.size > maxRemembered) sent.clear();
@@ -50,13 +66,8 @@ export function useMarkRead(
         .map(({ id }) => id);
       for (const id of ids) sent.add(id);
       while (ids.length > 0) {
-        const receipts = { conversation, ids: ids.splice(0, idsPerRequest) };
-        // In the outbox they would wait for the cursor's response, which a closing page may not see.
-        send(
-          client.node
-            ? client.call("sendReceipts", receipts)
-            : outbox.call("sendReceipts", receipts),
-        );
+        const params = { conversation, ids: ids.splice(0, idsPerRequest) };
+        send({ name: "sendReceipts", params });
       }
     };
   }, [client, outbox, user, report, rights, writes, conversation, thread]);

@@ -49,6 +49,8 @@ export interface MessageListProps {
 const highlightMillis = 2500;
 /** After this long without a node, stored messages count as read too. A failover is shorter. */
 const offlineMillis = 1500;
+/** A longer list is assumed to have a message of the user, because each render would search it. */
+const maxSearched = 1000;
 const bufferPixels = 600;
 const maxKeptRows = 60;
 const fieldsAfterStart = ["peer", "peerErased", "preset"] as const;
@@ -130,7 +132,10 @@ const OpenList = memo(function OpenList({
     room,
   );
   const { user } = useSession();
-  const wrote = !room && timeline.messages.some(({ from }) => from === user);
+  const wrote =
+    !room &&
+    (timeline.messages.length > maxSearched ||
+      timeline.messages.some(({ from }) => from === user));
   const isDelivered = useDelivered(wrote ? conversation : "");
   const notices = useNotices(thread ? "" : conversation, timeline);
   const { selected, toggle, clear } = useSelection(timeline.messages);
