@@ -5,8 +5,6 @@ import { useSession } from "./provider.js";
 const idsPerRequest = 100;
 /** Past this many remembered receipts, some may be sent twice, which is harmless. */
 const maxRemembered = 10_000;
-/** A mark that is not answered within this time goes to the outbox. */
-const storeAfterMillis = 1000;
 
 /**
  * Returns a function to call with the messages that are on screen. It sends a read receipt for each
@@ -24,16 +22,22 @@ export function useMarkRead(
     const fail = (error: unknown) =>
       ["not_member", "forbidden"].includes(codeOf(error) ?? "") ||
       report(error);
-    // Storing every mark would double the cost of a new message. Sending one twice is harmless.
+    // Storing every mark would double the cost of a new message. The outbox gets those that have no connection, or lose it.
     const send = ({ name, params }: Action) => {
       const store = () => writes.add(outbox.call(name, params).catch(fail));
       if (!client.node) return store();
-      const timer = setTimeout(store, storeAfterMillis);
+      const direct = new AbortController();
+      const { signal } = direct;
+      const stop = client.on("disconnected", () => {
+        if (client.error) return;
+        direct.abort();
+        store();
+      });
       writes.add(
         client
-          .call(name, params)
-          .catch(fail)
-          .finally(() => clearTimeout(timer)),
+          .call(name, params, { signal })
+          .catch((error: unknown) => signal.aborted || fail(error))
+          .finally(stop),
       );
     };
     return (messages) => {
