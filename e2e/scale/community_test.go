@@ -94,12 +94,14 @@ func compareCommunities(t *testing.T, sizes ...int) {
 				first = got
 			}
 			for k, noise := range (work{200, 30, 40}) { // of periodic jobs that fall into one window only
-				most := first[k] * 3 / 2
+				base, baseSize := first, all[0].size
+				most := base[k] * 3 / 2
 				if perMember && i > 0 { // from the smallest, an error of one message would count a hundred times
-					most = previous[k] * int64(c.size) / int64(all[i-1].size)
+					base, baseSize = previous, all[i-1].size
+					most = base[k] * int64(c.size) / int64(baseSize)
 				}
 				if got[k] > most+noise {
-					t.Errorf("%s costs %v among %d members, and %v among %d", name, got, c.size, first, all[0].size)
+					t.Errorf("%s costs %v among %d members, and %v among %d", name, got, c.size, base, baseSize)
 				}
 			}
 			previous = got
