@@ -57,6 +57,8 @@ const maxActions = 1000;
 /** How long a current view may lack an effect, which another device may have undone. */
 const listMillis = 3000;
 const listPollMillis = 100;
+/** How long an acknowledged mark waits to share a write. The React kit marks a busy chat once a second. */
+const lazyMillis = 2000;
 
 interface Queued extends StoredAction {
   op: Effect;
@@ -72,6 +74,11 @@ interface Queued extends StoredAction {
 const overlap = (a: Queued, b: Queued) =>
   conversationsOf(a.op).some((id) => conversationsOf(b.op).includes(id));
 const isUnanswered = ({ offset }: StoredAction) => offset === undefined;
+/** A read mark changes no message, and is harmless to repeat if it names an existing one. A mark of all replies names none. */
+const isMark = ({ op }: Queued) =>
+  op.case === "moveCursor" ||
+  op.case === "sendReceipts" ||
+  (op.case === "markThreadRead" && op.value.readSeq > 0n);
 const hasEdit = (message: Message | undefined, edit: Effect) =>
   message?.recalled === false &&
   overlayMessages([message], edit)[0] === message;
@@ -83,6 +90,9 @@ const hasEdit = (message: Message | undefined, edit: Effect) =>
  *    written only when the earlier actions on its conversations are answered. A refusal removes it.
  * 2. Acknowledged. Its record gets an offset, so that it is never sent again.
  * 3. Retired, when the open and the stored views have caught up. Its record and its effect are removed.
+ *
+ * Read marks follow each new message, so three writes for each would cost too much. Only their first stage is stored
+ * at once. The others share the next write, and a crash before it repeats the mark. Marks do not wait for each other.
  *
  * Tabs share the record. They read it on each connection, or one could repeat what another has sent and undone
  * since. An acknowledged action supersedes the unanswered ones of other tabs before it. Those tabs may have closed,
@@ -97,6 +107,7 @@ export class Actions extends Live {
   /** The actions that the record must get, or lose. */
   readonly #dirty = new Set<Queued>();
   #saved: Promise<unknown> = Promise.resolve();
+  #timer?: ReturnType<typeof setTimeout>;
   #restoring = true;
   /** How many calls wait for `restored`. */
   #deferred = 0;
@@ -117,7 +128,7 @@ export class Actions extends Live {
     void this.restored.then(() => (this.#restoring = false));
     this.listen("connected", () => void this.#read());
     const { keep: other, link, writers } = this.#internals;
-    writers.add(() => this.#saved.catch(() => {}));
+    writers.add(this.#flush);
     this.#internals.keep = (op, options) => {
       if (this.keepers.size > 0 && !this.#refusal(op))
         return this.call(op, options);
@@ -163,7 +174,7 @@ export class Actions extends Live {
   #call(op: Operation, { signal, wait }: CallOptions): Promise<Done> {
     throwIfAborted(signal);
     const action = this.#add(op, wait);
-    void this.attempt(this.#save(action));
+    this.#save(action);
     const abort = () => this.#withdraw(action, reasonOf(signal));
     signal?.addEventListener("abort", abort);
     return action.outcome.promise.finally(() =>
@@ -174,8 +185,9 @@ export class Actions extends Live {
   async #perform(op: Operation): Promise<void> {
     const action = this.#add(op);
     action.held = true;
+    this.#dirty.add(action);
     try {
-      await this.#save(action);
+      await this.#write();
     } catch (error) {
       this.#withdraw(action, error);
       throw error;
@@ -256,12 +268,12 @@ export class Actions extends Live {
       const done = await this.#send(action, wait);
       action.offset = done.offset;
       this.#dropSkipped(action, done);
-      void this.attempt(this.#save(action));
-      this.#changed(action);
+      this.#save(action);
+      this.#changed(action, done.skipped.length > 0);
       action.outcome.resolve(done);
     }
     const { conversation } = op.value as { conversation?: string };
-    if (conversation)
+    if (conversation && !isMark(action))
       await reached(client, this.store, conversation, action.offset!);
     await this.#reachViews(action);
     this.#remove(action);
@@ -274,7 +286,11 @@ export class Actions extends Live {
       !action.held &&
       this.#reading === 0 &&
       this.#queue.find(
-        (one) => one === action || (isUnanswered(one) && overlap(one, action)),
+        (one) =>
+          one === action ||
+          (isUnanswered(one) &&
+            overlap(one, action) &&
+            !(isMark(one) && isMark(action))),
       ) === action;
     try {
       return await this.#internals.link.call(
@@ -343,6 +359,7 @@ export class Actions extends Live {
     // A repeat is acknowledged without an offset, perhaps before the log has caught up.
     const timelineLacks = () =>
       !action.offset &&
+      !isMark(action) &&
       [...views.timelines].some(
         (one) => conversationsOf(op).includes(one.id) && one.lacks(op),
       );
@@ -378,7 +395,7 @@ export class Actions extends Live {
           cursor: "",
         });
       }
-      await cache.flush();
+      await (isMark(action) ? cache.written() : cache.flush());
     }
     if (this.client.error) throw this.client.error;
   }
@@ -392,13 +409,18 @@ export class Actions extends Live {
   #remove(action: Queued): void {
     if (!this.#views.effects.delete(action.op)) return;
     this.#queue = this.#queue.filter((one) => one !== action);
-    void this.attempt(this.#save(action));
+    this.#save(action);
     this.#changed(action);
   }
 
-  #changed({ op }: Queued): void {
+  /** Of the marks, views show only the cursor. */
+  #changed(
+    action: Queued,
+    affectsViews = action.op.case === "moveCursor" || !isMark(action),
+  ): void {
     this.#internals.link.wakeAll();
-    this.#views.announce("effects", conversationsOf(op));
+    if (affectsViews)
+      this.#views.announce("effects", conversationsOf(action.op));
     this.#views.progress();
     this.emit("change", undefined);
   }
@@ -465,9 +487,24 @@ export class Actions extends Live {
     return records;
   }
 
-  /** Writes an action's state, together with all other changes that wait. After a failure they stay for the next write. */
-  #save(action: Queued): Promise<unknown> {
-    const dirty = this.#dirty.add(action);
+  /** Stores an action's state. An acknowledged mark waits, unless that would delay taking over another tab's actions. */
+  #save(action: Queued): void {
+    this.#dirty.add(action);
+    clearTimeout(this.#timer);
+    if (isUnanswered(action) || !isMark(action) || this.#overtook)
+      void this.attempt(this.#write());
+    else this.#timer = setTimeout(() => void this.#flush(), lazyMillis);
+  }
+
+  /** After the client's end, the store may be another's. */
+  readonly #flush = (): Promise<unknown> => {
+    clearTimeout(this.#timer);
+    return this.attempt(this.client.error ? this.#saved : this.#write());
+  };
+
+  /** Writes all changes that wait. After a failure they stay for the next write. */
+  #write(): Promise<unknown> {
+    const dirty = this.#dirty;
     const write = async () => {
       const changes = [...dirty];
       if (changes.length === 0) return;

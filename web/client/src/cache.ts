@@ -111,6 +111,11 @@ export class Cache extends Live {
     return this.#writes.flush();
   }
 
+  /** Waits for the gathered writes without starting them. */
+  written(): Promise<unknown> {
+    return this.#writes.written();
+  }
+
   /** Returns a record for a timeline, and makes it the last to be evicted. */
   async open(id: string): Promise<Stored | undefined> {
     const record = await this.#get(id);

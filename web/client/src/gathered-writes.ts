@@ -1,3 +1,5 @@
+import { Deferred } from "./pause.js";
+
 export const gatherMillis = 500;
 /** How many writes after a quiet time start at once. */
 const burst = 4;
@@ -6,6 +8,7 @@ const burst = 4;
 export class GatheredWrites {
   readonly #waiting = new Map<string, () => Promise<unknown>>();
   #written: Promise<unknown> = Promise.resolve();
+  #flushed?: Deferred<undefined>;
   #count = 0;
   #timer?: ReturnType<typeof setTimeout>;
 
@@ -20,8 +23,17 @@ export class GatheredWrites {
   flush(): Promise<unknown> {
     const writes = [...this.#waiting.values()];
     this.#waiting.clear();
+    this.#flushed?.resolve(undefined);
+    this.#flushed = undefined;
     const all = [this.#written, ...writes.map((write) => write())];
     return (this.#written = Promise.all(all).then(() => {}));
+  }
+
+  /** Waits for all writes without starting any. It never resolves if `close` drops them. */
+  async written(): Promise<unknown> {
+    if (this.#waiting.size > 0)
+      await (this.#flushed ??= new Deferred()).promise;
+    return this.#written;
   }
 
   /** Drops the waiting writes. */

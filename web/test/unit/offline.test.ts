@@ -15,6 +15,7 @@ import {
 import { expect, test, vi } from "vitest";
 import { KeyValueStore } from "../../client/src/key-value-store.js";
 import {
+  batch,
   codes,
   fakeClient,
   outcome,
@@ -237,7 +238,7 @@ test("a tab that was offline does not send a reaction that another has removed s
 
 /** Opens a timeline with the message "m". `pushRecall` delivers the log entry that recalls it. */
 async function withMessage(store: Store) {
-  const { outbox, tea, connect } = await start(store);
+  const { client, outbox, tea, connect } = await start(store);
   const node = await connect();
   const timeline = new Timeline(tea, { store });
   const message = { id: "m", seq: 1n, offset: 1n };
@@ -261,8 +262,95 @@ async function withMessage(store: Store) {
         },
       ],
     });
-  return { outbox, node, timeline, pushRecall };
+  return { client, outbox, node, timeline, pushRecall };
 }
+
+/** Receives 60 messages in 9 s, and counts the work. A cursor and a receipt follow every sixth, if it `marks`. */
+async function busyChat(marks: boolean) {
+  const store = new MemoryStore();
+  const { client, outbox, node, timeline } = await withMessage(store);
+  const list = new ChatList(client, { store });
+  await node.answer(await node.one("watchChats"));
+  await node.push({ chats: { reset: true } });
+  const put = vi.spyOn(store, "put");
+  const conversation = "tea";
+  let readSeq = 0n;
+  for (let n = 1; n <= 60; n++) {
+    const seq = BigInt(n + 1);
+    await node.push({ logs: [batch(n, n + 1)] });
+    if (marks && n % 6 === 0) {
+      readSeq = seq;
+      void outbox.call("moveCursor", { conversation, readSeq });
+      void outbox.call("sendReceipts", { conversation, ids: [`m${seq}`] });
+    }
+    for (let all; (all = await node.take()).length > 0;)
+      for (const request of all) await node.answer(request);
+    await node.push({
+      chats: { chats: [{ conversation, readSeq, last: { seq } }] },
+    });
+    await pass(150);
+  }
+  await pass(5000);
+  expect((await store.get("chats", "actions"))?.actions ?? []).toEqual([]);
+  const actionWrites = put.mock.calls.filter(
+    ([, key]) => key === "actions",
+  ).length;
+  return {
+    actionWrites,
+    cacheWrites: put.mock.calls.length - actionWrites,
+    listChanges: list.version,
+    timelineChanges: timeline.version,
+  };
+}
+
+test("read marks in a busy chat cost one store write for each batch, and one at the end", async () => {
+  const without = await busyChat(false);
+  expect(await busyChat(true)).toEqual({
+    ...without,
+    actionWrites: 10 + 1,
+    listChanges: without.listChanges + 2 * 10,
+  });
+});
+
+test("an acknowledged mark stays stored until the stored list has it", async () => {
+  const store = new MemoryStore();
+  const { client, outbox, connect } = await start(store);
+  const node = await connect();
+  new ChatList(client, { store });
+  await node.one("watchChats");
+  // The last of these writes are gathered.
+  for (let readSeq = 1n; readSeq <= 9n; readSeq++)
+    await node.push({
+      chats: { reset: true, chats: [{ conversation: "tea", readSeq }] },
+    });
+  await outbox.perform("moveCursor", { conversation: "tea", readSeq: 9n });
+  await node.answer(await node.one("moveCursor"));
+  await outbox.perform("moveCursor", { conversation: "other", readSeq: 1n });
+  const list = new ChatList((await start(store)).client, { store });
+  await pass();
+  expect(list.get("tea")?.readSeq).toBe(9n);
+});
+
+test.for([
+  ["up to a reply", "a close", 1n],
+  ["of all replies", "a crash", 0n],
+] as const)(
+  "an acknowledged mark %s is not repeated after %s",
+  async ([, end, readSeq]) => {
+    const store = new MemoryStore();
+    const { client, outbox, connect } = await start(store);
+    const node = await connect();
+    await outbox.perform("markThreadRead", {
+      conversation: "tea",
+      thread: "m",
+      readSeq,
+    });
+    await node.answer(await node.one("markThreadRead"));
+    if (end === "a close") void client.close();
+    await pass();
+    expect((await start(store)).outbox.actions).toEqual([]);
+  },
+);
 
 test.for([true, false])(
   "an action acknowledged without an offset shows while its entry may come (it comes: %s)",

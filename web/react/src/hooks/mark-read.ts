@@ -1,4 +1,4 @@
-import { Kind, codeOf, type Action, type Message } from "@quorate/client";
+import { Kind, codeOf, type Message } from "@quorate/client";
 import { useMemo } from "react";
 import { useSession } from "./provider.js";
 
@@ -14,7 +14,7 @@ export function useMarkRead(
   conversation: string,
   thread?: string,
 ): (messages: readonly Message[]) => void {
-  const { client, outbox, user, report, rights, writes } = useSession();
+  const { outbox, user, report, rights, writes } = useSession();
   return useMemo(() => {
     const sent = new Set<string>();
     let readSeq = 0n;
@@ -22,24 +22,7 @@ export function useMarkRead(
     const fail = (error: unknown) =>
       ["not_member", "forbidden"].includes(codeOf(error) ?? "") ||
       report(error);
-    // Storing every mark would double the cost of a new message. The outbox gets those that have no connection, or lose it.
-    const send = ({ name, params }: Action) => {
-      const store = () => writes.add(outbox.call(name, params).catch(fail));
-      if (!client.node) return store();
-      const direct = new AbortController();
-      const { signal } = direct;
-      const stop = client.on("disconnected", () => {
-        if (client.error) return;
-        direct.abort();
-        store();
-      });
-      writes.add(
-        client
-          .call(name, params, { signal })
-          .catch((error: unknown) => signal.aborted || fail(error))
-          .finally(stop),
-      );
-    };
+    const send = (call: Promise<unknown>) => writes.add(call.catch(fail));
     return (messages) => {
       // Each viewer of a busy room would send a request a second, in vain.
       if (rights.get(conversation).info?.kind === Kind.ROOM) return;
@@ -51,11 +34,8 @@ export function useMarkRead(
         readSeq = newest;
         send(
           thread
-            ? {
-                name: "markThreadRead",
-                params: { conversation, thread, readSeq },
-              }
-            : { name: "moveCursor", params: { conversation, readSeq } },
+            ? outbox.call("markThreadRead", { conversation, thread, readSeq })
+            : outbox.call("moveCursor", { conversation, readSeq }),
         );
       }
       if (sent.size > maxRemembered) sent.clear();
@@ -70,9 +50,9 @@ export function useMarkRead(
         .map(({ id }) => id);
       for (const id of ids) sent.add(id);
       while (ids.length > 0) {
-        const params = { conversation, ids: ids.splice(0, idsPerRequest) };
-        send({ name: "sendReceipts", params });
+        const receipts = { conversation, ids: ids.splice(0, idsPerRequest) };
+        send(outbox.call("sendReceipts", receipts));
       }
     };
-  }, [client, outbox, user, report, rights, writes, conversation, thread]);
+  }, [outbox, user, report, rights, writes, conversation, thread]);
 }

@@ -1,4 +1,4 @@
-import type { Message, Socket } from "@quorate/client";
+import { MemoryStore, type Message, type Socket } from "@quorate/client";
 import { act, createElement, useEffect } from "react";
 import { create } from "react-test-renderer";
 import { afterEach, expect, test, vi } from "vitest";
@@ -21,7 +21,7 @@ const step = (action: () => unknown) =>
   });
 
 /** Mounts a composer. Like the message list, it reports a last message as read when it unmounts. */
-async function mount() {
+async function mount(store?: MemoryStore) {
   vi.useFakeTimers();
   vi.stubGlobal("IS_REACT_ACT_ENVIRONMENT", true);
   vi.stubGlobal("IS_REACT_NATIVE_TEST_ENVIRONMENT", true); // no deprecation warning
@@ -31,10 +31,12 @@ async function mount() {
     return nodes.at(-1);
   } as unknown as new () => Socket;
   const composer = {} as hooks.ComposerState;
+  const rendered = vi.fn<(markRead: (seen: Message[]) => void) => void>();
   function Screen() {
     const state = hooks.useComposer("tea");
     const markRead = hooks.useMarkRead("tea");
     useEffect(() => void Object.assign(composer, state));
+    useEffect(() => rendered(markRead));
     useEffect(() => () => markRead([seen]), [markRead]);
     return null;
   }
@@ -43,7 +45,7 @@ async function mount() {
     create(
       createElement(
         hooks.QuorateProvider,
-        { user: "tom", options },
+        { user: "tom", options, store },
         createElement(Screen),
       ),
     ),
@@ -59,6 +61,8 @@ async function mount() {
     node,
     composer,
     push,
+    rendered,
+    markRead: () => step(() => rendered.mock.lastCall![0]([seen])),
     unmount: () => step(() => root.unmount()),
     type: async (text: string) => {
       await step(() => composer.setText(text));
@@ -131,6 +135,20 @@ test("a late event does not bring back this device's older draft", async () => {
   expect(composer.text).toBe("");
   await clusterHas("");
   expect(composer.text).toBe("");
+});
+
+test("read marks on a silent connection survive a restart, and do not render the composer", async () => {
+  const store = new MemoryStore();
+  const { markRead, rendered } = await mount(store);
+  const renders = rendered.mock.calls.length;
+  await markRead();
+  expect(rendered).toHaveBeenCalledTimes(renders);
+  const { node } = await mount(store);
+  const sent = (await node.take()).map(({ op }) => [op.case, op.value]);
+  expect(Object.fromEntries(sent)).toMatchObject({
+    moveCursor: { conversation: "tea", readSeq: 1n },
+    sendReceipts: { conversation: "tea", ids: ["m"] },
+  });
 });
 
 test.each(["the responses", "a timeout", "a lost connection"])(
