@@ -2,9 +2,9 @@
 import{$ as $r,A as He,B as Lr,Ca as $,E as xt,Ea as on,F as Lt,Fa as Ft,G as Ar,Ga as ye,H as Or,Ha as go,Ia as tn,J as Fr,Ka as rn,L as Ir,La as Lo,M as Tr,Ma as nn,N as Ne,Na as sn,O as Ko,Oa as an,
 P as At,Q as X,R as fe,Ra as ho,S as Er,Sa as ln,T as Qo,U as co,V as Yo,W as zo,Wa as cn,X as Br,Xa as mn,Z as Ur,a as Mo,aa as Ot,ab as et,b as wr,ba as Gr,c as Dt,d as Rr,da as jr,e as Vo,ea as Vr,
 f as Oe,g as Jo,h as Ho,ia as Jr,j as Pr,ja as Hr,ka as Ie,l as Sr,la as Wr,m as ao,ma as mo,n as qr,na as _r,oa as Kr,pa as uo,q as Wo,qa as Qr,r as Mr,ra as Yr,s as xr,sa as po,t as V,ua as Do,w as _o,
-xa as xo,z as Je,za as fo}from"./chunk-AEFGQJR2.js";import{c as lo,d as Fe,g as Xo,h as en,r as Me}from"./chunk-IFFNNLP2.js";import{e as Xr,i as q,j as Zo,k as oe,l as Ue}from"./chunk-PBFESJDF.js";
-import{b as R,c as C,d as ce,e as J,g as zr,i as Zr}from"./chunk-NQFBDD5G.js";import{h as Dr,l as H}from"./chunk-XOPBZOSN.js";import"./chunk-SPKU66W6.js";import{B as yr,C as Go,F as vr,
-H as kr,I as Nr,L as jo,M as Mt,Q as F,R as pe,T as Cr,U as v,a as D,c as ur,d as Uo,e as Ae,f as pr,i as dr,p as fr,r as gr,t as $o,u as so,v as io,w as hr,x as br}from"./chunk-UKWS3IVL.js";import{
+xa as xo,z as Je,za as fo}from"./chunk-ASFYKWSS.js";import{c as lo,d as Fe,g as Xo,h as en,r as Me}from"./chunk-622XKEOQ.js";import{e as Xr,i as q,j as Zo,k as oe,l as Ue}from"./chunk-ROKHIKKT.js";
+import{b as R,c as C,d as ce,e as J,g as zr,i as Zr}from"./chunk-ROQDQFSZ.js";import{h as Dr,l as H}from"./chunk-7DY35LMY.js";import"./chunk-N5BT3EVB.js";import{B as yr,C as Go,F as vr,
+H as kr,I as Nr,L as jo,M as Mt,Q as F,R as pe,T as Cr,U as v,a as D,c as ur,d as Uo,e as Ae,f as pr,i as dr,p as fr,r as gr,t as $o,u as so,v as io,w as hr,x as br}from"./chunk-5FKHY35U.js";import{
 c as h}from"./chunk-4DRJASI4.js";var _e=h(D(),1);var tt=h(D(),1);var It=20,ds=1024,fs=400,gs=366*864e5,ot={question:"",options:[],multiple:!1,anonymous:!1,closesMillis:0};function un(e,r=""){let{client:t,drafts:o,records:n,outbox:i,report:s}=F(),{disappearSeconds:a}=ao(
 e,r),{info:c}=Ho(e),l=`poll ${JSON.stringify([e,r])}`,[m,u]=(0,tt.useState)();(0,tt.useEffect)(()=>{let b=!0;return n.get(l).catch(s).then(f=>b&&u({key:l,draft:f??ot})),()=>{b=!1}},[n,l,s]);let d=m?.key===
 l?m.draft:void 0,p=()=>{u({key:l,draft:ot}),n.set(l,void 0).catch(s)};return{draft:d,discard:p,update(b){if(!d)return;let f={...d,...b};u({key:l,draft:f}),n.set(l,f).catch(s)},submit(){let{question:b,
