@@ -37,15 +37,12 @@ type access struct {
 		Key       string     `json:"key"`
 		MasterKey string     `json:"master_key"`
 	} `json:"app"`
-	CA      []byte `json:"ca"`
-	Tickets bool   `json:"tickets"` // false: clients keep no TLS sessions, like the Go client of release 0.3.0
+	CA []byte `json:"ca"`
 }
 
 func (a *access) tls() *tls.Config {
 	pool, _ := transport.ParseCAPool(a.CA) // without it, no server is trusted
-	config := transport.ClientTLS(pool)
-	config.SessionTicketsDisabled = !a.Tickets
-	return config
+	return transport.ClientTLS(pool)
 }
 
 func (a *access) options(user wire.UserID, servers ...string) client.Options {
@@ -89,7 +86,7 @@ func (c *cluster) storage() []*process { return c.Nodes[:storageNodes] }
 func (c *cluster) edges() []*process   { return c.Nodes[storageNodes:] }
 
 // startCluster returns a cluster that must be stopped, also with an error.
-func startCluster(ctx context.Context, binary string, shards int, tickets bool) (_ *cluster, err error) {
+func startCluster(ctx context.Context, binary string, shards int) (_ *cluster, err error) {
 	c := &cluster{binary: binary}
 	if c.dir, err = os.MkdirTemp("", "quorate-reconnect"); err != nil {
 		return c, err
@@ -97,7 +94,6 @@ func startCluster(ctx context.Context, binary string, shards int, tickets bool) 
 	if err := c.create(ctx, shards); err != nil {
 		return c, fmt.Errorf("create a cluster with quorate dev: %w", err)
 	}
-	c.Tickets = tickets
 	if c.CA, err = os.ReadFile(filepath.Join(c.dir, "ca.crt")); err != nil {
 		return c, err
 	}

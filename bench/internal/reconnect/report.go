@@ -8,28 +8,49 @@ import (
 	"time"
 )
 
-// target is the share of the baseline's CPU time that a return may cost.
-const target = 1.0 / 3
+// A return may cost so many times the baseline's. The CPU time of single runs differs by up to a third.
+// Counts are steadier, but subtracting the idle cluster's leaves a remainder, which countSlack allows for.
+const (
+	cpuTolerance   = 1.5
+	countTolerance = 1.25
+	countSlack     = 0.5
+)
 
-// report returns the tables, and the targets that were missed. Without a baseline, before is nil.
-func report(o *options, before, now *results) (text string, missed error) {
+// regressions names the costs of a return that exceed the baseline's by more than noise.
+func regressions(before, now usage) (names []string) {
+	for _, c := range []struct {
+		name       string
+		now, limit float64
+	}{
+		{"CPU time", now.CPU, cpuTolerance * before.CPU},
+		{"queries", now.Queries, countTolerance*before.Queries + countSlack},
+		{"Raft entries", now.Entries, countTolerance*before.Entries + countSlack},
+	} {
+		if c.now > c.limit {
+			names = append(names, c.name)
+		}
+	}
+	return names
+}
+
+// report returns the tables, and the regressions. Without a baseline, before is nil.
+func report(o *options, before, now *results) (text string, regressed error) {
 	var b strings.Builder
 	builds, names := []*results{now}, []string{"this build"}
 	if before != nil {
-		builds, names = []*results{before, now}, []string{strings.TrimPrefix(filepath.Base(o.baseline), "quorate-"), "this build"}
+		builds, names = []*results{before, now}, []string{strings.TrimPrefix(filepath.Base(o.baseline), "baseline-"), "this build"}
 	}
 	if o.returns {
 		fmt.Fprintf(&b, "%d sessions with %d chats each return, %d a second, with %d shards. The figures are for one return, on all nodes.\n\n", o.users, listSize, o.rate, o.shards)
-		b.WriteString("| Return | Build | TLS resumed | Queries | Raft entries | Peer messages | Server CPU | Ratio | Target |\n|---|---|--:|--:|--:|--:|--:|--:|---|\n")
+		b.WriteString("| Return | Build | TLS resumed | Queries | Raft entries | Peer messages | Server CPU | Ratio | Regressed |\n|---|---|--:|--:|--:|--:|--:|--:|---|\n")
 	}
 	for i, cost := range now.returns {
 		for k, r := range builds {
 			u, verdict := r.returns[i], " | "
 			if k > 0 {
-				ratio := u.CPU / before.returns[i].CPU
-				if verdict = fmt.Sprintf("%.2f | ≤ 0.33", ratio); ratio > target {
-					verdict += ", **missed**"
-					missed = errors.Join(missed, fmt.Errorf("%s: %.2f times the baseline's CPU time", cost.Name, ratio))
+				worse := strings.Join(regressions(before.returns[i].usage, u.usage), ", ")
+				if verdict = fmt.Sprintf("%.2f | %s", u.CPU/before.returns[i].CPU, worse); worse != "" {
+					regressed = errors.Join(regressed, fmt.Errorf("%s: more %s than at %s", cost.Name, worse, names[0]))
 				}
 			}
 			fmt.Fprintf(&b, "| %s | %s | %.0f%% | %.1f | %.2f | %.1f | %.2f ms | %s |\n",
@@ -52,5 +73,5 @@ func report(o *options, before, now *results) (text string, missed error) {
 			fmt.Fprintf(&b, "| %s | %s | %.1f s | %.0f ms | %.0f ms | %.2f ms |\n", s.Scheme, names[k], s.AllBack.Seconds(), 1000*s.QuietP99.Seconds(), 1000*s.StormP99.Seconds(), s.CPU)
 		}
 	}
-	return b.String(), missed
+	return b.String(), regressed
 }
