@@ -35,7 +35,7 @@ run: build
 	$(BIN)/quorate dev --dir data/dev --samples $(ARGS)
 
 # Flags are recorded in a binary, and a release has the same bytes with and without make.
-dist lab-packages: export GOFLAGS := $(user_flags)
+dist lab-packages compare-dist: export GOFLAGS := $(user_flags)
 
 # The files of a release, in dist/. TARGETS=linux/amd64 builds only that one.
 dist:
@@ -146,15 +146,17 @@ stream-load: build
 scale:
 	$(MAKE) -j1 --keep-going scale-counts scale-life scale-processes scale-shard scale-reconnect scale-quic
 
-# The cost of a returning session compared with b89b61ff, and a storm after an edge is killed. It needs the git history.
+# The cost of a returning session, and a storm after an edge is killed. It fails if a return costs clearly more
+# than at the commit of docs/performance.md, so it needs the git history.
+BASELINE ?= $(shell sed -n 's/^Figures are from commit \([0-9a-f]*\).*/\1/p' docs/performance.md 2>/dev/null)
 .PHONY: scale-reconnect
-scale-reconnect: build $(BIN)/quorate-b89b61ff
+scale-reconnect: build $(BIN)/baseline-$(BASELINE)
 	@mkdir -p $(BIN)/scale
 	$(GO) build -o $(BIN)/reconnect ./bench/internal/reconnect
-	$(BIN)/reconnect -binary $(BIN)/quorate -baseline $(BIN)/quorate-b89b61ff -out $(BIN)/scale/reconnect.md $(ARGS)
+	$(BIN)/reconnect -binary $(BIN)/quorate -baseline $(BIN)/baseline-$(BASELINE) -out $(BIN)/scale/reconnect.md $(ARGS)
 
-$(BIN)/quorate-b89b61ff:
-	src=$$(mktemp -d) && trap 'rm -rf $$src' EXIT && git archive b89b61ff | tar -x -C $$src && $(GO) build -C $$src -o $(abspath $@) ./cmd/quorate
+$(BIN)/baseline-%:
+	src=$$(mktemp -d) && trap 'rm -rf $$src' EXIT && git archive $* | tar -x -C $$src && $(GO) build -C $$src -o $(abspath $@) ./cmd/quorate
 
 # The server CPU time of a chat message over QUIC and over WebSocket with TLS.
 .PHONY: scale-quic
@@ -404,13 +406,25 @@ compare-nats: compare-build
 compare-chat: compare-build
 	@$(COMPARE)/compare chat $(ARGS)
 
-# Measures a clean commit and rewrites docs/performance.md. It needs what compare-chat needs, and
+# Measures the release binary of a clean commit and rewrites docs/performance.md. It needs what compare-chat needs, and
 # resumes where it stopped. docs/operations/bench.md has its options and how long it takes.
-performance: compare-build
+performance: compare-dist compare-tools
 	$(COMPARE)/compare performance $(ARGS)
 
-compare-build:
-	@$(GO) build -buildvcs=auto -o $(COMPARE)/ ./cmd/quorate ./bench/lossy ./bench/internal/chatload
+# An hour of chat at half its highest rate. It fails if memory still grows in the last 20 minutes.
+.PHONY: soak compare-dist compare-tools
+soak: compare-dist compare-tools
+	$(COMPARE)/compare performance -soak -only '^chat-' $(ARGS)
+
+compare-build: compare-tools
+	@$(GO) build -buildvcs=auto -o $(COMPARE)/ ./cmd/quorate
+
+compare-dist:
+	rm -rf $(COMPARE)/dist && GO="$(GO)" deploy/dist.sh --out $(COMPARE)/dist $(native)
+	tar -xzf $(COMPARE)/dist/*.tar.gz -C $(COMPARE) --strip-components=1 --wildcards '*/quorate'
+
+compare-tools:
+	@$(GO) build -o $(COMPARE)/ ./bench/lossy ./bench/internal/chatload
 	@cd bench/compare && $(GO) build -o $(CURDIR)/$(COMPARE)/ . github.com/nats-io/nats-server/v2
 
 # Checks and tests of that module.

@@ -10,16 +10,16 @@ import (
 // The steps of the chat.
 const (
 	chatSearch = "chat-search"
-	chatLong   = "chat-30m"
+	chatLong   = "chat-hour"
 )
 
-// chatGroup finds the highest rate of the chat, and then offers longRate for 30 minutes; 0: the rate that it found.
+// chatGroup finds the highest rate of the chat, and then offers longRate for an hour; 0: half of the rate that it found.
 func chatGroup(longRate float64) group {
 	return group{section: "chat", shards: shards, chat: true, steps: []step{
-		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", chatSet, "--search-from", "400"}},
+		{name: chatSearch, title: "highest rate, 30 s", args: []string{"chat", "--set", chatSet, "--search-from", "250"}},
 		{
-			name: chatLong, title: "fixed rate, 30 min", args: []string{"chat", "--set", chatSet, "--seed", "2", "--duration", "30m", "--interval", "1m"},
-			rate: func(b *book) float64 { return cmp.Or(longRate, b.report(chatSearch).Saturation) },
+			name: chatLong, title: "fixed rate, 1 h", args: []string{"chat", "--set", chatSet, "--seed", "2", "--duration", "1h", "--interval", "1m"},
+			rate: func(b *book) float64 { return cmp.Or(longRate, b.report(chatSearch).Saturation/2) },
 		},
 	}}
 }
@@ -39,6 +39,7 @@ type chatInterval struct {
 	Completed float64 `json:"completed_per_s"`
 	Delivery  latency `json:"delivery_ms"`
 	List      latency `json:"chat_list_ms"`
+	RSS       float64 `json:"server_rss_bytes"` // 0: a node did not answer
 	Stored    float64 `json:"state_disk_bytes"`
 	Debt      float64 `json:"compaction_debt_bytes"`
 }
@@ -47,11 +48,17 @@ func chatHeads() []string {
 	return []string{"", "messages/s", "delivery p50 ms", "p99 ms", "chat list p99 ms", "server CPU µs", "memory MB", "disk kB", "failed", "missing"}
 }
 
+// losses counts what a chat run did not send, and what did not arrive.
+func (r *report) losses() (failed, missing uint64) {
+	return r.Failed + r.OverLimit, max(r.Missing, r.ListMissing) + r.CursorsMissing
+}
+
 func chatRows(title string, r *report) [][]string {
+	failed, missing := r.losses()
 	return [][]string{{
 		title, number(r.Completed, 0), number(r.Delivery.P50, 1), number(r.Delivery.P99, 1), number(r.List.P99, 0),
 		number(r.ServerCPU, 0), number(r.RSS/1e6, 0), number(r.DiskPerMessage/1e3, 1),
-		fmt.Sprint(r.Failed + r.OverLimit), fmt.Sprint(max(r.Missing, r.ListMissing) + r.CursorsMissing),
+		fmt.Sprint(failed), fmt.Sprint(missing),
 	}}
 }
 
@@ -68,13 +75,17 @@ func (b *book) longRun() string {
 		}
 		latest, stored = max(latest, one.List.Max), max(stored, one.Stored)
 	}
-	return fmt.Sprintf("The delivery p99 was above 100 ms in %d of the %d minutes, and the slowest chat list update took %.1f s. A node stored up to %.1f GB.",
+	text := fmt.Sprintf("The delivery p99 was above 100 ms in %d of the %d minutes, and the slowest chat list update took %.1f s. A node stored up to %.1f GB.",
 		slow, len(all), latest/1e3, stored/nodes/1e9)
+	if growth, err := memoryGrowth(all); err == nil {
+		text += " " + describeGrowth(growth)
+	}
+	return text
 }
 
 // chatCurves draws the long run by minute.
 func (b *book) chatCurves() *curves {
-	c := &curves{title: "30 minutes of chat", x: "minute", lines: []line{{name: "messages/s"}, {name: "delivery p99, ms"}, {name: "compaction debt of all nodes, MB"}}}
+	c := &curves{title: "An hour of chat", x: "minute", lines: []line{{name: "messages/s"}, {name: "delivery p99, ms"}, {name: "compaction debt of all nodes, MB"}}}
 	for _, one := range b.report(chatLong).Intervals {
 		for i, v := range []float64{one.Completed, one.Delivery.P99, one.Debt / 1e6} {
 			c.lines[i].points = append(c.lines[i].points, plotter.XY{X: one.End / 60, Y: max(v, 1)}) // the scale is logarithmic

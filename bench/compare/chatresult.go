@@ -31,7 +31,8 @@ type chatSystem struct {
 	Base         trial   `json:"median_at_200"`
 	Trials       []trial `json:"trials"`
 
-	start func(ctx context.Context, dir string) (chatServer, error)
+	expected100ms, expected1s int // 0: unknown
+	start                     func(ctx context.Context, dir string) (chatServer, error)
 }
 
 // trial is the result of the load at one rate.
@@ -89,6 +90,15 @@ func (s *chatSystem) measureBase(try func(rate int) (trial, error)) error {
 	return nil
 }
 
+// expect takes the rates that an earlier report has for this system.
+func (s *chatSystem) expect(previous *chatResult) {
+	for _, p := range previous.Systems {
+		if p.Name == s.Name {
+			s.expected100ms, s.expected1s = p.Highest100ms, p.Highest1s
+		}
+	}
+}
+
 // search also finds the highest rates. Every trial counts for both bounds.
 func (s *chatSystem) search(try func(rate int) (trial, error)) error {
 	if err := s.measureBase(try); err != nil {
@@ -96,8 +106,8 @@ func (s *chatSystem) search(try func(rate int) (trial, error)) error {
 	}
 	for {
 		var next int
-		if s.Highest100ms, next = highestRate(s.Trials, 100); next == 0 {
-			s.Highest1s, next = highestRate(s.Trials, 1000)
+		if s.Highest100ms, next = highestRate(s.Trials, 100, s.expected100ms); next == 0 {
+			s.Highest1s, next = highestRate(s.Trials, 1000, s.expected1s)
 		}
 		if s.Searched = next == 0; s.Searched {
 			return nil

@@ -33,6 +33,19 @@ func cleanCommit(ctx context.Context, outputs ...string) (string, error) {
 	return git(append([]string{"log", "-1", "--abbrev=12", "--format=%h"}, paths...)...)
 }
 
+// builtFromHead fails if the quorate program is of another commit than the one that is checked out.
+func builtFromHead(ctx context.Context, exe string) error {
+	head, err := output(exec.CommandContext(ctx, "git", "rev-parse", "HEAD"))
+	if err != nil {
+		return err
+	}
+	version, err := output(exec.CommandContext(ctx, exe, "--version"))
+	if err == nil && !strings.Contains(version, "commit "+head[:12]) {
+		err = fmt.Errorf("%s is not of commit %s, so run \"make performance\": %s", exe, head[:12], version)
+	}
+	return err
+}
+
 // commit returns the commit of all records. It fails if they differ, or if one has none.
 func (b *book) commit() (string, error) {
 	steps := map[string][]string{}

@@ -16,7 +16,7 @@ import (
 // chatComparison puts the load of bench/internal/chatload on one system after the other.
 type chatComparison struct {
 	quorate, baseline, baselineName, load string
-	dir, out                              string
+	dir, out, previous                    string
 	ejabberd, search, isolated            bool
 	users                                 int
 	warmup, duration                      time.Duration
@@ -27,7 +27,9 @@ func compareChat(ctx context.Context, args []string, out, progress io.Writer) er
 	c := &chatComparison{progress: progress}
 	flags := flag.NewFlagSet("chat", flag.ContinueOnError)
 	flags.StringVar(&c.quorate, "quorate", "bin/compare/quorate", "the quorate program")
-	baselineFlags(flags, &c.baseline, &c.baselineName)
+	flags.StringVar(&c.baseline, "baseline", "", "an older quorate program, to measure beside ejabberd; empty: none")
+	flags.StringVar(&c.baselineName, "baseline-name", "baseline", "what the table calls that program, such as its release")
+	flags.StringVar(&c.previous, "previous", "docs/performance", "directory of earlier reports, near whose rates the searches start")
 	flags.StringVar(&c.load, "chatload", "bin/compare/chatload", "the load generator")
 	flags.StringVar(&c.dir, "dir", "/var/tmp", "where the servers keep their data while they run; the user postgres must be able to enter it")
 	flags.StringVar(&c.out, "out", "", "file for the report with all trials, as JSON; empty: none")
@@ -57,11 +59,6 @@ func compareChat(ctx context.Context, args []string, out, progress io.Writer) er
 	return keepJSON(c.out, r)
 }
 
-func baselineFlags(flags *flag.FlagSet, exe, name *string) {
-	flags.StringVar(exe, "baseline", "", "an older quorate program, to measure beside ejabberd; empty: none")
-	flags.StringVar(name, "baseline-name", "baseline", "what the table calls that program, such as its release")
-}
-
 // compareChatIsolated runs "compare chat" in a network namespace that has only loopback.
 func compareChatIsolated(ctx context.Context, args []string, progress io.Writer) (*chatResult, error) {
 	if os.Geteuid() != 0 {
@@ -88,8 +85,15 @@ func (c *chatComparison) run(ctx context.Context, out io.Writer) error {
 	if err = errors.Join(err, absolute(&c.dir)); err != nil {
 		return err
 	}
+	var previous struct {
+		Report chatResult `json:"report"`
+	}
+	if _, err := (&book{dir: c.previous}).read(ejabberdStep+".json", &previous); err != nil {
+		return err
+	}
 	r := &chatResult{At: time.Now().UTC().Format(time.RFC3339), Commit: commit(ctx), Machine: machine(), Systems: systems}
 	for _, s := range systems {
+		s.expect(&previous.Report)
 		if err := c.measure(ctx, s, &r.Workload); err != nil {
 			return fmt.Errorf("%s: %w", s.Name, err)
 		}

@@ -42,7 +42,7 @@ func exampleBook(t *testing.T) *book {
 		natsFew:            string(nats),
 		ejabberdStep: `{"workload":{"users":6000,"chats":30000},"systems":[
 			{"name":"Quorate","searched":true,"highest_per_s_p99_100ms":1000,"highest_per_s_p99_1s":2000,"median_at_200":{"p50_ms":3,"queries_per_message":0.25,"allocated_bytes_per_message":9e4}},
-			{"name":"Quorate baseline","searched":true,"highest_per_s_p99_1s":315},{"name":"ejabberd 1","median_at_200":{"server_cpu_us_per_message":1500}}]}`,
+			{"name":"ejabberd 2","searched":true,"highest_per_s_p99_1s":315},{"name":"ejabberd 1","median_at_200":{"server_cpu_us_per_message":1500}}]}`,
 	} {
 		others := 0.25
 		r := &record{Others: &others, Name: name, Commit: "abcdef", Command: "quorate bench " + name, Shards: 16, Report: json.RawMessage(text)}
@@ -143,7 +143,7 @@ func TestRatesFollowFromWhatIsTaken(t *testing.T) {
 		}
 	}
 	want := map[string]float64{
-		"ingest-50-percent": 1000, chatLong: 300,
+		"ingest-50-percent": 1000, chatLong: 150,
 		"overload-tenfold-1": 20_000, "overload-tenfold-2": 21_000, "overload-tenfold-3": 15_000,
 	}
 	if !cmp.Equal(got, want) {

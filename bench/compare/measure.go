@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -20,13 +21,12 @@ import (
 type suiteRun struct {
 	*comparison // with NATS; its program, directory and duration are also those of the other steps
 
-	to, doc                string
-	baseline, baselineName string
-	chatProfile            string
-	only                   *regexp.Regexp
-	again, partial         bool
-	commit                 string
-	book                   *book
+	to, doc              string
+	chatProfile          string
+	only                 *regexp.Regexp
+	again, partial, soak bool
+	commit               string
+	book                 *book
 }
 
 func performance(ctx context.Context, args []string, out, progress io.Writer) (err error) {
@@ -37,10 +37,10 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 	only := flags.String("only", ".", "measure only the steps whose name this expression matches")
 	flags.BoolVar(&s.again, "again", false, "also measure steps that have a report of this commit")
 	flags.BoolVar(&s.partial, "partial", false, "write the document without the steps that have no report of this commit")
-	chatRate := flags.Uint("chat-rate", 0, "messages a second in the 30-minute run; 0: the highest rate that the search found")
+	flags.BoolVar(&s.soak, "soak", false, "also run the chat for an hour, and fail if memory still grows at its end")
+	chatRate := flags.Uint("chat-rate", 0, "messages a second in that hour; 0: half of the highest rate that the search found")
 	flags.StringVar(&s.chatProfile, "chat-profile", "", "the profile of a running cluster for the chat; empty: the cluster in DIR/chat")
 	flags.DurationVar(&s.base.duration, "duration", 8*time.Second, "of most steps")
-	baselineFlags(flags, &s.baseline, &s.baselineName)
 	if err := parse(flags, args, progress); err != nil {
 		return err
 	}
@@ -57,7 +57,18 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 	if err := s.run(ctx, groups); err != nil {
 		return err
 	}
-	if missing := s.book.missing(groups); len(missing) > 0 && !s.partial {
+	err = s.finish(groups, out)
+	if s.soak {
+		hour := s.book.report(chatLong)
+		err = errors.Join(err, checkSoak(&hour, out))
+	}
+	return err
+}
+
+// finish writes the document, unless a step that it needs is missing.
+func (s *suiteRun) finish(groups []group, out io.Writer) error {
+	missing := slices.DeleteFunc(s.book.missing(groups), func(name string) bool { return name == chatLong })
+	if len(missing) > 0 && !s.partial {
 		_, err := fmt.Fprintf(out, "%s is unchanged until these steps are measured: %s\n", s.doc, strings.Join(missing, " "))
 		return err
 	}
@@ -67,6 +78,9 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 // resume finds the reports that this commit already has, published or not.
 func (s *suiteRun) resume(ctx context.Context, groups []group) (err error) {
 	if s.commit, err = cleanCommit(ctx, s.to, s.doc, s.dir); err != nil {
+		return err
+	}
+	if err := builtFromHead(ctx, s.quorate); err != nil {
 		return err
 	}
 	if s.book, err = openBook(filepath.Join(s.dir, "reports", s.commit), groups); err != nil {
@@ -98,15 +112,17 @@ func (s *suiteRun) run(ctx context.Context, groups []group) error {
 
 func (s *suiteRun) natsFew(ctx context.Context) (any, error) { return s.comparison.run(ctx) }
 
+// natsMany has two longer turns, because each of Quorate's first creates its conversations, which takes
+// several times as long as the turn.
 func (s *suiteRun) natsMany(ctx context.Context) (any, error) {
 	c := *s.comparison
-	c.base.connections, c.base.conversations, c.records = 64, 50_000, 0
+	c.base.connections, c.base.conversations, c.records, c.turns = 64, 50_000, 0, 2
 	return c.run(ctx)
 }
 
 func (s *suiteRun) ejabberd(ctx context.Context) (any, error) {
 	return compareChatIsolated(ctx, []string{
-		"-quorate", s.quorate, "-chatload", filepath.Join(filepath.Dir(s.quorate), "chatload"), "-baseline", s.baseline, "-baseline-name", s.baselineName,
+		"-quorate", s.quorate, "-chatload", filepath.Join(filepath.Dir(s.quorate), "chatload"), "-previous", s.to,
 	}, s.progress)
 }
 
@@ -126,7 +142,7 @@ func absolute(paths ...*string) error {
 func (s *suiteRun) wanted(g group) (steps []step) {
 	for _, one := range g.steps {
 		switch {
-		case !s.only.MatchString(one.name):
+		case !s.only.MatchString(one.name), one.name == chatLong && !s.soak:
 		case s.again || s.book.records[one.name] == nil:
 			steps = append(steps, one)
 		default:

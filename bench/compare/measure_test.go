@@ -25,7 +25,8 @@ func testOneCleanCommit(t *testing.T) {
 		return text
 	}
 	sh(`git init; git config user.name test; git config user.email test@example.org
-		printf '#!/bin/sh\necho run >>runs; echo {}' >quorate; chmod +x quorate; : >runs; echo runs >.gitignore
+		printf '#!/bin/sh\n[ $1 = --version ] && exec echo commit $(cat built || git rev-parse HEAD)\necho run >>runs; echo {}' >quorate
+		chmod +x quorate; : >runs; printf 'runs\nbuilt\n' >.gitignore
 		git add .; git commit -m first`)
 	for _, c := range []struct {
 		name, before, flags string
@@ -40,6 +41,7 @@ func testOneCleanCommit(t *testing.T) {
 		{"a new file is refused", "touch new.go", "", 1, 2, ""},
 		{"a new commit is measured", "git add new.go; git commit -m second", "", 0, 3, "git diff --quiet"},
 		{"old reports go", "cp docs/performance/failover.json docs/performance/lossy.json", "-partial", 0, 3, "test ! -e docs/performance/lossy.json"},
+		{"an older binary is refused", "git rev-parse HEAD~ >built", "-again", 1, 3, "rm built"},
 		{"a changed file is refused", "echo >new.go", "", 1, 3, ""},
 	} {
 		sh(c.before)

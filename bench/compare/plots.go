@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"image/color"
 	"math"
+	"os"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
@@ -98,10 +99,10 @@ func (c *curves) draw() (*plot.Plot, error) {
 	return p, nil
 }
 
-// save writes the chart, unless it has no points.
+// save writes the chart. Without points, it removes an earlier one.
 func (c *curves) save(path string) error {
 	if len(c.lines[0].points) == 0 {
-		return nil
+		return os.RemoveAll(path)
 	}
 	p, err := c.draw()
 	if err != nil {

@@ -23,8 +23,9 @@ func searchRates() (all []int) {
 //
 // Single trials find the limit. Then the rate below it must hold in two of three trials, and the rate
 // above it must fail in two of three. So the median of three trials decides, without three whole searches.
-func highestRate(trials []trial, p99 float64) (highest, next int) {
-	const stride, majority = 4, rounds/2 + 1 // a longer stride would leave a backlog that takes long to clear
+// The expected rate, if not 0, only shortens the way to the limit.
+func highestRate(trials []trial, p99 float64, expected int) (highest, next int) {
+	const majority = rounds/2 + 1
 	all := searchRates()
 	held, failed := make([]int, len(all)), make([]int, len(all))
 	for _, t := range trials {
@@ -48,9 +49,23 @@ func highestRate(trials []trial, p99 float64) (highest, next int) {
 	case unsure && (held[bad] > 0 || bad == good+1):
 		next = all[bad]
 	case bad > good+1:
-		next = all[min(good+stride, (good+bad)/2)]
+		next = all[between(good, bad, slices.Index(all, expected))]
 	case good >= 0 && held[good] < majority:
 		next = highest
 	}
 	return highest, next
+}
+
+// between chooses the next rate to try. All are indexes of searchRates. It approaches the limit from
+// below and in strides, because a deep overload leaves a backlog that takes long to clear.
+func between(good, bad, expected int) int {
+	const stride, near = 4, 2
+	switch start := expected - near; {
+	case good < start && start < bad:
+		return start
+	case good <= expected:
+		return min(good+near, (good+bad)/2)
+	default:
+		return min(good+stride, (good+bad)/2)
+	}
 }

@@ -34,6 +34,24 @@ func TestSearchIgnoresOneOutlier(t *testing.T) {
 	}
 }
 
+func TestEarlierRatesOnlyShortenTheSearch(t *testing.T) {
+	trials := func(fast, slow int) int {
+		s := chatSystem{Name: "a"}
+		s.expect(&chatResult{Systems: []*chatSystem{{Name: "a", Highest100ms: fast, Highest1s: slow}, {Name: "b"}}})
+		err := s.search(func(rate int) (trial, error) { return trial{Rate: rate, P99: float64(rate - 900)}, nil })
+		if err != nil || s.Highest100ms != 1000 || s.Highest1s != 1800 {
+			t.Errorf("from %d and %d: found %d and %d: %v", fast, slow, s.Highest100ms, s.Highest1s, err)
+		}
+		return len(s.Trials)
+	}
+	for _, rate := range searchRates() {
+		trials(rate, rate)
+	}
+	if with, without := trials(1120, 2240), trials(0, 0); with >= without {
+		t.Errorf("%d trials, and %d without earlier rates", with, without)
+	}
+}
+
 func TestBaseFiguresAreMedians(t *testing.T) {
 	var s chatSystem
 	err := s.search(func(rate int) (trial, error) {

@@ -47,7 +47,7 @@ func suite(d time.Duration, chatRate float64) []group {
 		{section: "fanout", shards: shards, steps: fanouts(d)},
 		{section: "failover", steps: []step{{name: "failover", args: []string{"failover", "--shards", fmt.Sprint(shards), "--conversations", "10000", "--rate", "1000"}}}},
 		{steps: []step{{name: natsFew, args: []string{"nats"}, compare: (*suiteRun).natsFew}}},
-		{steps: []step{{name: natsMany, args: []string{"nats", "-connections", "64", "-conversations", "50000", "-records", "0"}, compare: (*suiteRun).natsMany}}},
+		{steps: []step{{name: natsMany, args: []string{"nats", "-connections", "64", "-conversations", "50000", "-records", "0", "-turns", "2"}, compare: (*suiteRun).natsMany}}},
 		{steps: []step{{name: ejabberdStep, args: []string{"chat"}, compare: (*suiteRun).ejabberd}}},
 		chatGroup(chatRate),
 	})
