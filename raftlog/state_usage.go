@@ -24,6 +24,8 @@ const (
 	minSampleStride = 128 << 10
 	// sampleWork is what a sample counts for as bulk work.
 	sampleWork = 200 * time.Microsecond
+	// sampleBuffers hold the blocks that an iterator uses at once: two of the index, and data before and after decompression.
+	sampleBuffers = 5
 )
 
 // StateUsage estimates what the tables of the state store hold, in bytes.
@@ -57,6 +59,8 @@ func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage,
 		current: current, first: first, last: last, pace: s.pacer.Wait,
 		random: rand.New(rand.NewPCG(1, 1)), //nolint:gosec // the same store must give the same estimate
 	}
+	p.buffers.Init(sampleBuffers)
+	defer p.buffers.Release()
 	for i := range tables {
 		p.usage.Disk += tables[i].ApproximateSpanBytes
 	}
@@ -88,6 +92,7 @@ type sampler struct {
 	random      *rand.Rand
 	stride      uint64 // the bytes that each sample stands for
 	usage       StateUsage
+	buffers     block.BufferPool
 }
 
 // dataBlock holds the keys in (after, last].
@@ -116,7 +121,10 @@ func (p *sampler) sampleTable(ctx context.Context, r *sstable.Reader, t *pebble.
 	for _, b := range blocks {
 		total += b.size
 	}
-	rows, err := r.NewIter(sstable.NoTransforms, nil, nil, sstable.AssertNoBlobHandles)
+	rows, err := r.NewPointIter(ctx, sstable.IterOptions{
+		Env:            sstable.ReadEnv{Block: block.ReadEnv{BufferPool: &p.buffers}},
+		ReaderProvider: sstable.MakeTrivialReaderProvider(r), BlobContext: sstable.AssertNoBlobHandles,
+	})
 	if err != nil {
 		return err
 	}
