@@ -17,7 +17,9 @@ import (
 const (
 	// renewInterval is how often a busy session may move to a fresh goroutine. An idle session
 	// then soon has a small stack, and the cost is not measurable.
-	renewInterval = time.Second
+	// The old goroutine also returns its unused marking credit to the garbage collector. Thousands of
+	// sessions that each keep theirs would do a whole collection at once, and stall the node.
+	renewInterval = 200 * time.Millisecond
 	// drainSpread is the time over which a draining node asks its clients to move.
 	drainSpread = 2 * time.Second
 	// stopSpread is the same for a stopping node, and lastMove is what is left of it for the last client.

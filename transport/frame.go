@@ -111,7 +111,7 @@ func (f *frameReader) fill(need int) error {
 			return err
 		}
 		if f.buf == nil {
-			f.buf = readBuffers.get()
+			f.buf = readBuffers.Get().(*[firstBuffer]byte)[:]
 		}
 	}
 	if f.r+need > len(f.buf) {
@@ -140,7 +140,7 @@ func (f *frameReader) makeRoom(need int) {
 	}
 	copy(into, f.buf[f.r:f.w])
 	if len(into) != len(f.buf) {
-		readBuffers.put(f.buf)
+		putReadBuffer(f.buf)
 	}
 	f.buf, f.r, f.w = into, 0, waits
 }
@@ -151,7 +151,7 @@ func (f *frameReader) release() {
 	if f.err == nil && len(f.buf) > firstBuffer && len(f.buf) <= f.hold {
 		return
 	}
-	readBuffers.put(f.buf)
+	putReadBuffer(f.buf)
 	f.buf = nil
 }
 
@@ -163,8 +163,13 @@ func appendFrame(b, frame []byte) []byte {
 
 // writeBatch writes the frames with as few writes as maxWrite allows.
 func writeBatch(frames [][]byte, write func([]byte) error) error {
-	buf := writeBuffers.get()[:0]
-	defer func() { writeBuffers.put(buf) }()
+	pooled := writeBuffers.Get().(*[]byte)
+	buf := (*pooled)[:0]
+	defer func() {
+		if *pooled = buf; cap(buf) <= 2*maxWrite {
+			writeBuffers.Put(pooled)
+		}
+	}()
 	for _, frame := range frames {
 		if len(frame) == 0 {
 			return fmt.Errorf("%w: empty", ErrMalformed)
@@ -183,31 +188,18 @@ func writeBatch(frames [][]byte, write func([]byte) error) error {
 	return write(buf)
 }
 
-// buffers is a pool of byte slices of one size; larger ones, which some frame
-// made necessary, are not kept beyond a limit.
-type buffers struct {
-	pool sync.Pool
-	size int // of a new one
-	keep int // larger ones are left to the collector
-}
-
+// Returning a buffer must not allocate. A goroutine that allocates during a garbage collection does
+// 64 KiB of marking in advance, and an idle connection's reader would never use that credit.
+//
 //nolint:gochecknoglobals // shared by all connections of the process, which is their point
 var (
-	readBuffers  = &buffers{size: firstBuffer, keep: firstBuffer}
-	writeBuffers = &buffers{size: firstBuffer, keep: 2 * maxWrite}
+	readBuffers  = sync.Pool{New: func() any { return new([firstBuffer]byte) }}
+	writeBuffers = sync.Pool{New: func() any { return new(make([]byte, 0, firstBuffer)) }}
 )
 
-func (b *buffers) get() []byte {
-	if p, ok := b.pool.Get().(*[]byte); ok {
-		return *p
+// putReadBuffer leaves a buffer that has grown to the collector.
+func putReadBuffer(buf []byte) {
+	if len(buf) == firstBuffer {
+		readBuffers.Put((*[firstBuffer]byte)(buf))
 	}
-	return make([]byte, b.size)
-}
-
-func (b *buffers) put(buf []byte) {
-	if cap(buf) < b.size || cap(buf) > b.keep {
-		return
-	}
-	buf = buf[:cap(buf)]
-	b.pool.Put(&buf)
 }

@@ -11,6 +11,8 @@ import (
 	"testing/iotest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // plain is a source of bytes without boundaries.
@@ -41,6 +43,26 @@ func readAll(f *frameReader) ([]string, error) {
 			return frames, err
 		}
 		frames = append(frames, string(frame))
+	}
+}
+
+func TestPooledBuffersDoNotAllocate(t *testing.T) {
+	testsize.SkipRace(t) // its pools drop buffers at random
+	var link bytes.Buffer
+	reader, frames := newReader(&link, 100), [][]byte{[]byte("hello")}
+	write := func(b []byte) error {
+		_, err := link.Write(b)
+		return err
+	}
+	if n := testing.AllocsPerRun(100, func() {
+		if err := writeBatch(frames, write); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := reader.next(); !bytes.Equal(got, frames[0]) {
+			t.Fatalf("read %q, %v", got, err)
+		}
+	}); n > 0 {
+		t.Errorf("%v allocations for each frame", n)
 	}
 }
 
