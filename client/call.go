@@ -19,6 +19,7 @@ type call struct {
 	n       uint64 // the command's number in its lane; 0: a read
 	order   uint64 // its place among all calls of the client
 
+	send    bool      // a message
 	once    bool      // never written twice: a transient message
 	noWait  bool      // fails where it would wait for slow mode or a rate limit
 	bound   bool      // belongs to the session it was written to, and is forgotten with it

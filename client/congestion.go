@@ -12,6 +12,11 @@ import (
 type congestion struct {
 	window float64
 	shrunk time.Time // calls that were written before it say nothing about the window
+
+	// A long retry time means that the node has a backlog of the app's messages. It would refuse those to
+	// other conversations too, so they wait for the same time, and then share one write.
+	backlog      *wire.Error
+	backlogUntil time.Time
 }
 
 const (
@@ -21,6 +26,8 @@ const (
 	firstWindow      = 16
 	windowShrink     = 0.6
 	windowGrowthRate = 0.25 // calls for each full window that is answered
+	// longRetry is more than the retry time for one slow shard, which says nothing about the others.
+	longRetry = time.Second
 )
 
 // isOverload reports whether a node has refused a call early, because it is too busy.
@@ -43,6 +50,13 @@ func (g *congestion) refused(written, now time.Time) bool {
 	}
 	g.window, g.shrunk = max(g.window*windowShrink, 1), now
 	return true
+}
+
+// refusedSend takes the overload refusal of a message.
+func (g *congestion) refusedSend(refusal *wire.Error, now time.Time) {
+	if refusal.RetryAfter >= longRetry && !now.Before(g.backlogUntil) {
+		g.backlog, g.backlogUntil = refusal, now.Add(refusal.RetryAfter)
+	}
 }
 
 func (g *congestion) answered() {

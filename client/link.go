@@ -119,7 +119,7 @@ func (l *link) start(ctx context.Context, cmd command, done func(*pb.Response, e
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("%s: %w", cmd.op, context.Cause(ctx))
 	}
-	c := &call{payload: cmd.payload, once: cmd.once, noWait: cmd.noWait, done: done}
+	c := &call{payload: cmd.payload, send: cmd.op == opSend, once: cmd.once, noWait: cmd.noWait, done: done}
 	if cmd.token != nil && cmd.token.N > 0 {
 		if cmd.token.Instance != l.instance {
 			return nil, wire.Errorf(wire.CodeInvalid, cmd.op, "the token is another client's")
@@ -362,6 +362,9 @@ func (l *link) answer(s *session, resp *pb.Response) {
 
 // slowDownLocked shrinks the window of calls in flight if a call was refused for overload.
 func (l *link) slowDownLocked(c *call, refusal *wire.Error, now time.Time) {
+	if c.send && isOverload(refusal) {
+		l.mu.congestion.refusedSend(refusal, now)
+	}
 	if isOverload(refusal) && l.mu.congestion.refused(c.written, now) {
 		l.pauseLocked(pause{due: now.Add(congestionLife)}) // wakes the writer when the window ends
 	}

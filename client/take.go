@@ -61,6 +61,10 @@ func (l *link) takeCallsLocked(s *session, now time.Time) {
 			l.refusedLocked(c, errOldNode, 0)
 			continue
 		}
+		if g := &l.mu.congestion; c.send && !c.once && now.Before(g.backlogUntil) {
+			l.refusedLocked(c, g.backlog, g.backlogUntil.Sub(now))
+			continue
+		}
 		l.launchLocked(s, c, now)
 	}
 }
