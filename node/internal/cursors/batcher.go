@@ -211,12 +211,15 @@ func (c *Batcher) flush(ctx context.Context, proposing *sync.WaitGroup) bool {
 	return true
 }
 
+func (c *Batcher) grouping(app wire.AppID, moves int) query.Grouping {
+	return query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: moves}
+}
+
 // move proposes lazy moves to all their shards at once, and waits. A split loses none of them. If a
 // shard stays unavailable, its cursors stay behind until the clients' next moves.
 func (c *Batcher) move(ctx context.Context, app wire.AppID, moves []state.CursorMove, send func(context.Context, state.MoveCursors) (kernel.Result, error)) {
-	grouping := query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: len(moves)}
 	root := func(m state.CursorMove) string { return string(m.Conversation) }
-	_ = query.EachOf(ctx, grouping, moves, root, func(ctx context.Context, group []state.CursorMove) error {
+	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []state.CursorMove) error {
 		_, err := query.Moved(send(ctx, state.MoveCursors{Moves: group}))
 		return err
 	})

@@ -58,9 +58,8 @@ func (c *Batcher) flushConfirmed(ctx context.Context, proposing *sync.WaitGroup)
 
 // moveAndConfirm confirms each shard's moves when that shard has answered.
 func (c *Batcher) moveAndConfirm(ctx context.Context, app wire.AppID, moves []*confirmedMove) {
-	grouping := query.Grouping{Shards: c.shards, App: app, Size: movesPerCommand, Parallel: len(moves)}
 	root := func(m *confirmedMove) string { return string(m.Conversation) }
-	_ = query.EachOf(ctx, grouping, moves, root, func(ctx context.Context, group []*confirmedMove) error {
+	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []*confirmedMove) error {
 		command := &state.MoveCursors{Moves: make([]state.CursorMove, len(group))}
 		for i, m := range group {
 			command.Moves[i] = m.CursorMove
