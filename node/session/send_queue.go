@@ -8,6 +8,7 @@ import (
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
 
 // Deliver implements tail.Sink.
@@ -94,7 +95,13 @@ func (s *Session) queue(frame []byte) {
 // queueSocket is the socket of a session's send queue. It keeps these methods out of Session's API.
 type queueSocket struct{ session *Session }
 
-func (q queueSocket) Yield() { q.session.opts.Scheduler.Yield() }
+func (q queueSocket) Yield() {
+	var app wire.AppID
+	if q.session.identified.Load() {
+		app = q.session.Identity.App
+	}
+	q.session.opts.Scheduler.Yield(app)
+}
 
 func (q queueSocket) Write(frames [][]byte, _ int) {
 	s := q.session

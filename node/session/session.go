@@ -79,14 +79,15 @@ type Session struct {
 
 	Background atomic.Bool // the user is not looking at the app
 
-	refreshed atomic.Pointer[auth.Identity] // nil: the token is that of Identity
-	expiry    *time.Timer                   // guarded by q
-	pages     chan struct{}                 // one for each page that is made or not written yet; nil before the first
-	reading                                 // the reading goroutine's own
-	onEnd     func()
-	conn      transport.ClientConn
-	backend   Backend
-	opts      *Options
+	identified atomic.Bool                   // Identity is set; a writer can start earlier, to close the socket
+	refreshed  atomic.Pointer[auth.Identity] // nil: the token is that of Identity
+	expiry     *time.Timer                   // guarded by q
+	pages      chan struct{}                 // one for each page that is made or not written yet; nil before the first
+	reading                                  // the reading goroutine's own
+	onEnd      func()
+	conn       transport.ClientConn
+	backend    Backend
+	opts       *Options
 
 	q        sendqueue.Queue[[]byte]
 	inFlight int32 // requests without an answer; guarded by q
@@ -184,7 +185,7 @@ func (s *Session) read() error {
 			s.queue(pongFrame(nonce))
 			continue
 		}
-		s.opts.Scheduler.YieldIfFull()
+		s.opts.Scheduler.YieldIfFull(s.Identity.App)
 		s.grown = true
 		f := &pb.ClientFrame{}
 		if err := proto.Unmarshal(frame, f); err != nil {

@@ -185,7 +185,7 @@ func TestStuckSignInsReturnTheirPermits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, began := NewSignIns(newController()), time.Now()
 		var all []*Permit
-		for range s.controller.minLimit + 1 {
+		for range s.controller.queue.classLimit[SignIn] + 1 {
 			permit, err := s.AdmitUser(t.Context(), "app", "")
 			if err != nil {
 				t.Fatal(err)

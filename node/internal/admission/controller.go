@@ -16,6 +16,11 @@ const (
 	targetDelay = 5 * time.Millisecond
 	// permitsPerProcessor is the lowest limit, and the limit of sign-ins. Smaller batches would cost throughput.
 	permitsPerProcessor = 16
+	// A flood is a queue of messages that stands for floodWindows, and that lighter apps or users have to
+	// pass. For their latency, the node then uses stricter values, and loses up to a quarter of its throughput.
+	floodWindows             = 15
+	floodTargetDelay         = 2500 * time.Microsecond
+	floodPermitsPerProcessor = 6
 
 	window = 100 * time.Millisecond
 	// limitLinger keeps a limit after it was last needed, because the limit itself hides the overload.
@@ -45,11 +50,11 @@ const (
 // A shard can also be slow for a node that has CPU to spare. The router detects that, and
 // [Controller.AdmitToFullShard] decides who is refused.
 type Controller struct {
-	scheduler *Scheduler
-	queue     *queue
-	minLimit  int
-	logger    *slog.Logger
-	shed      shedLog
+	scheduler  *Scheduler
+	queue      *queue
+	processors int
+	logger     *slog.Logger
+	shed       shedLog
 
 	requests, signIns outcomes
 
@@ -57,6 +62,7 @@ type Controller struct {
 	windowEnd atomic.Int64 // since epoch
 	// The queue's lock guards these.
 	wasSlow    bool
+	standing   int // recent windows in which messages waited, less the others
 	limitUntil time.Time
 	usageUntil time.Time
 }
@@ -74,10 +80,10 @@ func (o *outcomes) metrics(waiting int) Metrics {
 // NewController returns the controller of a node with so many processors.
 func NewController(processors int, logger *slog.Logger) *Controller {
 	c := &Controller{
-		scheduler: newScheduler(), queue: newQueue(unlimited, maxWaitingPerClass), minLimit: permitsPerProcessor * max(2, processors),
+		scheduler: newScheduler(), queue: newQueue(unlimited, maxWaitingPerClass), processors: max(2, processors),
 		logger: logger, epoch: time.Now(),
 	}
-	c.queue.classLimit[SignIn] = c.minLimit // a storm of them comes faster than it could be detected
+	c.queue.classLimit[SignIn] = permitsPerProcessor * c.processors // a storm of them comes faster than it could be detected
 	return c
 }
 
@@ -103,7 +109,7 @@ func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 		c.adjust(now)
 		if p := c.queue.acquire(ctx, r, now, deadline); p != nil {
 			counts.waits.Record(p.granted.Sub(began))
-			c.scheduler.probe(now)
+			c.scheduler.probe(r.App, now)
 			return p, nil
 		}
 		if r.Patience == 0 || clock.Sleep(ctx, min(time.Until(deadline), backoff.Jitter(requeueDelay))) != nil {
@@ -154,20 +160,22 @@ func (c *Controller) adjust(now time.Time) {
 	if elapsed < end || !c.windowEnd.CompareAndSwap(end, elapsed+int64(window)) {
 		return
 	}
-	delay := c.scheduler.takeMeanDelay()
-	slow := delay > targetDelay && elapsed-end < int64(limitLinger) // else it is old news
-
 	q := c.queue
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	target, minLimit := targetDelay, permitsPerProcessor*c.processors
+	if c.detectFloodLocked(now) {
+		target, minLimit = floodTargetDelay, floodPermitsPerProcessor*c.processors
+	}
+	slow := c.scheduler.takeMeanDelay() > target && elapsed-end < int64(limitLinger) // else it is old news
 	switch limited := q.limit != unlimited; {
 	case slow && (limited || c.wasSlow):
-		q.limit = max(c.minLimit, min(q.limit, q.held.peak)*4/5)
+		q.limit = max(minLimit, min(q.limit, q.held.peak)*4/5)
 		c.limitUntil = now.Add(limitLinger)
 	case now.After(c.limitUntil):
 		q.limit = unlimited
 	case q.held.peak >= q.limit:
-		q.limit += q.limit / 10
+		q.limit = max(minLimit, q.limit+q.limit/10)
 		c.limitUntil = now.Add(limitLinger)
 	}
 	c.wasSlow, q.held.peak = slow, q.held.count
@@ -178,6 +186,16 @@ func (c *Controller) adjust(now time.Time) {
 	}
 	q.usage.decay(now)
 	q.dispatchLocked(now)
+}
+
+// detectFloodLocked is called once in each window.
+func (c *Controller) detectFloodLocked(now time.Time) bool {
+	if c.queue.waiting[Messages] > 0 {
+		c.standing = min(c.standing+1, 2*floodWindows)
+	} else {
+		c.standing = max(c.standing-1, 0)
+	}
+	return c.standing >= floodWindows && now.Sub(c.queue.lastExcess) < limitLinger
 }
 
 func (c *Controller) keepUsageLocked(now time.Time) {

@@ -58,7 +58,7 @@ func (n *modelNode) try(r Request) time.Duration {
 	}
 	permit.Release()
 	n.done.Add(1)
-	n.scheduler.Yield() // the response is written
+	n.scheduler.Yield(r.App) // the response is written
 	return 0
 }
 
@@ -135,6 +135,58 @@ func TestFloodSparesLightAppsAndUsers(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestFloodLowersTheLimitForOthers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newModelNode(t)
+		defer n.clients.Wait()
+		n.offer(Request{App: "busy"}, 1, 2*capacity, 12*time.Second)
+		wantLimit := func(when string, want int) {
+			t.Helper()
+			n.queue.mu.Lock()
+			defer n.queue.mu.Unlock()
+			if n.queue.limit != want {
+				t.Errorf("%s: the limit is %d, want %d", when, n.queue.limit, want)
+			}
+		}
+		time.Sleep(5 * time.Second)
+		wantLimit("with one sender", 32)
+		n.wantServed(Request{App: "quiet"})
+		time.Sleep(time.Second)
+		wantLimit("beside a quiet app", 12)
+		time.Sleep(limitLinger)
+		wantLimit("after it has left", 32)
+	})
+}
+
+func TestLightRequestsExceedTheLimit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		q, heavy := newQueue(12, 100), Request{App: "busy", User: "eve"}
+		q.usage = newUsage(time.Now())
+		for _, step := range []struct {
+			r           Request
+			tries, want int
+		}{
+			{heavy, 20, 12},
+			{Request{App: "busy", User: "ann"}, 1, 1},
+			{Request{App: "busy", User: "ann", Class: Bulk}, 1, 0},
+			{Request{App: "busy", User: "bob", Class: SignIn}, 5, 1},
+			{Request{App: "quiet"}, 5, 3},
+			{Request{App: "busy", User: "ann"}, 1, 0}, // another app waits
+			{Request{App: "third"}, 5, 1},             // the rest of the excess
+		} {
+			granted := 0
+			for range step.tries {
+				if p, _ := q.enqueue(step.r, time.Now()); p != nil {
+					granted++
+				}
+			}
+			if granted != step.want {
+				t.Errorf("%+v gets %d permits at once, want %d", step.r, granted, step.want)
+			}
+		}
+	})
 }
 
 // limited returns a controller whose only permit is taken.

@@ -36,7 +36,8 @@ type queue struct {
 	limit      int
 	classLimit [classes]int
 	held       heldPermits
-	usage      *usage // nil: users are not told apart
+	lastExcess time.Time // see mayExceedLocked
+	usage      *usage    // nil: users are not told apart
 	waiting    [classes]int
 	byKey      map[string]*keyQueue
 	turns      list.List   // of *keyQueue
@@ -99,6 +100,10 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 	if q.dispatchLocked(now); q.hasRoomLocked(r.Class) {
 		return q.grantLocked(r, now), nil
 	}
+	if q.mayExceedLocked(r) {
+		q.lastExcess = now
+		return q.grantLocked(r, now), nil
+	}
 	rank, in := q.usage.of(r), q.byKey[string(r.App)]
 	if in != nil && len(in.waiters[r.Class]) >= classRules[r.Class].maxWaiting {
 		last := in.waiters[r.Class][len(in.waiters[r.Class])-1]
@@ -129,6 +134,25 @@ func (k *keyQueue) insert(w *waiter) {
 
 func (q *queue) hasRoomLocked(class Class) bool {
 	return q.held.count < q.limit && q.held.byClass[class] < q.classLimit[class]
+}
+
+// mayExceedLocked lets a request that would be next anyway exceed the limit, by up to half. Permits come
+// back together, after a Raft round, so even the first waiter would lose much of a round.
+func (q *queue) mayExceedLocked(r Request) bool {
+	if q.usage == nil || q.held.count-q.limit >= q.limit/2 || q.held.byClass[r.Class] >= q.classLimit[r.Class] {
+		return false
+	}
+	in := q.byKey[string(r.App)]
+	switch {
+	case len(q.byKey) == 0: // nobody to be ahead of
+		return false
+	case in == nil:
+		return q.held.byKey[string(r.App)] < q.limit/4
+	case len(in.waiters[r.Class]) == 0:
+		return r.Class == SignIn && q.held.byClass[SignIn] == 0
+	default:
+		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < in.waiters[Messages][0].rank
+	}
 }
 
 func (q *queue) grantLocked(r Request, now time.Time) *Permit {

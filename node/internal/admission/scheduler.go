@@ -2,16 +2,20 @@ package admission
 
 import (
 	"runtime"
+	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/quorate/quorate/wire"
 )
 
 const (
 	// The run queue is bounded for congestedFor after a goroutine has waited slowTurn to run.
 	slowTurn     = 50 * time.Millisecond
 	congestedFor = 5 * time.Second
-	// runnablePerProcessor is how many sessions may then be in Go's run queue.
-	runnablePerProcessor = 16
+	// runnablePerProcessor is how many sessions may then be in Go's run queue. With much fewer, they get
+	// too little of the CPU beside apply and compactions, and stay queued for as long as the node is busy.
+	runnablePerProcessor = 128
 	// probeEvery is how often a request measures the delay if no socket's writer does.
 	probeEvery = 20 * time.Millisecond
 )
@@ -20,11 +24,12 @@ const (
 //
 // It also keeps deliveries from crowding out the shards. One admitted message can wake the writers of
 // thousands of sockets, and apply and each heartbeat would wait behind them all. So after a slow yield,
-// all but a few wait here, in order.
+// all but a few wait here, in order. One app gets only half of the permits, so the others pass it.
 //
 // A nil Scheduler only yields.
 type Scheduler struct {
 	permits chan struct{}
+	byApp   sync.Map // wire.AppID to a channel like permits
 	gosched func()
 	began   time.Time
 
@@ -39,8 +44,8 @@ func newScheduler() *Scheduler {
 	return &Scheduler{permits: permits, gosched: runtime.Gosched, began: time.Now()}
 }
 
-// Yield lets other goroutines run first.
-func (s *Scheduler) Yield() {
+// Yield lets other goroutines run first. app is empty before a sign-in.
+func (s *Scheduler) Yield(app wire.AppID) {
 	if s == nil {
 		runtime.Gosched()
 		return
@@ -48,9 +53,12 @@ func (s *Scheduler) Yield() {
 	start := time.Since(s.began)
 	s.lastYield.Store(int64(start))
 	if int64(start) < s.congestedUntil.Load() {
+		own := s.permitsOf(app)
+		own <- struct{}{}
 		s.permits <- struct{}{}
 		s.gosched()
 		<-s.permits
+		<-own
 	} else {
 		s.gosched()
 	}
@@ -60,6 +68,14 @@ func (s *Scheduler) Yield() {
 	}
 }
 
+func (s *Scheduler) permitsOf(app wire.AppID) chan struct{} {
+	own, ok := s.byApp.Load(app)
+	if !ok {
+		own, _ = s.byApp.LoadOrStore(app, make(chan struct{}, cap(s.permits)/2))
+	}
+	return own.(chan struct{})
+}
+
 // Observe records how long some work has waited for the CPU.
 func (s *Scheduler) Observe(delay time.Duration) {
 	s.delays.Add(int64(delay))
@@ -67,16 +83,16 @@ func (s *Scheduler) Observe(delay time.Duration) {
 }
 
 // YieldIfFull is Yield if other sessions are waiting for their turn.
-func (s *Scheduler) YieldIfFull() {
-	if s != nil && len(s.permits) == cap(s.permits) {
-		s.Yield()
+func (s *Scheduler) YieldIfFull(app wire.AppID) {
+	if s != nil && len(s.permits) >= cap(s.permits)/2 {
+		s.Yield(app)
 	}
 }
 
 // probe yields unless somebody has recently, so that a node with only HTTP requests has measurements too.
-func (s *Scheduler) probe(now time.Time) {
+func (s *Scheduler) probe(app wire.AppID, now time.Time) {
 	if now.Sub(s.began)-time.Duration(s.lastYield.Load()) > probeEvery {
-		s.Yield()
+		s.Yield(app)
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/quorate/quorate/wire"
 )
 
 func TestRunQueueBoundsRunnableSessions(t *testing.T) {
@@ -21,8 +23,8 @@ func TestRunQueueBoundsRunnableSessions(t *testing.T) {
 			}
 			var all sync.WaitGroup
 			defer all.Wait()
-			for range sessions {
-				all.Go(q.Yield)
+			for i := range sessions {
+				all.Go(func() { q.Yield([]wire.AppID{"a", "b", "c"}[i%3]) })
 			}
 			synctest.Wait()
 			return int(queued.Load())
@@ -40,6 +42,25 @@ func TestRunQueueBoundsRunnableSessions(t *testing.T) {
 			if time.Sleep(step.after); runnable(step.turn) != step.want {
 				t.Errorf("step %d: want %d runnable sessions", i, step.want)
 			}
+		}
+	})
+}
+
+func TestQuietAppPassesQueuedWriters(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const turn = 2 * slowTurn
+		q := newScheduler()
+		q.gosched = func() { time.Sleep(turn) }
+		q.Yield("busy")
+		var all sync.WaitGroup
+		defer all.Wait()
+		for range 3 * cap(q.permits) {
+			all.Go(func() { q.Yield("busy") })
+		}
+		synctest.Wait()
+		began := time.Now()
+		if q.Yield("quiet"); time.Since(began) != turn {
+			t.Errorf("its writer waited %v, want one turn of %v", time.Since(began), turn)
 		}
 	})
 }

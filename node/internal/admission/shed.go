@@ -11,6 +11,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+// RefusalText is the message of a refusal, in every protocol.
+const RefusalText = "the cluster is overloaded: try again"
+
 // episodeGap is how long after its last refusal an app still counts as being shed.
 const episodeGap = time.Minute
 
@@ -44,7 +47,7 @@ func (c *Controller) refuse(r Request, serviceTime time.Duration) error {
 	if first {
 		c.logger.Warn("overloaded: shedding requests", "app", r.App)
 	}
-	text := "the cluster is overloaded: try again"
+	text := RefusalText
 	if r.Class == SignIn {
 		text = "too many clients are signing in at this node: try again"
 	}

@@ -55,7 +55,7 @@ func (c *call) checkOverload() (err error) {
 func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error) {
 	n := c.req.GetN()
 	if n > 0 && !s.Shed.Empty() && s.Shed.Behind(laneOf(c.req), n) > 0 {
-		return &wire.Error{Code: wire.CodeUnavailable, Op: c.Op, Text: "the cluster is overloaded: try again", RetryAfter: backoff.Jitter(heldRetry)}
+		return &wire.Error{Code: wire.CodeUnavailable, Op: c.Op, Text: admission.RefusalText, RetryAfter: backoff.Jitter(heldRetry)}
 	}
 	if !c.mayBeRefused() || n > 0 && !s.Shed.HasRoom() {
 		r.Patience = admission.MaxWait

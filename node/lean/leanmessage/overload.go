@@ -35,7 +35,7 @@ func (s *socket) awaitAdmission(c *client, rate rateClass, in *leanpb.GenericCom
 	}
 	permit, err := controller.Admit(c.life, r)
 	if err != nil {
-		return nil, errorf(CodeInternalError, "the cluster is overloaded: try again")
+		return nil, errorf(CodeInternalError, admission.RefusalText)
 	}
 	return permit, nil
 }

@@ -23,14 +23,13 @@ type socket struct {
 	writer
 
 	door     *Door
-	tunnel   Tunnel                 // nil if the client is connected to this node
-	movable  handover.Conn          // the same tunnel, or nil
-	offline  bool                   // it wants the messages it has missed, not how many they are
-	places   chan struct{}          // one for each command that is being done
-	pages    chan struct{}          // one for each of them whose reply may be large
-	requests requests               // of its sessions
-	steps    sync.WaitGroup         // what the reading goroutine has done elsewhere
-	tenant   atomic.Pointer[tenant] // the app that it is bound to, once it is
+	tunnel   Tunnel         // nil if the client is connected to this node
+	movable  handover.Conn  // the same tunnel, or nil
+	offline  bool           // it wants the messages it has missed, not how many they are
+	places   chan struct{}  // one for each command that is being done
+	pages    chan struct{}  // one for each of them whose reply may be large
+	requests requests       // of its sessions
+	steps    sync.WaitGroup // what the reading goroutine has done elsewhere
 
 	early atomic.Pointer[leanpb.GenericCommand] // opens a session, and waits for a login to name the app
 

@@ -2,10 +2,12 @@ package leanmessage
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 
 	"github.com/quorate/quorate/node/internal/sendqueue"
 	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
 )
 
 // The statuses of a close that are not the dialect's own.
@@ -22,6 +24,7 @@ type writer struct {
 	ended   context.CancelFunc // called when the socket closes
 	catchUp func()             // has the sessions catch up, once there is room
 	paging  *paging
+	tenant  atomic.Pointer[tenant] // the app that it is bound to, once it is
 	q       sendqueue.Queue[transport.LeanMessage]
 }
 
@@ -82,7 +85,13 @@ func (w *writer) close(status int, reason string) {
 	w.q.CloseLocked(status, reason)
 }
 
-func (w *writer) Yield() { w.opts.Admission.Scheduler().Yield() }
+func (w *writer) Yield() {
+	var app wire.AppID
+	if t := w.tenant.Load(); t != nil {
+		app = t.ID
+	}
+	w.opts.Admission.Scheduler().Yield(app)
+}
 
 func (w *writer) Write(batch []transport.LeanMessage, size int) {
 	if w.conn.SetWriteDeadline(time.Now().Add(w.opts.WriteTimeout)) != nil || w.conn.WriteMessages(batch) != nil {
