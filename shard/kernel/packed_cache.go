@@ -118,7 +118,22 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	defer s.mu.Unlock()
 	w, record := s.find(key)
 	replaced = record != nil && len(record) > recordHead+int(record[10])
-	switch {
+	s.replace(w, record, key, value)
+	return replaced
+}
+
+// offer is put, but it adds a new key only while three quarters of the cache are unused.
+func (p *PackedCache) offer(key keyHash, value []byte) {
+	s := p.lock(key)
+	defer s.mu.Unlock()
+	if w, record := s.find(key); record != nil || s.written < uint64(len(s.log))/4 {
+		s.replace(w, record, key, value)
+	}
+}
+
+// replace stores a value in place of what [packedStripe.find] has returned.
+func (s *packedStripe) replace(w way, record []byte, key keyHash, value []byte) {
+	switch unused := len(record) - recordHead - len(value); {
 	case !s.fits(value):
 		if record != nil {
 			s.release(w, record)
@@ -126,13 +141,12 @@ func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 		}
 	case record == nil:
 		s.append(s.vacate(key), key, value, 0)
-	case recordHead+len(value) <= len(record):
+	case unused >= 0 && unused <= math.MaxUint8: // a record cannot account for more
 		writeRecord(record, key, value)
 	default: // it will probably grow again
 		s.release(w, record)
 		s.append(w, key, value, min(len(value)/4, math.MaxUint8))
 	}
-	return replaced
 }
 
 // fill adds a value for a key that has none, if it is still current. That is checked under the lock, so

@@ -65,7 +65,7 @@ func (m *rowMemory) slotVersion(key []byte) *slotVersion {
 
 // version is slotVersion for a row that is cached under its own key.
 func (m *rowMemory) version(key []byte) *slotVersion {
-	if !m.hints[KeyTable(key)].Cached {
+	if !m.hints.of(key).Cached {
 		return nil
 	}
 	return m.slotVersion(key)
@@ -92,9 +92,17 @@ func (m *rowMemory) cached(dst, key []byte, v *slotVersion) ([]byte, bool) {
 
 // get appends a row's value to dst, if it knows the row. It returns nil for one that is absent.
 func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
-	switch value, known = m.cached(dst, key, m.version(key)); {
+	hint := m.hints.of(key)
+	if hint.Latest {
+		value, known = m.latest(dst, key)
+	} else if hint.Cached {
+		value, known = m.cached(dst, key, m.slotVersion(key))
+	}
+	switch {
+	case !known && hint.alsoFiltersKey():
+		return nil, m.lacks(key)
 	case !known:
-		return nil, m.lacks(m.hints[KeyTable(key)].Filter.of(key))
+		return nil, m.lacks(hint.Filter.of(key))
 	case len(value) == len(dst):
 		return nil, true
 	default:
@@ -104,13 +112,10 @@ func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
 
 // groupOf returns the [FilterPart] that all keys in [lo, hi) share, or nil.
 func (m *rowMemory) groupOf(lo, hi []byte) []byte {
-	if len(lo) < 3 || m.hints[KeyTable(lo)].Filter == FilterKey {
+	if len(lo) < 3 {
 		return nil
 	}
-	if part := m.hints[KeyTable(lo)].Filter.of(lo); part != nil && (bytes.HasPrefix(hi, part) || isPrefixEnd(hi, part)) {
-		return part
-	}
-	return nil
+	return m.hints.of(lo).Filter.shared(lo, hi)
 }
 
 // isEmpty reports whether the range [lo, hi) is known to have no rows.
@@ -123,7 +128,7 @@ func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load
 	if m.lacks(group) {
 		return nil
 	}
-	if group == nil || m.packed == nil || !m.hints[KeyTable(group)].Tail {
+	if group == nil || m.packed == nil || !m.hints.of(group).Tail {
 		return hi
 	}
 	t, ok := m.cached(nil, group, m.slotVersion(group))
@@ -151,6 +156,8 @@ func (m *rowMemory) read(key, value []byte) {
 	// An empty cached value stands for an absent row, so an empty row is never cached.
 	if v := m.version(key); v != nil && (value == nil || len(value) > 0) {
 		m.fill(key, value, v)
+	} else if m.hints[KeyTable(key)].Latest {
+		m.fillLatest(key, value)
 	}
 }
 
@@ -160,7 +167,7 @@ func (m *rowMemory) fill(key, value []byte, v *slotVersion) {
 
 // write takes a row of a commit before the store does; nil: it is deleted.
 func (m *rowMemory) write(applied uint64, key, value []byte) {
-	hint, existed := m.hints[KeyTable(key)], false
+	hint, existed := m.hints.of(key), false
 	part := hint.Filter.of(key)
 	if v := m.slotVersion(key); v != nil && (hint.Cached || hint.Tail && part != nil) {
 		v.applied.Store(applied)
@@ -173,24 +180,38 @@ func (m *rowMemory) write(applied uint64, key, value []byte) {
 			existed = m.packed.put(m.cacheKey(key, v), value)
 		}
 	}
+	if hint.Latest {
+		m.writeLatest(applied, key, value)
+	}
 	if hint.Listed {
 		m.lists.write(key, value != nil)
 	}
-	switch {
-	case value == nil || m.filter == nil:
-	case m.loaded == nil || KeySlot(key) < KeySlot(m.loaded):
-		if !existed {
-			m.addKey(part)
+	if value != nil && m.filterNeeds(KeySlot(key), existed) {
+		if m.addKey(part); hint.alsoFiltersKey() {
+			m.addKey(key)
 		}
-	case m.loading, KeySlot(key) == KeySlot(m.loaded): // the group's other rows may be deleted before they are loaded
-		m.addKey(part)
+	}
+}
+
+// filterNeeds reports whether a written row has to be entered into the filter now.
+func (m *rowMemory) filterNeeds(slot wire.Slot, existed bool) bool {
+	switch {
+	case m.filter == nil:
+		return false
+	case m.loaded == nil || slot < KeySlot(m.loaded):
+		return !existed
+	default: // the group's other rows may be deleted before they are loaded
+		return m.loading || slot == KeySlot(m.loaded)
 	}
 }
 
 // deleteRange takes a range deletion before the rows of its commit.
 func (m *rowMemory) deleteRange(applied uint64, lo, hi []byte) {
 	m.lists.deleteRange(lo, hi)
-	if hint, v := m.hints[KeyTable(lo)], m.slotVersion(lo); v != nil && (hint.Cached || hint.Tail) {
+	switch hint, v := m.hints[KeyTable(lo)], m.slotVersion(lo); {
+	case hint.Latest && FilterSubject.shared(lo, hi) != nil: // the slot's other rows stay
+		m.writeLatest(applied, lo, nil)
+	case v != nil && (hint.Cached || hint.Tail || hint.Latest):
 		v.applied.Store(applied)
 		v.epoch.Add(1)
 	}
@@ -264,8 +285,8 @@ func (m *rowMemory) addKeys(it iterator) (next []byte) {
 		if left <= 0 {
 			return bytes.Clone(key)
 		}
-		filter := m.hints[KeyTable(key)].Filter
-		part := filter.of(key)
+		hint := m.hints.of(key)
+		part := hint.Filter.of(key)
 		if part != nil && bytes.Equal(part, last) {
 			repeats++
 		} else {
@@ -273,7 +294,10 @@ func (m *rowMemory) addKeys(it iterator) (next []byte) {
 			m.addKey(part)
 		}
 		switch {
-		case filter == FilterNone:
+		case hint.alsoFiltersKey():
+			m.addKey(key)
+			ok = it.Next()
+		case hint.Filter == FilterNone:
 			ok, left = it.SeekGE(m.hints.nextFiltered(key)), left-seekRows
 		case repeats == seekRows:
 			ok, left = it.SeekGE(PrefixEnd(part)), left-seekRows

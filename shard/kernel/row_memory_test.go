@@ -23,6 +23,8 @@ const (
 	tableRecent
 	tableByName
 	tableBySubject
+	tableLatest
+	tableKinds // the length of a name is its kind
 	tablesEnd
 )
 
@@ -30,6 +32,8 @@ func memoryOptions(filterBytes int64) Options {
 	return Options{Packed: NewPackedCache(1 << 20), Keys: NewKeyFilter(filterBytes), Hints: &TableHints{
 		tableCached: {Cached: true, Filter: FilterKey}, tableRecent: {Recent: true, Listed: true},
 		tableByName: {Filter: FilterName, Tail: true}, tableBySubject: {Cached: true, Filter: FilterSubject},
+		tableLatest: {Recent: true, Latest: true},
+		tableKinds:  {Cached: true, Filter: FilterKey, Kinds: &TableHints{1: {Filter: FilterKind, Tail: true}, 2: {Filter: FilterKind, Cached: true}}},
 	}}
 }
 
@@ -52,7 +56,7 @@ func randomRow(rng *rand.Rand, subjects int) (s Scope, key []byte) {
 	n := rng.IntN(subjects)
 	s = Scope{Slot: wire.Slots - 1 - wire.Slot(n%50), App: "app", Root: fmt.Sprint(n)}
 	table := tableCached + byte(rng.IntN(int(tablesEnd-tableCached)))
-	return s, s.NameNumber(nil, table, fmt.Sprint(rng.IntN(3)), rng.Uint64N(uint64(2+n%3*8)))
+	return s, s.NameNumber(nil, table, []string{"a", "b", "cc", "ddd"}[rng.IntN(4)], rng.Uint64N(uint64(2+n%3*8)))
 }
 
 func (m rowModel) change(rng *rand.Rand, t *Txn, subjects int) {
@@ -212,10 +216,41 @@ func TestMemorySparesTheStore(t *testing.T) {
 	}
 }
 
+// TestLatestAndKindsSpareTheStore reads what a chat list does: the last row of a subject, a page of one
+// kind, an absent row of another, and a kind without rows.
+func TestLatestAndKindsSpareTheStore(t *testing.T) {
+	const page = 50
+	p, s := newPlay(t, allSlots(), memoryOptions(1<<20)), ScopeOf(playApp, "tea")
+	p.commitRows(t, func(*Txn) {})
+	p.commitRows(t, func(txn *Txn) {
+		for i := range uint64(page) {
+			for _, key := range [][]byte{s.Number(nil, tableLatest, i), s.NameNumber(nil, tableKinds, "a", i), s.NameNumber(nil, tableKinds, "cc", i)} {
+				txn.Put(key, []byte("known"))
+			}
+		}
+	})
+	last := s.Number(nil, tableLatest, page-1)
+	v, err := p.View()
+	if err = errors.Join(err, p.db.Set(last, []byte("from the store"), pebble.NoSync)); err != nil {
+		t.Fatal(err)
+	}
+	rows := 0
+	count := func(_, _ []byte) bool { rows++; return true }
+	full, empty := append(s.Key(nil, tableKinds), 1), append(ScopeOf(playApp, "cake").Key(nil, tableKinds), 2)
+	v.ScanBack(full, PrefixEnd(full), count)
+	v.Scan(empty, PrefixEnd(empty), count)
+	if a, b := v.Get(last), v.Get(s.NameNumber(nil, tableKinds, "cc", page)); string(a) != "known" || b != nil || rows != page || v.seeks {
+		t.Errorf("read %q, %q and %d rows; used the store: %v", a, b, rows, v.seeks)
+	}
+	if err := v.Close(); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // TestViewSeesOneCommit reads cached rows while commits replace them.
 func TestViewSeesOneCommit(t *testing.T) {
 	p := newPlay(t, allSlots(), memoryOptions(1<<20))
-	keys := [][]byte{ScopeOf(playApp, "tea").Key(nil, tableCached), ScopeOf(playApp, "cake").Key(nil, tableCached)}
+	keys := [][]byte{ScopeOf(playApp, "tea").Key(nil, tableCached), ScopeOf(playApp, "cake").Key(nil, tableCached), ScopeOf(playApp, "jam").Number(nil, tableLatest, 1)}
 	write := func(txn *Txn) {
 		for _, key := range keys {
 			txn.Put(key, fmt.Append(nil, p.index))

@@ -16,6 +16,14 @@ type tail []byte
 // maxTailBytes is some 20 unread exceptions, or 4 memberships.
 const maxTailBytes = 240
 
+// tailLimits returns how large a group's tail may be, and how many of its rows are read from the store at once.
+func (m *rowMemory) tailLimits(group []byte) (size, rows int) {
+	if m.hints.of(group).Filter == FilterKind { // a page of an index, such as 50 chats of a list
+		return maxPackedBytes, 64
+	}
+	return maxTailBytes, 4 // each may lie in another block
+}
+
 func (t tail) whole() bool { return t[0] == 1 }
 
 // row reads the row at an offset, and returns the next one's.
@@ -26,7 +34,7 @@ func (t tail) row(at int) (suffix, value []byte, next int) {
 }
 
 // with changes a row in place; a nil value deletes it. It returns nil if nothing is known any more.
-func (t tail) with(suffix, value []byte) tail {
+func (t tail) with(suffix, value []byte, limit int) tail {
 	at, end := 1, 1
 	for ; at < len(t); at = end {
 		own, _, next := t.row(at)
@@ -50,7 +58,7 @@ func (t tail) with(suffix, value []byte) tail {
 		var scratch [maxTailBytes + 2]byte
 		t = slices.Replace(t, at, end, AppendShort(AppendShort(scratch[:0], string(suffix)), string(value))...)
 	}
-	for len(t) > maxTailBytes {
+	for len(t) > limit {
 		_, _, next := t.row(1)
 		t = slices.Delete(t, 1, next)
 		t[0] = 0
@@ -91,7 +99,7 @@ func (t tail) scanBack(group, lo, hi []byte, f func(key, value []byte) bool) []b
 // writeTail takes a row of a commit, before its key is entered into the filter. It reports whether the
 // group is known to have had rows.
 func (m *rowMemory) writeTail(v *slotVersion, group, key, value []byte) (existed bool) {
-	var scratch [2 * maxTailBytes]byte
+	var scratch [maxPackedBytes + 2 + maxTailBytes]byte
 	at := m.cacheKey(group, v)
 	t, cached := m.packed.get(scratch[:0], at)
 	if !cached {
@@ -101,7 +109,8 @@ func (m *rowMemory) writeTail(v *slotVersion, group, key, value []byte) (existed
 		t = append(t, 1)
 	}
 	existed = len(t) > 1
-	if t = tail(t).with(key[len(group):], value); t != nil {
+	limit, _ := m.tailLimits(group)
+	if t = tail(t).with(key[len(group):], value, limit); t != nil {
 		m.packed.put(at, t)
 	} else {
 		m.packed.drop(at)
@@ -133,7 +142,7 @@ func (v *View) loadTail(group []byte) tail {
 // readTail reads a tail through an iterator of the group, and caches it unless its slot was written after
 // the memory's commit.
 func (m *rowMemory) readTail(it iterator, group []byte) (tail, error) {
-	const maxRows = 4 // each may lie in another block
+	limit, maxRows := m.tailLimits(group)
 	t, ok := tail{0}, it.Last()
 	for rows := 0; ok && rows < maxRows; rows, ok = rows+1, it.Prev() {
 		value, err := it.ValueAndErr()
@@ -141,7 +150,7 @@ func (m *rowMemory) readTail(it iterator, group []byte) (tail, error) {
 			return nil, fmt.Errorf("read a row: %w", err)
 		}
 		suffix := it.Key()[len(group):]
-		if len(t)+2+len(suffix)+len(value) > maxTailBytes {
+		if size := len(suffix) + len(value); size > maxTailBytes || len(t)+2+size > limit {
 			break
 		}
 		t = slices.Insert(t, 1, AppendShort(AppendShort(nil, string(suffix)), string(value))...)

@@ -1,6 +1,9 @@
 package kernel
 
-import "math"
+import (
+	"bytes"
+	"math"
+)
 
 // TableHint says how the rows of a table are read. It changes only what is asked of the store.
 type TableHint struct {
@@ -16,7 +19,15 @@ type TableHint struct {
 	// Listed is for a table that is read across all slots and often has few rows. Its keys are kept in
 	// memory for [View.NextInTable].
 	Listed bool
+	// Latest keeps the last written row of each subject in the [PackedCache]. It excludes Cached and Tail.
+	Latest bool
+	// Kinds is for a cached and filtered table whose keys have a kind of row after the root. A kind's hint
+	// replaces the table's if it has [FilterKind].
+	Kinds *TableHints
 }
+
+// alsoFiltersKey reports whether the filter has whole keys beside their Filter part.
+func (h *TableHint) alsoFiltersKey() bool { return h.Filter == FilterKind && h.Cached }
 
 // FilterPart is the beginning of a key. The filter answers for a point read, and for a scan among the keys
 // that share this beginning.
@@ -28,6 +39,7 @@ const (
 	FilterKey                // all of it; for point reads only
 	FilterSubject            // up to the root
 	FilterName               // up to the id after the root, as in [Scope.NameNumber]
+	FilterKind               // up to the byte after the root; of Cached rows, also all of it
 	filterRing               // up to the client instance after the root
 )
 
@@ -44,6 +56,8 @@ func (p FilterPart) of(key []byte) []byte {
 		ids = 2
 	case FilterName:
 		ids = 3
+	case FilterKind:
+		ids, fixed = 2, 1
 	case filterRing:
 		ids, fixed = 2, instanceBytes
 	}
@@ -60,8 +74,27 @@ func (p FilterPart) of(key []byte) []byte {
 	return key[:end]
 }
 
+// shared returns the part that all keys in [lo, hi) have, or nil.
+func (p FilterPart) shared(lo, hi []byte) []byte {
+	if part := p.of(lo); p != FilterKey && part != nil && (bytes.HasPrefix(hi, part) || isPrefixEnd(hi, part)) {
+		return part
+	}
+	return nil
+}
+
 // TableHints has the hint of each table.
 type TableHints [256]TableHint
+
+// of returns the hint for a key.
+func (h *TableHints) of(key []byte) *TableHint {
+	hint := &h[KeyTable(key)]
+	if hint.Kinds != nil {
+		if part := FilterKind.of(key); part != nil && hint.Kinds[part[len(part)-1]].Filter == FilterKind {
+			return &hint.Kinds[part[len(part)-1]]
+		}
+	}
+	return hint
+}
 
 // withKernelTables returns a copy that also has the hints of the rows that the kernel writes.
 func (h *TableHints) withKernelTables(answers []Answers) *TableHints {

@@ -226,6 +226,7 @@ func (v *View) Get(key []byte) []byte {
 			return nil
 		}
 		if value, ok := v.getNewest(key); ok {
+			v.cache(key, value)
 			return value
 		}
 	}
@@ -233,10 +234,16 @@ func (v *View) Get(key []byte) []byte {
 	if v.rows().SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
 		value = bytes.Clone(v.value())
 	}
-	if v.check(); v.err == nil && v.memory != nil && v.scans == 0 && v.pace == nil {
+	v.check()
+	v.cache(key, value)
+	return value
+}
+
+// cache hands the memory a row that was read from the store.
+func (v *View) cache(key, value []byte) {
+	if v.err == nil && v.memory != nil && v.scans == 0 && v.pace == nil {
 		v.memory.read(key, value)
 	}
-	return value
 }
 
 // getNewest reads a [TableHint.Recent] row past the iterator, which would search every level of the store

@@ -10,11 +10,15 @@ import (
 func tableHints() *kernel.TableHints {
 	cached, filtered := kernel.TableHint{Cached: true, Filter: kernel.FilterKey}, kernel.TableHint{Filter: kernel.FilterKey}
 	listed := kernel.TableHint{Listed: true}
+	lists := &kernel.TableHints{
+		listOrder:   {Filter: kernel.FilterKind, Tail: true},
+		listContact: {Filter: kernel.FilterKind, Cached: true},
+	}
 	hints := &kernel.TableHints{
 		tableHead:       cached,
 		tableInfo:       {Cached: true}, // it is read only if there is a head
 		tableMember:     cached,
-		tableMessage:    {Recent: true},
+		tableMessage:    {Recent: true, Latest: true},
 		tableStream:     {Recent: true},
 		tableException:  {Filter: kernel.FilterName, Tail: true},
 		tableRecalled:   {Filter: kernel.FilterSubject},
@@ -40,7 +44,7 @@ func tableHints() *kernel.TableHints {
 		tableMembership:      {Recent: true, Filter: kernel.FilterKey},
 		tableMembershipOrder: {Filter: kernel.FilterSubject, Tail: true},
 		tableDevices:         cached,
-		tableLists:           cached,
+		tableLists:           {Cached: true, Filter: kernel.FilterKey, Kinds: lists},
 		tableCard:            cached,
 		tableOnline:          {Cached: true, Filter: kernel.FilterKey, Listed: true},
 		tableTag:             listed,

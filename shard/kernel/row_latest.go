@@ -1,0 +1,64 @@
+package kernel
+
+import (
+	"bytes"
+	"math"
+	"slices"
+)
+
+// A [TableHint.Latest] table has one cached row for each subject, so the cache does not grow with the
+// table. It is the row that was written last or, without one, read first:
+//
+//	| n, 1 | key after the subject, n | value |
+//
+// A larger one than maxLatestBytes is read from the store.
+const maxLatestBytes = 512
+
+// appendLatest returns nil for a row that is not cached.
+func appendLatest(b, suffix, value []byte) []byte {
+	if len(value) == 0 || len(suffix) > math.MaxUint8 || 1+len(suffix)+len(value) > maxLatestBytes {
+		return nil
+	}
+	return append(AppendShort(b, string(suffix)), value...)
+}
+
+// latest appends a row's value to dst, if it is the cached one of its subject.
+func (m *rowMemory) latest(dst, key []byte) (value []byte, known bool) {
+	subject := FilterSubject.of(key)
+	if subject == nil {
+		return nil, false
+	}
+	if value, known = m.cached(dst, subject, m.slotVersion(key)); !known {
+		return nil, false
+	}
+	start := len(dst)
+	end := start + 1 + int(value[start])
+	if !bytes.Equal(value[start+1:end], key[len(subject):]) {
+		return nil, false
+	}
+	return slices.Delete(value, start, end), true
+}
+
+// fillLatest takes a row that was read from the store.
+func (m *rowMemory) fillLatest(key, value []byte) {
+	var scratch [maxLatestBytes]byte
+	subject, v := FilterSubject.of(key), m.slotVersion(key)
+	if row := appendLatest(scratch[:0], key[len(subject):], value); row != nil && subject != nil && v != nil {
+		m.fill(subject, row, v)
+	}
+}
+
+// writeLatest takes a row of a commit. Nobody may ever read it, so it must not displace the rows that apply needs.
+func (m *rowMemory) writeLatest(applied uint64, key, value []byte) {
+	subject, v := FilterSubject.of(key), m.slotVersion(key)
+	if subject == nil || v == nil {
+		return
+	}
+	v.applied.Store(applied)
+	var scratch [maxLatestBytes]byte
+	if row := appendLatest(scratch[:0], key[len(subject):], value); row != nil {
+		m.packed.offer(m.cacheKey(subject, v), row)
+	} else {
+		m.packed.drop(m.cacheKey(subject, v))
+	}
+}
