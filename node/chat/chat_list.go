@@ -117,7 +117,18 @@ func (l *listing) chooseNamed() {
 }
 
 func sortChats(chats []*chat) {
-	slices.SortFunc(chats, func(a, b *chat) int { return strings.Compare(b.position(), a.position()) })
+	type placed struct {
+		chat     *chat
+		position string
+	}
+	all := make([]placed, 0, defaultChats)
+	for _, one := range chats {
+		all = append(all, placed{one, one.position()})
+	}
+	slices.SortFunc(all, func(a, b placed) int { return strings.Compare(b.position, a.position) })
+	for i := range all {
+		chats[i] = all[i].chat
+	}
 }
 
 func (l *listing) shown() *pb.ChatPage {

@@ -56,11 +56,14 @@ func readInFull(ctx context.Context, c Client, rows *state.ChatRows, chats []*ch
 }
 
 func addRemarks(ctx context.Context, c Client, rows *state.ChatRows, chats []*chat) error {
-	direct, peers := directChats(chats)
-	if rows.HasRemarks || len(peers) == 0 {
-		for i, peer := range peers {
-			direct[i].remark = rows.Remarks[peer]
+	if rows.HasRemarks {
+		for _, one := range chats {
+			one.remark = rows.Remarks[one.preview.Peer]
 		}
+		return nil
+	}
+	direct, peers := directChats(chats)
+	if len(peers) == 0 {
 		return nil
 	}
 	own, err := contacts(ctx, c, &state.ContactQuery{Named: peers})
@@ -71,6 +74,7 @@ func addRemarks(ctx context.Context, c Client, rows *state.ChatRows, chats []*ch
 }
 
 func directChats(chats []*chat) (direct []*chat, peers []wire.UserID) {
+	direct, peers = make([]*chat, 0, len(chats)), make([]wire.UserID, 0, len(chats))
 	for _, one := range chats {
 		if one.preview.Peer != "" {
 			direct, peers = append(direct, one), append(peers, one.preview.Peer)

@@ -122,7 +122,7 @@ func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face v
 		if c.byUser == nil {
 			c.byUser, c.host = map[profileKey]*profile{}, host
 		}
-		p = &profile{}
+		p = &profile{face: face}
 		c.byUser[key] = p
 	}
 	p.watchers, granted = append(p.watchers, w), p.next != 0
@@ -131,8 +131,12 @@ func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face v
 		sub = &subscription{onBatch: func(b *tail.Batch) { c.fed(key, b) }, onBehind: func(upto wire.Offset) { c.reach(key, upto) }}
 		p.sub = sub
 	}
+	newer := face.next > p.face.next
 	c.mu.Unlock()
-	if c.put(key, face); sub == nil {
+	if newer {
+		c.put(key, face)
+	}
+	if sub == nil {
 		return granted, nil
 	}
 	app := Client{Host: host} // the subscription is shared, so it belongs to no user

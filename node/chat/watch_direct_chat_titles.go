@@ -67,7 +67,8 @@ func peerTitle(user wire.UserID, face state.Face, remark string) string {
 
 // peerVersion identifies a title and an avatar. It is never 0.
 func peerVersion(user wire.UserID, face state.Face, remark string) uint32 {
-	return max(1, uint32(xxhash.Sum64String(peerTitle(user, face, remark)+"\x00"+face.Avatar))) //nolint:gosec // a hash
+	text := append(make([]byte, 0, 256), peerTitle(user, face, remark)...)
+	return max(1, uint32(xxhash.Sum64(append(append(text, 0), face.Avatar...)))) //nolint:gosec // a hash
 }
 
 func (p *peerWatch) key(user wire.UserID) profileKey { return profileKey{p.worker.App, user} }
@@ -172,12 +173,9 @@ func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) 
 		if _, err := p.cache.watch(p.worker.Host, p.key(user), p, face); err != nil {
 			return err
 		}
-		if _, current := p.cache.get(p.key(user)); !current {
-			p.suspect(user)
-		}
 	}
 	p.shown[user] = now
-	if cached, ok := p.cache.get(p.key(user)); ok && cached.Face != face.Face {
+	if cached, current := p.cache.get(p.key(user)); current && cached.Face != face.Face || !current && was.rank == rankPolled {
 		p.suspect(user)
 	}
 	return nil

@@ -2,11 +2,11 @@ package chat
 
 import (
 	"context"
-	"hash/fnv"
 	"maps"
 	"math"
 	"slices"
 
+	"github.com/cespare/xxhash/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/internal/protocol"
@@ -74,7 +74,7 @@ func (one *watched) compare(user wire.UserID, record func()) {
 func newPeopleWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *peopleWatch {
 	w := &peopleWatch{profiles: profiles, asked: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
 	w.Client, w.to, w.steps = c, to, steps
-	w.step = func(ctx context.Context) error { return w.query(ctx, w.takeStep) }
+	w.step = w.takeStep
 	w.interval, w.burst = gatherFor, 2 // a grant may add a step
 	w.dropped, w.widest = map[wire.UserID]bool{}, c.Host.Settings(c.App).Presence
 	w.leave = func() { w.keep(nil, false) }
@@ -135,6 +135,7 @@ func (w *peopleWatch) checkAudience() {
 }
 
 func (w *peopleWatch) takeStep(ctx context.Context) error {
+	w.counted = true // even without a query, it may go through all who are watched
 	w.mu.Lock()
 	asked, friends, report, changed, stale := w.asked, w.friends, w.report, w.changed, w.stale
 	if w.reread {
@@ -148,8 +149,8 @@ func (w *peopleWatch) takeStep(ctx context.Context) error {
 	if _, own := stale[w.User]; changed || own && friends { // the user's own feed reports each change of a contact
 		err = w.arrange(ctx, maps.Clone(asked), friends, stale)
 	}
-	if err == nil {
-		err = w.tellDropped(ctx, report)
+	if err == nil && len(w.dropped) > 0 {
+		err = w.query(ctx, func(ctx context.Context) error { return w.tellDropped(ctx, report) })
 	}
 	if err == nil {
 		err = w.tellOf(ctx, stale)
@@ -171,7 +172,11 @@ func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, 
 		return err
 	}
 	if wanted[w.User] = true; friends {
-		own, err := contacts(ctx, w.Client, &state.ContactQuery{Relation: state.RelationFriend, Brief: true, Paging: state.Paging{Limit: math.MaxInt}})
+		var own state.Contacts
+		err := w.query(ctx, func(ctx context.Context) (err error) {
+			own, err = contacts(ctx, w.Client, &state.ContactQuery{Relation: state.RelationFriend, Brief: true, Paging: state.Paging{Limit: math.MaxInt}})
+			return err
+		})
 		if err != nil {
 			return err
 		}
@@ -291,12 +296,10 @@ func (w *peopleWatch) read(ctx context.Context, users []wire.UserID) (map[wire.U
 	if len(missing) == 0 {
 		return found, nil
 	}
-	return found, readPersons(ctx, w.Client, missing, take)
+	return found, w.query(ctx, func(ctx context.Context) error { return readPersons(ctx, w.Client, missing, take) })
 }
 
 func hashOf(p *pb.Person) uint64 {
 	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(p) // what has no form cannot be pushed either
-	h := fnv.New64a()
-	_, _ = h.Write(b)
-	return h.Sum64()
+	return xxhash.Sum64(b)
 }

@@ -219,6 +219,7 @@ func (s Chats) Previews(app wire.AppID, user wire.UserID, ids []wire.Conversatio
 	if err != nil {
 		return nil, err
 	}
+	var k keyBuffer
 	all, cached := make([]ChatPreview, len(ids)), &messageCache{Reader: v}
 	for i, id := range ids {
 		c, m, refused := readable(v, conversationScope(app, id), user)
@@ -227,7 +228,7 @@ func (s Chats) Previews(app wire.AppID, user wire.UserID, ids []wire.Conversatio
 			continue
 		}
 		all[i] = previewOf(cached, c, &m)
-		if all[i].Dirty = all[i].Pushed && v.Get(c.scope.Key(nil, tableDirty)) != nil; full {
+		if all[i].Dirty = all[i].Pushed && getRow(v, c.scope.Key(k[:0], tableDirty)) != nil; full {
 			all[i].fill(cached, c, &m)
 		}
 	}

@@ -203,18 +203,20 @@ func settled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*Chat
 		hi = listKey(s, listOrder, string(q.Below))
 	}
 	for more := true; more && len(page) < q.Limit && slices.Compare(lo, hi) < 0; {
-		var places []string
+		places := make([]string, 0, 16)
 		v.ScanBack(lo, hi, func(key, _ []byte) bool {
 			places = append(places, string(key[len(prefix):]))
 			return len(places) < q.Limit
 		})
-		for _, place := range places {
-			if c := loadChat(v, s, wire.ConversationID(place[placeHead:])); len(page) < q.Limit && wanted(&c) {
-				page = append(page, c)
+		page = slices.Grow(page, min(len(places), q.Limit-len(page)))
+		for i := 0; i < len(places) && len(page) < q.Limit; i++ {
+			if page = append(page, loadChat(v, s, wire.ConversationID(places[i][placeHead:]))); !wanted(&page[len(page)-1]) {
+				page = page[:len(page)-1]
 			}
-			hi = listKey(s, listOrder, place)
 		}
-		more = len(places) == q.Limit
+		if more = len(places) == q.Limit; more {
+			hi = listKey(s, listOrder, places[len(places)-1])
+		}
 	}
 	return page
 }

@@ -19,6 +19,7 @@ var (
 	keyBuffers pool[keyBuffer]
 
 	bondPool     rowPool[bond, *bond]
+	cardPool     rowPool[Card, *Card]
 	chatPool     rowPool[ChatRow, *ChatRow]
 	chatListPool rowPool[chatList, *chatList]
 	chatNotePool rowPool[chatNote, *chatNote]

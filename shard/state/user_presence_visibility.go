@@ -20,10 +20,11 @@ func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID,
 	if err != nil {
 		return nil, err
 	}
+	var k keyBuffer
 	all := make([]Person, len(users))
 	for i, user := range users {
 		sc := userScope(app, user)
-		p := Person{User: user, Card: loadCard(v, sc), Online: v.Get(sc.Key(nil, tableOnline)) != nil}
+		p := Person{User: user, Card: loadCard(v, sc), Online: getRow(v, sc.Key(k[:0], tableOnline)) != nil}
 		p.Erased = !p.Online && isVacant(v, sc, &p.Card)
 		p.NextPulse = beginOf(v, sc.Slot) + wire.Offset(p.Pulse) + 1
 		if reader != "" && reader != user {

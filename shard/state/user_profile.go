@@ -61,7 +61,8 @@ func (c *Card) fields(f *form) {
 }
 
 func loadCard(r kernel.Reader, s kernel.Scope) (c Card) {
-	loadRow(r, s.Key(nil, tableCard), &c)
+	var k keyBuffer
+	cardPool.load(r, s.Key(k[:0], tableCard), &c)
 	return c
 }
 

@@ -20,6 +20,8 @@ const (
 	maxDepth      = 200 // of nested structs
 	// maxPrealloc is how many elements of a list are allocated before they have been read.
 	maxPrealloc = 128
+	// maxGuessBytes is how much room is made for the elements of a list before they have been written.
+	maxGuessBytes = 8 << 10
 )
 
 // Binary returns a codec for the exported fields of a type, except those tagged `json:"-"`.
@@ -159,7 +161,10 @@ func listLayout(elem *layout) layout {
 		write: func(b []byte, v reflect.Value) []byte {
 			b = bin.AppendUvarint(b, uint64(v.Len()))
 			for i := range v.Len() {
-				b = elem.write(b, v.Index(i))
+				start := len(b)
+				if b = elem.write(b, v.Index(i)); i == 0 { // the others are probably alike
+					b = slices.Grow(b, min((len(b)-start)*(v.Len()-1), maxGuessBytes))
+				}
 			}
 			return b
 		},
@@ -236,7 +241,10 @@ func structLayout(fields []field) layout {
 				if value := v.Field(f.index); !value.IsZero() {
 					b = append(binary.BigEndian.AppendUint16(b, f.key), 0) // most lengths take one byte
 					start := len(b)
-					b = f.write(b, value)
+					if b = f.write(b, value); len(b)-start < 0x80 {
+						b[start-1] = byte((len(b) - start) & 0x7f)
+						continue
+					}
 					var length [binary.MaxVarintLen64]byte
 					b = slices.Replace(b, start-1, start, bin.AppendUvarint(length[:0], uint64(len(b)-start))...)
 				}

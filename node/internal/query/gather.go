@@ -107,7 +107,10 @@ func Moved(result kernel.Result, err error) (kernel.Result, error) {
 }
 
 func divide[T any](g Grouping, items []T, root func(T) string) (groups [][]T) {
-	if len(items) == 1 {
+	switch len(items) {
+	case 0:
+		return nil
+	case 1:
 		return [][]T{{items[0]}}
 	}
 	roots := make([]string, len(items))
@@ -115,12 +118,13 @@ func divide[T any](g Grouping, items []T, root func(T) string) (groups [][]T) {
 		roots[i] = root(item)
 	}
 	parts, partOf := g.Shards.Divide(g.App, roots), make(map[string]int, len(roots))
+	shards := make([][]T, len(parts))
 	for i, part := range parts {
+		shards[i] = make([]T, 0, len(part))
 		for _, id := range part {
 			partOf[id] = i
 		}
 	}
-	shards := make([][]T, len(parts))
 	for _, item := range items {
 		i := partOf[root(item)]
 		shards[i] = append(shards[i], item)
@@ -140,7 +144,10 @@ type scatter[T any] struct {
 }
 
 func (s scatter[T]) runAll(ctx context.Context, groups [][]T) error {
-	if len(groups) == 1 {
+	switch len(groups) {
+	case 0:
+		return nil
+	case 1:
 		return s.run(ctx, 0, groups[0], 0)
 	}
 	parallel := min(len(groups), cmp.Or(s.Parallel, defaultParallel))
