@@ -189,6 +189,31 @@ func TestLightRequestsExceedTheLimit(t *testing.T) {
 	})
 }
 
+// TestExcessDoesNotStarveWaiters has 20 apps with one request each, which they repeat when it is answered.
+func TestExcessDoesNotStarveWaiters(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		q := newQueue(12, 100)
+		q.usage = newUsage(time.Now())
+		var apps sync.WaitGroup
+		defer apps.Wait()
+		end := time.Now().Add(2 * MaxWait)
+		for _, name := range "abcdefghijklmnopqrst" {
+			apps.Go(func() {
+				for now := time.Now(); now.Before(end); now = time.Now() {
+					p := q.acquire(t.Context(), Request{App: wire.AppID(name)}, now, now.Add(MaxWait))
+					if p == nil {
+						t.Errorf("app %c got no permit", name)
+						return
+					}
+					time.Sleep(30 * time.Millisecond)
+					p.Release()
+				}
+			})
+			time.Sleep(time.Millisecond)
+		}
+	})
+}
+
 // limited returns a controller whose only permit is taken.
 func limited(t *testing.T) (*Controller, *Permit) {
 	t.Helper()

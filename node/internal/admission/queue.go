@@ -147,12 +147,24 @@ func (q *queue) mayExceedLocked(r Request) bool {
 	case len(q.byKey) == 0: // nobody to be ahead of
 		return false
 	case in == nil:
-		return q.held.byKey[string(r.App)] < q.limit/4
+		held := q.held.byKey[string(r.App)]
+		return held < q.limit/4 && q.waitersHoldMoreLocked(held)
 	case len(in.waiters[r.Class]) == 0:
 		return r.Class == SignIn && q.held.byClass[SignIn] == 0
 	default:
 		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < in.waiters[Messages][0].rank
 	}
+}
+
+// waitersHoldMoreLocked reports whether each waiting key has more than so many permits. Waiters get none
+// during an excess, so passing an equal key could starve it.
+func (q *queue) waitersHoldMoreLocked(permits int) bool {
+	for key := range q.byKey {
+		if q.held.byKey[key] <= permits {
+			return false
+		}
+	}
+	return true
 }
 
 func (q *queue) grantLocked(r Request, now time.Time) *Permit {
