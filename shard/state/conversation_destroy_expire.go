@@ -113,10 +113,25 @@ func (c *conversation) remove(t *txn, users []wire.UserID) {
 		t.SetTimer(t.Stamp+1, timerRemove, c.scope.Key(nil, tableHead))
 		return
 	}
+	c.clearRetentionTimer(t)
+	c.deleteEmptyBond(t)
 	c.deleteTables(t)
 	c.tellChanged(t)
 	c.info = Info{}
 	c.head.floorOffset, c.head.floorSeq, c.head.gaps = c.head.offset, c.head.seq, nil
+}
+
+// leftoversLevel is the format level from which outdated retention timers and empty bonds are deleted.
+const leftoversLevel = 22
+
+// deleteEmptyBond deletes the bond of a destroyed direct chat, if it only names the two members.
+func (c *conversation) deleteEmptyBond(t *txn) {
+	if !t.AtLevel(leftoversLevel) || !IsPair(c.id()) {
+		return
+	}
+	if b := loadBond(t, c.scope); b.Sides[0].Tie == (Tie{}) && b.Sides[1].Tie == (Tie{}) {
+		t.Delete(c.scope.Key(nil, tableBond))
+	}
 }
 
 // deleteTables deletes the rows of a destroyed conversation as [rowTable] says. The order, by

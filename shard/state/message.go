@@ -262,6 +262,19 @@ func loadMessage(r kernel.Reader, s kernel.Scope, seq wire.Seq) *Message {
 	return m
 }
 
+// messageTime returns a message's timestamp, if it is stored. It scans, because apply keeps a copy of each row
+// that it gets until the next commit, and retention asks for the oldest messages of many conversations at once.
+func messageTime(t *txn, s kernel.Scope, seq wire.Seq) (millis int64, ok bool) {
+	t.Scan(s.Number(nil, tableMessage, uint64(seq)), s.Number(nil, tableMessage, uint64(seq)+1), func(_, value []byte) bool {
+		m, err := decodeWithoutBody(wire.ConversationID(s.Root), seq, value)
+		if t.Fail(err); err == nil {
+			millis, ok = m.Timestamp, true
+		}
+		return false
+	})
+	return millis, ok
+}
+
 // findMessage reads a message by its id: the sequence written in the id is
 // trusted only if the message there has that id; ids that were not made here
 // have a row.

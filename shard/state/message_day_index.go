@@ -31,11 +31,11 @@ func (c *conversation) dayKey(timestamp int64) []byte {
 
 // deleteDays deletes the rows of all days on which the conversation has messages.
 func (c *conversation) deleteDays(t *txn) {
-	first := loadMessage(t, c.scope, c.head.floorSeq+1)
-	if first == nil {
+	first, ok := messageTime(t, c.scope, c.head.floorSeq+1)
+	if !ok {
 		return
 	}
-	for day := first.Timestamp / dayMillis; day <= c.head.timestamp/dayMillis; day++ {
+	for day := first / dayMillis; day <= c.head.timestamp/dayMillis; day++ {
 		if key := c.dayKey(day * dayMillis); t.Get(key) != nil {
 			t.Delete(key)
 		}

@@ -231,6 +231,7 @@ func (c *SetPolicy) apply(t *txn, h *kernel.Header) kernel.Result {
 func (c *SetPolicy) store(t *txn, conv *conversation, policy Policy) kernel.Result {
 	old := conv.info.Policy
 	if c.Change.RetentionMillis != nil {
+		conv.clearRetentionTimer(t)
 		conv.info.Grace = conv.graceFor(policy.RetentionMillis, c.GraceMillis, t.Stamp)
 	}
 	conv.info.Policy = policy

@@ -57,6 +57,7 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	case conv.head.flags&headRetains != 0:
 		return kernel.Result{Existed: true}
 	}
+	conv.clearRetentionTimer(t)
 	conv.info.Grace = conv.graceFor(c.Millis, c.GraceMillis, t.Stamp)
 	conv.info.Policy.RetentionMillis = c.Millis
 	conv.writeInfo(t)
@@ -66,10 +67,29 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 
 // retainFromNow sets the timer of a retention that is new.
 func retainFromNow(t *txn, c *conversation) {
-	millis := c.info.Policy.RetentionMillis
-	if first := loadMessage(t, c.scope, c.head.floorSeq+1); first != nil && millis > 0 {
-		t.SetTimer(c.info.expiryOf(first.Timestamp), timerRetention, c.scope.Key(nil, tableHead))
+	if due, ok := c.nextExpiry(t); ok {
+		t.SetTimer(due, timerRetention, c.scope.Key(nil, tableHead))
 	}
+}
+
+// clearRetentionTimer deletes the timer of a retention that is about to end. It would do nothing, but stay
+// for up to half a year by default. One that was set for another time, as before a [Trim], still does.
+func (c *conversation) clearRetentionTimer(t *txn) {
+	if !t.AtLevel(leftoversLevel) {
+		return
+	}
+	if due, ok := c.nextExpiry(t); ok {
+		t.ClearTimer(due, timerRetention, c.scope.Key(nil, tableHead))
+	}
+}
+
+// nextExpiry returns when the oldest message expires, if there is one that does.
+func (c *conversation) nextExpiry(t *txn) (due int64, ok bool) {
+	if c.info.Policy.RetentionMillis <= 0 {
+		return 0, false
+	}
+	sent, ok := messageTime(t, c.scope, c.head.floorSeq+1)
+	return c.info.expiryOf(sent), ok
 }
 
 // RetainOtherwise returns conversations of an app, after one, that have no retention of their own and not this one.

@@ -189,13 +189,13 @@ func trimExceptions(t *txn, c *conversation, users map[wire.UserID]bool, upto wi
 
 // trimDays removes the rows of days that have no message left.
 func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
-	next := loadMessage(t, c.scope, upto+1)
+	next, ok := messageTime(t, c.scope, upto+1)
 	for _, day := range slices.Sorted(maps.Keys(days)) {
-		if next == nil || next.Timestamp/dayMillis != day {
+		if !ok || next/dayMillis != day {
 			t.Delete(days[day])
 			continue
 		}
-		t.Put(days[day], appendDay(nil, next.Seq))
+		t.Put(days[day], appendDay(nil, upto+1))
 	}
 }
 
@@ -236,9 +236,9 @@ func sweepRetention(t *txn, headKey []byte) {
 	}
 	upto = c.trimCopies(t, upto)
 	c.trim(t, upto)
-	if next := loadMessage(t, c.scope, upto+1); next != nil {
+	if next, ok := messageTime(t, c.scope, upto+1); ok {
 		// Not the time of the timer that this is about: the sweep deletes that one.
-		due := max(c.info.expiryOf(next.Timestamp), now+1)
+		due := max(c.info.expiryOf(next), now+1)
 		t.SetTimer(due, timerRetention, headKey)
 	}
 }

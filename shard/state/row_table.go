@@ -355,7 +355,7 @@ var rowTable = [256]rowKind{
 		name: "Bond", owner: ownerConversation, restore: restoreFirst,
 		user:         userRule{owns: bondHasUser},
 		export:       exported(sectionConversations, exportBond),
-		conversation: kept("a friendship or block outlives the direct chat"),
+		conversation: kept("a friendship or block outlives the direct chat; without any, see deleteEmptyBond"),
 		retention:    kept("it is about a user, not about a message"),
 	},
 
@@ -618,7 +618,7 @@ var rowTable = [256]rowKind{
 	0x70: {
 		name: "kernel.Timer", owner: ownerApp, restore: restoreLast,
 		user:         userRule{note: "it is deleted if the user owns the row that it names"},
-		conversation: rule{deleteThroughOutbox, "that of a UserCalls row; any other stays, and does nothing when it is due"},
+		conversation: rule{deleteThroughOutbox, "that of a UserCalls row; from level 22 that of retention at once; any other stays, and does nothing when it is due"},
 		retention:    rule{expireByTimer, "it is deleted when it is due"},
 	},
 	0x71: {
