@@ -5,15 +5,17 @@ import (
 	"time"
 )
 
-// A pass over the cache takes a day, in steps that hold a stripe's lock only briefly.
+// A pass over the cache takes eight hours, in steps that hold a stripe's lock only briefly.
 const (
 	expirySlices = 64 // of a stripe's index
 	expirySteps  = packedStripes * expirySlices
-	expiryStep   = 24 * time.Hour / expirySteps
+	expiryStep   = 8 * time.Hour / expirySteps
 )
 
-// Expire drops the values that nobody has used for one to two days: the rows of users who have left,
+// Expire drops the values that nobody has used for 8 to 16 hours: the rows of users who have left,
 // and those that a range deletion has made unreachable. One goroutine calls it, every few seconds.
+//
+// That outlasts a night. Keeping a row for longer would save at most three reads of the store in a day.
 func (p *PackedCache) Expire(now time.Time) {
 	due := now.UnixMilli() / expiryStep.Milliseconds()
 	for step := max(p.expired, due-expirySteps) + 1; p.expired != 0 && step <= due; step++ {

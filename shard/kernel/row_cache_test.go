@@ -186,14 +186,14 @@ func TestPackedCacheExpiresUnusedValues(t *testing.T) {
 	each("used", put)
 	each("unused", put)
 	used, full := each("used", get), p.Bytes()
-	for range 2*24 + 1 {
+	for range 2*8 + 1 {
 		now = now.Add(time.Hour)
-		if p.Expire(now); now.Hour()%12 == 0 && each("used", get) != used {
+		if p.Expire(now); now.Hour()%6 == 0 && each("used", get) != used {
 			t.Fatalf("at %v, a value that is in use has expired", now)
 		}
 	}
 	if left := each("unused", get); left > 0 {
-		t.Errorf("%d unused values are left after two days", left)
+		t.Errorf("%d unused values are left after 16 hours", left)
 	}
 	if each("new", put); p.Bytes() > full*21/20 {
 		t.Errorf("%d bytes have become %d, so new values have not taken the place of old ones", full, p.Bytes())
