@@ -3,6 +3,8 @@ package door
 import (
 	"strconv"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 func TestSettingsAreParsedOnce(t *testing.T) {
@@ -23,10 +25,24 @@ func TestSettingsAreParsedOnce(t *testing.T) {
 	}
 }
 
+func TestSupersededSettingsLeaveTheCache(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newSettingsCache()
+		steady := c.of(nil)
+		for i := range 10 {
+			time.Sleep(settingsIdleTime)
+			c.of(map[string]string{settingMaxDevices: strconv.Itoa(i)})
+			if kept := c.of(nil) == steady; !kept || len(c.versions) > 3 {
+				t.Fatalf("change %d: %d entries, with the one in use: %t", i, len(c.versions), kept)
+			}
+		}
+	})
+}
+
 func TestSettingsCacheIsBounded(t *testing.T) {
 	c := newSettingsCache()
 	for hash := range uint64(maxCachedSettings) {
-		c.add(hash, nil)
+		c.add(hash, new(cachedSettings))
 	}
 	for i := range 10 {
 		if got := c.of(map[string]string{settingMaxDevices: strconv.Itoa(i)}).all.Devices.Max; got != i || len(c.versions) != maxCachedSettings {
