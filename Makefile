@@ -49,9 +49,9 @@ test:
 release-check:
 	$(MAKE) -j1 --keep-going mutants sim fuzz c-fuzz c-windows integration-all SEEDS=101-150
 
-# Each tool is installed once.
+# Each tool is installed once. Most of golangci-lint is linters that are off, so only the busy parts are optimised.
 $(TOOLS)/golangci-lint:
-	GOBIN=$(TOOLS) $(GO) install $(GOLANGCI)
+	GOBIN=$(TOOLS) $(GO) install '-gcflags=github.com/...=-dwarf=false -N -l' -gcflags=github.com/golangci/...=-dwarf=false $(GOLANGCI)
 $(TOOLS)/gofumpt:
 	GOBIN=$(TOOLS) $(GO) install $(GOFUMPT)
 $(TOOLS)/protoc-gen-go:
@@ -101,7 +101,9 @@ race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel .
   $(addprefix ./node/,door hooks lean/leanmessage offline route session tail telling) \
   $(addprefix ./node/internal/,admission fairqueue fanout presence sessions)
 race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults leansession reconnect)
-RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m
+# Without inlining, this second build takes half the time. The tag leaves out a C library that no release has.
+RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m -tags=pebblegozstd \
+  '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false
 race:
 ifdef RACED
 	$(RACE) $(patsubst all,$(concurrent),$(RACED))
