@@ -77,6 +77,9 @@ type reply struct {
 	Written   int64
 }
 
+// noReply is the error code for a driver that hangs or has exited. Its command may still take effect.
+const noReply = "no_reply"
+
 type message struct {
 	history.Message
 	Reactions []string // "emoji count own"
@@ -151,9 +154,9 @@ func (p *process) do(ctx context.Context, c command) reply {
 	case r := <-answer:
 		return r
 	case <-p.ended:
-		return reply{Error: "driver", Text: fmt.Sprint("read its output: ", p.err)}
+		return reply{Error: noReply, Text: fmt.Sprint("read its output: ", p.err)}
 	case <-ctx.Done():
-		return reply{Error: "driver", Text: ctx.Err().Error()}
+		return reply{Error: noReply, Text: ctx.Err().Error()}
 	}
 }
 

@@ -58,6 +58,13 @@ func (n *network) delay(which func(*pb.ServerFrame) bool) {
 	n.delays = which
 }
 
+// works reports whether all frames pass. The phone learns of a fault later, or never.
+func (n *network) works() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return !n.down && n.delays == nil
+}
+
 func allFrames(*pb.ServerFrame) bool        { return true }
 func eventFrames(f *pb.ServerFrame) bool    { return f.GetEvents() != nil }
 func responseFrames(f *pb.ServerFrame) bool { return f.GetResponse() != nil }

@@ -97,6 +97,13 @@ func randomDay(t *testing.T, p *phone) {
 		d.rest(t)
 	}
 
+	t.Log("a full disk, on a connection that works and on one that only seems to")
+	d.setFull(t, true)
+	d.send(t)
+	d.network.delay(allFrames)
+	d.send(t)
+	d.rest(t)
+
 	t.Log("the store alone shows the same")
 	d.post(t, d.open, d.open.talk, p.peer.User()) // a full disk may have lost the list's last change
 	d.rest(t)
@@ -130,14 +137,14 @@ func (d *day) setFull(t *testing.T, full bool) {
 func (d *day) accepts(t *testing.T, c command) bool {
 	r := d.try(t.Context(), c)
 	t.Logf("  %s in %s: %s %q %q %t %d %s", c.Op, d.talk.ID(), c.Message, c.Text, c.Texts, c.On, c.Size, r.Error)
-	if r.Error != "" && !d.full {
-		t.Fatal(r.Text)
+	if r.Error == noReply || r.Error != "" && !d.full {
+		t.Fatalf("%s: %s", c.Op, r.Text)
 	}
 	return r.Error == ""
 }
 
 func (d *day) send(t *testing.T) {
-	if text := d.newText(); d.accepts(t, command{Op: "queue", Texts: []string{text}}) {
+	if text := d.newText(); d.accepts(t, command{Op: "queue", Texts: []string{text}, On: d.network.works()}) {
 		d.open.queued = append(d.open.queued, text)
 	}
 }

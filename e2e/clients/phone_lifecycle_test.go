@@ -95,7 +95,7 @@ func storeIsLocked(t *testing.T, p *phone) {
 			}
 			return r.Error != ""
 		})
-		if r.Error == "driver" || !strings.Contains(r.Text, "store") {
+		if r.Error == "driver" || r.Error == noReply || !strings.Contains(r.Text, "store") {
 			t.Fatalf("%s: got %s (%s), want a refusal that names the store", second.name, r.Error, r.Text)
 		}
 	}

@@ -314,8 +314,9 @@ export class Actor {
         const files = c.text ? [await this.host.fileAt(c.text)] : [];
         const sent = c.texts.map((one) => outbox.send(talk.id, one, { files }));
         // A message that the store refuses is sent from memory, so it is safe only once it has arrived.
+        // Only the test knows whether it can arrive: a client keeps its node until it notices a fault.
         if (this.host.disk.full) {
-          if (this.client.node) return void (await Promise.all(sent));
+          if (c.on) return void (await Promise.all(sent));
           for (const { clientId } of outbox.unsent.slice(-sent.length))
             await outbox.discard(clientId);
           throw new Error("the disk is full");
