@@ -171,20 +171,25 @@ func (s *sockets) listenQUIC() error {
 	return nil
 }
 
-// forget throws away what came while the node was opening: who sent it has tried
-// again or gone elsewhere, and would take the places of those who come now.
+// forget discards the packets that arrived while the node was starting. Their senders have retried
+// or gone elsewhere, and would take the places of new clients.
 func forget(packets net.PacketConn) error {
-	if err := packets.SetReadDeadline(time.Now().Add(10 * time.Millisecond)); err != nil {
-		return err
+	const maxPackets = 1 << 15 // more than the buffer holds; a flood would never let it become empty
+	raw, err := packets.(*net.UDPConn).SyscallConn()
+	if err == nil {
+		err = raw.Control(func(fd uintptr) {
+			var scrap [1]byte
+			for range maxPackets {
+				if _, err := syscall.Read(int(fd), scrap[:]); err != nil {
+					return // the socket does not block, so it is empty; QUIC reports any other error
+				}
+			}
+		})
 	}
-	var scrap [1]byte
-	for {
-		if _, _, err := packets.ReadFrom(scrap[:]); errors.Is(err, os.ErrDeadlineExceeded) {
-			return packets.SetReadDeadline(time.Time{})
-		} else if err != nil {
-			return fmt.Errorf("empty the socket of QUIC: %w", err)
-		}
+	if err != nil {
+		return fmt.Errorf("empty the socket of QUIC: %w", err)
 	}
+	return nil
 }
 
 // warnOfBuffers says what to set when the kernel has given less than the library
