@@ -33,8 +33,8 @@ import (
 //   - Key lists have the keys of tables that leaders read across slots, which saves a seek in each
 //     slot.
 //
-// A [TableHint] says which tables are cached, filtered and listed. Messages are not cached: the newest
-// are in the memtable anyway. None of this may change what apply writes. To check that, every second
+// A [TableHint] says which tables are cached, filtered and listed. Of the messages, only each
+// conversation's last is cached. None of this may change what apply writes. To check that, every second
 // node of the simulator keeps hardly any decoded rows, and its hash chain must match the others'.
 // BenchmarkColdSend in package state compares the layers.
 //
