@@ -27,8 +27,7 @@ func compareChat(ctx context.Context, args []string, out, progress io.Writer) er
 	c := &chatComparison{progress: progress}
 	flags := flag.NewFlagSet("chat", flag.ContinueOnError)
 	flags.StringVar(&c.quorate, "quorate", "bin/compare/quorate", "the quorate program")
-	flags.StringVar(&c.baseline, "baseline", "", "an older quorate program, to measure beside ejabberd; empty: none")
-	flags.StringVar(&c.baselineName, "baseline-name", "baseline", "what the table calls that program, such as its release")
+	baselineFlags(flags, &c.baseline, &c.baselineName)
 	flags.StringVar(&c.previous, "previous", "docs/performance", "directory of earlier reports, near whose rates the searches start")
 	flags.StringVar(&c.load, "chatload", "bin/compare/chatload", "the load generator")
 	flags.StringVar(&c.dir, "dir", "/var/tmp", "where the servers keep their data while they run; the user postgres must be able to enter it")
@@ -154,4 +153,9 @@ func (c *chatComparison) measure(ctx context.Context, s *chatSystem, workload *c
 		return s.search(try)
 	}
 	return s.measureBase(try)
+}
+
+func baselineFlags(flags *flag.FlagSet, exe, name *string) {
+	flags.StringVar(exe, "baseline", "", "an older quorate program, to measure beside ejabberd; empty: none")
+	flags.StringVar(name, "baseline-name", "baseline", "what the table calls that program, such as its release")
 }

@@ -21,12 +21,13 @@ import (
 type suiteRun struct {
 	*comparison // with NATS; its program, directory and duration are also those of the other steps
 
-	to, doc              string
-	chatProfile          string
-	only                 *regexp.Regexp
-	again, partial, soak bool
-	commit               string
-	book                 *book
+	to, doc                string
+	baseline, baselineName string
+	chatProfile            string
+	only                   *regexp.Regexp
+	again, partial, soak   bool
+	commit                 string
+	book                   *book
 }
 
 func performance(ctx context.Context, args []string, out, progress io.Writer) (err error) {
@@ -41,6 +42,7 @@ func performance(ctx context.Context, args []string, out, progress io.Writer) (e
 	chatRate := flags.Uint("chat-rate", 0, "messages a second in that hour; 0: half of the highest rate that the search found")
 	flags.StringVar(&s.chatProfile, "chat-profile", "", "the profile of a running cluster for the chat; empty: the cluster in DIR/chat")
 	flags.DurationVar(&s.base.duration, "duration", 8*time.Second, "of most steps")
+	baselineFlags(flags, &s.baseline, &s.baselineName)
 	if err := parse(flags, args, progress); err != nil {
 		return err
 	}
@@ -123,6 +125,7 @@ func (s *suiteRun) natsMany(ctx context.Context) (any, error) {
 func (s *suiteRun) ejabberd(ctx context.Context) (any, error) {
 	return compareChatIsolated(ctx, []string{
 		"-quorate", s.quorate, "-chatload", filepath.Join(filepath.Dir(s.quorate), "chatload"), "-previous", s.to,
+		"-baseline", s.baseline, "-baseline-name", s.baselineName,
 	}, s.progress)
 }
 
