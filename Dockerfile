@@ -5,7 +5,7 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-RUN CGO_ENABLED=0 go build -trimpath -ldflags '-s -w' -o /out/usr/local/bin/quorate ./cmd/quorate \
+RUN CGO_ENABLED=0 go build -trimpath -pgo=deploy/quorate.pgo -ldflags '-s -w' -o /out/usr/local/bin/quorate ./cmd/quorate \
  && mkdir -p /out/etc/quorate /out/tmp /out/var/lib/quorate \
  && chmod 700 /out/var/lib/quorate
 

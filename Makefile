@@ -68,7 +68,7 @@ lint: $(TOOLS)/golangci-lint
 	GOGC=400 GOMEMLIMIT=8GiB $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
-	shellcheck e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test
+	shellcheck deploy/profile.sh e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test
 
 # Fails if the exported Go API of a release is broken, or has an unplanned new name. It needs the git history.
 RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed

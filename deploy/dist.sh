@@ -75,7 +75,7 @@ release() {
 		install "$binary" "$dir/quorate"
 	else
 		echo "building $os/$arch" >&2
-		CGO_ENABLED=0 GOOS=$os GOARCH=$arch "$go" build -C "$root" -trimpath -buildvcs=auto -ldflags='-s -w' -o "$dir/quorate" ./cmd/quorate
+		CGO_ENABLED=0 GOOS=$os GOARCH=$arch "$go" build -C "$root" -trimpath -pgo=deploy/quorate.pgo -buildvcs=auto -ldflags='-s -w' -o "$dir/quorate" ./cmd/quorate
 	fi
 	licenses "$dir/quorate" >"$dir/THIRD-PARTY"
 	if [[ $os == linux ]]; then
