@@ -346,7 +346,7 @@ func TestEdgeCloses(t *testing.T) {
 		if _, err := d.dialer(t).Dial(ctx, d.quic); err == nil {
 			t.Error("a QUIC connection after Close")
 		}
-		if conn, err := DialWebSocket(ctx, d.http, nil); err == nil {
+		if conn, err := DialWebSocket(t.Context(), d.http, nil); err == nil {
 			if _, err := conn.ReadFrame(); err == nil {
 				t.Error("a WebSocket after Close")
 			}
