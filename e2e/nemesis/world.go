@@ -69,6 +69,7 @@ func (w *world) signIn(ctx context.Context, at int, scheme string, user wire.Use
 // Dial uses WebSocket and QUIC in turn.
 func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) (*client.Client, error) {
 	o := w.options(at, schemes()[w.dials.Add(1)%2])
+	o.ManualDelivery = true // the history must have every move of a cursor
 	change(&o)
 	return client.Dial(ctx, o)
 }
