@@ -25,14 +25,24 @@ import (
 
 // leanDoor is an edge with a listener for LeanMessage sockets.
 type leanDoor struct {
-	edge *Edge
-	url  string
+	edge    *Edge
+	url     string
+	netDial func(network, addr string) (net.Conn, error) // nil: real TCP
 }
 
-func openLeanDoor(t *testing.T, opts EdgeOptions, serve func(*LeanSocket)) *leanDoor {
+func openLeanDoor(t testing.TB, opts EdgeOptions, serve func(*LeanSocket)) *leanDoor {
 	t.Helper()
 	d := &leanDoor{edge: NewEdge(func(ClientConn) {}, opts)}
 	server := httptest.NewUnstartedServer(d.edge.LeanMessage(serve))
+	if s, ok := t.(*simulation); ok {
+		_ = server.Listener.Close()
+		server.Listener = s.tcp
+		d.netDial = func(string, string) (net.Conn, error) {
+			near, far := s.socketPair()
+			s.tcp.ready <- far
+			return near, nil
+		}
+	}
 	d.edge.GuardHTTP(server.Config)
 	server.Start()
 	t.Cleanup(func() {
@@ -43,7 +53,7 @@ func openLeanDoor(t *testing.T, opts EdgeOptions, serve func(*LeanSocket)) *lean
 	return d
 }
 
-func (d *leanDoor) dial(t *testing.T, query string, subprotocols ...string) *websocket.Conn {
+func (d *leanDoor) dial(t testing.TB, query string, subprotocols ...string) *websocket.Conn {
 	t.Helper()
 	conn, err := d.try(query, subprotocols...)
 	if err != nil {
@@ -62,7 +72,7 @@ type leanRefusalError struct {
 func (r *leanRefusalError) Error() string { return fmt.Sprintf("%d %s", r.status, r.text) }
 
 func (d *leanDoor) try(query string, subprotocols ...string) (*websocket.Conn, error) {
-	dialer := websocket.Dialer{Subprotocols: subprotocols}
+	dialer := websocket.Dialer{Subprotocols: subprotocols, NetDial: d.netDial}
 	conn, resp, err := dialer.Dial(d.url+query, nil)
 	if resp == nil {
 		return nil, err
@@ -180,8 +190,8 @@ func TestManyMessagesInOneWriteStayWhole(t *testing.T) {
 	}
 }
 
+// The client must finish its write within CloseLinger, which only virtual time guarantees.
 func TestBrokenRulesCloseWithTheDialectsStatus(t *testing.T) {
-	d := openLeanDoor(t, EdgeOptions{}, echoLean)
 	for name, c := range map[string]struct {
 		subprotocol string
 		kind        int
@@ -196,15 +206,17 @@ func TestBrokenRulesCloseWithTheDialectsStatus(t *testing.T) {
 		"no base64":                {LeanBase643, websocket.TextMessage, []byte("***"), 4114},
 	} {
 		t.Run(name, func(t *testing.T) {
-			conn := d.dial(t, "", c.subprotocol)
-			if err := conn.WriteMessage(c.kind, c.message); err != nil {
-				t.Fatal(err)
-			}
-			_, _, err := conn.ReadMessage()
-			closed, ok := errors.AsType[*websocket.CloseError](err)
-			if !ok || closed.Code != c.want || closed.Text == "" {
-				t.Errorf("the socket ends with %v, want status %d and a word", err, c.want)
-			}
+			simulate(t, func(t testing.TB) {
+				conn := openLeanDoor(t, EdgeOptions{}, echoLean).dial(t, "", c.subprotocol)
+				if err := conn.WriteMessage(c.kind, c.message); err != nil {
+					t.Fatal(err)
+				}
+				_, _, err := conn.ReadMessage()
+				closed, ok := errors.AsType[*websocket.CloseError](err)
+				if !ok || closed.Code != c.want || closed.Text == "" {
+					t.Errorf("the socket ends with %v, want status %d and a word", err, c.want)
+				}
+			})
 		})
 	}
 }
