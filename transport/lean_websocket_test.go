@@ -30,6 +30,15 @@ type leanDoor struct {
 	netDial func(network, addr string) (net.Conn, error) // nil: real TCP
 }
 
+// resettingConn also closes its peer, as TCP does when a socket is closed with unread data.
+type resettingConn struct {
+	net.Conn
+
+	peer net.Conn
+}
+
+func (c resettingConn) Close() error { return errors.Join(c.Conn.Close(), c.peer.Close()) }
+
 func openLeanDoor(t testing.TB, opts EdgeOptions, serve func(*LeanSocket)) *leanDoor {
 	t.Helper()
 	d := &leanDoor{edge: NewEdge(func(ClientConn) {}, opts)}
@@ -39,7 +48,7 @@ func openLeanDoor(t testing.TB, opts EdgeOptions, serve func(*LeanSocket)) *lean
 		server.Listener = s.tcp
 		d.netDial = func(string, string) (net.Conn, error) {
 			near, far := s.socketPair()
-			s.tcp.ready <- far
+			s.tcp.ready <- resettingConn{far, near}
 			return near, nil
 		}
 	}
