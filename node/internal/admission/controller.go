@@ -184,7 +184,7 @@ func (c *Controller) adjust(now time.Time) {
 	} else if now.After(c.usageUntil) {
 		q.usage = nil
 	}
-	q.usage.decay(now)
+	q.decayLocked(now)
 	q.dispatchLocked(now)
 }
 

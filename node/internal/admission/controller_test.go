@@ -137,6 +137,26 @@ func TestFloodSparesLightAppsAndUsers(t *testing.T) {
 	}
 }
 
+// TestDecayKeepsWaitersInOrder has fewer requests in flight than may wait, so each must get its turn.
+func TestDecayKeepsWaitersInOrder(t *testing.T) {
+	for _, users := range []int{1, 16, 128} {
+		synctest.Test(t, func(t *testing.T) {
+			n, end := newModelNode(t), time.Now().Add(usageHalfLife+2*time.Second)
+			for i := range 128 {
+				n.clients.Go(func() {
+					for time.Now().Before(end) {
+						time.Sleep(n.try(Request{App: "busy", User: wire.UserID(fmt.Sprint(i % users))}))
+					}
+				})
+			}
+			n.clients.Wait()
+			if refused := n.refusals.Load(); refused > 0 {
+				t.Errorf("%d users: %d refusals", users, refused)
+			}
+		})
+	}
+}
+
 func TestFloodLowersTheLimitForOthers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := newModelNode(t)

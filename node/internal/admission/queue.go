@@ -132,6 +132,21 @@ func (k *keyQueue) insert(w *waiter) {
 	k.waiters[w.Class] = slices.Insert(all, sort.Search(len(all), func(i int) bool { return all[i].rank > w.rank }), w)
 }
 
+// decayLocked halves the waiters' ranks together with the usage. Otherwise every later request of the
+// same user would pass them.
+func (q *queue) decayLocked(now time.Time) {
+	if !q.usage.decay(now) {
+		return
+	}
+	for _, in := range q.byKey {
+		for _, class := range in.waiters {
+			for _, w := range class {
+				w.rank /= 2
+			}
+		}
+	}
+}
+
 func (q *queue) hasRoomLocked(class Class) bool {
 	return q.held.count < q.limit && q.held.byClass[class] < q.classLimit[class]
 }

@@ -60,10 +60,10 @@ func (u *usage) count(r Request) {
 	f.exemptions = min(f.exemptions+1.0/exemptEvery, exemptBurst)
 }
 
-// decay halves all counts when that is due.
-func (u *usage) decay(now time.Time) {
+// decay halves all counts when that is due, and reports whether it was.
+func (u *usage) decay(now time.Time) bool {
 	if u == nil || now.Sub(u.halved) < usageHalfLife {
-		return
+		return false
 	}
 	u.halved = now
 	for key, f := range u.flows {
@@ -79,6 +79,7 @@ func (u *usage) decay(now time.Time) {
 			delete(u.flows, key)
 		}
 	}
+	return true
 }
 
 // exempts reports whether a request's app, or else its user, has had less than half of the mean.
