@@ -55,12 +55,13 @@ func (n *Node) openEdge(context.Context) error {
 	n.limiter = n.newLimiter()
 	n.edges = edges.NewDirectory(n.cfg.Node, n.table, n.mux.Status)
 	n.load = admission.NewController(n.env.Processors, n.env.Logger)
+	n.load.ShardFull = n.router.Overloaded
 	n.signIns = admission.NewSignIns(n.load)
 	n.sessions = n.newSessions(incarnation)
 	n.dispatcher = &operations.Dispatcher{
 		Self: n.cfg.Node, Table: n.tables.Table, Shards: n.shardClient, Tails: n.edge, Cursors: n.cursors, Sessions: n.sessions,
 		Interceptors: n.interceptors.Chain, MaySpeakLocally: n.maySpeakLocally, Limits: n.limiter, Context: n.requests.Context(),
-		Admission: n.load, ShardFull: n.router.Overloaded, Files: n.newAttachments(), Quorums: n.links,
+		Admission: n.load, Files: n.newAttachments(), Quorums: n.links,
 		Export: (&export.Exporter{Queries: n.shardClient.Queries(), Files: &n.files}).Page,
 	}
 	n.lean = leanmessage.New(n.host(), leanmessage.Options{Logins: n.sessions, SignIns: n.signIns, Admission: n.load, Logger: n.env.Logger})

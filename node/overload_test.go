@@ -107,12 +107,19 @@ func TestOverloadShedsHeavyUsers(t *testing.T) {
 		}
 
 		began = time.Now()
-		for range 5 { // back to back, as if they had waited in the socket
+		for range 30 { // back to back, as if they had waited in the socket
 			reply := leanEve.ask(&leanpb.GenericCommand{Cmd: leanpb.CommandType_direct.Enum(), DirectMessage: &leanpb.DirectCommand{Cid: &cid, Msg: new("heavy")}})
 			if took := time.Since(began); !strings.Contains(reply.GetErrorMessage().GetDetail(), "overloaded") || took >= 10*time.Second {
 				t.Errorf("a heavy LeanMessage user gets %v after %v, want a refusal within the SDKs' timeout", reply, took)
 			}
 		}
+		if status := c.rest(n, "POST /1.1/classes/Note", "{}", nil); status != http.StatusCreated {
+			t.Errorf("in a flood from its users, a busy back end gets %d", status)
+		}
+		endBacklog := repeating(t, 400, func(ctx context.Context, _ int) {
+			_, _ = n.node.load.Admit(ctx, admission.Request{App: testApp, Patience: time.Minute})
+		})
+		defer endBacklog()
 		if status := c.rest(n, "POST /1.1/classes/Note", "{}", nil); status != http.StatusTooManyRequests {
 			t.Errorf("a heavy caller of LeanCloud's REST API gets %d", status)
 		}
@@ -125,10 +132,42 @@ func TestOverloadShedsHeavyUsers(t *testing.T) {
 		}
 
 		endFlood()
+		endBacklog()
 		sent.Wait()
 		history := sure(chat.History(t.Context(), client.Range{OldestFirst: true, Limit: 100, Strong: true})).Messages
 		if got := pick(history, func(m client.Message) string { return string(m.Body) }); !slices.Equal(got, want) || refusals["eve"].Load() == 0 {
 			t.Errorf("after %d refusals the history is %q, want %q", refusals["eve"].Load(), got, want)
+		}
+	})
+}
+
+func TestEveryProtocolChecksItsShard(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		n := c.nodes[0]
+		ann, leanAnn := c.dial("ann", n, nil), c.session("ann", n)
+		defer c.shut(ann)
+		chat := mustCreate(t, ann)
+		id := string(chat.ID())
+		var checks atomic.Int64
+		n.node.load.ShardFull = func(slot wire.Slot) bool {
+			if slot == wire.SlotOf(testApp, id) {
+				checks.Add(1)
+			}
+			return false
+		}
+		for name, send := range map[string]func(){
+			"native":      func() { mustSend(t, chat, "hello") },
+			"LeanMessage": func() { leanAnn.send(id, "hello") },
+			"REST": func() {
+				c.rest(n, "POST /1.2/rtm/conversations/"+id+"/messages", `{"from_client":"ann","message":"hello"}`, nil)
+			},
+			"server API": func() {
+				c.web(n, http.MethodPost, "/v1/send_message", `{"conversation":"`+id+`","body":"aGk="}`, testMaster)
+			},
+		} {
+			if send(); checks.Swap(0) != 1 {
+				t.Errorf("%s: the shard's queue is not checked once", name)
+			}
 		}
 	})
 }

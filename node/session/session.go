@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/sendqueue"
 	"github.com/quorate/quorate/node/tail"
@@ -76,6 +77,8 @@ type Session struct {
 
 	Audit     *audit.Session // nil: its requests are not recorded
 	NextEntry wire.Offset    // see [Grant]
+
+	Waits admission.WaitBudget // of requests that an overload only delays
 
 	Background atomic.Bool // the user is not looking at the app
 

@@ -63,7 +63,7 @@ func TestFrequentSignInsStartInWaves(t *testing.T) {
 			time.Sleep(5 * time.Millisecond) // virtual time
 			all.Go(func() {
 				began := time.Now()
-				permit, err := s.AdmitUser(t.Context(), "app", "")
+				permit, err := s.AdmitUser(t.Context(), "app", "", 0)
 				if starts[i] = time.Now(); err != nil || time.Since(began) > waveEvery {
 					t.Errorf("a sign-in waits %v: %v", time.Since(began), err)
 					return
@@ -84,7 +84,7 @@ func TestWavesHardlySlowOneProgram(t *testing.T) {
 		const signIns, each = 2000, 2 * time.Millisecond
 		s, began := NewSignIns(newController()), time.Now()
 		for range signIns {
-			permit, err := s.AdmitUser(t.Context(), "app", "")
+			permit, err := s.AdmitUser(t.Context(), "app", "", 0)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -103,7 +103,7 @@ func TestQuietNodeDelaysNobody(t *testing.T) {
 		for i := range 2000 { // 500 handshakes a second, and as many sign-ins as start without a wave
 			began, permit, err := time.Now(), (*Permit)(nil), error(nil)
 			if i%(500/loneRate) == 0 {
-				permit, err = s.AdmitUser(t.Context(), "app", "")
+				permit, err = s.AdmitUser(t.Context(), "app", "", 0)
 			}
 			if err = errors.Join(err, h.admit(t.Context(), "10.0.0.1:1")); err != nil || time.Since(began) != 0 {
 				t.Fatalf("waited %v: %v", time.Since(began), err)
@@ -150,8 +150,8 @@ func TestSignInStorm(t *testing.T) {
 		var running atomic.Int64
 		for range clients {
 			all.Go(func() {
-				permit, err := s.AdmitUser(t.Context(), "app", "")
-				for ; err != nil; permit, err = s.AdmitUser(t.Context(), "app", "") {
+				permit, err := s.AdmitUser(t.Context(), "app", "", 0)
+				for ; err != nil; permit, err = s.AdmitUser(t.Context(), "app", "", 0) {
 					refusal, _ := errors.AsType[*wire.Error](err)
 					if !refusal.Code.Retryable() || refusal.RetryAfter < classRules[SignIn].minSpread/2 {
 						t.Errorf("refused with %v, to retry after %v", err, refusal.RetryAfter)
@@ -168,7 +168,7 @@ func TestSignInStorm(t *testing.T) {
 		}
 		time.Sleep(waveEvery + takes/2) // until the storm is queued: the sign-ins of one wave have no order
 		arrived := time.Now()
-		permit, err := s.AdmitUser(t.Context(), "another app", "")
+		permit, err := s.AdmitUser(t.Context(), "another app", "", 0)
 		if err != nil || time.Since(arrived) > takes {
 			t.Fatalf("another app waited %v: %v", time.Since(arrived), err)
 		}
@@ -186,7 +186,7 @@ func TestStuckSignInsReturnTheirPermits(t *testing.T) {
 		s, began := NewSignIns(newController()), time.Now()
 		var all []*Permit
 		for range s.controller.queue.classLimit[SignIn] + 1 {
-			permit, err := s.AdmitUser(t.Context(), "app", "")
+			permit, err := s.AdmitUser(t.Context(), "app", "", 0)
 			if err != nil {
 				t.Fatal(err)
 			}

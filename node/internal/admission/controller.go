@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"sync/atomic"
@@ -9,6 +10,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/histogram"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/wire"
 )
 
 const (
@@ -46,10 +48,11 @@ const (
 //     decoded request waiting, and the rest stay in its socket.
 //  4. A request that gets no permit is refused, with a retry time after the app's earlier refused ones.
 //     A short fixed time would have the node spend its CPU on refusing the same requests again.
-//
-// A shard can also be slow for a node that has CPU to spare. The router detects that, and
-// [Controller.AdmitToFullShard] decides who is refused.
 type Controller struct {
+	// ShardFull reports whether a send to a slot would only wait in a queue: a shard can be slow for a node
+	// that has CPU to spare. It is optional, and is set before the first request.
+	ShardFull func(wire.Slot) bool
+
 	scheduler  *Scheduler
 	queue      *queue
 	processors int
@@ -104,15 +107,23 @@ func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 	if r.Class == SignIn {
 		counts = &c.signIns
 	}
-	deadline := began.Add(max(r.Patience, classRules[r.Class].maxWait))
-	for now := began; now.Before(deadline); now = time.Now() {
+	if err := c.checkShard(ctx, r); err != nil {
+		return nil, err
+	}
+	deadline := began.Add(cmp.Or(r.Patience, classRules[r.Class].maxWait))
+	for {
+		now := time.Now()
 		c.adjust(now)
 		if p := c.queue.acquire(ctx, r, now, deadline); p != nil {
 			counts.waits.Record(p.granted.Sub(began))
 			c.scheduler.probe(r.App, now)
 			return p, nil
 		}
-		if r.Patience == 0 || clock.Sleep(ctx, min(time.Until(deadline), backoff.Jitter(requeueDelay))) != nil {
+		if r.Patience > 0 {
+			r.bestRank = c.queue.rankOf(r)
+		}
+		pause := min(time.Until(deadline), backoff.Jitter(requeueDelay))
+		if r.Patience == 0 || pause <= 0 || clock.Sleep(ctx, pause) != nil {
 			break
 		}
 	}
@@ -120,9 +131,12 @@ func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 	return nil, c.refuse(r, c.serviceTime(r.Class))
 }
 
-// AdmitToFullShard decides about a command to a shard that has a standing queue. It lets light apps
-// and users pass, and otherwise returns an error like that of [Controller.Admit].
-func (c *Controller) AdmitToFullShard(r Request) error {
+// checkShard refuses a message to a shard that has a standing queue, unless its app or user is light.
+// A patient one is only delayed: its caller would not retry, and the shard bounds its own queue.
+func (c *Controller) checkShard(ctx context.Context, r Request) error {
+	if r.Conversation == "" || c.ShardFull == nil || !c.ShardFull(wire.SlotOf(r.App, r.Conversation)) {
+		return nil
+	}
 	q := c.queue
 	q.mu.Lock()
 	c.keepUsageLocked(time.Now())
@@ -132,7 +146,10 @@ func (c *Controller) AdmitToFullShard(r Request) error {
 		return nil
 	}
 	c.shed.atShards.Add(1)
-	return c.refuse(r, 0)
+	if err := c.refuse(r, 0); r.Patience == 0 || clock.Sleep(ctx, min(r.Patience/2, backoff.Jitter(MaxWait))) != nil {
+		return err
+	}
+	return nil
 }
 
 // Overloaded reports whether requests are waiting for the node's CPU. Work that can be merged should be.

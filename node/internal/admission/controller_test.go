@@ -137,24 +137,42 @@ func TestFloodSparesLightAppsAndUsers(t *testing.T) {
 	}
 }
 
-// TestDecayKeepsWaitersInOrder has fewer requests in flight than may wait, so each must get its turn.
-func TestDecayKeepsWaitersInOrder(t *testing.T) {
-	for _, users := range []int{1, 16, 128} {
+// TestNobodyIsPassedForever has workers that repeat a request, and few enough that each can get its turn in time.
+func TestNobodyIsPassedForever(t *testing.T) {
+	for name, c := range map[string]struct {
+		workers  int
+		patience time.Duration
+	}{
+		"when usage decays":       {128, 0},
+		"beyond the queue's room": {600, 3 * time.Second},
+	} {
 		synctest.Test(t, func(t *testing.T) {
-			n, end := newModelNode(t), time.Now().Add(usageHalfLife+2*time.Second)
-			for i := range 128 {
+			n, end := newModelNode(t), time.Now().Add(usageHalfLife+4*time.Second)
+			for range c.workers {
 				n.clients.Go(func() {
 					for time.Now().Before(end) {
-						time.Sleep(n.try(Request{App: "busy", User: wire.UserID(fmt.Sprint(i % users))}))
+						time.Sleep(n.try(Request{App: "busy", User: "eve", Patience: c.patience}))
 					}
 				})
 			}
 			n.clients.Wait()
 			if refused := n.refusals.Load(); refused > 0 {
-				t.Errorf("%d users: %d refusals", users, refused)
+				t.Errorf("%s: %d refusals", name, refused)
 			}
 		})
 	}
+}
+
+func TestFloodOfUsersSparesTheirBackEnd(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newModelNode(t)
+		defer n.clients.Wait()
+		n.offer(Request{App: "busy"}, 1000, 2*capacity, 10*time.Second)
+		time.Sleep(6 * time.Second)
+		for range 50 {
+			n.wantServed(Request{App: "busy"})
+		}
+	})
 }
 
 func TestFloodLowersTheLimitForOthers(t *testing.T) {
@@ -251,7 +269,7 @@ func TestClassesShareByWeight(t *testing.T) {
 		for class := range classes {
 			for range 100 {
 				go func() {
-					p, _ := c.Admit(t.Context(), Request{App: "app", Class: class})
+					p, _ := c.Admit(t.Context(), Request{App: "app", User: "eve", Class: class})
 					granted <- p
 				}()
 			}
@@ -294,8 +312,9 @@ func TestRefusalIsQuickUnlessPatient(t *testing.T) {
 func TestFullShardSparesLightAppsAndUsers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newController()
+		c.ShardFull = func(wire.Slot) bool { return true }
 		passes := func(app wire.AppID, user wire.UserID) bool {
-			return c.AdmitToFullShard(Request{App: app, User: user}) == nil
+			return c.checkShard(t.Context(), Request{App: app, User: user, Conversation: "tea"}) == nil
 		}
 		if passes("busy", "eve") {
 			t.Error("the first command passes, although nobody is known to be heavier")
@@ -315,6 +334,11 @@ func TestFullShardSparesLightAppsAndUsers(t *testing.T) {
 		}
 		if newcomers != exemptBurst || c.ShedAtShards() != c.ShedTotal("busy") {
 			t.Errorf("%d light users pass, and %d of %d refusals are counted", newcomers, c.ShedAtShards(), c.ShedTotal("busy"))
+		}
+		began := time.Now()
+		_, err := c.Admit(t.Context(), Request{App: "busy", User: "eve", Conversation: "tea", Patience: time.Second})
+		if took := time.Since(began); err != nil || took == 0 || took > MaxWait {
+			t.Errorf("a patient message: %v after %v, want only a delay", err, took)
 		}
 	})
 }

@@ -24,10 +24,10 @@ type Metrics struct {
 // queue is a semaphore that is fair at three levels. A free permit goes to:
 //
 //  1. the key (an app or an address) that holds the fewest, and among those to each in turn;
-//  2. one of that key's classes, in proportion to their weights;
-//  3. the waiter of that class whose user has the lowest recent usage, and among those the oldest.
+//  2. one of that key's lanes, in proportion to their weights;
+//  3. the waiter of that lane whose user has the lowest recent usage, and among those the oldest.
 //
-// When a class of a key has too many waiters, its last one is refused. So a heavy user is refused at
+// When a lane of a key has too many waiters, its last one is refused. So a heavy user is refused at
 // once, and a light one passes the others. No waiter could use a free permit while the lock is free.
 type queue struct {
 	maxWaiting int // of all keys together
@@ -48,9 +48,9 @@ type queue struct {
 type keyQueue struct {
 	key     string
 	turn    *list.Element
-	waiters [classes][]*waiter // by rank, then by arrival
-	// Stride scheduling: the class with the lowest pass is served, and its pass grows by 1/weight.
-	pass     [classes]float64
+	waiters [lanes][]*waiter // by rank, then by arrival
+	// Stride scheduling: the lane with the lowest pass is served, and its pass grows by 1/weight.
+	pass     [lanes]float64
 	lastPass float64
 }
 
@@ -104,9 +104,9 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 		q.lastExcess = now
 		return q.grantLocked(r, now), nil
 	}
-	rank, in := q.usage.of(r), q.byKey[string(r.App)]
-	if in != nil && len(in.waiters[r.Class]) >= classRules[r.Class].maxWaiting {
-		last := in.waiters[r.Class][len(in.waiters[r.Class])-1]
+	rank, in := q.rankLocked(r), q.byKey[string(r.App)]
+	if in != nil && len(in.waiters[r.lane()]) >= classRules[r.Class].maxWaiting {
+		last := in.waiters[r.lane()][len(in.waiters[r.lane()])-1]
 		if rank >= last.rank {
 			return nil, nil
 		}
@@ -127,9 +127,9 @@ func (q *queue) enqueue(r Request, now time.Time) (*Permit, *waiter) {
 }
 
 func (k *keyQueue) insert(w *waiter) {
-	all := k.waiters[w.Class]
-	k.pass[w.Class] = max(k.pass[w.Class], k.lastPass) // an idle class saves nothing up
-	k.waiters[w.Class] = slices.Insert(all, sort.Search(len(all), func(i int) bool { return all[i].rank > w.rank }), w)
+	all := k.waiters[w.lane()]
+	k.pass[w.lane()] = max(k.pass[w.lane()], k.lastPass) // an idle lane saves nothing up
+	k.waiters[w.lane()] = slices.Insert(all, sort.Search(len(all), func(i int) bool { return all[i].rank > w.rank }), w)
 }
 
 // decayLocked halves the waiters' ranks together with the usage. Otherwise every later request of the
@@ -139,8 +139,8 @@ func (q *queue) decayLocked(now time.Time) {
 		return
 	}
 	for _, in := range q.byKey {
-		for _, class := range in.waiters {
-			for _, w := range class {
+		for _, lane := range in.waiters {
+			for _, w := range lane {
 				w.rank /= 2
 			}
 		}
@@ -164,10 +164,10 @@ func (q *queue) mayExceedLocked(r Request) bool {
 	case in == nil:
 		held := q.held.byKey[string(r.App)]
 		return held < q.limit/4 && q.waitersHoldMoreLocked(held)
-	case len(in.waiters[r.Class]) == 0:
+	case len(in.waiters[r.lane()]) == 0:
 		return r.Class == SignIn && q.held.byClass[SignIn] == 0
 	default:
-		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < in.waiters[Messages][0].rank
+		return r.Class == Messages && len(q.byKey) == 1 && 2*(q.usage.of(r)+1) < in.waiters[r.lane()][0].rank
 	}
 }
 
@@ -192,8 +192,8 @@ func (q *queue) grantLocked(r Request, now time.Time) *Permit {
 // endWaitLocked gives a waiter a permit, or nil.
 func (q *queue) endWaitLocked(w *waiter, p *Permit) {
 	in := w.in
-	i := slices.Index(in.waiters[w.Class], w)
-	in.waiters[w.Class] = slices.Delete(in.waiters[w.Class], i, i+1)
+	i := slices.Index(in.waiters[w.lane()], w)
+	in.waiters[w.lane()] = slices.Delete(in.waiters[w.lane()], i, i+1)
 	if !slices.ContainsFunc(in.waiters[:], func(all []*waiter) bool { return len(all) > 0 }) {
 		q.turns.Remove(in.turn)
 		delete(q.byKey, in.key)
@@ -207,39 +207,38 @@ func (q *queue) endWaitLocked(w *waiter, p *Permit) {
 func (q *queue) dispatchLocked(now time.Time) {
 	q.held.expire(now)
 	for len(q.byKey) > 0 && q.held.count < q.limit {
-		in, class := q.nextLocked()
-		if in == nil {
+		w := q.nextLocked()
+		if w == nil {
 			return
 		}
-		q.turns.MoveToBack(in.turn)
-		in.lastPass = in.pass[class]
-		in.pass[class] += 1 / classRules[class].weight
-		w := in.waiters[class][0]
+		q.turns.MoveToBack(w.in.turn)
+		w.in.lastPass = w.in.pass[w.lane()]
+		w.in.pass[w.lane()] += 1 / w.weight()
 		q.endWaitLocked(w, q.grantLocked(w.Request, now))
 	}
 }
 
 // nextLocked returns whose turn it is, or nil. It stops at a key without permits, and few keys have any.
-func (q *queue) nextLocked() (next *keyQueue, class Class) {
+func (q *queue) nextLocked() (next *waiter) {
 	fewest := unlimited
 	for turn := q.turns.Front(); turn != nil && fewest > 0; turn = turn.Next() {
 		in := turn.Value.(*keyQueue)
 		if held := q.held.byKey[in.key]; held < fewest {
-			if due, ok := q.dueClassLocked(in); ok {
-				next, class, fewest = in, due, held
+			if due := q.dueLocked(in); due != nil {
+				next, fewest = due, held
 			}
 		}
 	}
-	return next, class
+	return next
 }
 
-func (q *queue) dueClassLocked(in *keyQueue) (due Class, ok bool) {
-	for class := range classes {
-		if len(in.waiters[class]) > 0 && q.hasRoomLocked(class) && (!ok || in.pass[class] < in.pass[due]) {
-			due, ok = class, true
+func (q *queue) dueLocked(in *keyQueue) (due *waiter) {
+	for lane, all := range &in.waiters {
+		if len(all) > 0 && q.hasRoomLocked(all[0].Class) && (due == nil || in.pass[lane] < in.pass[due.lane()]) {
+			due = all[0]
 		}
 	}
-	return due, ok
+	return due
 }
 
 // armLocked makes sure that waiters get the permits that expire.
@@ -255,6 +254,19 @@ func (q *queue) armLocked(now time.Time) {
 		q.dispatchLocked(now)
 		q.armLocked(now)
 	})
+}
+
+func (q *queue) rankOf(r Request) float32 {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.rankLocked(r)
+}
+
+func (q *queue) rankLocked(r Request) float32 {
+	if r.bestRank > 0 {
+		return min(q.usage.of(r), r.bestRank)
+	}
+	return q.usage.of(r)
 }
 
 // waitingOf returns how many requests of some classes wait.

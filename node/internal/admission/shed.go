@@ -105,5 +105,5 @@ func (c *Controller) ShedTotal(app wire.AppID) uint64 {
 	return 0
 }
 
-// ShedAtShards returns how many commands [Controller.AdmitToFullShard] has refused.
+// ShedAtShards returns how many messages were refused or delayed because their shard was full.
 func (c *Controller) ShedAtShards() uint64 { return c.shed.atShards.Load() }

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"context"
+	"time"
 
 	"github.com/quorate/quorate/wire"
 )
@@ -23,17 +24,17 @@ func NewSignIns(c *Controller) *SignIns { return &SignIns{controller: c, waves: 
 
 // Admit is AdmitUser for an unknown user. A release exports it through leanmessage.Options.
 func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ error) {
-	permit, err := s.AdmitUser(ctx, app, "")
+	permit, err := s.AdmitUser(ctx, app, "", 0)
 	return permit.Release, err
 }
 
 // AdmitUser is [Controller.Admit] for a sign-in.
-func (s *SignIns) AdmitUser(ctx context.Context, app wire.AppID, user wire.UserID) (*Permit, error) {
+func (s *SignIns) AdmitUser(ctx context.Context, app wire.AppID, user wire.UserID, patience time.Duration) (*Permit, error) {
 	if s == nil {
 		return nil, nil //nolint:nilnil // a nil permit is valid
 	}
 	s.waves.await(ctx)
-	return s.controller.Admit(ctx, Request{App: app, User: user, Class: SignIn})
+	return s.controller.Admit(ctx, Request{App: app, User: user, Class: SignIn, Patience: patience})
 }
 
 // Metrics returns the current counts.

@@ -27,7 +27,7 @@ func CollectAdmission(v *metrics.Values, queue string, m admission.Metrics) {
 
 // CollectShedding writes whose load the node has shed.
 func CollectShedding(v *metrics.Values, c *admission.Controller, apps []cluster.App) {
-	v.Count("overload_refusals_total", "Sends that this node refused early because their shard had a standing queue.", c.ShedAtShards())
+	v.Count("overload_refusals_total", "Sends that this node refused or delayed because their shard had a standing queue.", c.ShedAtShards())
 	for i := range apps {
 		label := metrics.Label{Name: "app", Value: string(apps[i].ID)}
 		v.Count("shed_requests_total", "Requests and sign-ins that this node refused or delayed because of an overload.", c.ShedTotal(apps[i].ID), label)

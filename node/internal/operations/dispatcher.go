@@ -65,8 +65,6 @@ type Dispatcher struct {
 	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
 	// Admission delays and refuses requests while the node is overloaded.
 	Admission *admission.Controller
-	// ShardFull reports whether a send to a slot would only wait in a queue.
-	ShardFull func(wire.Slot) bool
 	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.
 	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
 

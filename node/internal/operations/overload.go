@@ -28,6 +28,9 @@ func (c *call) checkOverload() (err error) {
 		return nil
 	}
 	r := admission.Request{App: c.caller.App, User: c.caller.User, Class: c.admissionClass()}
+	if r.Class == admission.Messages {
+		r.Conversation = c.req.GetSendMessage().GetConversation()
+	}
 	s, ok := c.to.(*session.Session)
 	if !ok {
 		r.Patience = backEndPatience
@@ -59,15 +62,10 @@ func (c *call) admitInOrder(s *session.Session, r admission.Request) (err error)
 	}
 	if !c.mayBeRefused() || n > 0 && !s.Shed.HasRoom() {
 		r.Patience = admission.MaxWait
-		c.permit, _ = c.Admission.Admit(c.Context, r)
+		c.permit, _ = s.Waits.Admit(c.Context, c.Admission, r)
 		return nil
 	}
-	if send := c.req.GetSendMessage(); send != nil && n > 0 && c.ShardFull != nil && c.ShardFull(wire.SlotOf(r.App, send.GetConversation())) {
-		err = c.Admission.AdmitToFullShard(r)
-	}
-	if err == nil {
-		c.permit, err = c.Admission.Admit(c.Context, r)
-	}
+	c.permit, err = c.Admission.Admit(c.Context, r)
 	if refusal, refused := errors.AsType[*wire.Error](err); refused && n > 0 {
 		s.Shed.Hold(laneOf(c.req), n, refusal.RetryAfter+overloadHold)
 	}

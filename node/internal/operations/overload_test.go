@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -18,9 +19,12 @@ import (
 )
 
 // TestOverloadKeepsOrder: no command overtakes a refused one of its conversation.
-func TestOverloadKeepsOrder(t *testing.T) {
+func TestOverloadKeepsOrder(t *testing.T) { synctest.Test(t, overloadKeepsOrder) }
+
+func overloadKeepsOrder(t *testing.T) { //nolint:thelper // it is a test
 	overloaded := false
-	d, s := &Dispatcher{Context: t.Context(), Admission: admission.NewController(2, slog.New(slog.DiscardHandler)), ShardFull: func(wire.Slot) bool { return overloaded }}, new(session.Session)
+	d, s := &Dispatcher{Context: t.Context(), Admission: admission.NewController(2, slog.New(slog.DiscardHandler))}, new(session.Session)
+	d.Admission.ShardFull = func(wire.Slot) bool { return overloaded }
 	refuses := func(req *pb.Request) bool {
 		c := Of(req).newCall(protocol.Caller{App: "app", User: "ann"}, req)
 		c.Dispatcher, c.to = d, s
@@ -73,6 +77,50 @@ func TestOverloadKeepsOrder(t *testing.T) {
 	}
 }
 
+// limitedController has one free permit.
+func limitedController(t *testing.T) *admission.Controller {
+	t.Helper()
+	load := admission.NewController(2, slog.New(slog.DiscardHandler))
+	var last *admission.Permit
+	for range 5 {
+		time.Sleep(time.Second) // virtual time
+		load.Scheduler().Observe(time.Minute)
+		last, _ = load.Admit(t.Context(), admission.Request{App: "app"})
+	}
+	for !load.Overloaded() {
+		last, _ = load.Admit(t.Context(), admission.Request{App: "app"})
+	}
+	last.Release()
+	return load
+}
+
+// A session's next message or ping waits behind its signals, and clients leave a node that is silent for 2 s.
+func TestSignalsShareTheirDelay(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d, s := &Dispatcher{Context: t.Context(), Admission: limitedController(t)}, new(session.Session)
+		var flood sync.WaitGroup
+		defer flood.Wait()
+		for range 1000 {
+			flood.Go(func() {
+				_, _ = d.Admission.Admit(t.Context(), admission.Request{App: "app", User: "eve", Class: admission.Signals, Patience: time.Minute})
+			})
+		}
+		synctest.Wait()
+		began := time.Now()
+		for range 20 {
+			req := &pb.Request{Op: &pb.Request_SendMessage{SendMessage: &pb.SendMessage{Conversation: "tea", Transient: true}}}
+			c := Of(req).newCall(protocol.Caller{App: "app", User: "eve"}, req)
+			c.Dispatcher, c.to = d, s
+			if err := c.checkOverload(); err != nil {
+				t.Error(err)
+			}
+		}
+		if took := time.Since(began); took <= admission.MaxWait || took >= 2*time.Second {
+			t.Errorf("20 signals are delayed by %v", took)
+		}
+	})
+}
+
 // exceededLimits refuse every use, and call sleep where they would slow a user down.
 type exceededLimits struct {
 	door.AppLimits
@@ -96,22 +144,11 @@ func (l exceededLimits) Throttle(context.Context, wire.UserID) time.Duration {
 // Otherwise a few dozen sessions above their rate limit would take all permits of a busy node.
 func TestSlowedUserHoldsNoPermit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		load := admission.NewController(2, slog.New(slog.DiscardHandler))
 		for name, req := range map[string]*pb.Request{
 			"throttled": {N: 1, Op: &pb.Request_SendMessage{SendMessage: &pb.SendMessage{Conversation: "tea"}}},
 			"paced":     {Op: &pb.Request_Subscribe{Subscribe: &pb.Subscribe{}}},
 		} {
-			var last *admission.Permit
-			for range 5 {
-				time.Sleep(time.Second) // virtual time
-				load.Scheduler().Observe(time.Minute)
-				last, _ = load.Admit(t.Context(), admission.Request{App: "app"})
-			}
-			for !load.Overloaded() {
-				last, _ = load.Admit(t.Context(), admission.Request{App: "app"})
-			}
-			last.Release()
-			free := false
+			load, free := limitedController(t), false
 			c := Of(req).newCall(protocol.Caller{App: "app", User: "ann"}, req)
 			c.Dispatcher = &Dispatcher{Context: t.Context(), Admission: load, Limits: exceededLimits{sleep: func() { free = !load.Overloaded() }}}
 			c.to = new(session.Session)

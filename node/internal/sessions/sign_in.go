@@ -67,7 +67,7 @@ func receiptDelayMillis(user wire.UserID) uint32 {
 
 // signInUser does the part of a sign-in that needs the user's shard, when it has its turn.
 func (m *Manager) signInUser(ctx context.Context, id *auth.Identity, hello *pb.Hello, name string) (userState, error) {
-	permit, err := m.opts.SignIns.AdmitUser(ctx, id.App, id.User)
+	permit, err := m.opts.SignIns.AdmitUser(ctx, id.App, id.User, 0)
 	if err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
 	}

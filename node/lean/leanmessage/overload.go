@@ -16,24 +16,19 @@ const overloadPatience = 3 * time.Second
 // The commands behind it wait in the socket meanwhile, so they share its patience. Otherwise the fourth
 // would run after the SDK has reported a timeout.
 func (s *socket) awaitAdmission(c *client, rate rateClass, in *leanpb.GenericCommand) (*admission.Permit, *Error) {
-	controller, began := s.door.opts.Admission, time.Now()
-	spent := max(s.patientAt.Sub(began), 0)
-	defer func() {
-		now := time.Now()
-		s.patientAt = now.Add(min(spent+now.Sub(began), overloadPatience))
-	}()
-	r := admission.Request{App: c.app, User: c.user, Class: admission.Reads, Patience: overloadPatience - spent}
+	controller := s.door.opts.Admission
+	r := admission.Request{App: c.app, User: c.user, Class: admission.Reads, Patience: overloadPatience}
 	switch {
 	case in.GetCmd() == leanpb.CommandType_read, in.GetDirectMessage().GetTransient(): // these are only delayed
 		r.Class, r.Patience = admission.Signals, admission.MaxWait
-		permit, _ := controller.Admit(c.life, r)
+		permit, _ := s.waits.Admit(c.life, controller, r)
 		return permit, nil
 	case rate == rateFree: // acknowledgements are merged
 		return nil, nil
 	case rate == rateSend:
-		r.Class = admission.Messages
+		r.Class, r.Conversation = admission.Messages, in.GetDirectMessage().GetCid()
 	}
-	permit, err := controller.Admit(c.life, r)
+	permit, err := s.waits.Admit(c.life, controller, r)
 	if err != nil {
 		return nil, errorf(CodeInternalError, admission.RefusalText)
 	}

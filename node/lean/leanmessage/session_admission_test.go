@@ -19,7 +19,7 @@ func TestSignInStorm(t *testing.T) {
 		for i := range 1000 { // far more than the node admits, and none ends by itself
 			storm.Go(func() {
 				time.Sleep(time.Duration(i) * time.Microsecond)
-				_, _ = signIns.Admit(t.Context(), testApp)
+				_, _ = signIns.AdmitUser(t.Context(), testApp, "", 2*overloadPatience)
 			})
 		}
 		time.Sleep(100 * time.Millisecond) // until the storm is queued: the sign-ins of one wave have no order
@@ -27,10 +27,14 @@ func TestSignInStorm(t *testing.T) {
 		returning.send(opening1("tom", comesBack))
 		first.send(opening1("ann"))
 		time.Sleep(1400 * time.Millisecond)
+		returning.wantSilence() // an SDK would take an error for the end of its session
+		if refused := signIns.Metrics().Refused; refused != 1 {
+			t.Errorf("%d refusals, want the first open to wait longer", refused)
+		}
+		time.Sleep(overloadPatience)
 		if e := first.next().GetErrorMessage(); e.GetCode() != CodeInternalError || !strings.Contains(e.GetDetail(), "try again") {
 			t.Errorf("a first open is refused with %v", e)
 		}
-		returning.wantSilence() // an SDK would take an error for the end of its session
 		time.Sleep(2 * restlessPause)
 		returning.wantClosed(CodeInternalError)
 		storm.Wait()

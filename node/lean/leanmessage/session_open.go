@@ -125,7 +125,11 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	if err != nil {
 		return err
 	}
-	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, who.user)
+	patience := overloadPatience
+	if who.reconnect { // the SDKs retry that
+		patience = 0
+	}
+	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, who.user, patience)
 	if err != nil {
 		return err
 	}

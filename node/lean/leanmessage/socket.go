@@ -12,6 +12,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/handover"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -40,7 +41,7 @@ type socket struct {
 	signedIn  bool // there was a session or a login
 	signedOff bool // it closes in some seconds, because somebody comes back too often
 
-	patientAt time.Time // from when a command has all of overloadPatience again; the reading goroutine's own
+	waits admission.WaitBudget
 
 	mu      sync.Mutex
 	clients []*client // in the order in which they opened; guarded by mu

@@ -28,6 +28,8 @@ func (q *request) awaitTurn() (*admission.Permit, error) {
 		r.Class = admission.Bulk
 	case q.route.method == get:
 		r.Class = admission.Reads
+	case strings.HasSuffix(q.route.path, "/{id}/messages"):
+		r.Conversation = q.http.PathValue("id")
 	}
 	permit, err := q.door.admission.Admit(q.ctx(), r)
 	return permit, limitFailure(err, codeTooMany)
