@@ -38,6 +38,7 @@ func (r *recent) add(records []record) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	now := time.Now()
+	r.expireLocked(now)
 	for i := range records {
 		if r.bytes > maxRecentBytes || now.Sub(r.began) > keepRecent {
 			r.newer, r.older, r.bytes, r.began = make(map[member][]revision, len(r.newer)), r.newer, 0, now
@@ -54,10 +55,18 @@ func (r *recent) add(records []record) {
 	}
 }
 
+// expireLocked drops both generations after a pause, in which no update has rotated them.
+func (r *recent) expireLocked(now time.Time) {
+	if now.Sub(r.began) > 2*keepRecent {
+		r.newer, r.older = nil, nil
+	}
+}
+
 // of returns the newest revision of each of a user's chats.
 func (r *recent) of(m member) map[wire.ConversationID]uint64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.expireLocked(time.Now())
 	newest := map[wire.ConversationID]uint64{}
 	for _, generation := range [...][]revision{r.older[m], r.newer[m]} {
 		for _, one := range generation {
