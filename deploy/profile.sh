@@ -14,7 +14,7 @@ cp "$binary" "$work/quorate" # a profile has the binary's path
 
 exec 3< <(exec "$work/quorate" dev --dir "$work/cluster" --port "$port" --json)
 cluster=$!
-trap 'kill "$cluster" $(jobs -rp); wait; rm -rf "$work"' EXIT
+trap 'kill "$cluster" $(jobs -rp) || true; wait; rm -rf "$work"' EXIT
 read -r _ <&3 # it prints when it is ready
 
 # record SCENARIO SECONDS FLAG... profiles the three nodes during a benchmark.
