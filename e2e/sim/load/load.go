@@ -13,8 +13,8 @@ import (
 // World is what the clients need of the run they are in.
 type World interface {
 	// Dial signs in at the node with this number, from 0 on, and knows the
-	// others from then. The world fills in servers, app, key and dialer; change
-	// sets the user and the rest.
+	// others from then. The world fills in servers, app, key and dialer, and sets
+	// ManualDelivery; change sets the user and the rest.
 	Dial(ctx context.Context, at int, change func(*client.Options)) (*client.Client, error)
 
 	// Alive tells whether a node's power is on. What a client gets from a node
