@@ -34,7 +34,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 	apps := admin.NewApps(n.meta, host, operator, validateApp, logger)
 	return &admin.Handlers{
 		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck),
-		Status:      admin.NewStatus(n.status.Cluster, n.serving.Load, wasRemoved),
+		Status:      admin.NewStatus(n.status.ClusterFor, operator, n.serving.Load, wasRemoved),
 		Doctor:      admin.NewDoctor(n.examine),
 		ConfirmTime: n.confirmTime,
 		ACME:        admin.NewACME(n.meta),

@@ -130,6 +130,17 @@ func TestOverloadShedsHeavyUsers(t *testing.T) {
 		if text := strings.Join(status.Warnings, "\n"); !status.Healthy || !strings.Contains(text, `n1 is overloaded, and refuses or delays requests of app "`+testApp+`", whose heaviest user is "eve"`) {
 			t.Errorf("healthy: %v, with the warnings %q", status.Healthy, text)
 		}
+		if found := c.web(c.nodes[1], http.MethodPost, "/v1/cluster/doctor", "{}", testMaster).Body.String(); !strings.Contains(found, "overloaded") {
+			t.Errorf("doctor finds %s", found)
+		}
+		var tenant AppInfo
+		c.operate(http.MethodPost, "/v1/apps", NewApp{Name: "tenant"}, &tenant)
+		for _, app := range []AppInfo{{ID: testApp, MasterKey: testMaster}, tenant} {
+			rw := webAs(n, http.MethodGet, "/v1/cluster/status", "", app)
+			if rw.Code != http.StatusOK || strings.Contains(rw.Body.String(), `"eve`) != (app.ID == testApp) {
+				t.Errorf("only the operator may see who floods, and app %s gets %d %s", app.ID, rw.Code, rw.Body)
+			}
+		}
 
 		endFlood()
 		endBacklog()

@@ -9,26 +9,32 @@ import (
 	"github.com/quorate/quorate/node/internal/httpjson"
 	"github.com/quorate/quorate/node/internal/membership"
 	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/wire"
 )
 
 // Status serves the status of the cluster.
 type Status struct {
-	collect    func(context.Context) adminapi.Status
+	collect    func(context.Context, wire.AppID) adminapi.Status
+	operator   func() wire.AppID
 	serving    func() bool
 	wasRemoved func(context.Context) bool
 }
 
 // NewStatus returns the handler. serving is false while the node starts or stops.
 // wasRemoved reports whether the node was removed, and may ask its peers.
-func NewStatus(collect func(context.Context) adminapi.Status, serving func() bool, wasRemoved func(context.Context) bool) *Status {
-	return &Status{collect: collect, serving: serving, wasRemoved: wasRemoved}
+func NewStatus(collect func(context.Context, wire.AppID) adminapi.Status, operator func() wire.AppID, serving func() bool, wasRemoved func(context.Context) bool) *Status {
+	return &Status{collect: collect, operator: operator, serving: serving, wasRemoved: wasRemoved}
 }
 
 func (h *Status) get(rw http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), peer.StatusTimeout)
 	defer cancel()
+	var tenant wire.AppID
+	if !isOperator(r, h.operator()) {
+		tenant = callerID(r)
+	}
 	// To a node that was removed or has closed its connections, all others look down.
-	switch s := h.collect(ctx); {
+	switch s := h.collect(ctx, tenant); {
 	case !s.Healthy && h.wasRemoved(r.Context()):
 		unavailable(rw, membership.ErrRemoved)
 	case !s.Healthy && !h.serving():

@@ -134,6 +134,10 @@ func (e *examination) checkNode(node *adminapi.ProcessStatus) {
 	if node.SlowDisk {
 		e.warn("disks", node.ID, "its disk has been much slower than the others, so it hands over its leaderships", "check the disk and its I/O limits")
 	}
+	if len(node.Shedding) > 0 {
+		e.warn("nodes", node.ID, fmt.Sprintf("it was overloaded in the last minute, mainly by app %q", node.Shedding[0].App),
+			`if that goes on, add nodes, or limit the app's users with "quorate app set rate.send=N"`)
+	}
 	if node.Files.Lost > 0 {
 		e.problem("disks", node.ID, fmt.Sprintf("%d uploaded files are on no node", node.Files.Lost), "its log names them")
 	}

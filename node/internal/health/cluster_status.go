@@ -11,6 +11,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admission"
 	"github.com/quorate/quorate/node/internal/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
@@ -132,10 +133,18 @@ func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) boo
 }
 
 // Cluster queries all nodes, and combines their responses.
-func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
+func (c *Collector) Cluster(ctx context.Context) adminapi.Status { return c.ClusterFor(ctx, "") }
+
+// ClusterFor is Cluster for a tenant, which must not learn of other apps and their users. Empty means the operator.
+func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.Status {
 	edges := make(chan []adminapi.ProcessStatus, 1)
 	go func() { edges <- c.edges(ctx) }()
 	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
+	s.Edges = <-edges
+	if tenant != "" {
+		hideOtherApps(s.Nodes, tenant)
+		hideOtherApps(s.Edges, tenant)
+	}
 	table := c.local.Table()
 	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
 	s.Shards = ShardStatuses(table, s.Nodes)
@@ -160,12 +169,17 @@ func (c *Collector) Cluster(ctx context.Context) adminapi.Status {
 	}
 	warnOfCertificates(&s, c.local.Wall())
 	warnOfCutLinks(&s)
-	s.Edges = <-edges
 	warnOfEdges(&s, c.local.Wall())
 	warnOfDivergence(&s)
 	warnOfNoOperator(&s, table)
 	s.Summary = Summarize(&s)
 	return s
+}
+
+func hideOtherApps(nodes []adminapi.ProcessStatus, tenant wire.AppID) {
+	for i := range nodes {
+		nodes[i].Shedding = slices.DeleteFunc(nodes[i].Shedding, func(s admission.Shed) bool { return s.App != tenant })
+	}
 }
 
 // describe adds what the table knows about a node.
