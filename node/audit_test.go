@@ -91,6 +91,20 @@ func TestAuditLog(t *testing.T) {
 	})
 }
 
+func TestAuditOfAnExportAtAnEdge(t *testing.T) {
+	bubble(t, func(t *testing.T, c *testCluster) {
+		edge := c.addEdge()
+		mustWeb[any](c, edge, "POST /v1/export_user", `{"user":"jerry"}`, testMaster)
+		mustWeb[any](c, edge, "POST /v1/create_conversation", `{"id":"tea"}`, testMaster)
+		got := c.audited(c.nodes[0], "")
+		for _, want := range []string{"export_user", "user=jerry", "create_conversation"} {
+			if !strings.Contains(got, want) {
+				t.Errorf("the log lacks %s:\n%s", want, got)
+			}
+		}
+	})
+}
+
 // TestAuditOnFullDisks: a repair works while no shard takes writes, and its entry survives a crash.
 func TestAuditOnFullDisks(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {

@@ -21,7 +21,7 @@ const auditQueue = "audit"
 // openAudit starts the recorder of the audit log. It needs the router and the links.
 func (n *Node) openAudit() {
 	opts := audit.Options{
-		Self: n.cfg.Node, Wall: n.env.Wall, Logger: n.env.Logger,
+		Self: n.cfg.Node, Edge: n.cfg.isEdge(), Wall: n.env.Wall, Logger: n.env.Logger,
 		Enabled: func() bool { return cluster.KnowsAudit(n.table()) },
 		Lost:    func() error { return n.links.ShardLost(state.AuditSlot) },
 		Append: func(ctx context.Context, entries []state.AuditEntry) error {

@@ -24,6 +24,7 @@ const replicationWait = time.Second
 // Options are what a [Recorder] needs.
 type Options struct {
 	Self wire.NodeID
+	Edge bool // the node is an edge node
 	// Enabled reports whether all nodes can store entries. Until then, they go only to the logger.
 	Enabled func() bool
 	// Append commits entries to the log's shard.
@@ -115,6 +116,9 @@ func (r *Recorder) Refuse(q *Request, status string) {
 
 func (r *Recorder) count(q *Request) (_ *Entry, stored bool) {
 	request, p, now := q.stored(r.opts.Self), q.policy(), r.opts.Wall.Millis()
+	if r.opts.Edge { // the shard would refuse a lower class, and with it all later entries
+		p.class = max(p.class, state.AuditCommandLine)
+	}
 	enabled := r.opts.Enabled()
 	r.mu.Lock()
 	if enabled != r.enabled { // the shard does not have the entries from before the upgrade
