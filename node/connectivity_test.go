@@ -159,7 +159,11 @@ func TestReadyDuringAPartialOutage(t *testing.T) {
 		c.start(alive[0])
 		c.awaitServing(alive[0])
 		c.wantProbe(alive[0], "/readyz", http.StatusServiceUnavailable, "no leader is reached")
-		time.Sleep(35 * time.Second)
+		c.partition(alive[0])
+		time.Sleep(5 * time.Second)
+		c.wantProbe(alive[0], "/readyz", http.StatusServiceUnavailable, "is isolated")
+		c.join(alive[0])
+		time.Sleep(30 * time.Second)
 		c.wantProbe(alive[0], "/readyz", http.StatusOK, "ok")
 	})
 }

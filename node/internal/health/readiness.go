@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -48,7 +49,7 @@ func (r *Readiness) Run(ctx context.Context) error {
 func (r *Readiness) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
 	if !r.wasReady.Load() || mutant.On(mutant.ReadyNeedsLeaders) {
 		if problem := r.writes.result(request.Context()).leaderless; problem != "" && !mutant.On(mutant.ReadyAtOnce) {
-			respond(rw, r.local, problem)
+			respond(rw, r.local, cmp.Or(r.problem(), problem)) // isolation explains the missing leaders
 			return
 		}
 		r.wasReady.Store(true)
