@@ -140,12 +140,12 @@ func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.
 	edges := make(chan []adminapi.ProcessStatus, 1)
 	go func() { edges <- c.edges(ctx) }()
 	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
+	table := c.local.Table() // before waiting for edges, so that it matches the nodes' answers
 	s.Edges = <-edges
 	if tenant != "" {
 		hideOtherApps(s.Nodes, tenant)
 		hideOtherApps(s.Edges, tenant)
 	}
-	table := c.local.Table()
 	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
 	s.Shards = ShardStatuses(table, s.Nodes)
 	for i := range s.Nodes {
