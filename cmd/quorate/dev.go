@@ -408,6 +408,10 @@ func (d *devCluster) announce(profile, chat, console string) error {
 	for _, line := range toTry(exe, profile) {
 		fmt.Fprintf(w, "  %s\n", line)
 	}
+	if len(ready.Nodes) < 3 { // there is no quorum without one of them
+		fmt.Fprint(w, "\nCtrl-C stops the cluster.\n")
+		return nil
+	}
 	fmt.Fprintf(w, "\nKill a node if you like (kill -9 %d): the others go on. Ctrl-C stops all.\n", ready.Nodes[len(ready.Nodes)-1].PID)
 	return nil
 }
