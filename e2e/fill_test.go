@@ -34,6 +34,7 @@ const noon = "noon"
 // options sign a user in; without a name, the app itself.
 func (w *world) options(user string) client.Options {
 	opts := client.Options{App: wire.AppID(w.c.App.ID), User: wire.UserID(user), Key: w.c.App.Key, Device: "phone"}
+	opts.ManualDelivery = true // reading must not move the stored cursors
 	if user == "" {
 		opts.Key, opts.MasterKey, opts.Device = "", w.c.App.MasterKey, ""
 	}

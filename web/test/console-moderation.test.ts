@@ -59,6 +59,16 @@ describe.skipIf(!hasChromium)("moderation in the console, in Chromium", () => {
     return call("finish_upload", { conversation, file_id }, "eve");
   }
 
+  async function merge(id: string): Promise<Fields> {
+    const sources = [{ conversation, ids: [id] }];
+    const prepared = await call<{ pending?: boolean; merged: Fields }>(
+      "prepare_forward",
+      { conversation, key: "f", merge: true, sources },
+      "sam",
+    );
+    return prepared.pending ? merge(id) : prepared.merged;
+  }
+
   async function signIn(key: string, name: string) {
     await tab.page.goto(`${cluster.servers[0]}/console/#key=${key}`);
     await tab.sees(name, tab.page.locator(".account"));
@@ -120,17 +130,7 @@ describe.skipIf(!hasChromium)("moderation in the console, in Chromium", () => {
       await say("eve", "", await upload("voice.ogg", recording)),
       "Threats",
     );
-    const { merged } = await call<{ merged: Fields }>(
-      "prepare_forward",
-      {
-        conversation,
-        key: "f",
-        merge: true,
-        sources: [{ conversation, ids: [album] }],
-      },
-      "sam",
-    );
-    await report(await say("sam", "Look at this", merged), "Leak");
+    await report(await say("sam", "Look at this", await merge(album)), "Leak");
     await report(
       await say(
         "sam",
