@@ -83,26 +83,20 @@ func inParallel(n, workers int, do func(i int)) {
 
 // create makes n objects, and returns their ids. A # in the body is the object's number.
 func (l *limitsRun) create(path string, n int, body string) []string {
+	const bytesInFlight = 512 << 10 // on a busy machine, a longer queue makes the last requests time out
 	ids := make([]string, n)
-	inParallel(n, 64, func(i int) {
+	inParallel(n, min(64, 1+bytesInFlight/len(body)), func(i int) {
 		made := l.must(call{method: http.MethodPost, path: path, body: strings.ReplaceAll(body, "#", fmt.Sprint(i)), master: true})
 		ids[i], _ = made["objectId"].(string)
 	})
 	return ids
 }
 
-// createLarge makes its objects one at a time: a shard queues only 8 MiB.
-func (l *limitsRun) createLarge(path string, n int, body string) {
-	for range n {
-		l.create(path, 1, body)
-	}
-}
-
 func (l *limitsRun) seed() {
 	l.create("/1.1/classes/Text", 210, `{"text":`+longText()+`}`)
 	l.create("/1.1/classes/Lists", 30, `{"list":`+denseList(127<<10)+`}`)
-	l.createLarge("/1.1/classes/LargestText", 26, `{"text":`+largestText()+`}`)
-	l.createLarge("/1.1/classes/LargestLists", 3, `{"list":`+denseList(largestValue)+`}`)
+	l.create("/1.1/classes/LargestText", 26, `{"text":`+largestText()+`}`)
+	l.create("/1.1/classes/LargestLists", 3, `{"list":`+denseList(largestValue)+`}`)
 	l.create("/1.1/classes/Numbers", 8, `{"list":[`+joined(20_000, "#")+`]}`)
 	var columns []string
 	for i := range 990 {
