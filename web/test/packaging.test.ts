@@ -117,7 +117,7 @@ describe.runIf(process.env.TUTORIAL)("fault 11: the packed kit", () => {
     { timeout: 600_000 },
     async () => {
       const dir = await install("types");
-      const tsc = `${web}/node_modules/.bin/tsc --noEmit --strict --skipDefaultLibCheck --jsx react-jsx --target es2022`;
+      const tsc = `${web}/node_modules/.bin/tsc6 --noEmit --strict --skipDefaultLibCheck --jsx react-jsx --target es2022`;
       await shell("cp app.ts app.mts && cp app.ts app.cts", dir);
       for (const options of [
         "--module preserve --moduleResolution bundler app.ts",
