@@ -37,6 +37,11 @@ const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Kit</t
 <script>console.createTask = console.timeStamp = undefined</script>
 <link rel="stylesheet" href="style.css"><body style="margin: 0"><main style="height: 100vh"></main><script type="module" src="app.js"></script>`;
 
+type Build = "development" | "production";
+
+/** The test files share a process, so each build of the page is bundled once. */
+const bundled: Partial<Record<Build, Map<string, string>>> = {};
+
 /** A node and one page with the kit, for the tests of the calling suite. A test fails if React warns, or if the page loads a URL from a message. */
 export class Stage {
   page!: Page;
@@ -44,17 +49,14 @@ export class Stage {
   #users = 0;
 
   /** React's development build runs each effect twice, and checks keys and nesting. */
-  constructor(
-    build: "development" | "production",
-    name: BrowserName = "Chromium",
-  ) {
+  constructor(build: Build, name: BrowserName = "Chromium") {
     const problems: string[] = [];
     afterEach(() => expect(problems.splice(0)).toEqual([]));
     beforeAll(async () => {
-      const files = await bundlePage(
+      const files = (bundled[build] ??= await bundlePage(
         { app: "test/react/app.tsx", style: "react/src/styles/index.css" },
         { alias, minify: build === "production" },
-      );
+      ));
       files.set("/", html);
       const server = createServer(({ url = "" }, response) => {
         const body = files.get(url);
