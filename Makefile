@@ -257,7 +257,7 @@ web-bench: build web/node_modules/.package-lock.json
 # The Kotlin client: ktlint, Android's API level 24, and unit tests, also after R8 and on the newest protobuf runtime.
 # It is installed into the local Maven repository.
 kotlin: kotlin/target/installed
-kotlin/target/installed: wire/quorate.proto kotlin/pom.xml $(shell find kotlin/src) $(BIN)/vectors.tsv
+kotlin/target/installed: wire/quorate.proto kotlin/pom.xml kotlin/.mvn/jvm.config $(shell find kotlin/src) $(BIN)/vectors.tsv
 	mvn -B -ntp -f kotlin -P variants -Dvectors=$(abspath $(BIN))/vectors.tsv install
 	@touch $@
 

@@ -53,7 +53,7 @@
     </pathconvert>
     <echo file="target/r8/arguments" message="${tool.arguments}${line.separator}${libraries}"/>
     <java classname="com.android.tools.r8.R8" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
-      <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g"/>
+      <jvmarg value="@.mvn/jvm.config"/>
       <arg line="--release --classfile --pg-conf src/test/r8.pro --pg-map-output target/r8/mapping.txt --output target/r8/shrunk.jar"/>
       <arg value="--lib"/>
       <arg value="${java.home}"/>
