@@ -3,6 +3,8 @@ package route
 import (
 	"testing"
 	"time"
+
+	"github.com/quorate/quorate/internal/testsize"
 )
 
 // queueModel is a shard that answers so many commands each millisecond, after a latency.
@@ -41,6 +43,7 @@ func (m *queueModel) run(offered, millis int) (completed, refused int, worst tim
 }
 
 func TestAdmission(t *testing.T) {
+	testsize.SkipRace(t)
 	for _, latency := range []time.Duration{2 * time.Millisecond, 150 * time.Millisecond} {
 		m := &queueModel{now: time.Unix(1e9, 0), latency: latency, capacity: 10}
 		if _, refused, _ := m.run(9, 4000); refused > 0 {

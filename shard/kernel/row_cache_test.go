@@ -143,6 +143,7 @@ func TestPackedCacheKeepsWhatFits(t *testing.T) {
 
 // TestPackedCacheFollowsItsContent has values come, grow and go, while their number stays the same.
 func TestPackedCacheFollowsItsContent(t *testing.T) {
+	testsize.SkipRace(t)
 	const keys = 5000
 	rng, p, hasher := rand.New(rand.NewPCG(1, 1)), NewPackedCache(64<<20), newKeyHasher()
 	model, settled, lost := map[int][]byte{}, int64(0), 0
@@ -171,6 +172,7 @@ func TestPackedCacheFollowsItsContent(t *testing.T) {
 }
 
 func TestPackedCacheExpiresUnusedValues(t *testing.T) {
+	testsize.SkipRace(t)
 	const keys = 20_000
 	p, hasher, now := NewPackedCache(64<<20), newKeyHasher(), time.UnixMilli(1e12)
 	each := func(prefix string, do func(key keyHash) bool) (n int) {
