@@ -71,7 +71,7 @@ shellcheck:
 	shellcheck deploy/profile.sh e2e/drill/*.sh .ci/path/npm .ci/build .ci/dotnet .ci/go-tool .ci/run .ci/test
 
 # Fails if the exported Go API of a release is broken, or has an unplanned new name. It needs the git history.
-RELEASES ?= 0cf5fcdd b89b61ff 917f1b5 88eceed
+RELEASES ?= a756d0e0 0cf5fcdd b89b61ff 917f1b5 88eceed
 api:
 	cd internal/apicheck && $(GO) test . && $(GO) run . $(CURDIR) $(RELEASES)
 

@@ -3,4 +3,4 @@
 package release
 
 // Version is the number of this release.
-const Version = "0.5.0"
+const Version = "0.6.0"
