@@ -129,6 +129,7 @@ var layers = map[string]int{
 	"node/internal/hookqueue":         9,
 	"node/internal/httpfront":         14,
 	"node/internal/httpjson":          3,
+	"node/internal/importedchats":     10,
 	"node/internal/interceptors":      12,
 	"node/internal/join":              9,
 	"node/internal/keyedsem":          0,

@@ -74,6 +74,6 @@ func (n *Node) examine(ctx context.Context, fix bool) Examination {
 	defer cancel()
 	_ = n.meta.Refresh(refreshCtx) // the doctor must also work without a quorum, and then names the missing nodes
 	d := doctor.New(n.cfg.Node, n.status.Cluster, n.table, n.mux, n.env.Wall)
-	d.Survey = n.survey()
+	d.Survey, d.Shards = n.survey(), n.shardClient.Queries()
 	return d.Examine(ctx, fix)
 }

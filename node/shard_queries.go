@@ -13,6 +13,7 @@ import (
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/audit"
 	"github.com/quorate/quorate/node/internal/export"
+	"github.com/quorate/quorate/node/internal/importedchats"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/propose"
@@ -45,7 +46,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 	appScans := query.Rules{Running: semaphore.NewWeighted(int64(max(1, n.env.Processors/4)))} // users' searches must not wait for them
 	loginAttempts := people.NewCounter(func() int64 { return n.env.Wall.Millis() })
 	return query.NewTable(
-		query.Handle(shardclient.NativeQuery, clients, fromState(operations.Answer)),
+		query.Handle(shardclient.NativeQuery, clients, fromState(n.answerNative)),
 		query.Handle(shardclient.AskQuery, clients, answerAsk),
 		query.Handle(shardclient.AnnouncedQuery, clients, n.noteAnnounced),
 		query.Handle(sessions.UserQuery, clients, fromState(sessions.AnswerUser)),
@@ -60,6 +61,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(search.DirectoryQuery, searches, scanning(operations.AnswerDirectory)),
 		query.Handle(search.UsersQuery, appScans, scanning(search.AnswerUsers)),
 		query.Handle(admin.DailyMessagesQuery, appScans, scanning(admin.AnswerDailyMessages)),
+		query.Handle(importedchats.Query, appScans, scanning(importedchats.Answer)),
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
 		query.Handle(auditQuery, operators, fromState(answerAudit)),
@@ -99,6 +101,10 @@ func fromMemory[Request, Response any](answer func(Request) (Response, error)) f
 	return func(_ context.Context, _ *replicas.Replica, _ query.Header, request Request) (Response, error) {
 		return answer(request)
 	}
+}
+
+func (n *Node) answerNative(st *state.State, h query.Header, req *pb.Request) (shardclient.NativeResponse, error) {
+	return operations.Answer(st, n.table(), h, req)
 }
 
 func answerAsk(ctx context.Context, r *replicas.Replica, h query.Header, request ask.Request) (shardclient.AskResponse, error) {

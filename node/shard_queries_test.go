@@ -17,6 +17,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/attachments"
 	"github.com/quorate/quorate/node/internal/export"
+	"github.com/quorate/quorate/node/internal/importedchats"
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/query"
@@ -49,6 +50,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQueryOf(t, search.DirectoryQuery, &pb.SearchDirectory{Query: "tea"}, &pb.FoundGroups{Next: "n"}),
 		goldenQuery(t, search.UsersQuery),
 		goldenQuery(t, admin.DailyMessagesQuery),
+		goldenQuery(t, importedchats.Query),
 		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, export.Query),
 		goldenQuery(t, auditQuery),
@@ -65,7 +67,7 @@ func TestQueryFormats(t *testing.T) {
 		t.Errorf("the table has the kinds %v, and this test has %v", table.Names(), checked)
 	}
 	for number := range byte(255) {
-		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages) {
+		if got := table.ForbidsEdges(number); got != (number == query.Audit || number == query.Users || number == query.DailyMessages || number == query.ImportedChats) {
 			t.Errorf("query %d is forbidden to edges: %v", number, got)
 		}
 	}

@@ -31,8 +31,8 @@ func Harden(texts map[string]string) (changes []Hardening) {
 		}
 	}
 	change(!s.Invited, Hardening{
-		Setting: settingJoin, To: joinInvited, Effect: "new conversations are private, unless their creator opens them",
-		Open: "join and read new conversations whose id they know",
+		Setting: settingJoin, To: joinInvited, Effect: "new and imported conversations are private, unless someone opens them",
+		Open: "join and read new and imported conversations whose id they know",
 	})
 	change(!s.Abuse.AppChoosesIDs, Hardening{
 		Setting: settingIDs, To: onlyApp, Effect: "only the back end chooses conversation ids",

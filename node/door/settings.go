@@ -288,7 +288,7 @@ func (s *Settings) rates() []setting {
 }
 
 func joining(invited *bool) setting {
-	const help = "Who can join new basic conversations: anyone who knows the id, or only users whom a member adds. A client of the native protocol can override it when it creates a conversation."
+	const help = "Who can join new and imported basic conversations: anyone who knows the id, or only users whom a member adds. A client of the native protocol can override it when it creates a conversation. Imported conversations follow the current value until set_policy changes them."
 	return setting{Setting{settingJoin, joinAnyone, joinAnyone + ", " + joinInvited, help}, func(text string) error {
 		if text != joinAnyone && text != joinInvited {
 			return fmt.Errorf("is %q, expected %s or %s", text, joinAnyone, joinInvited)

@@ -133,6 +133,7 @@ func (h *Handlers) Routes() []Route {
 		{Pattern: "POST /v1/app/keys", Access: MasterKey, Describe: fields("master", "signing"), Handle: h.Keys.create},
 		{Pattern: "DELETE /v1/app/keys/{key}", Access: MasterKey, Handle: h.Keys.revoke},
 		{Pattern: "POST /v1/app/import", Access: MasterKey, Repeated: true, Handle: h.Import.batch},
+		{Pattern: "GET /v1/app/imported", Access: MasterKey, Effect: audit.Reads, Handle: h.Stats.importedChats},
 		{Pattern: "GET /v1/app/letters", Access: MasterKey, Effect: audit.ReadsMessages, Handle: h.DeadLetters.list},
 		{Pattern: "POST /v1/app/letters", Access: MasterKey, Describe: fields("again", "drop", "outlet", "conversation"), Handle: h.DeadLetters.decide},
 		{Pattern: "GET /v1/app/words", Access: MasterKey, Effect: audit.Reads, Handle: h.WordLists.get},

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
@@ -24,6 +25,8 @@ import (
 type Doctor struct {
 	// Survey is nil in a simulation, which has no sockets.
 	Survey *Survey
+	// Shards must be set before Examine.
+	Shards query.Client
 
 	self   wire.NodeID
 	status func(context.Context) adminapi.Status
@@ -41,6 +44,8 @@ func New(self wire.NodeID, status func(context.Context) adminapi.Status, table f
 func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	nodes := peer.MembersAndEdges(d.table())
 	responders := d.Survey.start(ctx, nodes)
+	imports := make(chan []adminapi.Finding, 1)
+	go func(ctx context.Context) { imports <- d.importFindings(ctx, d.table().Apps()) }(ctx)
 	statusCtx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
 	defer cancel()
 	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
@@ -69,5 +74,6 @@ func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
 	e.checkResponders(nodes, responders())
 	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
 	e.checkIDURLs(d.table().Apps())
+	e.found = append(e.found, <-imports...)
 	return e.report()
 }

@@ -3,6 +3,7 @@ package operations
 import (
 	"context"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/door"
@@ -31,6 +32,8 @@ type call struct {
 	permit *admission.Permit // released with the response; may be nil
 	merged bool              // it is a read mark that joins a batch, and has no permit
 	stream *gate.Stream      // of a streaming send that interceptors have seen
+
+	shardTable *cluster.Table // replaces the Dispatcher's on the shard's side; may be nil
 }
 
 func (op *Operation) newCall(caller protocol.Caller, req *pb.Request) *call {

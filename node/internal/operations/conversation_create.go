@@ -28,7 +28,7 @@ func handleCreateConversation(c *call) {
 		inSteps(createUnique)(c)
 		return
 	}
-	runAddition(c)
+	runScreened(c)
 }
 
 // createWithDefaults creates a group whose preset the app has changed.
@@ -42,7 +42,7 @@ func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[stri
 	if command.More != nil {
 		command.More.Defaults = defaults
 	}
-	c.submitAddition(command)
+	c.submitScreened(command)
 }
 
 // applyDefaults fills in the app's join policy and recall window where the client gave none.

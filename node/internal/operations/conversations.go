@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/importedchats"
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -59,14 +60,14 @@ func blockConversation(c *call) kernel.Command {
 func getConversation(c *call) query {
 	q := c.req.GetGetConversation()
 	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
-		out, err := readConversation(st, r, min(int(q.GetMembers()), wire.MaxPageEntries))
+		out, err := readConversation(c, st, r, min(int(q.GetMembers()), wire.MaxPageEntries))
 		return &pb.Response{Result: &pb.Response_Conversation{Conversation: out}}, err
 	})
 }
 
 // readConversation returns a conversation with its first members. Non-members see one only if it
 // is findable, and then without its members or activity.
-func readConversation(st *state.State, r state.Reader, members int) (*pb.Conversation, error) {
+func readConversation(from *call, st *state.State, r state.Reader, members int) (*pb.Conversation, error) {
 	_, denied := st.CanRead(r.App, r.Conversation, r.User)
 	if refused, ok := errors.AsType[*kernel.RefusedError](denied); denied != nil && (!ok || refused.Refusal != kernel.NotMember) {
 		return nil, denied
@@ -79,9 +80,9 @@ func readConversation(st *state.State, r state.Reader, members int) (*pb.Convers
 		if !c.Policy.Has(state.FeatureFindable | state.FeatureListed) {
 			return nil, denied
 		}
-		return preview(&c), nil
+		return preview(from.withJoinSetting(&c)), nil
 	}
-	out := conversation(&c)
+	out := conversation(from.withJoinSetting(&c))
 	if members > 0 {
 		page, err := st.Members(r.App, r.Conversation, "", members)
 		if err != nil {
@@ -92,6 +93,14 @@ func readConversation(st *state.State, r state.Reader, members int) (*pb.Convers
 		}
 	}
 	return out, nil
+}
+
+// withJoinSetting gives an imported conversation the join rule that nodes enforce.
+func (c *call) withJoinSetting(conv *state.Conversation) *state.Conversation {
+	if c.shardTable != nil && importedchats.FollowsSetting(&conv.Info) && importedchats.ClosedIn(c.shardTable, c.caller.App) {
+		conv.Policy.Join = state.WhoApp
+	}
+	return conv
 }
 
 // preview converts a conversation for a non-member.

@@ -92,19 +92,19 @@ func listInvitations(c *call) query {
 	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
 		page, more, err := st.Groups.Invitations(r, p)
 		if refused, ok := errors.AsType[*kernel.RefusedError](err); ok && refused.Refusal == kernel.NotMember {
-			return ownInvitation(st, r)
+			return c.ownInvitation(st, r)
 		}
 		return invitationPage(pageOf(page, more, func(i *state.Invite) (*pb.Invitation, string) { return invitation(r.Conversation, i), i.ID })), err
 	})
 }
 
-func ownInvitation(st *state.State, r state.Reader) (*pb.Response, error) {
+func (c *call) ownInvitation(st *state.State, r state.Reader) (*pb.Response, error) {
 	p, err := st.Groups.PreviewInvitation(r)
 	if err != nil {
 		return nil, err
 	}
 	out := invitation(r.Conversation, &p.Invite)
-	out.Group = preview(&p.Group)
+	out.Group = preview(c.withJoinSetting(&p.Group))
 	return invitationPage([]*pb.Invitation{out}, ""), nil
 }
 

@@ -80,7 +80,7 @@ func previewInviteLink(c *call) query {
 			return nil, err
 		}
 		out := inviteLink(r.Conversation, &p.Invite)
-		out.Group, out.Member = preview(&p.Group), p.Member
+		out.Group, out.Member = preview(c.withJoinSetting(&p.Group)), p.Member
 		return &pb.Response{Result: &pb.Response_InviteLink{InviteLink: out}}, nil
 	}}
 }

@@ -16,16 +16,16 @@ func addMembers(c *call) kernel.Command {
 	return &state.AddMembers{Conversation: c.Conversation(r.GetConversation()), Users: c.Users(r.GetUsers(), wire.MaxMembersAdded)}
 }
 
-// runAddition is runCommand for a request that adds users, without those who have blocked the caller.
-// It waits for their shards, so that the session's later commands cannot overtake it.
-func runAddition(c *call) { c.submitAddition(c.op.Command(c)) }
+// runScreened is runCommand for a request that [shardclient.Client.Screen] must see.
+// It waits for the queries, so that the session's later commands cannot overtake it.
+func runScreened(c *call) { c.submitScreened(c.op.Command(c)) }
 
-func (c *call) submitAddition(command kernel.Command) {
+func (c *call) submitScreened(command kernel.Command) {
 	if c.Err != nil {
 		c.fail(c.Err)
 		return
 	}
-	screened, err := c.Shards.SkipBlockers(c.failFast(c.Context), c.caller.App, c.caller.User, command)
+	screened, err := c.Shards.Screen(c.failFast(c.Context), c.caller.App, c.caller.User, command)
 	finish := func(result kernel.Result, err error) { c.finish(screened.Result(result), err) }
 	if err != nil || screened.Command == nil {
 		finish(kernel.Result{}, err)

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/protocol"
 	shardquery "github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -87,7 +88,7 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, 
 	if err := proto.Unmarshal(request, req); err != nil {
 		return nil, true, wire.Errorf(wire.CodeInvalid, "", "decode request: %v", err)
 	}
-	response, err := Answer(st, shardquery.Header{App: app, User: user, AtLeast: atLeast}, req)
+	response, err := Answer(st, nil, shardquery.Header{App: app, User: user, AtLeast: atLeast}, req)
 	if errors.Is(err, shardquery.ErrBehind) {
 		return nil, false, nil
 	}
@@ -97,13 +98,14 @@ func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, 
 	return frame, true, err
 }
 
-// Answer is the handler of [shardclient.NativeQuery].
-func Answer(st *state.State, h shardquery.Header, req *pb.Request) (none shardclient.NativeResponse, _ error) {
+// Answer is the handler of [shardclient.NativeQuery]. Without a table, it shows policies as they are stored.
+func Answer(st *state.State, t *cluster.Table, h shardquery.Header, req *pb.Request) (none shardclient.NativeResponse, _ error) {
 	op := Of(req)
 	if op == nil || op.Query == nil {
 		return none, errUnknown
 	}
 	c := op.newCall(protocol.Caller{App: h.App, User: h.User}, req)
+	c.shardTable = t
 	q := op.Query(c)
 	if c.Err != nil {
 		return none, c.Err

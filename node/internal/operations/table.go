@@ -37,7 +37,7 @@ var table = []*Operation{
 		Name: "update_conversation", Label: "conversation.update", Level: 1, Callers: Anyone, StoppedBy: Ban | Mute, Hook: hook(gate.Update, describeUpdate), Names: names("name"), Rate: Writes,
 		Command: updateConversation,
 	},
-	{Name: "set_policy", Level: 8, FieldLevel: policyFields, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setPolicy},
+	{Name: "set_policy", Level: 8, FieldLevel: policyFields, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setPolicy, Handle: runScreened},
 	{Name: "destroy_conversation", Label: "conversation.destroy", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: destroyConversation},
 	{Name: "block_conversation", Label: "conversation.block", Level: 1, Callers: UsersOnly, Rate: Writes, Order: ByUser, Command: blockConversation},
 	{
@@ -57,7 +57,7 @@ var table = []*Operation{
 	// Members.
 	{
 		Name: "add_members", Label: "member.add", Level: 1, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeAddMembers), Rate: Writes,
-		Command: addMembers, Handle: runAddition,
+		Command: addMembers, Handle: runScreened,
 	},
 	{
 		Name: "remove_members", Label: "member.remove", Level: 1, FieldLevel: removalFields, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Remove, describeRemoveMembers), Names: names("reason"), Rate: Writes,
@@ -72,7 +72,7 @@ var table = []*Operation{
 	{Name: "set_role", Label: "member.set_role", Level: 1, Callers: Anyone, StoppedBy: Ban, Rate: Writes, Command: setRole},
 	{
 		Name: "request_join", Response: "asked", Level: 8, Callers: UsersOnly, StoppedBy: Ban, Hook: hook(gate.Add, describeRequestJoin), Names: names("text"), Rate: Writes,
-		Command: requestJoin, Result: requestedJoin,
+		Command: requestJoin, Result: requestedJoin, Handle: runScreened,
 	},
 	{Name: "decide_join", Level: 8, Callers: Anyone, StoppedBy: Ban, Hook: hook(gate.Add, describeDecideJoin), Names: names("reason"), Rate: Writes, Command: decideJoin},
 	{

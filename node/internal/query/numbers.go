@@ -20,6 +20,7 @@ const (
 	UserSummary       byte = 72 // a user's name and the details of their ban; from format level 22
 	Users             byte = 73 // a page of an app's users; from format level 22
 	DailyMessages     byte = 74 // an app's messages on each day; from format level 22
+	ImportedChats     byte = 75 // who can join an app's imported conversations; release 0.5.0 refuses it
 
 	// The binary formats of 3, 9 and 5.
 	Ask           byte = 20

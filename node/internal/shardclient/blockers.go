@@ -15,25 +15,25 @@ import (
 )
 
 const (
-	// blockersTimeout is below a client's silence timeout, because its session reads nothing meanwhile.
-	blockersTimeout = 5 * time.Second
+	// screenTimeout is below a client's silence timeout, because its session reads nothing meanwhile.
+	screenTimeout = 5 * time.Second
 
 	personsPerQuery, parallelContactQueries = 100, 32
 )
 
-// Screened is a command that adds none of the users who have blocked its actor.
+// Screened is what [Client.Screen] leaves of a command.
 type Screened struct {
 	// Command is nil if nothing is left to do.
 	Command kernel.Command
 
 	skipped []kernel.UserResult
-	refusal kernel.Refusal
+	decided *kernel.Result // the result, if there is no Command
 }
 
 // Result adds the users who were left out to the result of Command, or to the zero value if that is nil.
 func (s *Screened) Result(r kernel.Result) kernel.Result {
-	if s.refusal != kernel.None {
-		return kernel.Refuse(s.refusal, "a user does not want to be added")
+	if s.decided != nil {
+		return *s.decided
 	}
 	if r.Refusal == kernel.None && len(s.skipped) > 0 {
 		r.Users = slices.Concat(r.Users, s.skipped)
@@ -82,17 +82,18 @@ func (s *Screened) leaveOut(blockers []wire.UserID) {
 	rest := func(users []wire.UserID) []wire.UserID {
 		return slices.DeleteFunc(slices.Clone(users), func(u wire.UserID) bool { return slices.Contains(blockers, u) })
 	}
+	blocked := kernel.Refuse(kernel.Blocked, "a user does not want to be added")
 	switch c := s.Command.(type) {
 	case *state.AddMembers:
 		add := *c
 		if add.Users = rest(c.Users); len(add.Users) > 0 {
 			s.Command = &add
 		} else if s.Command = nil; len(blockers) == 1 {
-			s.refusal = kernel.Blocked
+			s.decided = &blocked
 		}
 	case *state.CreateConversation:
 		if c.Unique {
-			s.Command, s.refusal = nil, kernel.Blocked
+			s.Command, s.decided = nil, &blocked
 			return
 		}
 		create := *c
@@ -110,7 +111,7 @@ func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.User
 	if len(users) == 0 {
 		return nil, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, blockersTimeout)
+	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
 	defer cancel()
 	hidden, err := query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: personsPerQuery}, users,
 		func(ctx context.Context, group []wire.UserID) (hidden []wire.UserID, _ error) {

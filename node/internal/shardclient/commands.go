@@ -72,7 +72,7 @@ func (c *Client) SubmitBackground(h kernel.Header, command kernel.Command, done 
 
 // Change implements [door.Log].
 func (c *Client) Change(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
-	screened, err := c.SkipBlockers(ctx, h.App, h.Actor, command)
+	screened, err := c.Screen(ctx, h.App, h.Actor, command)
 	if err != nil || screened.Command == nil {
 		return screened.Result(kernel.Result{}), err
 	}

@@ -1,0 +1,41 @@
+package doctor
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/importedchats"
+	"github.com/quorate/quorate/node/internal/peer"
+)
+
+// importFindings counts the imported conversations that strangers can join. If it runs out of time
+// before it finds one, [openFindings] still warns about the setting.
+func (d *Doctor) importFindings(ctx context.Context, apps []cluster.App) (found []adminapi.Finding) {
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout/2)
+	defer cancel()
+	for i := 0; i < len(apps) && ctx.Err() == nil; i++ {
+		following, open, bound := 0, 0, ""
+		for at := new(importedchats.Request); at != nil; {
+			page, err := importedchats.Read(ctx, d.Shards, apps[i].ID, *at)
+			if err != nil {
+				bound = "at least "
+				break
+			}
+			following, open, at = following+page.Following, open+len(page.Open), page.Next
+		}
+		add := func(level string, n int, why, advice string) {
+			text := fmt.Sprintf("in app %s, strangers can join and read %s%d of the imported conversations, because of %s", apps[i].ID, bound, n, why)
+			found = append(found, adminapi.Finding{Level: level, Check: "apps", Text: text, Advice: advice})
+		}
+		if following > 0 && !door.ByInvitation(apps[i].Settings) {
+			add(adminapi.FindingWarning, following, "conversation.join", `run "quorate app harden" for that app`)
+		}
+		if open > 0 {
+			add(adminapi.FindingOK, open, "their own policy", `"quorate app harden --dry-run --list-imported" names them, and set_policy closes one`)
+		}
+	}
+	return found
+}
