@@ -40,7 +40,7 @@ func (e *env) printImport(r *bring.Report, asJSON bool) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	for _, section := range [][]string{importReasons(r, names), importIndexes(r), importUnserved(r), importChanges(r, names), importConflicts(r), importGaps(r), importSkipped(r)} {
+	for _, section := range [][]string{importReasons(r, names), importIndexes(r), importUnserved(r), importChanges(r, names), importConflicts(r), importGaps(r), importFileHosts(r), importSkipped(r)} {
 		if len(section) > 0 {
 			fmt.Fprintln(e.stdout)
 		}
@@ -125,6 +125,18 @@ func importGaps(r *bring.Report) (lines []string) {
 		lines = append(lines, `These commands need SERVER (a node's HTTP address), QUORATE_APP and QUORATE_MASTER_KEY. See "After the shutdown" in docs/leancloud/migrate.md.`)
 	}
 	return lines
+}
+
+func importFileHosts(r *bring.Report) []string {
+	if len(r.FileHosts) == 0 {
+		return nil
+	}
+	return []string{
+		"warning: file URLs lead to hosts that this cluster does not serve, and stop working when the source shuts down: " + strings.Join(r.FileHosts, ", "),
+		"  If a domain is yours, list it in files.domains and point it at the nodes. That cannot work for LeanCloud's own domains.",
+		`  Otherwise run "quorate app set files.url=URL" with the nodes' public URL, and import again.`,
+		`  A URL that was changed here stays, and a file may need its content first. See "Imported files" in docs/leancloud/file-api.md.`,
+	}
 }
 
 // importSkipped puts the files that need attention last, where they are seen.

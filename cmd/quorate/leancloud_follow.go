@@ -165,6 +165,9 @@ func (f *follower) round(ctx context.Context, r *leancloud.Round) error {
 func (f *follower) noteImport(s *followStatus, m *leancloud.Manifest, report *bring.Report, err error) {
 	if report != nil {
 		s.count(report)
+		if lines := importFileHosts(report); lines != nil {
+			f.say("%s", safe(strings.Join(lines, "\n"), "\n"))
+		}
 		for _, conflict := range report.Conflicts {
 			if f.conflicts.isNew(conflictLine(conflict)) {
 				s.NewConflicts = append(s.NewConflicts, conflict)

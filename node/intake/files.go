@@ -29,7 +29,7 @@ func prepareFile(row *merge.Row, set *door.FileSettings) {
 		delete(o, files.ColumnContent)
 	}
 	row.Drop(files.ColumnContent, merge.Reserved)
-	if o.object(columnMeta).text("__source") == "external" {
+	if isExternalFile(o) {
 		delete(o, files.ColumnKey) // it would claim a path on the app's domains
 		return
 	}
@@ -50,14 +50,22 @@ func prepareFile(row *merge.Row, set *door.FileSettings) {
 		o[files.ColumnKey] = jsonOf(key)
 	}
 	switch {
-	case set.URL != "" && (old == nil || !slices.Contains(domains, strings.ToLower(old.Hostname()))):
-		name := path.Base(cmp.Or(o.text("name"), key, "file"))
-		before, _ := fileurl.Parse(key, row.Place.ID) // a file from another cluster keeps its token
-		u, _ := fileurl.Parse(set.URL+files.Path+string(row.Place.App)+"/"+row.Place.ID+"/"+url.PathEscape(name), row.Place.ID)
-		o[columnURL] = jsonOf(u.With(before.Token))
+	case set.URL != "" && (old == nil || !slices.Contains(fileurl.OwnDomains(set.Domains), strings.ToLower(old.Hostname()))):
+		o[columnURL] = jsonOf(newFileURL(set.URL, row.Place, o))
 	case old == nil && key != "" && len(domains) > 0:
 		o[columnURL] = jsonOf((&url.URL{Scheme: "https", Host: domains[0], Path: "/" + key}).String())
 	}
+}
+
+func isExternalFile(file object) bool { return file.object(columnMeta).text("__source") == "external" }
+
+// newFileURL returns a file's URL under files.url.
+func newFileURL(base string, at data.Place, file object) string {
+	key := file.text(files.ColumnKey)
+	name := path.Base(cmp.Or(file.text("name"), key, "file"))
+	before, _ := fileurl.Parse(key, at.ID) // a file from another cluster keeps its token
+	u, _ := fileurl.Parse(base+files.Path+string(at.App)+"/"+at.ID+"/"+url.PathEscape(name), at.ID)
+	return u.With(before.Token)
 }
 
 // parseFileURL also reads a URL into which the key was pasted without escaping. It returns nil
@@ -107,7 +115,7 @@ func hideAddedSize(here, row object) {
 }
 
 // urlChooser prefers a URL under today's files.url. URLs that differ only in their scheme, token or
-// escaping are no conflict.
+// escaping are no conflict. Nor are two under files.url, where the id finds the file whatever its name.
 func urlChooser(base string) merge.Chooser {
 	return func(a, b json.RawMessage) (json.RawMessage, bool) {
 		both := object{"a": a, "b": b}
@@ -120,6 +128,6 @@ func urlChooser(base string) merge.Chooser {
 		}
 		chosen, conflict := merge.Fuller(a, b)
 		one, other := parseFileURL(both.text("a"), ""), parseFileURL(both.text("b"), "")
-		return chosen, conflict && (one == nil || other == nil || one.Host != other.Host || fileurl.Strip(one.Path) != fileurl.Strip(other.Path))
+		return chosen, conflict && !current("a") && (one == nil || other == nil || one.Host != other.Host || fileurl.Strip(one.Path) != fileurl.Strip(other.Path))
 	}
 }

@@ -92,7 +92,7 @@ type Batch struct {
 // UsesSettings tells whether the app's settings decide what the batch stores: the URLs of files,
 // and the rules of new conversations.
 func (b *Batch) UsesSettings() bool {
-	return len(b.Items) > 0 && (b.Part == Conversations || b.Part == Objects && b.Class == files.Class)
+	return b.Op == OpFileURLs || len(b.Items) > 0 && (b.Part == Conversations || b.Part == Objects && b.Class == files.Class)
 }
 
 // Encode returns the batch as JSON. Its items are taken as they are, which json.Marshal would
@@ -152,6 +152,9 @@ type Answer struct {
 
 	Indexes IndexStatus `json:"indexes,omitzero"`
 
+	// FileHosts are the hosts in file URLs that the cluster does not serve: of OpFileURLs, and of new or changed rows of _File.
+	FileHosts []string `json:"fileHosts,omitempty"`
+
 	Guards  bool       `json:"guards,omitempty"`  // the node knows OpGuarded and OpTally
 	Losses  []Loss     `json:"losses,omitempty"`  // of OpGuarded
 	Tally   loss.Tally `json:"tally,omitzero"`    // of OpTally, afterwards
@@ -199,6 +202,9 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	}
 	if ctx = data.Importing(ctx); b.Part == Indexes {
 		return t.indexes(ctx, b)
+	}
+	if b.Op == OpFileURLs {
+		return &t.answer, (&objects{t, host.Objects()}).fileURLs(ctx, b)
 	}
 	if !slices.Contains([]string{Conversations, Subscribers, Roles, Muted, Blocked, Blocking, Messages, Threads, Unread, Objects, RoleMembers, Relations, Schemas, Files}, b.Part) {
 		return nil, fmt.Errorf("%w: the part is %q", ErrBatch, b.Part)

@@ -239,6 +239,9 @@ func idsOf(b *Batch) (ids []string) {
 // object imports one row.
 func (t *objects) object(ctx context.Context, importer *merge.Importer, row *merge.Row) (*merge.Result, error) {
 	result, err := importer.Import(ctx, row)
+	if err == nil && row.Place.Class == files.Class && slices.Contains(result.Columns, columnURL) {
+		t.reportFileHost(t.unservedHost(row.Place.ID, object(row.Values)))
+	}
 	if err != nil || importer.DryRun || result.Object == nil {
 		return result, err
 	}

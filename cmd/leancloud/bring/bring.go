@@ -219,11 +219,14 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	if o.Mode == Verify && !r.report.partsComplete() && !r.awaitsRepair() {
 		return r.report, r.memory.forget()
 	}
-	return r.report, nil
+	return r.report, r.recheckFileURLs(ctx)
 }
 
 // rows sends the lines of all sources, stage by stage.
 func (r *run) rows(ctx context.Context) error {
+	if err := r.applyFileURLs(ctx); err != nil {
+		return err
+	}
 	if err := r.reconcile(ctx); err != nil {
 		return err
 	}

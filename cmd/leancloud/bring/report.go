@@ -26,6 +26,9 @@ type Report struct {
 
 	Gaps []Gap `json:"gaps,omitempty"` // what no source has
 
+	// FileHosts are up to 20 hosts that the URLs of imported files lead to, and that the cluster does not serve.
+	FileHosts []string `json:"fileHosts,omitempty"`
+
 	Conflicts     []intake.Conflict `json:"conflicts,omitempty"` // the first 1,000
 	ConflictCount int64             `json:"conflictCount,omitempty"`
 

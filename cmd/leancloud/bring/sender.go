@@ -388,6 +388,7 @@ func (s *sender) answered(b *batch, a *intake.Answer) {
 	}
 	s.differences(b, a)
 	s.losses(b, a)
+	s.addFileHosts(a.FileHosts)
 	again := map[int]bool{}
 	for _, i := range a.Again {
 		again[i] = true

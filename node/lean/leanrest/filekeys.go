@@ -66,7 +66,7 @@ func (q *request) newFile(f *sentFile) (id, served string) {
 
 // fileDomain returns the base URL under which a key alone finds a file of the app; empty: it has none.
 func (q *request) fileDomain() string {
-	domains := strings.Fields(q.settings.Files.Domains)
+	domains := fileurl.OwnDomains(q.settings.Files.Domains)
 	if len(domains) == 0 {
 		return ""
 	}

@@ -83,7 +83,7 @@ func TestFileKeys(t *testing.T) {
 	for _, key := range []string{"/a", "a/../b", "a//b", "files/a", "a\n", strings.Repeat("a", 251)} {
 		w.master(post, "/1.1/fileTokens", fmt.Sprintf(`{"name":"b","key":%q}`, key)).says(http.StatusBadRequest, codeOther, "Unsupported file key")
 	}
-	w.app.Settings["files.domains"] = "files.example.org"
+	w.app.Settings["files.domains"] = "lc-a.cn-n1.lcfile.com files.example.org" // the first cannot lead to the nodes
 	if f, _ = upload(w.master, "robots.txt"); f.URL != "https://files.example.org/robots.txt" {
 		t.Errorf("under the app's domain the URL is %s", f.URL)
 	}

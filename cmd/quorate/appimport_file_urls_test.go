@@ -1,0 +1,51 @@
+package main
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/quorate/quorate/cmd/leancloud"
+	"github.com/quorate/quorate/cmd/leancloud/bring"
+	"github.com/quorate/quorate/node/intake"
+)
+
+func TestImportWarnsOfFileHosts(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "_File.jsonl")
+	if err := os.WriteFile(path, []byte(`{"objectId":"f"}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		mode    bring.Mode
+		refusal error
+		want    string
+		times   int // in the report and two rounds of follow
+	}{
+		{bring.Take, nil, "shuts down: stored.example\n", 2},
+		{bring.DryRun, nil, "shuts down: row.example, stored.example\n", 2},
+		{bring.DryRun, nil, "3 imported files would get", 1},
+		{bring.DryRun, bring.Final(intake.ErrBatch), "were not checked", 1},
+	} {
+		var out strings.Builder
+		e := &env{stdout: &out, stderr: &out}
+		r, err := bring.In(t.Context(), bring.Options{Paths: []string{path}, Mode: c.mode, Say: e.say, Send: func(_ context.Context, b *intake.Batch) (*intake.Answer, error) {
+			if b.Op == intake.OpFileURLs && b.Compare == (c.mode != bring.Take) {
+				return &intake.Answer{Changed: 3, FileHosts: []string{"stored.example"}}, c.refusal
+			}
+			return &intake.Answer{Guards: true, FileHosts: []string{"row.example"}}, nil
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		f := &follower{env: e}
+		for range 2 {
+			f.noteImport(&followStatus{}, &leancloud.Manifest{}, r, nil)
+			f.said.nextRound()
+		}
+		if err := e.printImport(r, false); err != nil || strings.Count(out.String(), c.want) != c.times {
+			t.Errorf("want %q %d times: %v\n%s", c.want, c.times, err, &out)
+		}
+	}
+}
