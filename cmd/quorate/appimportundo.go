@@ -105,7 +105,11 @@ func (c *appUndoCmd) choose(ctx context.Context, o bring.Options, since time.Tim
 		return nil, err
 	}
 	for _, i := range all {
-		if slices.Contains(c.IDs, i.ID) || c.Since != "" && !i.Time.Before(since) {
+		switch {
+		case slices.Contains(c.IDs, i.ID), c.Since != "" && !i.Time.Before(since):
+			ids = append(ids, i.ID)
+		case c.Since != "" && i.ID == since.Truncate(time.Minute).UnixMilli(): // see [intake.Batch.AssignImport]
+			o.Say("import %d is included with its whole minute from %s: the imports of release 0.4.0 have no exact time", i.ID, i.Time.Local().Format(time.DateTime))
 			ids = append(ids, i.ID)
 		}
 	}

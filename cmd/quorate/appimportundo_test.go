@@ -1,14 +1,17 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/cmd/leancloud/bring"
 	"github.com/quorate/quorate/node/intake"
 )
 
@@ -53,6 +56,24 @@ func TestUndoCommands(t *testing.T) {
 		code, out, errs := try(t, strings.Fields("app "+c.args+" --app tea --server "+server.URL)...)
 		if got := strings.Join(strings.Fields(out+errs), " "); (code != exitDone) != c.fails || (out == "") != c.fails || !strings.Contains(got, c.want) {
 			t.Errorf("%s exits with %d and prints %q, want %q", c.args, code, got, c.want)
+		}
+	}
+}
+
+// TestUndoSinceWithinMinute: the batches of release 0.4.0 are dated to the start of their minute.
+func TestUndoSinceWithinMinute(t *testing.T) {
+	at := time.Date(2027, 1, 12, 10, 0, 40, 0, time.UTC)
+	var old intake.Batch
+	old.AssignImport(at.UnixMilli())
+	node := &intake.Answer{Import: 1}
+	for _, id := range []int64{old.Import, old.Import + 1} {
+		node.Imports = append(node.Imports, intake.Import{ID: id, Time: time.UnixMilli(id)})
+	}
+	for since, want := range map[time.Time][]int64{at.Add(-time.Second): {old.Import}, at.Add(20 * time.Second): nil} {
+		notices := 0
+		o := bring.Options{Say: func(string, ...any) { notices++ }, Send: func(context.Context, *intake.Batch) (*intake.Answer, error) { return node, nil }}
+		if got, err := (&appUndoCmd{Since: since.String()}).choose(t.Context(), o, since); err != nil || !slices.Equal(got, want) || notices != len(want) {
+			t.Errorf("since %v: %v with %d notices, %v, want %v", since, got, notices, err, want)
 		}
 	}
 }
