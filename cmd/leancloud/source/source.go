@@ -144,6 +144,7 @@ func OpenAll(paths []string, o Options) (*Set, error) {
 		if s.listed = nil; s.fault != nil {
 			return nil, s.fault
 		}
+		s.skipEmptyWaline()
 		if err := s.survey(func(e *Entry) bool { return !isFileTable(e) }); err != nil {
 			return nil, err
 		}

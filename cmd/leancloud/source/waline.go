@@ -35,6 +35,16 @@ func isWaline(f *File, r *bufio.Reader) bool {
 		!slices.ContainsFunc(f.source.set.options.Classes, func(rule ClassRule) bool { return rule.matches(f.location()) })
 }
 
+// skipEmptyWaline refuses a file that has the name of Waline's export, but neither tables nor rows. A failed
+// download leaves one, which would otherwise be a class "waline".
+func (s *Source) skipEmptyWaline() {
+	for _, e := range s.Entries {
+		if strings.EqualFold(e.Class, "waline") && e.origin == fromName && e.content.format == jsonFormat && !e.content.dataLike && !e.Schema {
+			e.skip(true, "it has the name of Waline's export, but none of its tables: export it again, or name its class with --class")
+		}
+	}
+}
+
 var errWalineSyntax = errors.New("it is not valid JSON")
 
 func (u *unpacker) waline(r io.Reader) error {

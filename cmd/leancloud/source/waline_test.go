@@ -37,6 +37,17 @@ func TestWaline(t *testing.T) {
 	wantOutcomes(t, open(t, Options{}, write(t, map[string]string{"Comment.json": `{"data":{"Comment":[]}}`})), map[string]string{"Comment.json": "classes/Comment"})
 }
 
+func TestEmptyWaline(t *testing.T) {
+	for _, name := range []string{"waline.json", "Waline (1).json"} {
+		for _, text := range []string{"", "\ufeff\r\n", "{}", "[]", `{"errno":401,"errmsg":"Unauthorized"}`, `{"type":"waline","data":{}}`} {
+			if e := open(t, Options{}, write(t, map[string]string{name: text})).Sources[0].Entries[0]; !e.Data || !strings.Contains(e.Skipped, "export it again") {
+				t.Errorf("%s with %q: %+v", name, text, e)
+			}
+		}
+	}
+	wantOutcomes(t, open(t, Options{}, write(t, map[string]string{"waline.json": `[{"objectId":"a"}]`})), map[string]string{"waline.json": "classes/waline"})
+}
+
 // FuzzWaline: reading ends, and an export that is cut off counts as damaged.
 func FuzzWaline(f *testing.F) {
 	for end := 1; end < len(walineExport); end += 7 {
