@@ -135,6 +135,8 @@ upgrade_with_hold() {
 	local n token
 	for n in 1 2 3; do on $n 'echo QUORATE_UPGRADE_HOLD=on | sudo tee -a /etc/quorate/environment'; done
 	roll new 1 2 3
+	# The variable starts a hold only if the new version has a higher level.
+	if [ "$(binary_level)" = "$old_level" ]; then on 1 sudo quorate cluster set upgrade.hold=on >/dev/null; fi
 	create 4 $EDGE
 	install_package new 4 $EDGE
 	token=$(on 1 sudo quorate cluster join-token)
