@@ -83,6 +83,7 @@ var (
 	_ door.LimitHost                            = restHost{}
 	_ optional.MemoryHost[budget.Pool]          = restHost{}
 	_ leanrest.HookHost                         = restHost{}
+	_ query.Host                                = restHost{}
 	_ audit.Host                                = restHost{}
 	_ moderation.FileHolder                     = restHost{}
 	_ capability.Thumbnailer[thumbnail.Service] = restHost{}

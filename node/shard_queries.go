@@ -20,6 +20,7 @@ import (
 	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/internal/screening"
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -64,6 +65,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(importedchats.Query, appScans, scanning(importedchats.Answer)),
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
+		query.Handle(screening.Query, searches, scanning(screening.Answer)),
 		query.Handle(auditQuery, operators, fromState(answerAudit)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),

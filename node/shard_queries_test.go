@@ -21,6 +21,7 @@ import (
 	"github.com/quorate/quorate/node/internal/operations"
 	"github.com/quorate/quorate/node/internal/presence"
 	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/screening"
 	"github.com/quorate/quorate/node/internal/search"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/shardclient"
@@ -53,6 +54,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, importedchats.Query),
 		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, export.Query),
+		goldenQuery(t, screening.Query),
 		goldenQuery(t, auditQuery),
 		goldenQuery(t, chat.GeneralQuery),
 		goldenQuery(t, chat.ListQuery),

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/portable"
 )
 
 const (
@@ -232,6 +233,7 @@ func (a *api) sign(r *http.Request) {
 	r.Header.Set("X-LC-Id", a.App)
 	r.Header.Set("Accept", "application/json")
 	r.Header.Set(exportHeader, "secrets")
+	r.Header.Set(portable.Header, "1")
 	if r.URL.Scheme == "https" {
 		r.Header.Set("X-LC-Key", a.MasterKey+",master")
 		return
@@ -262,6 +264,8 @@ type page struct {
 	Next  string // empty: nowhere, or the list does not tell
 	Count *int64 // of all matches, if the query has asked for it
 	Class string // of the items, if the query has redirectClassNameForKey
+
+	Screening portable.Screening // of a cluster
 }
 
 // UnmarshalJSON reads all forms.
@@ -276,6 +280,9 @@ func (p *page) UnmarshalJSON(text []byte) error {
 	}
 	if json.Unmarshal(fields["count"], &p.Count) != nil {
 		p.Count = nil
+	}
+	if json.Unmarshal(fields["screening"], &p.Screening) != nil {
+		p.Screening = portable.Screening{}
 	}
 	_ = json.Unmarshal(fields["className"], &p.Class) // most answers have none
 	for _, name := range []string{"results", "result", "client_ids", "conv_ids"} {

@@ -85,6 +85,10 @@ func (a *assessment) run() error {
 		}
 	}
 	m, mark := &a.next.Manifest, &a.next.mark
+	if len(m.LeftOut) > 0 { // a row that a cluster now withholds looks lost, and must not be retained
+		m.Loss, m.Expired = nil, 0
+		return nil
+	}
 	if m.Loss, m.Expired = a.judge(parts, rounds), a.next.Tallies[conversationsPart].Expired; m.Loss != nil {
 		if mark.Unusual, mark.Emptied = true, m.Loss.Emptied; mark.Emptied {
 			mark.Moment = time.Time{}

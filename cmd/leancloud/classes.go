@@ -37,6 +37,9 @@ type classPlace struct {
 	Last  string `json:"last"`            // objectId of the last object that is there
 	Mixed bool   `json:"mixed,omitempty"` // the ids did not ascend, so nothing can go on after one
 	NoACL bool   `json:"noACL,omitempty"` // objects came without their ACLs
+
+	Withheld int64            `json:"withheld,omitempty"` // objects that were read and left out
+	LeftOut  map[string]int64 `json:"leftOut,omitempty"`  // see Manifest.LeftOut
 }
 
 // class takes a class, and compares it with what the server counts.
@@ -81,31 +84,33 @@ func (c *class) dropped() bool {
 // compare refuses a class that has fewer objects than the server counts both before and after.
 // Objects that are deleted or created meanwhile change only one of the two counts.
 func (c *class) compare(ctx context.Context) error {
-	if c.Lines >= c.sample.count {
+	if c.seen() >= c.sample.count {
 		return nil
 	}
 	var after page
 	if err := c.api.get(ctx, classesPath+c.class, url.Values{"count": {"1"}, "limit": {"0"}}, &after); err != nil {
 		return err
 	}
-	if after.Count != nil && c.Lines >= *after.Count {
+	if after.Count != nil && c.seen() >= *after.Count {
 		return nil
 	}
-	return &refusal{status: incomplete, text: fmt.Sprintf("the server counts %s, and has returned %d", plural.Of(c.sample.count, "object", "objects"), c.Lines)}
+	return &refusal{status: incomplete, text: fmt.Sprintf("the server counts %s, and has returned %d", plural.Of(c.sample.count, "object", "objects"), c.seen())}
 }
+
+func (c *class) seen() int64 { return c.Lines + c.place.Withheld }
 
 // take scans. Where that is not served or was interrupted, so that the server's cursor is
 // lost, queries go on after the last object. If the server cannot do that either, the class
 // is taken from its beginning. Files are queried first, because a scan leaves out their URLs.
 func (c *class) take(ctx context.Context) error {
-	scanFirst := c.Lines == 0 && c.class != fileClass
+	scanFirst := c.seen() == 0 && c.class != fileClass
 	if scanFirst {
 		if err := c.scan(ctx); !final(err) {
 			return err
 		}
 	}
 	err := c.goOn(ctx)
-	if !final(err) || scanFirst && c.Lines == 0 {
+	if !final(err) || scanFirst && c.seen() == 0 {
 		return err
 	}
 	if err := c.startOver(); err != nil {
@@ -116,6 +121,7 @@ func (c *class) take(ctx context.Context) error {
 
 func (c *class) startOver() error {
 	c.place = classPlace{}
+	c.folder.update(func(m *Manifest) { m.setLeftOut(c.name, nil) })
 	return c.restart()
 }
 
@@ -144,7 +150,7 @@ func (c *class) scan(ctx context.Context) error {
 			}
 			first = idOf(found.Items[0])
 		}
-		if err := c.keep(found.Items); err != nil || found.Next == "" {
+		if err := c.keep(&found, 0); err != nil || found.Next == "" {
 			return err
 		}
 		if c.api.now().Sub(asked) > cursorAge {
@@ -171,13 +177,14 @@ func (c *class) goOn(ctx context.Context) error {
 		if err := c.api.get(ctx, classesPath+c.class, c.query, &found); err != nil {
 			return err
 		}
+		from := 0
 		if c.place.Last != "" {
 			if len(found.Items) == 0 || idOf(found.Items[0]) != c.place.Last {
 				return c.lost("the last object is not there")
 			}
-			found.Items = found.Items[1:]
+			from = 1
 		}
-		if err := c.keep(found.Items); err != nil || len(found.Items) == 0 {
+		if err := c.keep(&found, from); err != nil || len(found.Items) == from {
 			return err
 		}
 		if c.place.Mixed {
@@ -198,8 +205,13 @@ func idOf(item json.RawMessage) string {
 	return o.ID
 }
 
-// keep writes a page.
-func (c *class) keep(objects []json.RawMessage) error {
+// keep writes a page from an index on.
+func (c *class) keep(p *page, from int) error {
+	kept, err := c.screen(p, from)
+	if err != nil {
+		return err
+	}
+	objects := p.Items[from:]
 	c.Requests++
 	if len(objects) > 0 && !c.survey.acls && !slices.ContainsFunc(objects, hasACL) {
 		c.place.NoACL = true
@@ -207,7 +219,7 @@ func (c *class) keep(objects []json.RawMessage) error {
 	var updated int64
 	for i, o := range objects {
 		if c.class == fileClass {
-			objects[i] = withURL(o, cmp.Or(c.survey.fileDomain, c.api.FileDomain))
+			kept[i] = withURL(o, cmp.Or(c.survey.fileDomain, c.api.FileDomain))
 		}
 		r := readRow(o)
 		id := r.ID
@@ -220,7 +232,7 @@ func (c *class) keep(objects []json.RawMessage) error {
 			m.LastWrite.Object, m.LastWrite.Class = at, c.class
 		}
 	})
-	if err := c.add(objects, c.place); err != nil {
+	if err := c.add(kept, c.place); err != nil {
 		return err
 	}
 	c.meter.at(c.name, c.Lines, float64(c.Lines)/float64(max(c.sample.count, c.Lines+1)))

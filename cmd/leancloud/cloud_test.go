@@ -75,6 +75,8 @@ type deviations struct {
 	stuck       bool          // cursors, next and skip lead to the first page
 	front       string        // the answer to GET /
 
+	withholds func(row string) bool // as a cluster does; nil: pages have no verdicts
+
 	rng     *rand.Rand
 	trouble float64   // the part of the answers that fail
 	closed  time.Time // until then it was too much
@@ -283,7 +285,7 @@ func (c *cloud) handle(pattern string, answer func(r *http.Request) any) {
 			refuse(rw, f.status, f.code, f.text)
 			return
 		}
-		body, err := json.MarshalIndent(a, "", " ")
+		body, err := json.MarshalIndent(c.screened(a), "", " ")
 		if err != nil {
 			c.t.Error(err)
 		}

@@ -109,6 +109,7 @@ func TestNoExportOfACluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newCloud(t)
+			c.withholds = withholding()
 			set(c)
 			o := options(c, t.TempDir())
 			o.DailyRequests = 5

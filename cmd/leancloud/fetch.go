@@ -207,7 +207,9 @@ func (f *fetch) all(ctx context.Context) error {
 	if err := f.exports.advance(ctx); err != nil {
 		return err
 	}
-	f.bindOrigin()
+	if err := f.bindOrigin(); err != nil {
+		return err
+	}
 	if f.following == nil {
 		f.reopenCheapClasses()
 		return inOrder(ctx, f.preflight, f.objects, f.exports.renew, f.fetchLists, f.refreshRest, f.exports.finish)

@@ -120,11 +120,14 @@ func (d *folder) load(o *Options) (err error) {
 	if m.App != "" && m.App != o.App {
 		return fmt.Errorf("%s has the data of app %s, not of %s: name another directory", d.path, m.App, o.App)
 	}
-	m.Format, m.Server, m.App, m.Never = format, o.Server, o.App, never()
+	m.Format, m.Server, m.App, m.Never = max(m.Format, format), o.Server, o.App, never()
 	if d.log, err = versions.Open(d.path, versions.Disk{Step: d.step, Sync: d.sync}); err != nil {
 		return err
 	}
-	return d.inferOrigin()
+	if err := d.inferOrigin(); err != nil {
+		return err
+	}
+	return d.requireScreened()
 }
 
 func (d *folder) readManifest() error {
@@ -138,7 +141,7 @@ func (d *folder) readManifest() error {
 		return fmt.Errorf("read %s: %w", d.at(manifestFile), err)
 	case err == nil && m.Format == 0:
 		return fmt.Errorf("%s is not of this command: name a new directory", d.at(manifestFile))
-	case m.Format > format:
+	case m.Format > screenedFormat:
 		return fmt.Errorf("%s is of a newer version of this program", d.path)
 	}
 	m.initMaps()

@@ -10,7 +10,10 @@ import (
 
 // format is that of the directory. A number larger by one means that programs for the
 // old one cannot read it.
-const format = 1
+const (
+	format         = 1
+	screenedFormat = 2 // of a cluster's directory, whose import must check Manifest.Needs
+)
 
 // Manifest is the file manifest.json: what a directory has and has not, and where a
 // fetch that was interrupted goes on.
@@ -52,6 +55,11 @@ type Manifest struct {
 	Loss    *Loss     `json:"loss,omitempty"`
 	Expired int64     `json:"expired,omitempty"` // conversations that LeanCloud has removed by age; see Retained
 	Empty   bool      `json:"empty,omitempty"`   // LeanCloud has no objects, and nobody has confirmed that
+
+	// LeftOut counts, by part and reason, the rows of a cluster that LeanCloud's format cannot protect or carry whole.
+	LeftOut map[string]map[string]int64 `json:"leftOut,omitempty"`
+	Counted string                      `json:"counted,omitempty"` // the last message that LeftOut covers
+	Needs   []string                    `json:"needs,omitempty"`   // settings, as NAME=VALUE, without which an import would open conversations
 }
 
 const emptiedNote = "the app looks emptied or anonymised"

@@ -34,6 +34,11 @@ type editScan struct {
 	edited map[string]json.RawMessage // by key
 	missed []json.RawMessage          // that the file lacks, oldest first
 	bytes  int
+
+	// A cluster's messages leave the file once it has deleted them or withholds them.
+	served       *names[bool] // nil: the server is LeanCloud
+	from, before int64        // the timestamps between which served is complete
+	unseen       int          // lines in the range that the server has not returned
 }
 
 // rereadMessages brings edits and recalls up to this fetch's moment, if affordable accepts the cost
@@ -51,6 +56,7 @@ func (f *fetch) rereadMessages(ctx context.Context, affordable func(cost int64) 
 	}
 	if edits.Began.IsZero() {
 		edits.Began, edits.From = f.moment, 0
+		f.folder.update((*Manifest).recountMessages)
 	}
 	for !edits.Began.IsZero() {
 		err := f.rereadRange(ctx, edits)
@@ -72,27 +78,32 @@ func (f *fetch) rereadRange(ctx context.Context, edits *Edits) error {
 	if err != nil {
 		return err
 	}
+	if f.ofCluster() {
+		s.mirror(edits.From, f.api.serverNow().UnixMilli())
+	}
 	reached := edits.From
-	stopped := f.readHistory(ctx, edits.From-1, func(page []json.RawMessage, read []message) (bool, error) {
+	stopped := f.readHistory(ctx, edits.From-1, func(page []json.RawMessage, read []message, last int64) (bool, error) {
 		for i := range read {
 			if read[i].Time >= edits.From && read[i].Time <= s.until {
 				s.compare(&read[i], page[i])
 			}
 		}
-		reached = read[len(read)-1].Time
+		reached = last
 		return reached <= s.until && s.bytes < maxEdited, nil
 	})
 	if stopped != nil && refusalOf(stopped) == nil {
 		return stopped
 	}
+	cut := stopped != nil || s.bytes >= maxEdited
+	if s.before = s.until + 1; cut {
+		s.before = min(reached, s.until)
+	}
 	if err := s.rewrite(f.folder); err != nil {
 		return err
 	}
 	switch {
-	case stopped != nil || s.bytes >= maxEdited:
-		edits.From = min(reached, s.until)
-	case s.more:
-		edits.From = s.until + 1
+	case cut, s.more:
+		edits.From = s.before
 	default:
 		*edits = Edits{Moment: edits.Began}
 	}
@@ -107,22 +118,40 @@ func readMessage(line []byte) *message {
 
 func newEditScan(d *folder, from int64) (*editScan, error) {
 	s := &editScan{stored: newNames[uint64](), edited: map[string]json.RawMessage{}}
-	n := 0
 	return s, d.lines(messagesFile, 0, func(_ int64, line []byte) error {
 		switch m := readMessage(line); {
 		case m.Time < from:
-		case n >= maxCompared && m.Time > s.until:
+		case s.unseen >= maxCompared && m.Time > s.until:
 			s.more = true
 		default:
-			n, s.until = n+1, max(s.until, m.Time)
+			s.unseen, s.until = s.unseen+1, max(s.until, m.Time)
 			s.stored.set(m.key(), checksum(0, line))
 		}
 		return nil
 	})
 }
 
+// mirror prepares a scan of a cluster. The last range extends to now, so that all withheld messages are counted.
+func (s *editScan) mirror(from, now int64) {
+	if s.served, s.from = newNames[bool](), from; !s.more {
+		s.until = max(s.until, now)
+	}
+}
+
+func (s *editScan) drops(m *message) bool {
+	if s.served == nil || m.Time < s.from || m.Time >= s.before {
+		return false
+	}
+	_, served := s.served.get(m.key())
+	return !served
+}
+
 func (s *editScan) compare(m *message, line json.RawMessage) {
-	switch sum, known := s.stored.get(m.key()); {
+	sum, known := s.stored.get(m.key())
+	if s.served != nil && s.served.set(m.key(), true) && known {
+		s.unseen--
+	}
+	switch {
 	case !known:
 		s.missed = append(s.missed, line)
 	case sum != checksum(0, line):
@@ -134,9 +163,9 @@ func (s *editScan) compare(m *message, line json.RawMessage) {
 	s.bytes += len(line)
 }
 
-// rewrite replaces messages.jsonl if anything has changed. Messages that the server no longer has stay.
+// rewrite replaces messages.jsonl if anything has changed. Messages that LeanCloud no longer has stay.
 func (s *editScan) rewrite(d *folder) error {
-	if s.bytes == 0 {
+	if s.bytes == 0 && (s.served == nil || s.unseen == 0) {
 		return nil
 	}
 	d.manifest.Rewriting = true
@@ -156,8 +185,9 @@ func (s *editScan) rewrite(d *folder) error {
 			if edited := s.edited[m.key()]; edited != nil {
 				line = edited
 			}
-			writeMissed(m.Time)
-			write(line)
+			if writeMissed(m.Time); !s.drops(m) {
+				write(line)
+			}
 			return nil
 		})
 		writeMissed(math.MaxInt64)

@@ -61,7 +61,10 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 		return err
 	}
 	if w.Lines == 0 {
-		f.folder.update(func(m *Manifest) { m.Edits = Edits{Moment: f.moment} })
+		f.folder.update(func(m *Manifest) {
+			m.Edits = Edits{Moment: f.moment}
+			m.recountMessages()
+		})
 	}
 	began := latest(f.moment, f.api.serverNow()).UnixMilli()
 	end := f.newest(began)
@@ -69,11 +72,10 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 	if len(h.recent) > 0 {
 		from = h.recent[len(h.recent)-1].time - late.Milliseconds()
 	}
-	return f.readHistory(ctx, from, func(page []json.RawMessage, read []message) (bool, error) {
+	return f.readHistory(ctx, from, func(page []json.RawMessage, read []message, last int64) (bool, error) {
 		if err := h.keep(page, read); err != nil {
 			return false, err
 		}
-		last := read[len(read)-1].Time
 		first = cmp.Or(first, last)
 		f.meter.at(w.name, w.Lines, min(float64(last-first)/float64(max(end-first, 1)), 1))
 		return last <= began, nil
@@ -81,7 +83,8 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 }
 
 // readHistory visits the pages of messages after a timestamp, oldest first, while visit returns true.
-func (f *fetch) readHistory(ctx context.Context, after int64, visit func([]json.RawMessage, []message) (bool, error)) error {
+// A page lacks what a cluster withholds, so visit also gets the time that it reaches.
+func (f *fetch) readHistory(ctx context.Context, after int64, visit func([]json.RawMessage, []message, int64) (bool, error)) error {
 	query := url.Values{"reversed": {"true"}, "limit": {strconv.Itoa(pageSize)}}
 	if after > 0 {
 		query.Set("timestamp", strconv.FormatInt(after, 10))
@@ -100,8 +103,16 @@ func (f *fetch) readHistory(ctx context.Context, after int64, visit func([]json.
 			}
 			last, written = *m, max(written, m.Time, m.Patched)
 		}
-		f.folder.update(func(m *Manifest) { m.LastWrite.Message = latest(m.LastWrite.Message, time.UnixMilli(written).UTC()) })
-		if more, err := visit(found.Items, read); err != nil || !more || last == was {
+		verdicts, err := f.verdicts(&found)
+		if err != nil {
+			return err
+		}
+		f.folder.update(func(m *Manifest) {
+			if m.LastWrite.Message = latest(m.LastWrite.Message, time.UnixMilli(written).UTC()); m.Origin == fromCluster {
+				m.countMessages(after, read, verdicts)
+			}
+		})
+		if more, err := visit(passed(found.Items, verdicts), passed(read, verdicts), last.Time); err != nil || !more || last == was {
 			return err
 		}
 		// The last message comes again, because a page may end between copies with one id.
@@ -149,6 +160,9 @@ func (h *history) saw(m *message, begin int64) {
 
 // keep writes what is new in a page.
 func (h *history) keep(found []json.RawMessage, read []message) error {
+	if len(found) == 0 {
+		return nil
+	}
 	var lines []json.RawMessage
 	begin := h.Bytes
 	for i, text := range found {

@@ -39,7 +39,7 @@ func (a *api) metCluster() error {
 }
 
 // bindOrigin records the kind of server of a directory's first fetch.
-func (f *fetch) bindOrigin() {
+func (f *fetch) bindOrigin() error {
 	m := &f.folder.manifest
 	if m.Origin == "" {
 		if m.Origin = fromLeanCloud; f.survey.cluster {
@@ -47,6 +47,7 @@ func (f *fetch) bindOrigin() {
 		}
 	}
 	f.api.onlyLeanCloud = m.Origin == fromLeanCloud
+	return f.folder.requireScreened()
 }
 
 // inferOrigin fills in the origin of a directory of an earlier release, if that shows it. Only a

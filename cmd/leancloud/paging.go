@@ -22,6 +22,8 @@ type paged struct {
 
 	version uint64 // see question
 	offsets bool   // pages are counted by offset, or the guide does not say how
+
+	screened string // the list's part, if a cluster must give verdicts
 }
 
 // turn changes a query to that for the page after p; false: there is none.
@@ -76,7 +78,12 @@ func (l paged) page(ctx context.Context, f *fetch, a *answer) {
 		}
 		return
 	}
-	for _, item := range p.Items {
+	items, err := l.screen(f, &p)
+	if err != nil {
+		a.err = err
+		return
+	}
+	for _, item := range items {
 		if l.line == nil {
 			a.lines = append(a.lines, l.of.line(item))
 		} else {
@@ -96,6 +103,9 @@ func (l paged) get(ctx context.Context, f *fetch, query url.Values, p *page) err
 		query.Del("limit")
 	}
 	err := f.api.get(ctx, l.path, query, p)
+	if r := refusalOf(err); r != nil && r.code == codeBlacklistsOff && f.ofCluster() { // it may have bans all the same
+		return errUnscreened
+	}
 	if r := refusalOf(err); !final(err) || r.status != http.StatusBadRequest || r.unserved() || !query.Has("limit") {
 		return err
 	}

@@ -19,6 +19,7 @@ const (
 	rolesPart         = "lists/roles"
 
 	subscribersPath = "/subscribers"
+	rolesPath       = "/member-infos"
 	mutedPath       = "/permanent-silenceds"
 	blockedPath     = "/blacklists"
 )
@@ -96,6 +97,7 @@ func ofConversations(has func(*conversation) bool, path string, next turn) func(
 			return []question{paged{
 				of: owner{Conversation: c.ID}, group: c.kind() + path, path: c.path() + path, query: smallPages(), turn: next,
 				version: c.version(line), offsets: path != subscribersPath,
+				screened: map[string]string{subscribersPath: subscribersPart, rolesPath: rolesPart}[path],
 			}.question(f)}
 		}), nil
 	}
@@ -110,7 +112,7 @@ func roles(ctx context.Context, f *fetch) (questions, error) {
 	has := func(c *conversation) bool {
 		return !c.Service && !class.whole() && (!absent || c.Room || len(c.Members) > 2)
 	}
-	return ofConversations(has, "/member-infos", bySkip)(ctx, f)
+	return ofConversations(has, rolesPath, bySkip)(ctx, f)
 }
 
 func (f *fetch) lacksRoleClass() bool {
@@ -164,7 +166,7 @@ func threads(_ context.Context, f *fetch) (questions, error) {
 		_ = json.Unmarshal(line, &s) // this command has written it
 		service := conversation{ID: s.Conversation, Service: true}
 		return []question{paged{
-			of: owner{Conversation: s.Conversation, Client: s.Item.Client}, group: "subscribers/messages", turn: byMessage,
+			of: owner{Conversation: s.Conversation, Client: s.Item.Client}, group: "subscribers/messages", turn: byMessage, screened: threadsPart,
 			path: service.path() + "/subscribers/" + url.PathEscape(s.Item.Client) + "/messages", query: url.Values{"limit": {strconv.Itoa(pageSize)}},
 		}.question(f)}
 	}), nil

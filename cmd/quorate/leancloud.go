@@ -194,11 +194,30 @@ func (e *env) printFetched(m *leancloud.Manifest) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	fmt.Fprintf(e.stdout, "\n%s\nLeanCloud's API does not provide:\n", strings.Join(momentLines(m), "\n"))
+	fmt.Fprintf(e.stdout, "\n%s\n", strings.Join(append(momentLines(m), leftOutLines(m)...), "\n"))
 	for _, what := range m.Never {
 		fmt.Fprintf(e.stdout, "- %s\n", what)
 	}
 	return nil
+}
+
+// leftOutLines say what a fetch from a cluster has left out. The last line is the heading of Manifest.Never.
+func leftOutLines(m *leancloud.Manifest) (lines []string) {
+	if m.Source() == m.App {
+		return []string{"LeanCloud's API does not provide:"}
+	}
+	for _, part := range slices.Sorted(maps.Keys(m.LeftOut)) {
+		for _, what := range slices.Sorted(maps.Keys(m.LeftOut[part])) {
+			lines = append(lines, fmt.Sprintf("- %d in %s: %s", m.LeftOut[part][what], part, oneLine(what)))
+		}
+	}
+	if len(lines) > 0 {
+		lines = slices.Insert(lines, 0, "WARNING: this is not the whole app. LeanCloud's format cannot protect or carry these, so they are left out:")
+	}
+	if len(m.Needs) > 0 {
+		lines = append(lines, "The app that imports this directory needs: "+oneLine(strings.Join(m.Needs, " ")))
+	}
+	return append(lines, "A fetch from a cluster never has:")
 }
 
 func asOf(moment time.Time) string {

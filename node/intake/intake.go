@@ -152,6 +152,9 @@ type Answer struct {
 
 	Indexes IndexStatus `json:"indexes,omitzero"`
 
+	// Restrictions are the app's settings, as NAME=VALUE, that keep users out of imported conversations.
+	Restrictions []string `json:"restrictions,omitempty"`
+
 	// FileHosts are the hosts in file URLs that the cluster does not serve: of OpFileURLs, and of new or changed rows of _File.
 	FileHosts []string `json:"fileHosts,omitempty"`
 

@@ -281,7 +281,7 @@ func (r *run) remember(ctx context.Context) error {
 	if node.Revision < intake.MergeRevision && slices.ContainsFunc(r.sources, func(s *opened) bool { return s.Manifest != nil && len(s.Manifest.Snapshots) > 0 }) {
 		return Final(errors.New("the cluster's version would miss deletions and overwrite changes made here: upgrade the cluster first"))
 	}
-	if err := r.checkGuards(node); err != nil {
+	if err := cmp.Or(r.checkGuards(node), r.checkRestrictions(node)); err != nil {
 		return err
 	}
 	r.identify(node)

@@ -212,7 +212,7 @@ func TestManifest(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                  "has nothing to import",
 		`{"name":"npm"}`:    "has nothing to import",
-		`{"format":2}`:      "newer version",
+		`{"format":3}`:      "newer version",
 		`{"format":1,`:      "unexpected end",
 		`{"format":"text"}`: "cannot unmarshal",
 	} {

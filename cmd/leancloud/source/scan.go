@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	fetchFormat = 1 // the newest format of fetched directories that this package reads
+	fetchFormat = 2 // the newest format of fetched directories that this package reads
 
 	manifestFile     = "manifest.json"
 	earlierDir       = "earlier"

@@ -14,6 +14,7 @@ import (
 	"github.com/quorate/quorate/node/intake"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/screening"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -52,7 +53,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), importTimeout)
 	defer cancel()
-	if batch.UsesSettings() { // they may have been changed on another node a moment ago
+	if batch.UsesSettings() || batch.Part == intake.Conversations && batch.Compare { // they may have been changed on another node a moment ago
 		if err := h.meta.Refresh(ctx); err != nil {
 			rw.Header().Set(adminapi.HeaderDone, "no")
 			httpjson.Error(rw, http.StatusServiceUnavailable, fmt.Errorf("read the app's current settings: %w", err))
@@ -71,6 +72,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
 	result.Guards = true
+	result.Restrictions = screening.Restrictions(app.Settings)
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
 }

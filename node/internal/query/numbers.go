@@ -21,6 +21,7 @@ const (
 	Users             byte = 73 // a page of an app's users; from format level 22
 	DailyMessages     byte = 74 // an app's messages on each day; from format level 22
 	ImportedChats     byte = 75 // who can join an app's imported conversations; release 0.5.0 refuses it
+	Screen            byte = 76 // which rows LeanCloud's format can carry; from release 0.6.0
 
 	// The binary formats of 3, 9 and 5.
 	Ask           byte = 20

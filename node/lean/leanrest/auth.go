@@ -75,7 +75,7 @@ func (q *request) checkRoute() (err error) {
 			return err
 		}
 	}
-	if err := q.route.feature.check(&q.settings.Allow); err != nil {
+	if err := q.route.feature.check(&q.settings.Allow); err != nil && !q.exportsBans() {
 		return err
 	}
 	if q.route.need == needSession {

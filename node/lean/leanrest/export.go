@@ -48,7 +48,7 @@ func (q *request) exportMessages(from wire.UserID) (any, error) {
 		}
 		items = append(items, one)
 	}
-	return items, nil
+	return q.screenMessages(items, found)
 }
 
 // exporter shows messages of all kinds of conversations.

@@ -98,7 +98,8 @@ func listMemberInfos(q *request) (any, error) {
 		return q.parameter("role") == "" || q.parameter("role") == role
 	})
 	rows = rows[min(int(skip), len(rows)):]
-	return map[string]any{"results": rows[:min(int(limit), len(rows))]}, nil
+	rows = rows[:min(int(limit), len(rows))]
+	return q.screenUsers(map[string]any{"results": rows}, len(rows), func(i int) wire.UserID { return rows[i].Client })
 }
 
 // infoRow says the role of one member. Who has none above the others has no row.

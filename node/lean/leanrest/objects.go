@@ -283,6 +283,9 @@ func (q objectRequest) find() (any, error) {
 		return nil, err
 	}
 	shown, err := q.shown(found.Objects...)
+	if err != nil {
+		return nil, err
+	}
 	answer := map[string]any{"results": shown}
 	if q.redirected() {
 		answer["className"] = q.class
@@ -290,7 +293,7 @@ func (q objectRequest) find() (any, error) {
 	if s.Count {
 		answer["count"] = found.Count
 	}
-	return answer, err
+	return q.screenObjects(answer, found.Objects)
 }
 
 // changeFailed is the error of what must not be done twice: nobody is told to ask again while it

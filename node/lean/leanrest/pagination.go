@@ -41,12 +41,17 @@ func listConversations(q *request) (any, error) {
 	if edge != nil {
 		answer["cursor"] = cursor{s.sort, edge}.String()
 	}
-	if counted, err := q.toggle("count"); err != nil || !counted {
-		return answer, err
+	counted, err := q.toggle("count")
+	if err != nil {
+		return nil, err
 	}
-	s.after = nil
-	answer["count"], err = door.Count(q.ctx(), q.host, s.of(q))
-	return answer, queryFailed(err)
+	if counted {
+		s.after = nil
+		if answer["count"], err = door.Count(q.ctx(), q.host, s.of(q)); err != nil {
+			return nil, queryFailed(err)
+		}
+	}
+	return q.screenConversations(answer, found)
 }
 
 // scanObjects goes through all conversations, from cursor to cursor. Without a key
@@ -67,7 +72,7 @@ func scanObjects(q *request) (any, error) {
 	if edge != nil {
 		answer["cursor"] = cursor{s.sort, edge}.String()
 	}
-	return answer, nil
+	return q.screenConversations(answer, found)
 }
 
 // conversationSearch reads which page of which conversations is wanted.

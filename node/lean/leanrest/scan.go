@@ -32,8 +32,10 @@ func (q objectRequest) scan() (any, error) {
 			return nil, err
 		}
 	}
-	answer["results"], err = q.shown(found.Objects...)
-	return answer, err
+	if answer["results"], err = q.shown(found.Objects...); err != nil {
+		return nil, err
+	}
+	return q.screenObjects(answer, found.Objects)
 }
 
 // resumeScan sets the order of a scan, and where its page begins.

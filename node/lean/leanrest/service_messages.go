@@ -268,5 +268,5 @@ func listForUser(q *request) (any, error) {
 	if !s.newer {
 		slices.Reverse(items)
 	}
-	return items, nil
+	return q.screenSubscriberView(items, page.Messages), nil
 }

@@ -62,7 +62,7 @@ func (q *request) subscribers(shown string) (any, error) {
 	for i := range page.Members {
 		list[i] = subscription{Timestamp: page.Members[i].Joined, Subscriber: page.Members[i].User, Conversation: shown}
 	}
-	return list, nil
+	return q.screenUsers(list, len(list), func(i int) wire.UserID { return list[i].Subscriber })
 }
 
 func (q *request) membersPage(id wire.ConversationID, after wire.UserID, limit int) (*ask.MemberPage, error) {

@@ -1,0 +1,142 @@
+package leanrest
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/internal/portable"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/screening"
+	"github.com/quorate/quorate/node/lean/leandoc"
+	"github.com/quorate/quorate/node/people"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// screens reports whether a fetch wants verdicts with its page: see package portable.
+func (q *request) screens() bool {
+	return q.route.method == get && q.exporting() && q.http.Header.Get(portable.Header) != ""
+}
+
+// exportsBans reports whether a fetch reads a blacklist. Bans hold even while leanmessage.blacklist is off.
+func (q *request) exportsBans() bool { return q.route.feature == featureBlacklists && q.screens() }
+
+// screened adds verdicts to a page, which is a list or an object with results.
+func screened(page any, s portable.Screening) map[string]any {
+	object, ok := page.(map[string]any)
+	if !ok {
+		object = map[string]any{"results": page}
+	}
+	object["screening"] = s
+	return object
+}
+
+func (q *request) judge(subjects []portable.Subject) (screening.Verdicts, error) {
+	host, ok := q.host.(query.Host)
+	if !ok {
+		return nil, errors.New("this host cannot screen an export")
+	}
+	verdicts, err := screening.Judge(q.ctx(), host.Queries(), q.app.ID, q.app.Settings, subjects)
+	if wire.CodeOf(err) == wire.CodeInvalid {
+		return nil, wrong(codeOther, "a node cannot screen an export: finish the cluster's upgrade, and fetch again")
+	}
+	return verdicts, err
+}
+
+// screenUsers screens a page whose n rows are each about one user.
+func (q *request) screenUsers(page any, n int, user func(i int) wire.UserID) (any, error) {
+	if !q.screens() {
+		return page, nil
+	}
+	subjects := make([]portable.Subject, n)
+	for i := range subjects {
+		subjects[i] = portable.Subject{Root: string(user(i)), User: true}
+	}
+	verdicts, err := q.judge(subjects)
+	var s portable.Screening
+	for _, one := range subjects {
+		s.Verdicts = append(s.Verdicts, verdicts[one])
+	}
+	return screened(page, s), err
+}
+
+// screenObjects screens accounts. Other objects carry their ACLs.
+func (q objectRequest) screenObjects(page any, objects []data.Object) (any, error) {
+	if q.class != people.Class {
+		return page, nil
+	}
+	return q.screenUsers(page, len(objects), func(i int) wire.UserID { return wire.UserID(objects[i].ID) })
+}
+
+// screenConversations also removes banned users from the documents' members.
+func (q *request) screenConversations(page any, documents []map[string]any) (any, error) {
+	if !q.screens() {
+		return page, nil
+	}
+	member := func(id any) portable.Subject { return portable.Subject{Root: fmt.Sprint(id), User: true} }
+	subjects := make([]portable.Subject, len(documents))
+	for i, d := range documents {
+		subjects[i].Root = fmt.Sprint(d[leandoc.ColumnID])
+		members, _ := d[leandoc.ColumnMembers].([]any)
+		for _, id := range members {
+			subjects = append(subjects, member(id))
+		}
+	}
+	verdicts, err := q.judge(subjects)
+	s := portable.Screening{Needs: screening.Restrictions(q.app.Settings)}
+	banned := func(id any) bool { return verdicts[member(id)].Withheld != "" }
+	for i, d := range documents {
+		v := verdicts[subjects[i]]
+		if members, _ := d[leandoc.ColumnMembers].([]any); slices.ContainsFunc(members, banned) {
+			d[leandoc.ColumnMembers], v.Loses = slices.DeleteFunc(members, banned), append(v.Loses, "their banned members")
+		}
+		s.Verdicts = append(s.Verdicts, v)
+	}
+	return screened(page, s), err
+}
+
+// screenMessages withholds a service's private messages and broadcasts together with the service.
+func (q *request) screenMessages(items []item, found []ask.AppMessage) (any, error) {
+	if !q.screens() {
+		return items, nil
+	}
+	var messages, owners []portable.Subject
+	for i, m := range found {
+		owner := string(m.Conversation)
+		if m.Preset == state.PresetThread || m.Preset == state.PresetBroadcast {
+			owner = items[i].To
+		}
+		messages = append(messages, portable.Subject{Root: string(m.Conversation), Seq: uint64(m.Message.Seq)})
+		owners = append(owners, portable.Subject{Root: owner})
+	}
+	verdicts, err := q.judge(slices.Concat(messages, owners))
+	var s portable.Screening
+	for i := range found {
+		v := verdicts[messages[i]]
+		v.Withheld = cmp.Or(verdicts[owners[i]].Withheld, v.Withheld)
+		s.Verdicts = append(s.Verdicts, v)
+	}
+	return screened(items, s), err
+}
+
+// screenSubscriberView screens what one user can read of a service. An import shows it only to them.
+func (q *request) screenSubscriberView(items []item, messages []ask.Message) any {
+	if !q.screens() {
+		return items
+	}
+	disappears := map[wire.MessageID]bool{}
+	for _, m := range messages {
+		disappears[m.ID] = disappears[m.ID] || m.Is(state.TraitDisappearing)
+	}
+	s := portable.Screening{Verdicts: make([]portable.Verdict, len(items))}
+	for i := range items {
+		if disappears[items[i].ID] {
+			s.Verdicts[i].Withheld = portable.Disappearing
+		}
+	}
+	return screened(items, s)
+}

@@ -1,0 +1,197 @@
+package state
+
+import (
+	"context"
+	"reflect"
+
+	"github.com/quorate/quorate/internal/portable"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Screen says for each subject whether it can be exported in LeanCloud's format.
+//
+// That format has no policy, and no audience of a message. So a conversation passes only if the policy
+// that an import gives it is no wider than its own, and a message only if all members can read it.
+// An unknown policy field, feature or trait withholds the row. TestScreenKnows lists what was reviewed.
+func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, subjects []portable.Subject) ([]portable.Verdict, error) {
+	v, err := s.People.View()
+	if err != nil {
+		return nil, err
+	}
+	v.Pace(ctx.Err)
+	verdicts := make([]portable.Verdict, len(subjects))
+	byConversation := map[string][]int{}
+	for i, one := range subjects {
+		if !one.User {
+			byConversation[one.Root] = append(byConversation[one.Root], i)
+		} else if loadUserHead(v, userScope(app, wire.UserID(one.Root))).bannedAt(v.Now()) {
+			verdicts[i].Withheld = "banned users"
+		}
+	}
+	for id, indexes := range byConversation {
+		c := reading{conversation: loadConversation(v, conversationScope(app, wire.ConversationID(id))), v: v}
+		c.screen(to, subjects, indexes, verdicts)
+	}
+	return verdicts, v.Close()
+}
+
+// screen fills in the verdicts at the indexes, whose subjects are this conversation and its messages.
+func (c reading) screen(to portable.Target, subjects []portable.Subject, indexes []int, verdicts []portable.Verdict) {
+	why, wanted := c.unportable(to), map[wire.Seq]bool{}
+	for _, i := range indexes {
+		if verdicts[i].Withheld = why; why == "" && subjects[i].Seq != 0 {
+			wanted[wire.Seq(subjects[i].Seq)] = false
+		}
+	}
+	c.markHidden(wanted)
+	for _, i := range indexes {
+		seq := wire.Seq(subjects[i].Seq)
+		if hidden, ok := wanted[seq]; ok {
+			verdicts[i] = screenMessage(loadMessage(c.v, c.scope, seq), hidden)
+		} else if why == "" && c.info.Policy.Preset == PresetBasic && c.head.members > maxDetailMembers {
+			verdicts[i].Loses = []string{"their members after the first 1,000"}
+		}
+	}
+}
+
+// unportable says why a conversation is withheld, or returns "".
+func (c reading) unportable(to portable.Target) string {
+	if c.live(c.v.Now()) != kernel.None {
+		return "deleted conversations"
+	}
+	switch p := &c.info.Policy; {
+	case IsPair(c.id()):
+		return "direct chats"
+	case c.isTopic():
+		return "topics"
+	case c.info.Expires != 0:
+		return "temporary conversations"
+	case c.head.flags&headMuted != 0:
+		return "conversations in which all members are muted"
+	case p.Preset == PresetThread, p.Preset == PresetBroadcast: // the caller also screens their service
+		return ""
+	default:
+		return p.unportable(to)
+	}
+}
+
+func (p *Policy) unportable(to portable.Target) string {
+	rules := RulesOpen
+	if to.Roles && p.Ranked {
+		rules = RulesRoles
+	}
+	imported, _ := NewPolicy(p.Preset)
+	if imported = imported.ruled(rules); to.Invited && p.Preset == PresetBasic {
+		imported.Join = WhoApp
+	}
+	switch {
+	case p.Preset != PresetSystem && !p.creatorOwns():
+		return "groups and rooms of the native protocol"
+	case imported.Join > p.Join && p.Preset == PresetBasic:
+		return "private conversations, unless the app has conversation.join=invited"
+	case p.Exposure() != ExposureFull && !to.PrivateQueries:
+		return "unlisted conversations, unless the app has leanmessage.private-queries=on"
+	case p.OwnerStays && !to.Roles:
+		return "conversations with roles, unless the app has leanmessage.roles=on"
+	case !p.covers(imported):
+		return "conversations with a stricter policy than an import gives"
+	default:
+		return ""
+	}
+}
+
+// portableFeatures are those whose loss lets nobody else read or join.
+const portableFeatures = FeatureApproval | FeatureFindable | FeatureReceipts | FeatureExtensions | FeatureTargets | FeatureManagers |
+	FeatureOwnerLeaves | FeatureHideMemberChanges | FeatureListed
+
+// covers reports whether p permits all that another policy does. Fields that it does not name must be equal.
+func (p *Policy) covers(other Policy) bool {
+	for may := MayInvite; may < permissionEnd; may++ {
+		if other.Who(may) > p.Who(may) {
+			return false
+		}
+	}
+	if other.Join > p.Join || other.MemberLimit > p.MemberLimit {
+		return false
+	}
+	return reflect.DeepEqual(p.uncompared(), other.uncompared())
+}
+
+// uncompared returns the policy without what [Policy.covers] ranks, and without what an export may lose.
+func (p Policy) uncompared() Policy {
+	c := p.Chartered()
+	p.Charter = &c
+	for _, who := range p.who() {
+		*who = WhoApp
+	}
+	clear(c.Who[:])
+	p.Unread, p.Lowered, p.Notices = false, false, false
+	p.MemberLimit, p.Receipts, p.RetentionMillis, p.DisappearMillis = 0, 0, 0, 0
+	c.Features, c.RecallMillis, c.SlowMillis, c.Roles = c.Features&^portableFeatures, 0, 0, nil
+	return p
+}
+
+// markHidden sets those of the messages that a member has deleted for themselves.
+func (c reading) markHidden(messages map[wire.Seq]bool) {
+	if len(messages) == 0 {
+		return
+	}
+	var cleared wire.Seq
+	members := c.scope.Key(nil, tableMember)
+	c.v.Scan(members, kernel.PrefixEnd(members), func(_, value []byte) bool {
+		m, err := decodeMember("", value)
+		if err != nil {
+			c.v.Fail(err)
+		}
+		cleared = max(cleared, m.after(&c.info.Policy))
+		return err == nil
+	})
+	for seq := range messages {
+		messages[seq] = seq <= cleared
+	}
+	hidden := c.scope.Key(nil, tableHidden)
+	c.v.Scan(hidden, kernel.PrefixEnd(hidden), func(key, _ []byte) bool {
+		seq := wire.Seq(kernel.LastNumber(key))
+		if _, wanted := messages[seq]; wanted {
+			messages[seq] = true
+		}
+		return true
+	})
+}
+
+// portableTraits are those whose loss lets nobody else read a message.
+const portableTraits = TraitTallied | TraitUncounted | TraitUnlisted | TraitExtensible | TraitForwarded | TraitPinned | TraitNoPush | TraitKeepBadge |
+	TraitThreadReply | TraitThreadRoot | TraitHighPriority | TraitLowPriority | TraitLowestPriority | TraitStreamed | TraitPoll
+
+func screenMessage(m *Message, hidden bool) (v portable.Verdict) {
+	switch {
+	case m == nil || m.Deleted:
+		v.Withheld = "deleted messages"
+	case m.Is(TraitDisappearing):
+		v.Withheld = portable.Disappearing
+	case m.Is(^portableTraits):
+		v.Withheld = "call records and other messages with their own access rules"
+	case len(m.Targets) > 0:
+		v.Withheld = "targeted messages"
+	case hidden:
+		v.Withheld = "messages that a member has hidden or cleared"
+	case m.More != nil:
+		for _, l := range []struct {
+			has  bool
+			what string
+		}{
+			{m.Is(TraitThreadReply), "their thread"},
+			{len(m.More.Reactions) > 0, "their reactions"},
+			{m.More.ReplyTo != "", "their quote"},
+			{m.Is(TraitPoll), "their poll"},
+			{m.Is(TraitPinned), "their pin"},
+			{len(m.More.Custom) > 0, "their custom data"},
+		} {
+			if l.has {
+				v.Loses = append(v.Loses, l.what)
+			}
+		}
+	}
+	return v
+}
