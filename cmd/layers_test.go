@@ -61,6 +61,7 @@ var layers = map[string]int{
 	"internal/portable":               1,
 	"internal/loss":                   1,
 	"internal/netprefix":              0,
+	"internal/objectacl":              0,
 	"internal/operatorkey":            1,
 	"internal/optional":               0,
 	"internal/peopleevent":            3,

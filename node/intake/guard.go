@@ -26,15 +26,16 @@ type Loss struct {
 	Row     string    `json:"row"` // its class and id
 	Columns string    `json:"columns"`
 	Updated int64     `json:"updated,omitempty"` // when the source wrote the stored values
-	Kept    bool      `json:"kept,omitempty"`    // Batch.Keep has prevented it
+	Kept    bool      `json:"kept,omitempty"`    // the batch has prevented it
+	Widens  bool      `json:"widens,omitempty"`  // of OpProtected: somebody would gain access
 }
 
 // overwrites reports an item's overwrite, and whether the batch forbids it.
 func (t *taking) overwrites(item int, row string, o merge.Overwrite) (kept bool) {
-	if kept = t.keep.Forbids(o.Kind); t.guarded && (kept || o.Kind >= loss.Replaced) {
+	if kept = o.Forbidden(t.keep, t.protect); t.guarded && (kept || o.Kind >= loss.Replaced) {
 		t.mu.Lock()
 		defer t.mu.Unlock()
-		t.answer.Losses = append(t.answer.Losses, Loss{item, o.Kind, row, fmt.Sprintf("%.200s", strings.Join(o.Columns, ", ")), o.Updated, kept})
+		t.answer.Losses = append(t.answer.Losses, Loss{item, o.Kind, row, fmt.Sprintf("%.200s", strings.Join(o.Columns, ", ")), o.Updated, kept, t.protect && o.Widens})
 	}
 	return kept
 }

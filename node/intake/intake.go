@@ -162,6 +162,8 @@ type Answer struct {
 	Losses  []Loss     `json:"losses,omitempty"`  // of OpGuarded
 	Tally   loss.Tally `json:"tally,omitzero"`    // of OpTally, afterwards
 	Expired int        `json:"expired,omitempty"` // of OpRetract: see [Origin.Expires]
+
+	Protects bool `json:"protects,omitempty"` // the node knows OpProtected
 }
 
 // Revision grows when nodes take more of a line than before, so that such lines are sent again.
@@ -212,7 +214,8 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	if !slices.Contains([]string{Conversations, Subscribers, Roles, Muted, Blocked, Blocking, Messages, Threads, Unread, Objects, RoleMembers, Relations, Schemas, Files}, b.Part) {
 		return nil, fmt.Errorf("%w: the part is %q", ErrBatch, b.Part)
 	}
-	if t.guarded, t.keep = b.Op == OpGuarded, b.Keep; b.Op == "" || t.guarded || b.Op == OpAdopt && Adopts(b.Part) {
+	t.protect = b.Op == OpProtected
+	if t.guarded, t.keep = slices.Contains([]Op{OpGuarded, OpProtected}, b.Op), b.Keep; b.Op == "" || t.guarded || b.Op == OpAdopt && Adopts(b.Part) {
 		t.items(ctx, b)
 		t.markRevivable(ctx, b)
 	} else if err := t.useLedger(ctx, b); err != nil {
@@ -258,6 +261,7 @@ type taking struct {
 	kept  door.FileSettings
 
 	guarded bool
+	protect bool // see [OpProtected]
 	keep    loss.Kind
 
 	importID int64 // see [Batch.Import]

@@ -67,7 +67,7 @@ func (t *objects) rulesOf(ctx context.Context, b *Batch) (merge.Rules, error) {
 	case classes.RoleClass, classes.InstallationClass:
 		rules.DeletionWins = true
 	case classes.PermissionClass:
-		rules.Classify = classifyRules
+		rules.Classify, rules.Widens = classifyRules, rulesWiden
 	}
 	var err error
 	rules.Hidden, err = t.hiddenColumns(ctx, b.Class)
@@ -167,7 +167,7 @@ func (t *objects) valueTaken(ctx context.Context, item int, row *merge.Row, take
 // describe adds to the row of an item what the batch knows about its source.
 func (b *Batch) describe(row *merge.Row, item int) {
 	row.Taken, row.Known, row.Exists, row.Superseded = b.Origin.Taken, slices.Contains(b.Known, item), b.Existing, b.supersededAt(item)
-	row.Keep = b.Keep
+	row.Keep, row.Protect = b.Keep, b.Op == OpProtected
 	switch {
 	case b.Origin.Loose:
 		row.Source = merge.Loose

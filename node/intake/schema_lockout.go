@@ -14,13 +14,16 @@ func operations() []string {
 	return []string{classes.OpCreate, classes.OpFind, classes.OpGet, classes.OpUpdate, classes.OpDelete, classes.OpAddFields}
 }
 
+func (s ruleSet) hasPermissions() bool {
+	return slices.ContainsFunc(operations(), func(op string) bool { return s[op] != nil })
+}
+
 // kindOf classifies the change of a rule. It is Replaced if requests that work today would be refused,
 // as when a team freezes its old app. The first permissions of a class, and the rules of a new column,
 // protect rows that are arriving, and so never wait.
 func (s ruleSet) kindOf(path string, value json.RawMessage) loss.Kind {
-	protected := slices.ContainsFunc(operations(), func(op string) bool { return s[op] != nil })
 	switch {
-	case protected && value != nil && s.narrows(path, value):
+	case s.hasPermissions() && value != nil && s.narrows(path, value):
 		return loss.Replaced
 	case s[path] != nil:
 		return loss.Edited

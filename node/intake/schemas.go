@@ -97,6 +97,10 @@ type ruleMerge struct {
 
 	limit    loss.Kind       // see [Batch.Keep]
 	withheld merge.Overwrite // the changes that it forbids
+
+	class    string
+	protect  bool     // see [OpProtected]
+	widening []string // the paths that it withholds
 }
 
 func (m *ruleMerge) apply(source ruleSet) {
@@ -111,6 +115,9 @@ func (m *ruleMerge) apply(source ruleSet) {
 		case here != nil && value != nil && strings.HasPrefix(path, classes.RuleAutoIncrement+"."): // a schema has no next number
 		case !merge.Equal(here, m.imported[path]), ownFields && strings.HasPrefix(path, classes.RuleFields+"."):
 			m.kept = append(m.kept, path)
+			continue
+		case m.protect && before.widens(m.class, path, value):
+			m.widening = append(m.widening, path)
 			continue
 		case m.limit.Forbids(kind):
 			m.withheld = merge.Overwrite{Kind: max(m.withheld.Kind, kind), Columns: append(m.withheld.Columns, path)}
@@ -171,6 +178,7 @@ func (t *objects) schemas(ctx context.Context, b *Batch) {
 		}
 		t.reportRules(i, source, m, b.Compare)
 		t.overwrites(i, "rules of "+source.class, m.withheld)
+		t.overwrites(i, "rules of "+source.class, merge.Overwrite{Columns: m.widening, Widens: len(m.widening) > 0})
 		switch {
 		case len(source.lost) > 0: // its remark counts it as left
 		case len(m.changed) == 0:
@@ -195,7 +203,7 @@ func (t *objects) mergeRules(ctx context.Context, source *schemaRules, compare b
 		if err != nil {
 			return nil, false, err
 		}
-		m = &ruleMerge{imported: ruleSet{}, limit: t.keep}
+		m = &ruleMerge{imported: ruleSet{}, limit: t.keep, class: source.class, protect: t.protect}
 		if m.here, err = flatten(old.Columns); err != nil {
 			return nil, false, err
 		}

@@ -71,8 +71,8 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
-	result.Guards = true
 	result.Restrictions = screening.Restrictions(app.Settings)
+	result.Guards, result.Protects = true, true
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
 }

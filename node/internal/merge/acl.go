@@ -2,8 +2,8 @@ package merge
 
 import (
 	"encoding/json"
-	"maps"
 
+	"github.com/quorate/quorate/internal/objectacl"
 	"github.com/quorate/quorate/shard/document"
 )
 
@@ -11,16 +11,6 @@ const columnACL = document.ColumnACL
 
 // aclIndexes are the columns in which LeanCloud's database repeats who may read and write.
 var aclIndexes = map[string]string{"_r": "read", "_w": "write"} //nolint:gochecknoglobals // a table
-
-// acl holds rights by "*", user id or "role:NAME".
-type acl map[string]map[string]bool
-
-func (a acl) grant(who, right string) {
-	if a[who] == nil {
-		a[who] = map[string]bool{}
-	}
-	a[who][right] = true
-}
 
 // readACL leaves the row with a well-formed ACL, or with none if the source states none. What
 // cannot be read grants nothing.
@@ -46,14 +36,14 @@ func (r *Row) readACL() {
 }
 
 // takeIndexes removes _r and _w and returns the ACL that they amount to, or nil without them.
-func (r *Row) takeIndexes() (indexed acl) {
+func (r *Row) takeIndexes() (indexed objectacl.ACL) {
 	for column, right := range aclIndexes {
 		value := r.Values[column]
 		if delete(r.Values, column); absent(value) {
 			continue
 		}
 		if indexed == nil {
-			indexed = acl{}
+			indexed = objectacl.ACL{}
 		}
 		var all []string
 		if json.Unmarshal(value, &all) != nil {
@@ -61,14 +51,14 @@ func (r *Row) takeIndexes() (indexed acl) {
 			continue
 		}
 		for _, who := range all {
-			indexed.grant(who, right)
+			indexed.Grant(who, right)
 		}
 	}
 	return indexed
 }
 
 func (r *Row) wellFormed(entries map[string]json.RawMessage) json.RawMessage {
-	good, bad := acl{}, false
+	good, bad := objectacl.ACL{}, false
 	for who, entry := range entries {
 		var rights map[string]any
 		if json.Unmarshal(entry, &rights) != nil {
@@ -90,37 +80,11 @@ func (r *Row) wellFormed(entries map[string]json.RawMessage) json.RawMessage {
 	return jsonOf(good)
 }
 
-// gives tells whether an ACL grants a right to somebody by name or as one of everybody.
-func (a acl) gives(who, right string) bool { return a[who][right] || a["*"][right] }
-
-// granted returns the rights that an ACL gives, without those that are false or that everybody has.
-func granted(value json.RawMessage) acl {
-	var stated map[string]map[string]any
-	_ = json.Unmarshal(value, &stated) // what cannot be read grants nothing
-	all := acl{}
-	for who, rights := range stated {
-		for right, value := range rights {
-			if value == true && (who == "*" || stated["*"][right] != true) {
-				all.grant(who, right)
-			}
-		}
-	}
-	return all
-}
-
 // intersect keeps the rights that both of two ACLs grant.
 func intersect(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
-	ofA, ofB, both := granted(a), granted(b), acl{}
-	for _, one := range []acl{ofA, ofB} {
-		for who, rights := range one {
-			for right := range rights {
-				if ofA.gives(who, right) && ofB.gives(who, right) {
-					both.grant(who, right)
-				}
-			}
-		}
-	}
-	switch isA, isB := maps.EqualFunc(both, ofA, maps.Equal), maps.EqualFunc(both, ofB, maps.Equal); {
+	ofA, ofB := objectacl.Granted(a), objectacl.Granted(b)
+	both := ofA.Intersect(ofB)
+	switch isA, isB := both.Equal(ofA), both.Equal(ofB); {
 	case isA && isB:
 		chosen, _ = Fuller(a, b)
 		return chosen, false

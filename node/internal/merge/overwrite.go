@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/quorate/quorate/internal/loss"
+	"github.com/quorate/quorate/internal/objectacl"
 	"github.com/quorate/quorate/node/data"
 )
 
@@ -12,14 +13,20 @@ type Overwrite struct {
 	Kind    loss.Kind // the worst
 	Columns []string
 	Updated int64 // of the row that the values came from
+	Widens  bool  // somebody gains access
 }
 
-// newPlan merges a row into an object, or into nothing if the object is nil. A row that Row.Keep forbids
+// Forbidden reports whether Row.Keep and Row.Protect rule out the overwrite.
+func (o Overwrite) Forbidden(keep loss.Kind, protect bool) bool {
+	return keep.Forbids(o.Kind) || protect && o.Widens
+}
+
+// newPlan merges a row into an object, or into nothing if the object is nil. A forbidden row
 // only fills in what the object has never had, such as the password of a new account. The record
 // keeps its time then, so a later import of the same row still counts as newer.
 func newPlan(rules *Rules, row *Row, o *data.Object, now int64) *plan {
 	full := (&plan{rules: rules, row: row, changes: Values{}}).build(o, now)
-	if !row.Keep.Forbids(full.overwrite.Kind) {
+	if !full.overwrite.Forbidden(row.Keep, row.Protect) {
 		return full
 	}
 	return (&plan{rules: rules, row: row, changes: Values{}, overwrite: full.overwrite, addOnly: true}).build(o, now)
@@ -33,8 +40,13 @@ func (p *plan) mayAdd(column string) bool {
 
 // noteOverwrite records that a column gets another value.
 func (p *plan) noteOverwrite(column string, value json.RawMessage) {
-	if kind := p.classify(column, value); kind != loss.None && !p.addOnly {
-		p.overwrite = Overwrite{Kind: max(p.overwrite.Kind, kind), Columns: append(p.overwrite.Columns, column), Updated: p.before.Updated}
+	kind := p.classify(column, value)
+	widens := column == columnACL && kind != loss.None && objectacl.Widens(p.here.Values[column], value)
+	if p.rules.Widens != nil {
+		widens = p.rules.Widens(p.row.Place.ID, p.here.Values, column, value)
+	}
+	if o := p.overwrite; (kind != loss.None || widens) && !p.addOnly {
+		p.overwrite = Overwrite{Kind: max(o.Kind, kind), Columns: append(o.Columns, column), Updated: p.before.Updated, Widens: o.Widens || widens}
 	}
 }
 

@@ -33,6 +33,8 @@ type Rules struct {
 	DeletionWins bool
 	// Classify replaces [loss.CompareColumn] for a column that gets another value.
 	Classify func(here Values, column string, value json.RawMessage) loss.Kind
+	// Widens reports whether such a change to the object with an id grants more access. By default only the ACL can.
+	Widens func(id string, here Values, column string, value json.RawMessage) bool
 
 	// Unique maps each column whose value no two objects may share to itself, and each
 	// other unique path to the column that it is derived from; "" if there is none.
