@@ -36,11 +36,12 @@ type cutover struct {
 	between func() // is called before each request to the fake; may be nil
 }
 
-func newCutover(t *testing.T, shared *Cluster) *cutover {
+func newCutover(t *testing.T, shared *Cluster, flags ...string) *cutover {
 	t.Helper()
 	c := *shared
 	c.t = t
-	if err := json.Unmarshal([]byte(c.Run(nil, "app", "create", "--json", "--setting=leanmessage.enabled=on", "--setting=leanmessage.rate.other=0")), &c.App); err != nil {
+	create := append([]string{"app", "create", "--json", "--setting=leanmessage.enabled=on", "--setting=leanmessage.rate.other=0"}, flags...)
+	if err := json.Unmarshal([]byte(c.Run(nil, create...)), &c.App); err != nil {
 		t.Fatal(err)
 	}
 	o := &cutover{t: t, c: &c, dir: filepath.Join(t.TempDir(), "backup"), cloud: liveCloud{rows: map[string]*cloudRow{}}}
@@ -147,7 +148,7 @@ func (o *cutover) fresh() string {
 // create adds a row to the fake.
 func (o *cutover) create(class string) *cloudRow {
 	now := time.Now()
-	r := &cloudRow{class: class, id: o.fresh(), created: now, updated: now, members: map[string]bool{}}
+	r := &cloudRow{class: class, id: o.fresh(), created: now, updated: now, members: map[string]bool{}, acl: map[string]bool{"*": true}}
 	r.columns = map[string]string{"a": "first", "b": "first", "name": r.id}
 	if class == "_User" {
 		r.columns["username"], r.columns["password"], r.columns["sessionToken"] = r.id, o.fresh(), o.fresh()

@@ -7,7 +7,9 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
+	"time"
 )
 
 // TestCutoverGuardsDeletions: only an intact fetch deletes, and many rows only with confirmation.
@@ -72,5 +74,35 @@ func TestCutoverGuardsDeletions(t *testing.T) {
 	}
 	if members := o.find("_User", `{"$relatedTo":{"key":"users","object":{"__type":"Pointer","className":"_Role","objectId":"`+role.id+`"}}}`); len(members) != 1 {
 		t.Errorf("a restored role has %d members, want 1", len(members))
+	}
+}
+
+// TestCutoverEarlierFetch: after --add-only, an earlier fetch removes what it lacks, but nothing that came
+// later, and its wider rules need confirmation.
+func TestCutoverEarlierFetch(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	o := newCutover(t, Start(t))
+	var role, former, later *cloudRow
+	day := func(change func()) string {
+		o.locked(func() { change(); role.updated = time.Now() })
+		o.expect(true, "", o.fetch()...)
+		o.expect(true, "", "app", "import", "--add-only", o.dir)
+		return time.Now().Format(time.RFC3339Nano)
+	}
+	day(func() {
+		role, former, later = o.create("_Role"), o.create("_User"), o.create("_User")
+		role.members[former.id] = true
+	})
+	good, copied := day(func() { clear(role.members) }), t.TempDir()
+	if err := os.CopyFS(copied, os.DirFS(o.dir)); err != nil {
+		t.Fatal(err)
+	}
+	day(func() { role.members[later.id], o.cloud.restricted = true, true })
+	o.expect(false, "it removes no member", "app", "import", copied)
+	o.expect(false, "would widen access, and waits: rules of Post: hidden.b", "app", "import", "--as-of", good, o.dir)
+	o.expect(true, "hidden.b", "app", "import", "--as-of", good, "--confirm-rules", o.dir)
+	if got := o.related("_Role", role.id, "users"); !slices.Equal(got, []string{later.id}) {
+		t.Errorf("the role has %v, want only %s", got, later.id)
 	}
 }

@@ -5,6 +5,7 @@ package e2e
 import (
 	"archive/tar"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"crypto/sha512"
 	"encoding/base64"
@@ -27,6 +28,7 @@ type cloudRow struct {
 	created, updated time.Time
 	columns          map[string]string // with "password" in plain text
 	members          map[string]bool
+	acl              map[string]bool // who may read and write
 }
 
 // memberColumns has the classes of the fake, with the column that holds their members.
@@ -35,9 +37,13 @@ var memberColumns = map[string]string{"_User": "", "_Role": "users", "Post": "li
 const isoMillis = "2006-01-02T15:04:05.000Z"
 
 func (r *cloudRow) document(secrets bool) map[string]any {
+	acl := map[string]any{}
+	for who := range r.acl {
+		acl[who] = map[string]bool{"read": true, "write": true}
+	}
 	o := map[string]any{
 		"objectId": r.id, "createdAt": r.created.UTC().Format(isoMillis), "updatedAt": r.updated.UTC().Format(isoMillis),
-		"ACL": map[string]any{"*": map[string]bool{"read": true, "write": true}},
+		"ACL": acl,
 	}
 	for column, value := range r.columns {
 		if secrets || column != "password" && column != "sessionToken" {
@@ -65,6 +71,28 @@ type liveCloud struct {
 	exports  [][]byte
 	messages []cloudMessage // oldest first
 	frozen   bool           // clients may not create objects
+
+	restricted bool                // only administrators create posts, and their column b is hidden
+	lists      map[string][]string // users, by a conversation's id and one of the paths below
+	noChats    bool                // messaging finds no conversation
+}
+
+const bansPath, mutesPath, managersPath = "/blacklists", "/permanent-silenceds", "/member-infos"
+
+func (c *liveCloud) list(w http.ResponseWriter, name string) any {
+	if c.noChats {
+		w.WriteHeader(http.StatusNotFound)
+		return map[string]any{"code": 4303, "error": "CONVERSATION_NOT_FOUND"}
+	}
+	id, managers := strings.CutSuffix(name, managersPath)
+	if !managers {
+		return map[string]any{"client_ids": append([]string{}, c.lists[name]...)}
+	}
+	infos := []any{}
+	for _, user := range c.lists[name] {
+		infos = append(infos, map[string]string{"objectId": id + user, "cid": id, "clientId": user, "role": "Manager"})
+	}
+	return map[string]any{"results": infos}
 }
 
 type cloudMessage struct {
@@ -124,6 +152,8 @@ func (c *liveCloud) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		answer = map[string]any{"code": 101, "error": "Class or object doesn't exists."}
 	case strings.Contains(at, "/classes/"):
 		answer = c.query(last, r.URL.Query())
+	case strings.HasPrefix(at, "/1.2/rtm/conversations/") && cmp.Or(r.FormValue("skip"), "0") == "0":
+		answer = c.list(w, strings.TrimPrefix(at, "/1.2/rtm/conversations/"))
 	case at == "/1.2/rtm/messages":
 		answer = c.history(r.URL.Query())
 	}
@@ -166,7 +196,13 @@ func (c *liveCloud) export(schemas bool) []byte {
 		name := class + ".0.jsonl"
 		if schemas {
 			name = class + "_all.json"
-			_ = json.NewEncoder(&file).Encode(map[string]any{"schema": columns, "permissions": map[string]any{"get": map[string]bool{"*": true}, "create": map[string]bool{"*": !c.frozen}}})
+			create := map[string]any{"*": !c.frozen}
+			if class == "Post" {
+				if columns["b"] = map[string]any{"type": "String", "hidden": c.restricted}; c.restricted {
+					create = map[string]any{"roles": []string{"admin"}}
+				}
+			}
+			_ = json.NewEncoder(&file).Encode(map[string]any{"schema": columns, "permissions": map[string]any{"get": map[string]bool{"*": true}, "create": create}})
 		} else {
 			fmt.Fprintf(&file, "#filetype:JSON-streaming {\"type\":\"Class\",\"class\":%q}\n", class)
 			for _, r := range c.class(class) {

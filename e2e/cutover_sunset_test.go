@@ -56,6 +56,8 @@ func (m *cutoverModel) sunset(end ending, steps *rand.Rand) {
 	m.expect(true, "", "app", "import", "--confirm-deletions=100", m.dir)
 	_, _ = m.run(0, "leancloud", "confirm", m.dir)
 	live, fetched, good := m.contents(), m.importedAnew(), time.Now().Format(time.RFC3339Nano)
+	m.expect(true, "", m.fetch()...) // an ordinary day, which outdates that one
+	m.expect(true, "", "app", "import", m.dir)
 
 	for range end.steps {
 		wait := steps.IntN(40)
@@ -99,7 +101,15 @@ func (m *cutoverModel) sunset(end ending, steps *rand.Rand) {
 	m.expect(false, "import-undo", "app", "import", "--as-of", good, m.dir)
 	m.keeps("the directory", fetched, m.importedAnew("--as-of", good))
 	delete(fetched, "rules") // a new app has no clients to lock out
-	m.keeps("a new app", fetched, m.importedAnew())
+	if end.steps == 1 {
+		m.keeps("a new app", fetched, m.importedAnew())
+		return
+	}
+	// The first steps of a slow loss look like ordinary days, so their rows need a flag.
+	other := newCutover(m.t, m.c)
+	other.expect(true, "", "app", "import", "--add-only", m.dir)
+	other.expect(true, "", "app", "import", "--as-of", good, "--restore-deleted", m.dir)
+	m.keeps("a new app", fetched, other.contents())
 }
 
 func (o *cutover) keeps(where string, before, after map[string]string) {

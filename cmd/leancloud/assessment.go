@@ -56,12 +56,17 @@ type assessment struct {
 	into       *folder // has the files of next, and gets the lost rows; a reader's is its view
 	last, next *checkpoint
 	pending    map[string][]versions.Entry
-	expired    *names[bool] // conversations
+	expired    *names[bool]     // conversations
+	deleted    *names[bool]     // conversations
+	lifted     map[string]int64 // by list: the deleted lines whose conversation still exists
 }
 
 func newAssessment(from, into *folder, last, next *checkpoint) *assessment {
 	next.Tallies, next.mark.Changes = map[string]partTally{}, map[string]Changes{}
-	return &assessment{from: from, into: into, last: last, next: next, pending: from.pending(last), expired: newNames[bool]()}
+	return &assessment{
+		from: from, into: into, last: last, next: next, pending: from.pending(last),
+		expired: newNames[bool](), deleted: newNames[bool](), lifted: map[string]int64{},
+	}
 }
 
 func (a *assessment) run() error {
@@ -79,8 +84,7 @@ func (a *assessment) run() error {
 		if err != nil {
 			return fmt.Errorf("compare %s with the last fetch: %w", part, err)
 		}
-		// These shrink by themselves, or repeat what a class says.
-		if !slices.Contains([]string{schemasPart, filesPart, unreadPart, threadsPart, rolesPart, broadcastsPart}, part) {
+		if a.judges(part) {
 			parts, rounds = append(parts, part), append(rounds, r)
 		}
 	}
@@ -95,6 +99,30 @@ func (a *assessment) run() error {
 		}
 	}
 	return nil
+}
+
+// judges leaves out the parts that shrink by themselves, or repeat what a class says.
+func (a *assessment) judges(part string) bool {
+	if part == rolesPart {
+		class := a.next.Manifest.Parts[classesPrefix+memberInfos]
+		return class == nil || !class.whole() || !a.last.Tallies[part].Before.IsZero()
+	}
+	return !slices.Contains([]string{schemasPart, filesPart, unreadPart, threadsPart, broadcastsPart}, part)
+}
+
+func (a *assessment) noteDeletion(part string, row lostRow) {
+	if part == conversationsPart {
+		a.deleted.set(row.key, true)
+	} else if _, deleted := a.deleted.get(conversationOf(part, row.line)); !deleted && isChat(part) && !isClass(part) {
+		a.lifted[part]++
+	}
+}
+
+// listEmptied reports whether one of the conversations' lists has lost all its lines at once, which is
+// unusual for a class too. Lifting the only ban does not count, nor does deleting its conversation.
+func (a *assessment) listEmptied(part string, r *loss.Round) bool {
+	wasUnusual := isChat(part) && !r.Class && r.Held != 0
+	return (a.lifted[part] > 1 || wasUnusual) && r.Count(loss.Deleted) >= cmp.Or(r.Held, r.Rows)
 }
 
 func (a *assessment) confirms() bool { return a.next.Confirmed.After(a.last.Confirmed) }
@@ -147,7 +175,9 @@ func (a *assessment) countLost(r *loss.Round, part string, after int64) error {
 		case row.kind == expired && part == conversationsPart:
 			a.expired.set(row.key, true)
 		case row.kind != expired && row.at > after:
-			r.Add(row.kind, row.key, written(row.line))
+			if r.Add(row.kind, row.key, written(row.line)); row.kind == loss.Deleted {
+				a.noteDeletion(part, row)
+			}
 		}
 		if row.kind == expired && row.at > a.last.Time.UnixMilli() { // or idle rows would hide an emptied app
 			r.Rows, r.Peak = max(r.Rows-1, 0), max(r.Peak-1, 0)
@@ -178,7 +208,7 @@ func (a *assessment) judge(parts []string, rounds []*loss.Round) *Loss {
 	l := &Loss{Before: a.next.Time, Emptied: verdict.Emptied}
 	for i, part := range parts {
 		t := a.next.Tallies[part]
-		if slices.Contains(verdict.Unusual, i) {
+		if slices.Contains(verdict.Unusual, i) || a.listEmptied(part, rounds[i]) {
 			t.Tally, t.Before = rounds[i].Refused(), cmp.Or(t.Before, a.last.Time, a.next.Time)
 			l.Before, l.Parts, l.Rows = earliest(l.Before, t.Before), append(l.Parts, part), l.Rows+max(t.Rows, rounds[i].Count(loss.Replaced))
 		} else if t.Before = (time.Time{}); t.Unserved.IsZero() {
@@ -220,7 +250,7 @@ func (f *fetch) warnOfLoss() {
 		f.warnedLoss = said
 		f.api.Say("WARNING: %s: %s deleted or overwritten in %s. The directory keeps the earlier versions.\n"+
 			"  To see what each fetch changed:  quorate leancloud history %[4]s\n"+
-			"  To fill a new app as it was:     quorate app import --as-of %[5]s %[4]s\n"+
+			"  To import the last good fetch:   quorate app import --as-of %[5]s %[4]s\n"+
 			"  If the loss is intended:         quorate leancloud confirm %[4]s",
 			what, plural.Of(l.Rows, "row was", "rows were"), strings.Join(l.Parts, ", "), dir, l.Before.Format(TimeLayout))
 	}

@@ -17,6 +17,7 @@ const earlierDir = "earlier/"
 //
 //   - An empty file replaces nothing unless it is complete.
 //   - An incomplete file takes over the old lines that it lacks.
+//   - So does a list, for each conversation that the server did not find.
 //   - If a complete file lacks old lines, they were deleted. The history keeps them.
 func (w *writer) publish(final string) error {
 	old, err := w.dir.measure(final)
@@ -33,7 +34,7 @@ func (w *writer) publish(final string) error {
 	if err != nil {
 		return err
 	}
-	if old.sum == fresh.sum {
+	if w.replaced = old.sum; old.sum == fresh.sum {
 		return os.Rename(w.dir.at(w.path), w.dir.at(final))
 	}
 	if old.lines > 0 {
@@ -46,12 +47,11 @@ func (w *writer) publish(final string) error {
 
 // preserve notes what becomes of the lines that only the old file has.
 func (w *writer) preserve(final string) error {
-	missing, err := w.compare(final)
-	switch {
-	case err != nil || missing == 0:
-	case !w.whole():
-		w.remark("%s kept from an earlier run", plural.Of(missing, "line is", "lines are"))
-	default:
+	kept, missing, err := w.compare(final)
+	if err == nil && kept > 0 {
+		w.remark("%s kept from an earlier run", plural.Of(kept, "line is", "lines are"))
+	}
+	if err == nil && missing > 0 {
 		w.remark("%s gone from the server, and kept in the history", plural.Of(missing, "line of the last run is", "lines of the last run are"))
 		if !w.unsure && w.name != unreadPart {
 			w.dir.update(func(m *Manifest) { m.LastWrite.Deletion = w.opened })
@@ -60,32 +60,41 @@ func (w *writer) preserve(final string) error {
 	return err
 }
 
-// compare counts the old lines that the new file lacks. It appends them if the new file is incomplete.
-func (w *writer) compare(final string) (missing int64, err error) {
+// compare counts the old lines that the new file lacks. It appends those that may still exist.
+func (w *writer) compare(final string) (kept, missing int64, err error) {
 	keys := newNames[bool]()
 	err = w.dir.lines(w.path, 0, func(_ int64, line []byte) error {
 		keys.set(rowKey(w.name, line), true)
 		return nil
 	})
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	file, err := create(w.dir.at(w.path), os.O_APPEND)
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	out := bufio.NewWriter(file)
 	err = w.dir.lines(final, 0, func(_ int64, line []byte) error {
 		if _, there := keys.get(rowKey(w.name, line)); there {
 			return nil
 		}
-		if missing++; w.whole() {
+		if w.whole() && !w.isUnanswered(line) {
+			missing++
 			return nil
 		}
+		kept++
 		_, _ = out.Write(line) // Flush reports errors
 		return out.WriteByte('\n')
 	})
-	return missing, errors.Join(err, out.Flush(), w.dir.sync(file), file.Close())
+	return kept, missing, errors.Join(err, out.Flush(), w.dir.sync(file), file.Close())
+}
+
+func (w *writer) isUnanswered(line []byte) (ok bool) {
+	if w.unanswered != nil {
+		_, ok = w.unanswered.get(readOwner(line).key())
+	}
+	return ok
 }
 
 // rowKey returns what stays the same when the object, message or item of a line is changed.

@@ -103,6 +103,9 @@ func AsOf(dir string, t time.Time, into string) (fetched time.Time, err error) {
 	if err == nil {
 		err = v.addAttachments()
 	}
+	if err == nil && i < len(points)-1 {
+		err = v.addLaterRows(p.Time)
+	}
 	if err != nil {
 		return fetched, fmt.Errorf("restore %s as of %s: %w", dir, p.Time.Format(TimeLayout), err)
 	}

@@ -330,12 +330,18 @@ func (r *listRun) review(all questions) (tallies, listAge, error) {
 // render writes the lines of all answers, in the order of the questions.
 func (r *listRun) render(all questions) error {
 	var lines []json.RawMessage
+	unanswered := newNames[bool]()
 	err := all(func(q question) error {
 		a := r.valid(q)
 		if a == nil {
 			return nil
 		}
-		r.w.unsure = r.w.unsure || a.unsure
+		if a.refusal != nil && isChat(r.w.name) && r.w.name != unreadPart { // its conversation is still in the class
+			r.w.unanswered = unanswered
+			unanswered.set(q.key, true)
+		} else {
+			r.w.unsure = r.w.unsure || a.unsure
+		}
 		return r.log.read(a, func(some []json.RawMessage) (err error) {
 			if lines = append(lines, some...); len(lines) >= 10*pageSize {
 				lines, err = nil, r.w.add(lines, r.place)

@@ -107,12 +107,38 @@ func (l list) fetch(ctx context.Context, f *fetch, fresh freshness) error {
 		}
 		defer func() { _ = r.log.file.Close() }() // each write was synced
 		l.inherit(f, w)
-		err = r.run(ctx, all)
+		if err = r.run(ctx, all); err == nil && w.Lines < f.folder.last.Files[l.name+".jsonl"].Lines {
+			err = l.checkOwners(ctx, f)
+		}
 		if why := refusalOf(err); lacking != "" && (err == nil || why != nil && why.unserved()) {
 			return &refusal{status: incomplete, text: lacking + ", which it is about, lacks objects"}
 		}
 		return err
 	})
+}
+
+// checkOwners refuses a list that has shrunk because the server has emptied a class since it was read.
+// The classes show that loss only in the next fetch, so the list's would pass for ordinary removals.
+func (l list) checkOwners(ctx context.Context, f *fetch) error {
+	parts := []string{l.source}
+	switch l.name {
+	case filesPart, unreadPart, threadsPart:
+		return nil
+	case relationsPart:
+		parts = append(relationSources(f), classesPrefix+userClass)
+	case roleMembersPart:
+		parts = append(parts, classesPrefix+userClass)
+	}
+	for _, part := range parts {
+		if p := f.folder.part(part); !p.whole() || p.Lines == 0 {
+			continue
+		}
+		s := f.sample(ctx, classOf(part))
+		if why := refusalOf(s.err); s.empty || why != nil && why.gone() {
+			return &refusal{status: incomplete, text: part + " was emptied during the fetch: fetch again"}
+		}
+	}
+	return context.Cause(ctx)
 }
 
 // checkSources refuses a list that cannot begin, and names a source that lacks objects.
@@ -146,7 +172,7 @@ func (l list) inherit(f *fetch, w *writer) {
 	case threadsPart: // former subscribers are not asked, and messages expire
 		w.unsure = true
 	case rolesPart:
-		w.unsure = f.folder.part(classesPrefix+memberInfos).whole() || f.lacksRoleClass()
+		w.unsure = f.folder.part(classesPrefix + memberInfos).whole()
 	}
 	for _, name := range sources {
 		p := f.folder.part(name)

@@ -47,6 +47,19 @@ func (d *folder) lostRows(part string, visit func(lostRow) error) error {
 	return fmt.Errorf("%w: %s: %w", versions.ErrDamaged, f.Name(), err)
 }
 
+// firstVersions collects the oldest version of each line that some replacements have changed or dropped.
+func (d *folder) firstVersions(part string, replacements []versions.Entry, at int64, into *rowStore) (err error) {
+	for i := 0; i < len(replacements) && err == nil; i++ {
+		err = d.tolerate(d.log.Removed(&replacements[i], func(_ string, line []byte) error {
+			if key := rowKey(part, line); into.get(key).line == nil {
+				return into.put(lostRow{at: at, key: key, line: line})
+			}
+			return nil
+		}))
+	}
+	return err
+}
+
 // sieve rewrites the lost rows of a part. It compares them, and the lines that were replaced since
 // the last checkpoint, with the part's file. Doing that twice gives the same rows.
 type sieve struct {
@@ -67,13 +80,8 @@ func (s *sieve) run(from, into *folder, replacements []versions.Entry) error {
 		}
 		return lost.put(r)
 	}))
-	for i := 0; i < len(replacements) && err == nil; i++ {
-		err = from.tolerate(from.log.Removed(&replacements[i], func(_ string, line []byte) error {
-			if key := rowKey(s.part, line); replaced.get(key).line == nil {
-				return replaced.put(lostRow{at: s.next.Time.UnixMilli(), key: key, line: line})
-			}
-			return nil
-		}))
+	if err == nil {
+		err = from.firstVersions(s.part, replacements, s.next.Time.UnixMilli(), replaced)
 	}
 	if s.tally.Rows, s.tally.Expired = 0, 0; err == nil && (lost.size+replaced.size > 0 || into.has(lostFile(s.part))) {
 		err = into.replace(lostFile(s.part), func(w io.Writer) error {

@@ -25,6 +25,9 @@ type writer struct {
 
 	opened time.Time // no later than the first read by this writer
 	unsure bool      // even a whole file proves no deletion
+
+	unanswered *names[bool] // owners in a list whose earlier lines stay; nil: none
+	replaced   string       // the SHA-256 of the file whose lines were taken over
 }
 
 // open goes on where the manifest says, and cuts off what stands behind that: nobody

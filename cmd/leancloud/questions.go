@@ -105,12 +105,20 @@ func ofConversations(has func(*conversation) bool, path string, next turn) func(
 
 // roles asks for the roles in each conversation, if the server does not give them as a class.
 // LeanCloud keeps them in that class, so an app without it has none. Its groups are asked all the
-// same, as the guide does not promise that.
+// same, as the guide does not promise that. So is each conversation that had roles, to prove their removal.
 func roles(ctx context.Context, f *fetch) (questions, error) {
 	class := f.folder.part(classesPrefix + memberInfos)
-	absent := f.lacksRoleClass()
+	absent, hadRoles := f.lacksRoleClass(), newNames[bool]()
+	err := f.folder.lines(rolesPart+".jsonl", 0, func(_ int64, line []byte) error {
+		hadRoles.set(readOwner(line).Conversation, true)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
 	has := func(c *conversation) bool {
-		return !c.Service && !class.whole() && (!absent || c.Room || len(c.Members) > 2)
+		_, had := hadRoles.get(c.ID)
+		return !c.Service && !class.whole() && (!absent || had || c.Room || len(c.Members) > 2)
 	}
 	return ofConversations(has, rolesPath, bySkip)(ctx, f)
 }

@@ -4,13 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
-	"github.com/quorate/quorate/internal/loss"
 )
 
 // MayRetain reports whether Retained could find anything. It reads only the manifest.
@@ -24,8 +24,9 @@ func MayRetain(dir string) bool {
 // server has lost it. Import that first, adding only, and then dir. It proves no deletion, and each
 // file is dated just before its first loss.
 //
-// With an unconfirmed Loss it has everything that had arrived: the present lines, and the last
-// undamaged version of the lost ones. Otherwise it has only the conversations that LeanCloud has
+// With an unconfirmed Loss it has the present lines, and the last undamaged version of those that the
+// loss took. Earlier deletions and edits stand, and no rule or ACL is wider than before the loss.
+// Otherwise it has only the conversations that LeanCloud has
 // expired, with their lists and messages. With neither, or if dir is not a fetched directory, ok is
 // false and into stays empty. Like AsOf, it only reads dir.
 func Retained(dir, into string) (ok bool, err error) {
@@ -40,7 +41,7 @@ func Retained(dir, into string) (ok bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	r := &retention{view: v, objects: newNames[bool]()}
+	r := &retention{view: v, objects: newNames[int64](), checkpoints: map[int64]*checkpoint{}}
 	if ok, err = r.assess(); ok && err == nil {
 		err = r.build()
 	}
@@ -60,9 +61,12 @@ type retention struct {
 	*view
 
 	state   *checkpoint
-	loss    *Loss        // nil: only expired conversations are wanted
-	objects *names[bool] // ids and classes of the lost objects, whose lists and contents come with them
-	first   time.Time    // just before the first loss
+	loss    *Loss         // nil: only expired conversations are wanted
+	objects *names[int64] // ids and classes of the lost objects, whose lists and contents come with them
+	first   time.Time     // just before the first loss
+	good    time.Time     // see lastGood
+
+	checkpoints map[int64]*checkpoint // that were read, by their time
 }
 
 // assess pins the files, and reports whether anything is retained. It includes a round that was killed
@@ -99,7 +103,10 @@ func (r *retention) assess() (bool, error) {
 
 func (r *retention) build() error {
 	m := &r.manifest
-	m.Loss, m.Expired, m.Moment, r.first = nil, 0, time.Time{}, r.state.Time
+	m.Loss, m.Empty, m.Expired, m.Moment, r.first = nil, false, 0, time.Time{}, r.state.Time
+	if r.loss != nil {
+		r.good = r.lastGood()
+	}
 	for _, name := range slices.Sorted(maps.Keys(r.state.Files)) { // classes come first
 		var err error
 		if part, ok := strings.CutSuffix(name, ".jsonl"); r.loss == nil && !isChat(part) {
@@ -124,78 +131,57 @@ func (r *retention) build() error {
 
 // merge puts the lost lines of a part into its file.
 func (r *retention) merge(part string) error {
-	name, lost := part+".jsonl", newRowStore(r.path)
+	intact, err := r.readIntact(part)
+	lost := newRowStore(r.path)
 	snapshot, dated := r.manifest.Snapshots[part]
-	err := r.lostRows(part, func(row lostRow) error {
+	if intact.changed.size > 0 { // so that a present ACL replaces a limited one once the loss is confirmed
+		snapshot.Taken = snapshot.Taken.Add(-time.Millisecond)
+	}
+	since, held := r.heldSince(part)
+	err = errors.Join(err, r.lostRows(part, func(row lostRow) error {
 		if !r.retains(part, row) {
 			return nil
 		}
 		before := time.UnixMilli(row.at - 1).UTC()
-		snapshot.Taken, r.first = earliest(snapshot.Taken, before), earliest(r.first, before)
-		r.noteObject(part, row.key)
+		if snapshot.Taken, r.first = earliest(snapshot.Taken, before), earliest(r.first, before); held {
+			before = earliest(before, since)
+		}
+		r.noteObject(part, row.key, before.UnixMilli())
+		row.line = intact.restore(row)
 		return lost.put(row)
-	})
-	if snapshot.Complete = (time.Time{}); dated {
+	}))
+	if snapshot.Retained = intact.complete; r.loss != nil && !held && lost.size == 0 {
+		snapshot.Retained = latest(intact.complete, snapshot.proven())
+	}
+	if snapshot.Complete, snapshot.Inherited = (time.Time{}), (time.Time{}); dated {
 		r.manifest.Snapshots[part] = snapshot
 	}
-	unserved := r.loss != nil && r.state.Tallies[part].Unserved.After(r.state.Confirmed)
-	if err != nil || lost.size == 0 && r.loss != nil && !unserved {
-		return errors.Join(err, lost.close())
+	if err == nil {
+		err = r.rewrite(part, lost, intact)
 	}
-	err = r.writeLines(name, func(write func([]byte)) error {
+	return errors.Join(err, lost.close(), intact.changed.close())
+}
+
+func (r *retention) rewrite(part string, lost *rowStore, intact *intactPart) error {
+	name := part + ".jsonl"
+	since, _ := r.heldSince(part)
+	unserved := r.loss != nil && r.state.Tallies[part].Unserved.After(r.state.Confirmed)
+	if lost.size+intact.changed.size == 0 && r.loss != nil && !unserved {
+		return nil
+	}
+	return r.writeLines(name, func(write func([]byte)) error {
 		defer lost.each(func(row lostRow) { write(row.line) })
 		return r.lines(name, 0, func(_ int64, line []byte) error {
 			key := rowKey(part, line)
 			if unserved {
-				r.noteObject(part, key)
+				r.noteObject(part, key, since.UnixMilli())
 			}
 			if row := lost.take(key); row.line != nil {
 				write(row.line)
-			} else if r.loss != nil || r.dependsOnLost(part, line) {
-				write(line)
+			} else if r.loss != nil || r.dependsOnLost(part, line, math.MaxInt64) {
+				write(intact.protect(key, line))
 			}
 			return nil
 		})
 	})
-	return errors.Join(err, lost.close())
-}
-
-func (r *retention) noteObject(part, id string) {
-	if isClass(part) && id != "" {
-		r.objects.set(id, true)
-		r.objects.set(classOf(part), true)
-	}
-}
-
-// retains decides whether a lost line comes back. Ordinary loss in other parts, such as a revoked
-// role, does not.
-func (r *retention) retains(part string, row lostRow) bool {
-	switch t := r.state.Tallies[part]; {
-	case row.kind == expired || r.loss == nil:
-		return row.kind == expired
-	case !t.Before.IsZero():
-		return row.kind > loss.Replaced || row.at > t.Before.UnixMilli() || written(row.line) < t.Since
-	case row.at > r.loss.Before.UnixMilli() && (r.loss.Emptied || part == threadsPart && slices.Contains(r.loss.Parts, messagesPart)):
-		return true
-	default:
-		return part != messagesPart && r.dependsOnLost(part, row.line)
-	}
-}
-
-// dependsOnLost reports whether a line belongs to a retained object, or has one as its member.
-func (r *retention) dependsOnLost(part string, line []byte) bool {
-	ids := []string{conversationOf(part, line)}
-	switch {
-	case part == messagesPart:
-		m := readMessage(line)
-		ids = []string{m.Conversation, m.To}
-	case part == schemasPart:
-		ids = []string{readOwner(line).Class}
-	case part == blockingPart: // its clients are found through their conversations
-		return r.loss != nil && slices.Contains(r.loss.Parts, conversationsPart)
-	case !isClass(part):
-		o := readOwner(line)
-		ids = append(ids, o.Object, o.Role, idOf(readRow(line).columns["item"]))
-	}
-	return slices.ContainsFunc(ids, func(id string) bool { _, ok := r.objects.get(id); return ok })
 }

@@ -50,7 +50,7 @@ func (r *retention) mergeData() (err error) {
 	if len(archives) == 0 {
 		return nil
 	}
-	x := &exportedRows{fetched: newRowStore(r.path), best: newRowStore(r.path)}
+	x := &exportedRows{fetched: newRowStore(r.path), best: newRowStore(r.path), noticed: r.noticed()}
 	defer func() { err = errors.Join(err, x.fetched.close(), x.best.close()) }()
 	parts := slices.DeleteFunc(slices.Sorted(maps.Keys(r.manifest.Parts)), func(part string) bool { return !isClass(part) })
 	for _, part := range parts {
@@ -63,7 +63,7 @@ func (r *retention) mergeData() (err error) {
 		}))
 	}
 	for _, e := range archives {
-		if e.Length == 0 {
+		if x.started = e.Time; e.Length == 0 {
 			err = errors.Join(err, eachFile(r.at(e.Old.File), func(name string, content io.Reader) error { return eachObject(name, content, x.offer) }))
 			continue
 		}
@@ -74,20 +74,30 @@ func (r *retention) mergeData() (err error) {
 	if err != nil {
 		return err
 	}
-	return r.replaceArchives(dataExport, archives, x.write)
+	return r.replaceArchives(dataExport, archives, archives[len(archives)-1].Time, x.write)
 }
 
 // exportedRows chooses an exported version for each fetched object. Keys are CLASS/ID.
-type exportedRows struct{ fetched, best *rowStore }
+type exportedRows struct {
+	fetched, best *rowStore
+
+	noticed func(class string) time.Time
+	started time.Time // of the export that is being read
+}
 
 // offer is called with the oldest version first. A later one wins only if the app has written it no
-// later than the fetched one, so a hash that was overwritten without a new updatedAt loses.
+// later than the fetched one, so a hash that the loss has overwritten without a new updatedAt loses.
 func (x *exportedRows) offer(class string, line []byte) {
 	object := readRow(line)
 	key := class + "/" + object.ID
-	fetched, best, at := readRow(x.fetched.get(key).line), x.best.get(key), object.updated()
-	if fetched.ID == "" || best.line != nil && (at <= best.at || at > fetched.updated()) || at >= fetched.updated() && !sameTexts(fetched, object) {
+	fetchedLine := x.fetched.get(key).line
+	fetched, best, at := readRow(fetchedLine), x.best.get(key), object.updated()
+	suspect := !x.started.Before(x.noticed(class))
+	if fetched.ID == "" || best.line != nil && (at < best.at || at == best.at && suspect || at > fetched.updated()) || at >= fetched.updated() && !sameTexts(fetched, object) {
 		return
+	}
+	if suspect && object.hasACL() {
+		line = withinACL(withinACL(line, best.line), fetchedLine)
 	}
 	_ = x.best.put(lostRow{at: at, key: key, line: line}) // close reports errors
 }
@@ -129,15 +139,26 @@ func (x *exportedRows) write(add func(name string, content []byte)) {
 	flush()
 }
 
-// noticed returns the time of the fetch that found the loss unusual.
-func (r *retention) noticed() time.Time {
-	for _, p := range r.source.points() {
-		if p.Time.After(r.loss.Before) {
-			return p.Time
+// noticed returns a function that gives the time of the first fetch after a class was intact, and for any
+// other name that of the first after the last good one.
+func (r *retention) noticed() func(class string) time.Time {
+	points := r.source.points()
+	after := func(since time.Time) time.Time {
+		if i := slices.IndexFunc(points, func(p point) bool { return p.Time.After(since) }); i >= 0 {
+			return points[i].Time
+		}
+		return r.state.Time
+	}
+	others, byClass := after(r.good), map[string]time.Time{}
+	for part := range r.state.Tallies {
+		if since, _ := r.heldSince(part); isClass(part) {
+			byClass[classOf(part)] = after(since)
 		}
 	}
-	return r.state.Time
+	return func(class string) time.Time { return cmp.Or(byClass[class], others) }
 }
+
+func classOfRules(file string) string { return file[:max(strings.LastIndex(file, "_"), 0)] }
 
 // readRules returns each file of the schema exports in its last version from before the loss, or else in its first.
 func (r *retention) readRules(archives []versions.Entry) (map[string][]byte, error) {
@@ -145,14 +166,14 @@ func (r *retention) readRules(archives []versions.Entry) (map[string][]byte, err
 	for i, e := range archives {
 		if e.Length > 0 {
 			err := r.replace(e.Old.File, func(w io.Writer) error { return r.source.log.Restore(w, e.Old, r.path) })
-			if errors.Is(err, versions.ErrDamaged) && i+1 < len(archives) && archives[i+1].Time.Before(noticed) {
+			if errors.Is(err, versions.ErrDamaged) && i+1 < len(archives) && archives[i+1].Time.Before(noticed("")) {
 				continue // a fetch by a release without history breaks the chain, and the next export will do
 			} else if err != nil {
 				return nil, err
 			}
 		}
 		err := eachFile(r.at(e.Old.File), func(name string, content io.Reader) (err error) {
-			if rules[name] == nil || e.Time.Before(noticed) {
+			if rules[name] == nil || e.Time.Before(noticed(classOfRules(name))) {
 				rules[name], err = io.ReadAll(io.LimitReader(content, mostAnswer))
 			}
 			return err
@@ -179,9 +200,15 @@ func (r *retention) mergeRules() error {
 	if err != nil || len(archives) == 0 {
 		return err
 	}
-	return r.replaceArchives(schemaExport, archives, func(add func(string, []byte)) {
+	started, noticed := archives[0].Time, r.noticed()("")
+	for _, e := range archives {
+		if e.Time.Before(noticed) {
+			started = e.Time
+		}
+	}
+	return r.replaceArchives(schemaExport, archives, started, func(add func(string, []byte)) {
 		for _, name := range slices.Sorted(maps.Keys(rules)) {
-			class := name[:max(strings.LastIndex(name, "_"), 0)]
+			class := classOfRules(name)
 			if file, err := os.Stat(r.at(classesPrefix + class + ".jsonl")); classes[class] || err != nil || file.Size() > 0 {
 				add(name, rules[name])
 			}
@@ -189,13 +216,13 @@ func (r *retention) mergeRules() error {
 	})
 }
 
-func (r *retention) replaceArchives(kind string, old []versions.Entry, fill func(add func(name string, content []byte))) (err error) {
+func (r *retention) replaceArchives(kind string, old []versions.Entry, started time.Time, fill func(add func(name string, content []byte))) (err error) {
 	for _, e := range old {
 		if err := os.RemoveAll(r.at(e.Old.File)); err != nil {
 			return err
 		}
 	}
-	a, members := Archive{File: kind + "-1" + archiveEnding, Started: earliest(old[len(old)-1].Time, r.first.Add(-time.Millisecond))}, 0
+	a, members := Archive{File: kind + "-1" + archiveEnding, Started: earliest(started, r.first.Add(-time.Millisecond))}, 0
 	err = r.replace(a.File, func(w io.Writer) (err error) {
 		zipped, _ := gzip.NewWriterLevel(w, gzip.BestSpeed) // the level is valid
 		out := tar.NewWriter(zipped)

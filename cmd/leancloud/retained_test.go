@@ -100,7 +100,11 @@ func TestEmptiedApp(t *testing.T) {
 				t.Fatalf("an ordinary day has %+v", m.Loss)
 			}
 			want := contents(t, dir)
-			empty(c, func() { mustFetch(t, o) })
+			empty(c, func() {
+				if mustFetch(t, o).Loss == nil { // what an ordinary day has deleted stays deleted
+					want = contents(t, dir)
+				}
+			})
 			for range 2 {
 				if m := mustFetch(t, o); m.Loss == nil || !m.Loss.Emptied || !m.Moment.IsZero() || m.Parts["classes/Post"].State == Complete || m.Snapshots["classes/Post"].Complete.IsZero() {
 					t.Fatalf("%+v as of %v: %v", m.Loss, m.Moment, lineCounts(m))

@@ -13,7 +13,17 @@ type Snapshot struct {
 	// Complete is set if the file has every row that existed from that time until it was read. A
 	// row that is older and is not in the file has been deleted. Zero: the file proves no deletion.
 	Complete time.Time `json:"complete,omitzero"`
+
+	// Inherited takes the place of Complete if the server has left out rows, and the file has taken them
+	// over from a complete one. It still proves the deletions before that time.
+	Inherited time.Time `json:"inherited,omitzero"`
+
+	// Retained takes the place of Complete in a result of [Retained]. It deletes nothing, and only
+	// keeps older sources from creating the rows that the file lacks.
+	Retained time.Time `json:"retained,omitzero"`
 }
+
+func (s Snapshot) proven() time.Time { return latest(s.Complete, s.Inherited) }
 
 // BaselineDir has the manifest, classes, blocking lists and exports as release 0.3.0 or an earlier one left them.
 // Those releases did not record what they imported, so the import reads it from there.
@@ -27,8 +37,12 @@ func (w *writer) snapshot() {
 	defer d.mu.Unlock()
 	m := &d.manifest
 	s := Snapshot{SHA256: w.SHA256, Taken: latest(w.opened, m.Snapshots[w.name].Taken.Add(time.Millisecond))}
-	if w.whole() && !w.unsure {
+	switch before := m.Snapshots[w.name]; {
+	case w.whole() && w.unsure:
+	case w.whole() && w.unanswered == nil:
 		s.Complete = w.Began
+	case before.SHA256 == w.replaced:
+		s.Inherited = before.proven()
 	}
 	m.Snapshots[w.name], m.Clock = s, latest(m.Clock, s.Taken)
 }

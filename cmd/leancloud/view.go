@@ -135,7 +135,7 @@ func (v *view) seal() error {
 		}
 		p.Lines, p.Bytes, p.SHA256, p.Place = file.lines, file.bytes, file.sum, nil
 		if s, ok := m.Snapshots[name]; ok && s.SHA256 != file.sum {
-			m.Snapshots[name] = Snapshot{SHA256: file.sum, Taken: s.Taken}
+			m.Snapshots[name] = Snapshot{SHA256: file.sum, Taken: s.Taken, Retained: s.Retained}
 		}
 	}
 	for name := range m.Exports {

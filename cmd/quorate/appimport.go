@@ -41,7 +41,7 @@ type appImportCmd struct {
 	JSON     bool          `name:"json" help:"Print JSON."`
 
 	ConfirmDeletions int  `help:"Confirm an unusual loss in the source: allow up to N deletions and overwrites." placeholder:"N"`
-	ConfirmRules     bool `help:"Confirm class rules that take access away from clients."`
+	ConfirmRules     bool `help:"Confirm class rules that take access away from clients, or wider ones from an older fetch."`
 	AddOnly          bool `help:"Import only new rows, members and messages. Delete and overwrite nothing."`
 	RestoreDeleted   bool `help:"Also import objects, accounts and members of roles and relations that have been deleted, here or in a later fetch. Deletes nothing."`
 
@@ -132,6 +132,8 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 		return fmt.Errorf("overwrites and deletions need confirmation: check them with --dry-run, then add --confirm-deletions=%d to accept them, or --add-only to keep the data", report.Unconfirmed())
 	case report.Lockouts.Count > 0:
 		return errors.New("rules that would lock clients out need confirmation: add --confirm-rules to accept them, or --add-only to keep the rules here")
+	case report.Widenings.Count > 0:
+		return errors.New(`changes that would widen access wait: if "quorate leancloud history" shows a loss, confirm it or add --add-only; to accept the rules of an older fetch, add --confirm-rules`)
 	default:
 		return errors.New("some lines were not imported: see the reasons above")
 	}

@@ -13,16 +13,19 @@ import (
 // How many rows of a list, and how many conflicts, the text report names.
 const maxPrintedRows, maxPrintedConflicts = 20, 100
 
+func listLines(label string, l bring.List) (lines []string) {
+	for _, row := range l.First[:min(len(l.First), maxPrintedRows)] {
+		lines = append(lines, label+": "+row)
+	}
+	if l.Count > maxPrintedRows {
+		lines = append(lines, fmt.Sprintf("%s: %d more; --rejects FILE lists all", label, l.Count-maxPrintedRows))
+	}
+	return lines
+}
+
 // importChanges names what one side has and the other has not.
 func importChanges(r *bring.Report, names []string) (lines []string) {
-	list := func(label string, l bring.List) {
-		for _, row := range l.First[:min(len(l.First), maxPrintedRows)] {
-			lines = append(lines, label+": "+row)
-		}
-		if l.Count > maxPrintedRows {
-			lines = append(lines, fmt.Sprintf("%s: %d more; --rejects FILE lists all", label, l.Count-maxPrintedRows))
-		}
-	}
+	list := func(label string, l bring.List) { lines = append(lines, listLines(label, l)...) }
 	list(map[bring.Mode]string{bring.Take: "deleted", bring.DryRun: "would delete", bring.Verify: "deleted in the source, but still here"}[r.Mode], r.Deleted)
 	list(map[bring.Mode]string{bring.DryRun: "would change", bring.Verify: "changed in the source, but not here"}[r.Mode], r.Changes)
 	if r.Mode == bring.Verify {
@@ -30,6 +33,7 @@ func importChanges(r *bring.Report, names []string) (lines []string) {
 	}
 	list("not overwritten", r.Kept)
 	list("would lock clients out, and needs --confirm-rules", r.Lockouts)
+	list("would widen access, and waits", r.Widenings)
 	if r.Mode == bring.Take && r.Deleted.Count > 0 {
 		lines = append(lines, `to take these deletions back, see "quorate app import-undo --help"`)
 	}

@@ -113,8 +113,9 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 	o.AddOnly, o.Restore, o.Left = true, false, nil
 	// Other sources may have the rules of the rows. Expired conversations need none, and their view lacks
 	// the rules that the other sources need.
-	if _, lost, _ := leancloud.History(dir); lost != nil {
-		o.Paths = append([]string{dir}, slices.DeleteFunc(slices.Clone(o.Paths), isFetched)...)
+	fetches, lost, _ := leancloud.History(dir)
+	if lost != nil {
+		o.Paths = withOtherSources(dir, o.Paths)
 	} else {
 		o.Paths, o.Reading.Classes = []string{dir}, nil
 	}
@@ -138,7 +139,70 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 		verb := map[bool]string{true: "add", false: "would add"}[o.Mode == bring.Take]
 		o.Say("The source has lost rows that earlier fetches had, so those fetches come first. They %s %s.", verb, plural.Of(added, "line", "lines"))
 	}
+	if dropped := droppedBefore(fetches, lost); added > 0 && dropped != "" {
+		o.Say(`What was deleted before the loss stays deleted: %s. If the loss began earlier, choose a time from "quorate leancloud history %s", `+
+			"and import with --as-of TIME --restore-deleted.", dropped, dir)
+	}
 	return nil
+}
+
+// droppedBefore counts, by class and list, the lines that fetches had dropped before a loss.
+func droppedBefore(fetches []leancloud.Fetched, lost *leancloud.Loss) string {
+	dropped := map[string]int64{}
+	for i := 0; lost != nil && i < len(fetches) && !fetches[i].Time.After(lost.Before); i++ {
+		for part, changes := range fetches[i].Changes {
+			dropped[part] += changes.Dropped
+		}
+	}
+	var counts []string
+	for _, part := range slices.Sorted(maps.Keys(dropped)) {
+		if dropped[part] > 0 && strings.Contains(part, "/") && part != "lists/unread" {
+			counts = append(counts, fmt.Sprintf("%d in %s", dropped[part], part))
+		}
+	}
+	return oneLine(strings.Join(counts, ", "))
+}
+
+// importLastGood applies the edits and deletions from before a directory's loss. In a cluster that has
+// missed them, they would otherwise wait with the loss, and a deleted account could still sign in.
+func importLastGood(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss) error {
+	if lost == nil || o.Restore {
+		return nil
+	}
+	if o.AddOnly || o.Mode != bring.Take {
+		o.Say("To import only the edits and deletions from before the loss, run: %s", lastGoodCommand(lost, dir))
+		return nil
+	}
+	o.Paths = withOtherSources(dir, o.Paths)
+	o.UpdateOnly, o.ConfirmDeletions, o.Upload = true, 0, nil
+	if left := o.Left; left != nil {
+		o.Left = func(r bring.Remark) {
+			if r.Line == 0 { // a deletion; the next run repeats the remarks about lines
+				left(r)
+			}
+		}
+	}
+	report, err := importViews(ctx, o, func(dir, into string) (bool, error) {
+		_, err := leancloud.AsOf(dir, lost.Before, into)
+		return true, err
+	})
+	if report != nil {
+		for _, line := range append(listLines("deleted before the loss", report.Deleted), importConflicts(report)...) {
+			o.Say("%s", oneLine(line))
+		}
+		if report.Unconfirmed()+report.Lockouts.Count > 0 {
+			o.Say("Some changes from before the loss need confirmation. To see only those, run: %s", lastGoodCommand(lost, dir))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("import the last fetch before the loss: %w", err)
+	}
+	return nil
+}
+
+// withOtherSources returns a fetched directory, and those of some paths that are none.
+func withOtherSources(dir string, paths []string) []string {
+	return append([]string{dir}, slices.DeleteFunc(slices.Clone(paths), isFetched)...)
 }
 
 // importLatest imports the sources as they are. A confirmation covers the fetched directories too,
@@ -149,7 +213,11 @@ func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 	seen := map[string]*leancloud.Loss{} // before the import, during which follow may find more
 	for i := 0; i < len(dirs) && o.Mode != bring.Verify; i++ {
 		_, seen[dirs[i]], _ = leancloud.History(dirs[i]) // without it, no loss is confirmed
-		failure = errors.Join(failure, importRetained(ctx, o, dirs[i]))
+		err := importRetained(ctx, o, dirs[i])
+		if err == nil {
+			err = importLastGood(ctx, o, dirs[i], seen[dirs[i]])
+		}
+		failure = errors.Join(failure, err)
 	}
 	o.AddOnly = o.AddOnly || failure != nil // a damaged history does not keep new rows out
 	report, err := bring.In(ctx, o)

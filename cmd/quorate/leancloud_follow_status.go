@@ -45,6 +45,8 @@ type followStatus struct {
 	Emptied  bool     `json:"emptied,omitempty"`
 	Reminder string   `json:"reminder,omitempty"`
 
+	Widenings int64 `json:"widenings,omitempty"` // see [bring.Report.Widenings]
+
 	Requests      int64     `json:"requests"`
 	RequestsToday int64     `json:"requestsToday"`
 	Next          time.Time `json:"next"`
@@ -68,6 +70,7 @@ func newFollowStatus(r *leancloud.Round) *followStatus {
 func (s *followStatus) count(r *bring.Report) {
 	s.Rejected, s.Unconfirmed, s.Conflicts = int64(r.Unread()), r.Unconfirmed(), r.ConflictCount
 	s.Unproven, s.Kept, s.Lockouts = r.Unproven, r.Kept.Count+r.NotDeleted+r.Expired, r.Lockouts.First
+	s.Widenings = r.Widenings.Count
 	s.DeletedRows, s.Duplicates = r.Deleted.First, len(r.Unique.Duplicates)+r.Unique.Unlisted
 	for _, p := range r.Parts {
 		s.Added, s.Changed, s.Deleted, s.Rejected = s.Added+p.Added, s.Changed+p.Changed, s.Deleted+p.Deleted, s.Rejected+p.Left
@@ -109,6 +112,7 @@ func (s *followStatus) text(importCommand string) string {
 	add(s.Unconfirmed > 0, "%s for confirmation. Check with --dry-run. Only if this loss is intended, run: %s --confirm-deletions=%d",
 		plural.Of(s.Unconfirmed, "overwrite or deletion waits", "overwrites and deletions wait"), importCommand, s.Unconfirmed)
 	add(len(s.Lockouts) > 0, "New rules would lock clients out, and wait (%s). To accept them, run: %s --confirm-rules", strings.Join(s.Lockouts, "; "), importCommand)
+	add(s.Widenings > 0, "%s. To list them, run: %s --dry-run", plural.Of(s.Widenings, "wider rule or ACL waits", "wider rules and ACLs wait"), importCommand)
 	add(s.Kept > 0 && s.Unconfirmed == 0, "Kept here, although changed or gone at LeanCloud: %s", plural.Of(s.Kept, "row", "rows"))
 	add(s.Reminder != "", "%s", s.Reminder)
 	add(s.Duplicates > 0, "%s in unique indexes. To list them, run: %s --dry-run", plural.Of(s.Duplicates, "duplicate", "duplicates"), importCommand)

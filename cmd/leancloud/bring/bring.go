@@ -52,10 +52,13 @@ type Options struct {
 	// ConfirmDeletions allows an unusual loss of up to so many deleted and overwritten rows.
 	// Default: it is not carried out, see [Report.Unconfirmed].
 	ConfirmDeletions int
-	// ConfirmRules allows class rules that take access away from clients. See [Report.Lockouts].
+	// ConfirmRules allows class rules that take access away from clients, and wider ones from an older
+	// fetch than the last imported. See [Report.Lockouts] and [Report.Widenings].
 	ConfirmRules bool
 	// AddOnly imports new rows, members and messages, and neither deletes nor replaces anything.
 	AddOnly bool
+	// UpdateOnly changes and deletes what the cluster has. It creates no row, and widens no class rule.
+	UpdateOnly bool
 	// Restore deletes nothing, and imports objects and members of roles and relations that were deleted.
 	Restore bool
 }
@@ -158,6 +161,10 @@ type run struct {
 	guards  []*guard
 	guarded bool // the nodes classify overwrites
 
+	protects   bool // the nodes can withhold what widens access
+	lossWaits  bool // for confirmation
+	staleRules bool // a later schema export has been imported
+
 	mu       sync.Mutex // of the report's lists
 	reported *names
 }
@@ -175,9 +182,9 @@ type opened struct {
 	whole  time.Time // it has all conversations that were there then; zero: who knows
 }
 
-// In brings in what the paths have, part by part across all of them: schemas first, so that no
-// object is ever there without the permissions of its class. The order of the paths does not
-// matter. The report is there after an error, too.
+// In brings in what the paths have, part by part across all of them: deletions, schemas, and then
+// rows. So no object is ever there without the permissions of its class, and no deleted one gets
+// wider permissions. The order of the paths does not matter. The report is there after an error, too.
 func In(ctx context.Context, o Options) (*Report, error) {
 	o = o.withDefaults()
 	r := newRun(&o)
@@ -198,6 +205,9 @@ func In(ctx context.Context, o Options) (*Report, error) {
 		return r.report, err
 	}
 	defer r.memory.close()
+	if err := r.reconcile(ctx, set.Schemas()); err != nil {
+		return r.report, err
+	}
 	if err := r.schemas(ctx, set.Schemas()); err != nil {
 		return r.report, err
 	}
@@ -224,11 +234,10 @@ func In(ctx context.Context, o Options) (*Report, error) {
 
 // rows sends the lines of all sources, stage by stage.
 func (r *run) rows(ctx context.Context) error {
-	if err := r.applyFileURLs(ctx); err != nil {
-		return err
-	}
-	if err := r.reconcile(ctx); err != nil {
-		return err
+	if r.memory.revision >= intake.MergeRevision {
+		if err := r.adoptBaselines(ctx); err != nil {
+			return err
+		}
 	}
 	return r.eachFile(func(ledgerID) bool { return true }, func(s *opened, f *source.File, name string) error { return r.file(ctx, s, f, name) })
 }
@@ -250,11 +259,17 @@ func (r *run) eachFile(wanted func(ledgerID) bool, visit func(s *opened, f *sour
 	return nil
 }
 
-// reconcile prepares the cluster for the rows.
-func (r *run) reconcile(ctx context.Context) error {
+// reconcile prepares the cluster for the rules and rows.
+func (r *run) reconcile(ctx context.Context, schemas []*source.Schema) error {
+	if err := r.applyFileURLs(ctx); err != nil {
+		return err
+	}
 	if r.memory.revision < intake.MergeRevision {
 		r.legacy = true
 		return nil
+	}
+	if err := r.checkSchemas(ctx, schemas); err != nil {
+		return err
 	}
 	if err := r.deletions(ctx); err != nil {
 		return err
@@ -269,7 +284,7 @@ func (r *run) reconcile(ctx context.Context) error {
 			return err
 		}
 	}
-	return r.adoptBaselines(ctx)
+	return r.decideWidening(ctx)
 }
 
 // remember finds out where everything goes, and what was taken there before.

@@ -47,7 +47,7 @@ func (r *run) findAbsent(ctx context.Context, l *ledger) ([]absentRow, error) {
 		return nil, err
 	}
 	l.backdate()
-	l.chooseFetch()
+	l.chooseFetch(r.AddOnly)
 	if err := r.checkProof(l); err != nil {
 		return nil, err
 	}
@@ -59,35 +59,41 @@ func (r *run) findAbsent(ctx context.Context, l *ledger) ([]absentRow, error) {
 		r.reject(l, fmt.Sprintf("its deletions are not imported: %v", err))
 		return nil, nil
 	}
-	if l.fetch.Taken != 0 && l.fetch.Proven == 0 && l.entries > 0 {
+	if l.fetch.Taken != 0 && (l.fetch.Proven == 0 || l.inherited) && l.entries > 0 {
 		r.report.Unproven = append(r.report.Unproven, l.name)
 	}
-	if r.Restore {
+	if r.Restore || l.retained {
 		absent = nil
 	}
 	return absent, err
 }
 
 // readWatermark also records which apps the files are from.
-func (r *run) readWatermark(ctx context.Context, l *ledger) error {
-	answer, err := r.call(ctx, &intake.Batch{Part: l.part, Class: l.class, Op: intake.OpWatermark, Compare: true})
-	if err != nil {
-		return err
+func (r *run) readWatermark(ctx context.Context, l *ledger) (err error) {
+	if l.mark, err = r.watermark(ctx, l.ledgerID); err == nil && l.mark.Latest > l.mark.Complete {
+		l.added, err = r.watermark(ctx, l.addedID())
 	}
-	l.mark = answer.Watermark
 	for i := 0; i < len(l.files) && err == nil; i++ {
-		err = r.advance(ctx, l, intake.Origin{App: l.files[i].App})
+		err = r.advance(ctx, l.ledgerID, &l.mark, intake.Origin{App: l.files[i].App})
 	}
 	return err
 }
 
-// advance moves the watermark, and stores it unless the run changes nothing.
-func (r *run) advance(ctx context.Context, l *ledger, to intake.Origin) (err error) {
-	next := l.mark.Advance(to)
-	if next != l.mark && r.Mode == Take {
-		_, err = r.call(ctx, &intake.Batch{Part: l.part, Class: l.class, Op: intake.OpWatermark, Origin: to})
+func (r *run) watermark(ctx context.Context, id ledgerID) (intake.Watermark, error) {
+	answer, err := r.call(ctx, &intake.Batch{Part: id.part, Class: id.class, Op: intake.OpWatermark, Compare: true})
+	if err != nil {
+		return intake.Watermark{}, err
 	}
-	l.mark = next
+	return answer.Watermark, nil
+}
+
+// advance moves a watermark, and stores it unless the run changes nothing.
+func (r *run) advance(ctx context.Context, id ledgerID, mark *intake.Watermark, to intake.Origin) (err error) {
+	next := mark.Advance(to)
+	if next != *mark && r.Mode == Take {
+		_, err = r.call(ctx, &intake.Batch{Part: id.part, Class: id.class, Op: intake.OpWatermark, Origin: to})
+	}
+	*mark = next
 	return err
 }
 
@@ -96,10 +102,13 @@ func (r *run) deleteAbsent(ctx context.Context, l *ledger) error {
 	if r.AddOnly {
 		r.report.NotDeleted += g.round.Count(loss.Deleted)
 	}
-	if r.AddOnly || g.keep != loss.None && len(l.absent) > 0 {
+	if r.AddOnly || g.keep != loss.None {
+		if err := r.advanceHorizon(ctx, l); err != nil {
+			return err
+		}
 		l.fetch.Proven, l.absent = 0, nil
 	}
-	if err := r.advance(ctx, l, l.fetch); err != nil {
+	if err := r.advance(ctx, l.ledgerID, &l.mark, l.fetch); err != nil {
 		return err
 	}
 	return r.retract(ctx, l, r.Mode != Take, func(_ *batch, a *intake.Answer) {

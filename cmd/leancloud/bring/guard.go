@@ -42,7 +42,7 @@ func (r *run) guardOf(id ledgerID, name string) *guard {
 
 // checkGuards handles a cluster that cannot classify overwrites.
 func (r *run) checkGuards(node *intake.Answer) error {
-	switch r.guarded = node.Guards; {
+	switch r.guarded, r.protects = node.Guards, node.Protects; {
 	case r.guarded:
 	case r.AddOnly, len(r.lostParts()) > 0:
 		return Final(errors.New("the cluster's version cannot import without overwriting: upgrade the cluster first"))
@@ -118,12 +118,18 @@ func (r *run) mayOverwrite(id ledgerID) bool {
 	return (id.part == intake.Objects || id.part == intake.Conversations) && l != nil && (l.entries > 0 || !l.listed)
 }
 
-// previewOverwrites compares the lines that are neither new nor known to have been imported.
-func (r *run) previewOverwrites(ctx context.Context) error {
+// trial returns a dry run that shares what the run knows, and whose report nobody reads.
+func (r *run) trial() *run {
 	o := *r.Options
 	o.Mode, o.Left = DryRun, func(Remark) {}
 	trial := newRun(&o)
-	trial.memory, trial.rules, trial.ledgers, trial.legacy, trial.guarded = r.memory, r.rules, r.ledgers, r.legacy, true
+	trial.memory, trial.rules, trial.ledgers, trial.legacy, trial.guarded = r.memory, r.rules, r.ledgers, r.legacy, r.guarded
+	return trial
+}
+
+// previewOverwrites compares the lines that are neither new nor known to have been imported.
+func (r *run) previewOverwrites(ctx context.Context) error {
+	trial := r.trial()
 	return r.eachFile(r.mayOverwrite, func(from *opened, f *source.File, name string) error {
 		s := trial.newSender(from, f, name)
 		s.part, s.previewing = &Part{Bytes: f.Size}, r.guardOf(idOfPart(name, f.Part), s.file)
@@ -219,6 +225,9 @@ func (r *run) decide(ctx context.Context) error {
 
 // keep returns the least kind of change that the sender's lines must not make.
 func (s *sender) keep() loss.Kind {
+	if s.holdsWidening() && !s.protects {
+		return loss.Edited
+	}
 	if s.hasRules() && !s.ConfirmRules && !s.AddOnly {
 		return loss.Replaced
 	}
@@ -250,8 +259,10 @@ func (s *sender) losses(b *batch, a *intake.Answer) {
 			continue
 		}
 		line, list := b.at(l.Item), &s.report.Kept
-		if line.of.remark.Store(true); s.hasRules() && !s.AddOnly {
-			list = &s.report.Lockouts
+		if line.of.remark.Store(true); (s.hasRules() || l.Widens) && !s.AddOnly {
+			if list = &s.report.Lockouts; l.Widens || l.Kind < loss.Replaced {
+				list = &s.report.Widenings
+			}
 			s.part.lockout.Store(true)
 		}
 		s.listChange(list, Remark{File: s.file, Line: line.number, Text: fmt.Sprintf("%s: %s", l.Row, l.Columns)}, "not overwritten: ")

@@ -25,6 +25,11 @@ type ledger struct {
 	dir   string        // of that fetch
 	name  string        // of its file in the report
 	mark  intake.Watermark
+	added intake.Watermark // of the runs that have not deleted: see [ledger.horizon]
+
+	retained   bool // the fetch is a result of [leancloud.Retained]
+	inherited  bool // it proves only what an earlier one did: see [leancloud.Snapshot.Inherited]
+	knowsLater bool // its directory lists what later fetches have added
 
 	// Keys are hashed to save memory. A collision can only keep a row from being deleted in this run.
 	seed maphash.Seed
@@ -53,7 +58,9 @@ const (
 	inFetch presence = 1 << iota // the latest one, or a source that is newer
 	inLoose
 	inCluster
-	inOldCache // see [sender.previewAdoption]
+	inOldCache   // see [sender.previewAdoption]
+	inLater      // see [leancloud.LaterFile]
+	updatedLater // the cluster has a version from after the fetch
 )
 
 func (l *ledger) add(key string, where presence) { l.keys[maphash.String(l.seed, key)] |= where }
@@ -118,7 +125,8 @@ func (l *ledger) originOf(s *opened, name string) source.Origin {
 
 // chooseFetch finds the latest fetch. One complete file proves deletions: only managers have two, a
 // class and a list, and either has them all if it is complete.
-func (l *ledger) chooseFetch() {
+func (l *ledger) chooseFetch(addOnly bool) {
+	var inherited int64
 	for i := range l.files {
 		f := &l.files[i]
 		if f.SHA256 != "" && millis(f.Taken) > l.fetch.Taken {
@@ -129,16 +137,18 @@ func (l *ledger) chooseFetch() {
 		if f := &l.files[i]; l.isFetch(&f.Origin) {
 			l.fetch.App, l.fetch.Proven = f.App, max(l.fetch.Proven, millis(f.Complete))
 			l.fetch.Expires = !strings.Contains(f.App, "@") // see leancloud.Manifest.Source
+			if addOnly && !f.Retained.IsZero() {
+				l.retained, l.fetch.Proven = true, max(l.fetch.Proven, millis(f.Retained))
+			}
+			inherited = max(inherited, millis(f.Inherited))
 		}
+	}
+	if l.fetch.Proven == 0 && inherited >= l.mark.Proven {
+		l.fetch.Proven, l.inherited = inherited, true
 	}
 }
 
 func (l *ledger) isFetch(o *source.Origin) bool { return o.Dir == l.dir && o.SHA256 != "" }
-
-// supersedes reports whether a later complete fetch may lack a key that a file has.
-func (l *ledger) supersedes(o *source.Origin, key string) bool {
-	return !o.Loose && !l.mark.Mixed && key != "" && millis(o.Taken) < l.mark.Complete && !l.has(key, inFetch)
-}
 
 // checkProof reads the keys of the sources, and clears Proven if the fetch must delete nothing.
 func (r *run) checkProof(l *ledger) error {
@@ -147,7 +157,7 @@ func (r *run) checkProof(l *ledger) error {
 	case l.fetch.Taken == 0:
 	case l.mark.Mixed:
 		why = "several apps were imported into this one"
-	case l.fetch.Taken < l.mark.Latest:
+	case l.fetch.Taken < l.mark.Complete:
 		why, r.report.Outdated = "a later fetch has been imported", true
 	case l.fetch.Proven == 0:
 		why = "the fetch cannot prove that it has every row"
@@ -163,6 +173,8 @@ func (r *run) checkProof(l *ledger) error {
 		l.fetch.Proven = 0
 		clear(l.keys)
 		r.report.Notes = append(r.report.Notes, Note{File: l.name, Text: "it deletes nothing, because " + why})
+	} else if l.inherited && l.fetch.Proven != 0 {
+		r.report.Notes = append(r.report.Notes, Note{File: l.name, Text: "its latest deletions are not imported, because the fetch cannot prove that it has every row"})
 	}
 	return nil
 }
@@ -179,7 +191,7 @@ func (r *run) readKeys(l *ledger) (damage string, _ error) {
 				return l.readOther(file, f)
 			}
 			damage = cmp.Or(damage, r.readFetch(l, file, f))
-			return nil
+			return l.readLater(file)
 		})
 		if err != nil && !errors.Is(err, source.ErrTorn) {
 			return "", err
@@ -267,13 +279,16 @@ func (r *run) noteEntry(l *ledger, e *intake.Entry) {
 		l.add(e.Key, inCluster)
 	}
 	l.entries, l.related = l.entries+1, l.related || e.Related
+	if e.Updated >= l.fetch.Proven {
+		l.add(e.Key, updatedLater)
+	}
 	if e.Legacy {
 		l.fetch.Legacy = max(l.fetch.Legacy, e.Updated)
 	}
 }
 
 func (r *run) isAbsent(l *ledger, e *intake.Entry) bool {
-	if e.Key == "" || e.Updated >= l.fetch.Proven || l.has(e.Key, inFetch) || !e.Fetched && l.has(e.Key, inLoose) {
+	if e.Key == "" || e.Updated >= l.fetch.Proven || l.has(e.Key, inFetch|inLater) || !e.Fetched && l.has(e.Key, inLoose) {
 		return false
 	}
 	if l.part != intake.Relations && l.part != intake.RoleMembers {
@@ -282,7 +297,7 @@ func (r *run) isAbsent(l *ledger, e *intake.Entry) bool {
 	// A fetch lists only the members of objects that it has. An owner that stays here keeps its members.
 	class, id := intake.OwnerOf(e.Key)
 	owners := r.ledgers[ledgerID{intake.Objects, class}]
-	return owners != nil && owners.has(id, inFetch) || r.lacksOwner(e.Key)
+	return owners != nil && owners.has(id, inFetch) && !r.mayBeLater(l, owners, id) || r.lacksOwner(e.Key)
 }
 
 // lacksOwner reports whether the cluster is known not to have the object that an entry is a member of.

@@ -46,6 +46,10 @@ type Report struct {
 	Lockouts   List  `json:"lockouts,omitzero"`    // classes whose new rules need [Options.ConfirmRules]
 	NotDeleted int64 `json:"notDeleted,omitempty"` // deletions that [Options.AddOnly] has skipped
 	Expired    int64 `json:"expired,omitempty"`    // idle conversations and installations that the source has removed, and that stay
+
+	// Widenings are the rules and ACLs that would grant more access. They wait until a loss is confirmed.
+	// The rules of an older fetch than the last imported need [Options.ConfirmRules].
+	Widenings List `json:"widenings,omitzero"`
 }
 
 // Skipped is a file or directory that was not read.
@@ -99,7 +103,7 @@ type Part struct {
 	mu     sync.Mutex
 	unkept int64 // remarks whose reasons had no room
 
-	lockout atomic.Bool // some of its rules await confirmation
+	lockout atomic.Bool // some of its rules or ACLs await confirmation
 }
 
 // State is what came of a part.

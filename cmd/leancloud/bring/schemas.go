@@ -82,6 +82,19 @@ func (r *run) schemas(ctx context.Context, schemas []*source.Schema) error {
 	if part == nil {
 		return nil
 	}
+	if err := r.sendSchemas(ctx, part, schemas); err != nil {
+		return err
+	}
+	part.end(r.Mode, intake.Schemas)
+	return r.backfillBeforeRows(ctx)
+}
+
+// checkSchemas finds the classes whose rules the cluster would refuse. They get no rows, and so must lose none.
+func (r *run) checkSchemas(ctx context.Context, schemas []*source.Schema) error {
+	return r.trial().sendSchemas(ctx, &Part{}, schemas)
+}
+
+func (r *run) sendSchemas(ctx context.Context, part *Part, schemas []*source.Schema) error {
 	s := &sender{run: r, part: part, name: intake.Schemas, file: schemasName}
 	unremembered := uncached()
 	var batches []*batch
@@ -116,6 +129,5 @@ func (r *run) schemas(ctx context.Context, schemas []*source.Schema) error {
 			return err
 		}
 	}
-	part.end(r.Mode, intake.Schemas)
-	return r.backfillBeforeRows(ctx)
+	return nil
 }

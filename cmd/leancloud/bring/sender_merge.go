@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/node/intake"
 )
 
-// lookUp finds a line in its ledger. It returns false for a membership that a later fetch no longer has.
+// lookUp finds a line in its ledger. It returns false for one that must not be created.
 func (s *sender) lookUp(i *item) bool {
 	l := s.ledger
 	if l == nil {
@@ -19,11 +19,25 @@ func (s *sender) lookUp(i *item) bool {
 	key := intake.KeyOf(s.name, i.text)
 	i.revised, i.unlisted = true, l.listed && key != "" && !l.has(key, inCluster)
 	i.superseded = !s.Restore && l.supersedes(&s.origin, key)
-	switch {
-	case !i.superseded, s.name == intake.Objects, s.name == intake.Conversations:
+	if s.UpdateOnly && i.unlisted {
+		return false
+	}
+	return !i.superseded || s.sendsSuperseded(i, key)
+}
+
+// sendsSuperseded reports whether a line is sent although a later fetch may lack it.
+func (s *sender) sendsSuperseded(i *item, key string) bool {
+	l := s.ledger
+	_, proven := l.horizon()
+	switch stays := (l.fetch.Proven == 0 || l.has(key, inFetch)) && l.has(key, inCluster); {
+	case stays, s.name == intake.Objects:
 		return true
+	case s.name == intake.Conversations:
+		if !i.unlisted || proven == l.mark.Proven { // see describe
+			return true
+		}
 	case !s.origin.Taken.IsZero():
-		return l.fetch.Proven == 0 && l.has(key, inCluster) // then sending it changes nothing
+		return false
 	case s.name == intake.Relations, s.name == intake.RoleMembers: // the node goes by the time of the owner
 		return true
 	}
@@ -31,7 +45,7 @@ func (s *sender) lookUp(i *item) bool {
 		Updated time.Time `json:"updatedAt"`
 	}
 	_ = json.Unmarshal(i.text, &row) // without a time it counts as older
-	return millis(row.Updated) >= l.mark.Proven || l.fetch.Proven == 0 && l.has(key, inCluster)
+	return millis(row.Updated) >= proven
 }
 
 // cacheSalt distinguishes equal lines that have different effects. The members of a conversation can
@@ -66,11 +80,17 @@ func (s *sender) describe(request *intake.Batch, b *batch) {
 	if keep := s.keep(); s.guarded && (keep != loss.None || s.previewing != nil) {
 		request.Op, request.Keep = intake.OpGuarded, keep
 	}
+	if s.protects && s.holdsWidening() {
+		request.Op = intake.OpProtected
+	}
 	request.Origin = intake.Origin{App: s.origin.App, Taken: millis(s.origin.Taken), Loose: s.origin.Loose}
 	if s.ledger == nil {
 		return
 	}
 	request.Origin.Proven, request.Origin.Legacy = s.ledger.mark.Proven, s.ledger.mark.Legacy
+	if s.name != intake.Conversations { // a node would take their members as merged up to that time
+		_, request.Origin.Proven = s.ledger.horizon()
+	}
 	for i := range b.items {
 		request.Existing = request.Existing || !b.items[i].unlisted
 		if b.items[i].superseded {

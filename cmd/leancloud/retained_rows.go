@@ -1,0 +1,170 @@
+package leancloud
+
+import (
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
+	"github.com/quorate/quorate/internal/objectacl"
+)
+
+// lastGood returns the last fetch before the loss. In an emptied app it is the one before the run of
+// fetches in which the loss spread: a class that was dropped a week earlier, and never confirmed, must
+// not bring back that week's deletions in other classes.
+func (r *retention) lastGood() time.Time {
+	good := r.loss.Before
+	if !r.loss.Emptied {
+		return good
+	}
+	spreadsAfter := map[int64]bool{}
+	for _, t := range r.state.Tallies {
+		spreadsAfter[t.Before.UnixMilli()] = true
+	}
+	previous := good
+	for _, p := range r.source.points() {
+		if !p.Time.After(r.loss.Before) {
+			continue
+		}
+		if p.Emptied {
+			break
+		}
+		if !p.Interrupted && !spreadsAfter[previous.UnixMilli()] {
+			good = p.Time
+		}
+		previous = p.Time
+	}
+	return good
+}
+
+// heldSince returns the last fetch at which a part was intact, and whether all that it has lost since is held.
+func (r *retention) heldSince(part string) (_ time.Time, held bool) {
+	switch before := r.state.Tallies[part].Before; {
+	case r.loss == nil:
+		return time.Time{}, false
+	case !before.IsZero() && (!r.loss.Emptied || before.Before(r.good)):
+		return before, true
+	case r.loss.Emptied, part == mutedPart, part == blockedPart, part == blockingPart: // losing one of these widens access
+		return r.good, true
+	default:
+		return r.good, part == threadsPart && (slices.Contains(r.loss.Parts, messagesPart) || slices.Contains(r.loss.Parts, subscribersPart))
+	}
+}
+
+// retains decides whether a lost line comes back. One that was lost on an ordinary day does not.
+func (r *retention) retains(part string, row lostRow) bool {
+	if row.kind == expired && (part == conversationsPart || part == installationsPart) {
+		return true
+	}
+	if since, held := r.heldSince(part); held && row.at > since.UnixMilli() {
+		return true
+	}
+	return part != messagesPart && r.dependsOnLost(part, row.line, row.at)
+}
+
+// noteObject records a retained object, which was intact until a time in ms since 1970.
+func (r *retention) noteObject(part, id string, intact int64) {
+	if isClass(part) && id != "" {
+		r.objects.set(id, intact)
+		r.objects.set(classOf(part), intact)
+	}
+}
+
+// dependsOnLost reports whether a line belongs to a retained object, or has one as its member. A line
+// that was lost while the object was intact, such as a revoked role, does not count.
+func (r *retention) dependsOnLost(part string, line []byte, lostAt int64) bool {
+	ids := []string{conversationOf(part, line)}
+	switch {
+	case part == messagesPart:
+		m := readMessage(line)
+		ids = []string{m.Conversation, m.To}
+	case part == schemasPart:
+		ids = []string{readOwner(line).Class}
+	case !isClass(part):
+		o := readOwner(line)
+		ids = append(ids, o.Object, o.Role, idOf(readRow(line).columns["item"]))
+	}
+	return slices.ContainsFunc(ids, func(id string) bool {
+		intact, ok := r.objects.get(id)
+		return ok && lostAt > intact
+	})
+}
+
+// intactPart is a part as it was before the loss. The file of lost rows cannot supply that: it has a
+// row's version from before an ordinary edit if that looked like damage, and none if an ACL has widened.
+type intactPart struct {
+	complete time.Time // of its snapshot
+	changed  *rowStore // the objects or messages that have changed since
+	hasACLs  bool      // the server still returns them
+}
+
+// readIntact leaves out what a damaged history cannot restore, so that the lost rows still arrive.
+// The caller closes changed, also after an error.
+func (r *retention) readIntact(part string) (_ *intactPart, err error) {
+	p := &intactPart{changed: newRowStore(r.path), hasACLs: isClass(part) && !r.manifest.Parts[part].NoACL}
+	defer func() {
+		if errors.Is(err, versions.ErrDamaged) {
+			err = nil
+		}
+	}()
+	since, _ := r.heldSince(part)
+	c, err := r.checkpointAt(since)
+	if c == nil || err != nil {
+		return p, err
+	}
+	if p.complete = c.Manifest.Snapshots[part].proven(); isClass(part) || part == messagesPart {
+		err = r.source.firstVersions(part, r.source.pending(c)[part+".jsonl"], 0, p.changed)
+	}
+	return p, err
+}
+
+// checkpointAt returns that of the fetch which began at a time, or nil.
+func (r *retention) checkpointAt(at time.Time) (c *checkpoint, err error) {
+	c, ok := r.checkpoints[at.UnixMilli()]
+	if ok {
+		return c, nil
+	}
+	for _, p := range r.source.points() {
+		if p.entry >= 0 && p.Time.Equal(at) {
+			c, err = r.source.readCheckpoint(p.entry)
+		}
+	}
+	r.checkpoints[at.UnixMilli()] = c
+	return c, err
+}
+
+// restore returns the version of a lost row to import.
+func (p *intactPart) restore(lost lostRow) []byte {
+	if intact := p.changed.get(lost.key).line; intact != nil && written(intact) >= written(lost.line) {
+		return intact
+	}
+	return p.protect(lost.key, lost.line)
+}
+
+// protect returns a line without the rights that its ACL has gained since the loss began.
+func (p *intactPart) protect(key string, line []byte) []byte {
+	intact := p.changed.get(key).line
+	if intact == nil || !p.hasACLs && !hasACL(line) {
+		return line
+	}
+	return withinACL(line, intact)
+}
+
+// withinACL limits an object's ACL to the rights that an earlier version grants.
+func withinACL(line, earlier []byte) []byte {
+	object, before := readRow(line), readRow(earlier)
+	acl, limit := object.columns["ACL"], before.columns["ACL"]
+	switch {
+	case !before.hasACL() || object.columns == nil:
+		return line
+	case !object.hasACL():
+		object.columns["ACL"] = limit
+	case objectacl.Widens(limit, acl):
+		object.columns["ACL"], _ = json.Marshal(objectacl.Granted(acl).Intersect(objectacl.Granted(limit))) // maps of strings
+	default:
+		return line
+	}
+	line, _ = json.Marshal(object.columns) // it was read as JSON
+	return line
+}
