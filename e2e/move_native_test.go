@@ -40,6 +40,8 @@ func fillWithNativeRules(o *cutover) (chat any) {
 	send(chat, "SECRET", `,"disappear_seconds":3600`)
 	o.serverAPI("", "send_message", `{"as_user":"cat","conversation":%q,"text":"to be erased"}`, chat)
 	o.serverAPI("", "ban", `{"conversation":%q,"users":["eve"],"seconds":3600}`, chat)
+	handed := o.rest(http.MethodPost, "/1.2/rtm/conversations", `{"name":"SECRET","c":"ann","m":["ann","bob"]}`)["objectId"]
+	o.serverAPI("", "set_role", `{"conversation":%q,"user":"bob","role":"ROLE_OWNER"}`, handed)
 	for _, preset := range []string{"WORK", "COMMUNITY"} {
 		o.serverAPI("", "create_conversation", `{"id":"SECRET-%s","preset":"PRESET_%[1]s","members":["ann"]}`, preset)
 		send("SECRET-"+preset, "SECRET", "")
@@ -62,9 +64,10 @@ func TestFetchFromAClusterWidensNothing(t *testing.T) {
 	slow(t)
 	c := Start(t)
 	from, to := newCutover(t, c), newCutover(t, c)
+	from.to, to.to = c.HTTP(0), c.HTTP(0) // other nodes learn of a new setting a moment later
 	from.expect(true, "", "app", "harden")
 	chat := fillWithNativeRules(from)
-	fetch := []string{"leancloud", "fetch", "--server", c.HTTP(1), from.dir}
+	fetch := []string{"leancloud", "fetch", "--server", c.HTTP(0), from.dir}
 	from.expect(true, "1 in messages: targeted messages", fetch...)
 	from.expect(true, "", "user", "erase", "cat", "--yes")
 	from.expect(true, "1 in classes/_Conversation: direct chats", fetch...)

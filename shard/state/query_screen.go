@@ -71,9 +71,32 @@ func (c reading) unportable(to portable.Target) string {
 		return "conversations in which all members are muted"
 	case p.Preset == PresetThread, p.Preset == PresetBroadcast: // the caller also screens their service
 		return ""
+	case p.creatorOwns() && c.creatorLostOwnership():
+		return "conversations whose creator is no longer the owner"
 	default:
 		return p.unportable(to)
 	}
+}
+
+// creatorLostOwnership reports whether an import, which makes the creator the owner, would undo a change of roles.
+func (c reading) creatorLostOwnership() (lost bool) {
+	if c.info.Creator != "" && c.head.flags&headRoles != 0 {
+		c.scanMembers(func(m *Member) { lost = lost || (m.Role == RoleOwner) != (m.User == c.info.Creator) })
+	}
+	return lost
+}
+
+func (c reading) scanMembers(visit func(*Member)) {
+	prefix := c.scope.Key(nil, tableMember)
+	c.v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
+		m, err := decodeMember(wire.UserID(key[len(prefix):]), value)
+		if err != nil {
+			c.v.Fail(err)
+			return false
+		}
+		visit(&m)
+		return true
+	})
 }
 
 func (p *Policy) unportable(to portable.Target) string {
@@ -138,15 +161,7 @@ func (c reading) markHidden(messages map[wire.Seq]bool) {
 		return
 	}
 	var cleared wire.Seq
-	members := c.scope.Key(nil, tableMember)
-	c.v.Scan(members, kernel.PrefixEnd(members), func(_, value []byte) bool {
-		m, err := decodeMember("", value)
-		if err != nil {
-			c.v.Fail(err)
-		}
-		cleared = max(cleared, m.after(&c.info.Policy))
-		return err == nil
-	})
+	c.scanMembers(func(m *Member) { cleared = max(cleared, m.after(&c.info.Policy)) })
 	for seq := range messages {
 		messages[seq] = seq <= cleared
 	}
