@@ -32,21 +32,21 @@ func (v *view) laterRows(part string, fetched time.Time, write func([]byte)) err
 		known.set(rowKey(part, line), true)
 		return nil
 	})
-	add := func(_ int64, line []byte) error {
+	add := func(line []byte) {
 		if known.set(rowKey(part, line), true) {
 			write(line)
 		}
-		return nil
 	}
+	err = errors.Join(err, v.source.lines(name, 0, func(_ int64, line []byte) error { add(line); return nil }))
 	held := v.source.manifest.Loss
-	if err = errors.Join(err, v.source.lines(name, 0, add)); err != nil || held == nil {
+	if err != nil || held == nil {
 		return err
 	}
 	err = v.source.lostRows(part, func(row lostRow) error {
-		if row.at <= latest(fetched, held.Before).UnixMilli() {
-			return nil
+		if row.at > latest(fetched, held.Before).UnixMilli() {
+			add(row.line)
 		}
-		return add(0, row.line)
+		return nil
 	})
 	if errors.Is(err, versions.ErrDamaged) { // the earlier fetch may be all that is left to import
 		return nil
