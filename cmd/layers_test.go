@@ -32,6 +32,7 @@ var layers = map[string]int{
 	"cmd/leancloud":                   2,
 	"cmd/leancloud/bring":             14,
 	"cmd/leancloud/internal/versions": 1,
+	"cmd/leancloud/internal/withheld": 1,
 	"cmd/leancloud/source":            3,
 	"cmd/quorate":                     23,
 	"e2e":                             23,

@@ -94,3 +94,45 @@ func TestFetchFromAClusterWidensNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestImportOfNewlyWithheldRows(t *testing.T) {
+	slow(t)
+	c := Start(t)
+	from, to, fresh := newCutover(t, c), newCutover(t, c), newCutover(t, c)
+	for _, o := range []*cutover{from, to, fresh} {
+		o.to = c.HTTP(0)
+		o.expect(true, "", "app", "set", "conversation.join=invited")
+	}
+	var users, chats []any
+	for i := range 4 {
+		users = append(users, from.rest(http.MethodPost, "/1.1/users", fmt.Sprintf(`{"username":"u%d","password":"x"}`, i))["objectId"])
+		chats = append(chats, from.rest(http.MethodPost, "/1.2/rtm/conversations", `{"m":["ann","bob"]}`)["objectId"])
+	}
+	members := fmt.Sprintf(`{"__op":"AddRelation","objects":[{"__type":"Pointer","className":"_User","objectId":%q}]}`, users[0])
+	from.rest(http.MethodPost, "/1.1/roles", `{"name":"staff","ACL":{"*":{"read":true}},"users":`+members+`}`)
+	from.rest(http.MethodPost, "/1.1/classes/Team", `{"players":`+members+`}`)
+	from.serverAPI("", "send_message", `{"as_user":"ann","conversation":%q,"text":"hello"}`, chats[0])
+	from.serverAPI("", "ban", `{"conversation":%q,"users":["eve"]}`, chats[0])
+	fetch := []string{"leancloud", "fetch", "--server", c.HTTP(0), from.dir}
+	from.expect(true, "", fetch...)
+	to.expect(true, "", "app", "import", from.dir)
+
+	from.expect(true, "", "user", "ban", fmt.Sprint(users[0]))
+	from.serverAPI("", "set_policy", `{"conversation":%q,"policy":{"member_limit":100}}`, chats[0])
+	from.rest(http.MethodDelete, fmt.Sprint("/1.2/rtm/conversations/", chats[1]), "")
+	from.expect(true, "banned users", fetch...)
+	fresh.expect(true, "", "app", "import", from.dir)
+	for _, flags := range [][]string{nil, {"--as-of=2100-01-01T00:00:00Z"}} {
+		to.expect(true, fmt.Sprint("no longer updated: conversation ", chats[0]), append([]string{"app", "import", from.dir}, flags...)...)
+	}
+	if err := os.RemoveAll(filepath.Join(from.dir, "earlier")); err != nil {
+		t.Fatal(err)
+	}
+	to.expect(true, "count as withheld", "app", "import", from.dir)
+	to.serverAPI("hello", "history", `{"as_user":"bob","conversation":%q}`, chats[0])
+	to.serverAPI("eve", "list_bans", `{"conversation":%q}`, chats[0])
+	to.serverAPI("gone", "history", `{"as_user":"bob","conversation":%q}`, chats[1])
+	if left := to.find("_User", `{"username":"u0"}`); len(left) > 0 {
+		t.Errorf("the banned account stays: %v", left)
+	}
+}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/quorate/quorate/cmd/internal/plural"
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
+	"github.com/quorate/quorate/cmd/leancloud/internal/withheld"
 	"github.com/quorate/quorate/internal/loss"
 )
 
@@ -69,7 +70,12 @@ func newAssessment(from, into *folder, last, next *checkpoint) *assessment {
 	}
 }
 
-func (a *assessment) run() error {
+func (a *assessment) run() (err error) {
+	if a.from != a.into { // a reader has pinned its files by now
+		if a.from.withheld, err = withheld.Read(a.from.path); err != nil {
+			return err
+		}
+	}
 	var parts []string
 	var rounds []*loss.Round
 	for _, name := range slices.Sorted(maps.Keys(a.next.Files)) { // conversations precede their roles and lists
@@ -89,10 +95,6 @@ func (a *assessment) run() error {
 		}
 	}
 	m, mark := &a.next.Manifest, &a.next.mark
-	if len(m.LeftOut) > 0 { // a row that a cluster now withholds looks lost, and must not be retained
-		m.Loss, m.Expired = nil, 0
-		return nil
-	}
 	if m.Loss, m.Expired = a.judge(parts, rounds), a.next.Tallies[conversationsPart].Expired; m.Loss != nil {
 		if mark.Unusual, mark.Emptied = true, m.Loss.Emptied; mark.Emptied {
 			mark.Moment = time.Time{}
@@ -148,10 +150,10 @@ func (a *assessment) tally(part string) partTally {
 // round updates the lost rows of a part, and returns those that are not in its tally.
 func (a *assessment) round(part string) (*loss.Round, error) {
 	name, t := part+".jsonl", a.tally(part)
-	s := &sieve{part: part, next: a.next, tally: &t, expired: a.expired, tallied: cmp.Or(t.Before, a.last.Time).UnixMilli()}
+	s := &sieve{from: a.from, part: part, next: a.next, tally: &t, expired: a.expired, tallied: cmp.Or(t.Before, a.last.Time).UnixMilli()}
 	sift := a.pending[name] != nil || t.Rows+t.Expired > 0 && (a.confirms() || a.from != a.into)
 	if sift {
-		if err := s.run(a.from, a.into, a.pending[name]); err != nil {
+		if err := s.run(a.into, a.pending[name]); err != nil {
 			return nil, err
 		}
 	}
@@ -161,6 +163,7 @@ func (a *assessment) round(part string) (*loss.Round, error) {
 	}
 	a.next.Tallies[part] = t
 	r := &loss.Round{Tally: t.Tally, Class: isClass(part), Rows: max(had, s.Changed+s.Dropped), Added: s.Added}
+	r.Rows, r.Peak = r.Rows-s.withheld, max(r.Peak-s.withheld, 0) // or they would hide the loss of the others
 	if sift || !t.Before.IsZero() || t.Expired > 0 {
 		if err := a.countLost(r, part, s.tallied); err != nil {
 			return nil, err

@@ -76,7 +76,7 @@ func (w *writer) compare(final string) (kept, missing int64, err error) {
 	}
 	out := bufio.NewWriter(file)
 	err = w.dir.lines(final, 0, func(_ int64, line []byte) error {
-		if _, there := keys.get(rowKey(w.name, line)); there {
+		if _, there := keys.get(rowKey(w.name, line)); there || w.dir.withholds(w.name, line) {
 			return nil
 		}
 		if w.whole() && !w.isUnanswered(line) {

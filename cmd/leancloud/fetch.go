@@ -180,7 +180,7 @@ func (f *fetch) begin(ctx context.Context, began time.Time) error {
 	d.manifest.Round = f.moment
 	if f.rounds == 0 || following {
 		f.since = f.moment
-		if f.needsRun() {
+		if d.manifest.beginRescreening(f.moment) || f.needsRun() {
 			d.nextRun(f.moment, following)
 			clear(f.reversible)
 		}
@@ -207,9 +207,7 @@ func (f *fetch) all(ctx context.Context) error {
 	if err := f.exports.advance(ctx); err != nil {
 		return err
 	}
-	if err := f.bindOrigin(); err != nil {
-		return err
-	}
+	f.bindOrigin()
 	if f.following == nil {
 		f.reopenCheapClasses()
 		return inOrder(ctx, f.preflight, f.objects, f.exports.renew, f.fetchLists, f.refreshRest, f.exports.finish)
@@ -265,6 +263,7 @@ func (f *fetch) conclude() error {
 		round.Moment = m.Moment
 	}
 	m.Empty = !f.survey.cluster && !f.unfinished() && f.folder.isEmpty()
+	f.folder.finishRescreening()
 	defer f.warnOfLoss()
 	return f.folder.end(round, !f.unfinished() && !f.behind && !f.exports.running())
 }

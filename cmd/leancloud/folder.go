@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
+	"github.com/quorate/quorate/cmd/leancloud/internal/withheld"
 	"github.com/quorate/quorate/textfile"
 )
 
@@ -40,9 +41,10 @@ type folder struct {
 	say   func(format string, args ...any) // nil in a reader
 
 	log      *versions.Log
-	scratch  string      // the directory for temporary files
-	last     *checkpoint // nil before catchUp
-	verified bool        // this process has compared last with the files
+	withheld *withheld.Set // a reader's is nil before an assessment
+	scratch  string        // the directory for temporary files
+	last     *checkpoint   // nil before catchUp
+	verified bool          // this process has compared last with the files
 
 	mu       sync.Mutex // parts grow side by side
 	manifest Manifest
@@ -127,7 +129,9 @@ func (d *folder) load(o *Options) (err error) {
 	if err := d.inferOrigin(); err != nil {
 		return err
 	}
-	return d.requireScreened()
+	d.markCluster()
+	d.withheld, err = withheld.Read(d.path)
+	return err
 }
 
 func (d *folder) readManifest() error {

@@ -343,6 +343,9 @@ func (r *listRun) render(all questions) error {
 			r.w.unsure = r.w.unsure || a.unsure
 		}
 		return r.log.read(a, func(some []json.RawMessage) (err error) {
+			if !isChat(r.w.name) { // here, because a ban changes no role or relation, and so renews no answer
+				some = slices.DeleteFunc(some, func(line json.RawMessage) bool { return r.f.folder.withholds(r.w.name, line) })
+			}
 			if lines = append(lines, some...); len(lines) >= 10*pageSize {
 				lines, err = nil, r.w.add(lines, r.place)
 			}

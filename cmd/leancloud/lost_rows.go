@@ -65,23 +65,26 @@ func (d *folder) firstVersions(part string, replacements []versions.Entry, at in
 type sieve struct {
 	Changes
 
+	from    *folder
 	part    string
 	next    *checkpoint
 	tally   *partTally
 	tallied int64 // loss up to this time was judged ordinary
 	expired *names[bool]
+
+	withheld int64 // of the dropped lines: the cluster still has them, so they are not lost
 }
 
-func (s *sieve) run(from, into *folder, replacements []versions.Entry) error {
+func (s *sieve) run(into *folder, replacements []versions.Entry) error {
 	lost, replaced := newRowStore(into.scratch), newRowStore(into.scratch)
-	err := from.tolerate(from.lostRows(s.part, func(r lostRow) error {
+	err := s.from.tolerate(s.from.lostRows(s.part, func(r lostRow) error {
 		if r.at <= s.next.Confirmed.UnixMilli() && (r.kind != expired || s.part == installationsPart) {
 			return nil
 		}
 		return lost.put(r)
 	}))
 	if err == nil {
-		err = from.firstVersions(s.part, replacements, s.next.Time.UnixMilli(), replaced)
+		err = s.from.firstVersions(s.part, replacements, s.next.Time.UnixMilli(), replaced)
 	}
 	if s.tally.Rows, s.tally.Expired = 0, 0; err == nil && (lost.size+replaced.size > 0 || into.has(lostFile(s.part))) {
 		err = into.replace(lostFile(s.part), func(w io.Writer) error {
@@ -108,6 +111,12 @@ func (s *sieve) sift(out io.Writer, lost, replaced lostRow, now []byte) {
 	}
 	r := s.undamaged(lost, replaced, now)
 	if r.line == nil || s.part == unreadPart {
+		return
+	}
+	if s.from.withholds(s.part, r.line) {
+		if replaced.line != nil && now == nil {
+			s.withheld++
+		}
 		return
 	}
 	switch r.kind = s.compare(r.line, now); {
@@ -185,7 +194,7 @@ func (s *sieve) hasExpired(r lostRow) bool {
 		_ = json.Unmarshal(object.columns["lm"], &message.ISO) // or it has no messages
 	}
 	active := max(object.updated(), message.ISO.UnixMilli())
-	return active > 0 && loss.Expired(classOf(s.part), active, r.at)
+	return active > 0 && s.next.Manifest.Origin != fromCluster && loss.Expired(classOf(s.part), active, r.at)
 }
 
 // conversationOf returns the conversation that a line of a list or of a built-in class belongs to.

@@ -60,6 +60,9 @@ type Manifest struct {
 	LeftOut map[string]map[string]int64 `json:"leftOut,omitempty"`
 	Counted string                      `json:"counted,omitempty"` // the last message that LeftOut covers
 	Needs   []string                    `json:"needs,omitempty"`   // settings, as NAME=VALUE, without which an import would open conversations
+
+	// Rescreened is when a fetch began to screen what an earlier release had fetched from a cluster.
+	Rescreened time.Time `json:"rescreened,omitzero"`
 }
 
 const emptiedNote = "the app looks emptied or anonymised"

@@ -82,7 +82,7 @@ func (f *fetch) rereadRange(ctx context.Context, edits *Edits) error {
 		s.mirror(edits.From, f.api.serverNow().UnixMilli())
 	}
 	reached := edits.From
-	stopped := f.readHistory(ctx, edits.From-1, func(page []json.RawMessage, read []message, last int64) (bool, error) {
+	stopped := f.readHistory(ctx, edits.From-1, s.stored, func(page []json.RawMessage, read []message, last int64) (bool, error) {
 		for i := range read {
 			if read[i].Time >= edits.From && read[i].Time <= s.until {
 				s.compare(&read[i], page[i])

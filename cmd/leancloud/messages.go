@@ -72,7 +72,7 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 	if len(h.recent) > 0 {
 		from = h.recent[len(h.recent)-1].time - late.Milliseconds()
 	}
-	return f.readHistory(ctx, from, func(page []json.RawMessage, read []message, last int64) (bool, error) {
+	return f.readHistory(ctx, from, newNames[uint64](), func(page []json.RawMessage, read []message, last int64) (bool, error) {
 		if err := h.keep(page, read); err != nil {
 			return false, err
 		}
@@ -83,8 +83,9 @@ func (f *fetch) messages(ctx context.Context, w *writer) error {
 }
 
 // readHistory visits the pages of messages after a timestamp, oldest first, while visit returns true.
-// A page lacks what a cluster withholds, so visit also gets the time that it reaches.
-func (f *fetch) readHistory(ctx context.Context, after int64, visit func([]json.RawMessage, []message, int64) (bool, error)) error {
+// A page lacks what a cluster withholds, so visit also gets the time that it reaches. Stored has the
+// messages that the caller may drop from the file.
+func (f *fetch) readHistory(ctx context.Context, after int64, stored *names[uint64], visit func([]json.RawMessage, []message, int64) (bool, error)) error {
 	query := url.Values{"reversed": {"true"}, "limit": {strconv.Itoa(pageSize)}}
 	if after > 0 {
 		query.Set("timestamp", strconv.FormatInt(after, 10))
@@ -104,6 +105,9 @@ func (f *fetch) readHistory(ctx context.Context, after int64, visit func([]json.
 			last, written = *m, max(written, m.Time, m.Patched)
 		}
 		verdicts, err := f.verdicts(&found)
+		if err == nil {
+			err = f.folder.recordMessages(read, verdicts, stored)
+		}
 		if err != nil {
 			return err
 		}

@@ -39,7 +39,7 @@ func (a *api) metCluster() error {
 }
 
 // bindOrigin records the kind of server of a directory's first fetch.
-func (f *fetch) bindOrigin() error {
+func (f *fetch) bindOrigin() {
 	m := &f.folder.manifest
 	if m.Origin == "" {
 		if m.Origin = fromLeanCloud; f.survey.cluster {
@@ -47,7 +47,7 @@ func (f *fetch) bindOrigin() error {
 		}
 	}
 	f.api.onlyLeanCloud = m.Origin == fromLeanCloud
-	return f.folder.requireScreened()
+	f.folder.markCluster()
 }
 
 // inferOrigin fills in the origin of a directory of an earlier release, if that shows it. Only a

@@ -23,7 +23,7 @@ type paged struct {
 	version uint64 // see question
 	offsets bool   // pages are counted by offset, or the guide does not say how
 
-	screened string // the list's part, if a cluster must give verdicts
+	screened bool // a cluster must give verdicts
 }
 
 // turn changes a query to that for the page after p; false: there is none.

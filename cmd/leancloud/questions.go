@@ -97,7 +97,7 @@ func ofConversations(has func(*conversation) bool, path string, next turn) func(
 			return []question{paged{
 				of: owner{Conversation: c.ID}, group: c.kind() + path, path: c.path() + path, query: smallPages(), turn: next,
 				version: c.version(line), offsets: path != subscribersPath,
-				screened: map[string]string{subscribersPath: subscribersPart, rolesPath: rolesPart}[path],
+				screened: path == subscribersPath || path == rolesPath,
 			}.question(f)}
 		}), nil
 	}
@@ -174,7 +174,7 @@ func threads(_ context.Context, f *fetch) (questions, error) {
 		_ = json.Unmarshal(line, &s) // this command has written it
 		service := conversation{ID: s.Conversation, Service: true}
 		return []question{paged{
-			of: owner{Conversation: s.Conversation, Client: s.Item.Client}, group: "subscribers/messages", turn: byMessage, screened: threadsPart,
+			of: owner{Conversation: s.Conversation, Client: s.Item.Client}, group: "subscribers/messages", turn: byMessage, screened: true,
 			path: service.path() + "/subscribers/" + url.PathEscape(s.Item.Client) + "/messages", query: url.Values{"limit": {strconv.Itoa(pageSize)}},
 		}.question(f)}
 	}), nil

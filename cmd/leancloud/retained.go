@@ -98,6 +98,9 @@ func (r *retention) assess() (bool, error) {
 	if err = newAssessment(r.source, r.folder, last, r.state).run(); all {
 		r.loss = r.state.Manifest.Loss
 	}
+	if r.loss != nil && r.loss.Before.Before(r.manifest.Rescreened) { // the lost rows were never screened
+		r.manifest.Format = format
+	}
 	return r.loss != nil || r.state.Manifest.Expired > 0, err
 }
 

@@ -5,26 +5,51 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
+	"github.com/quorate/quorate/cmd/leancloud/internal/withheld"
 	"github.com/quorate/quorate/internal/portable"
 )
 
 // errUnscreened refuses a part for which a cluster has given no verdicts. See package portable.
 var errUnscreened = &refusal{status: incomplete, text: "the cluster does not say what is private, so this is left out: upgrade all its nodes to 0.6.0 or later"}
 
-// requireScreened gives a cluster's directory the format that earlier releases neither import nor add to.
-// It refuses one that they have filled, because its history would keep what they disclosed.
-func (d *folder) requireScreened() error {
+// markCluster gives a cluster's new directory the format that earlier releases neither import nor add to.
+// One that they have filled keeps its format, and so the import's warning, until all of it is screened.
+func (d *folder) markCluster() {
+	if m := &d.manifest; m.Origin == fromCluster {
+		if m.Never = portable.Never(); !d.has(messagesFile) && !d.has(classesPrefix) {
+			m.Format = screenedFormat
+		}
+	}
+}
+
+// beginRescreening reports whether a new run must begin, because the last one has unscreened rows.
+// An earlier release that fetches in between drops Rescreened, so the screening begins again.
+func (m *Manifest) beginRescreening(now time.Time) bool {
+	if m.Origin != fromCluster || m.Format == screenedFormat || !m.Rescreened.IsZero() {
+		return false
+	}
+	m.Rescreened, m.Edits = now, Edits{}
+	return true
+}
+
+// finishRescreening changes the format once no file can have an unscreened row.
+func (d *folder) finishRescreening() {
 	m := &d.manifest
-	if m.Origin != fromCluster {
-		return nil
+	if m.Rescreened.IsZero() {
+		return
 	}
-	if m.Format < screenedFormat && (d.has(messagesFile) || d.has(classesPrefix)) {
-		return fmt.Errorf("an earlier release has fetched %s from a cluster, and an import of it can disclose private conversations and messages: "+
-			"fetch into a new directory", d.path)
+	for part, p := range m.Parts {
+		read := m.Moments[part]
+		if part == messagesPart {
+			read = m.Edits.Moment
+		}
+		if (isChat(part) || part == classesPrefix+userClass) && read.Before(m.Rescreened) && (p.Lines > 0 || p.State == Partial || d.last.Files[part+".jsonl"].Lines > 0) {
+			return
+		}
 	}
-	m.Format, m.Never = screenedFormat, portable.Never()
-	return nil
+	m.Format = screenedFormat
 }
 
 func (f *fetch) ofCluster() bool {
@@ -70,14 +95,11 @@ func counted(counts map[string]int64, verdicts []portable.Verdict) map[string]in
 	return sum
 }
 
-// setLeftOut replaces the counts of a part. A part that has ever lost something keeps its entry.
+// setLeftOut replaces the counts of a part.
 func (m *Manifest) setLeftOut(part string, counts map[string]int64) {
-	if _, had := m.LeftOut[part]; had || len(counts) > 0 {
-		m.markLeftOut(part, counts)
+	if len(m.LeftOut[part])+len(counts) == 0 {
+		return
 	}
-}
-
-func (m *Manifest) markLeftOut(part string, counts map[string]int64) {
 	all := map[string]map[string]int64{} // a checkpoint may share the old one
 	maps.Copy(all, m.LeftOut)
 	all[part], m.LeftOut = counts, all
@@ -100,23 +122,19 @@ func (c *class) screen(p *page, from int) ([]json.RawMessage, error) {
 			m.Needs = slices.Compact(slices.Sorted(slices.Values(slices.Concat(m.Needs, p.Screening.Needs))))
 		}
 	})
-	return kept, nil
+	return kept, c.folder.recordVerdicts(c.class, verdicts[from:], func(i int) string { return idOf(p.Items[from+i]) })
 }
 
 // screen returns the items of a list's page that may be kept. Lists are renewed piecemeal, and so have no counts.
 func (l paged) screen(f *fetch, p *page) ([]json.RawMessage, error) {
-	if l.screened == "" {
+	if !l.screened {
 		return p.Items, nil
 	}
 	verdicts, err := f.verdicts(p)
 	if err != nil {
 		return nil, err
 	}
-	kept := passed(p.Items, verdicts)
-	if len(kept) < len(p.Items) {
-		f.folder.update(func(m *Manifest) { m.markLeftOut(l.screened, nil) })
-	}
-	return kept, nil
+	return passed(p.Items, verdicts), f.folder.recordVerdicts(withheld.Client, verdicts, func(i int) string { return readListItem(p.Items[i]).client() })
 }
 
 // countMessages counts each message once, although pages overlap. It ignores a page that begins after
@@ -135,4 +153,12 @@ func (m *Manifest) countMessages(after int64, read []message, verdicts []portabl
 func (m *Manifest) recountMessages() {
 	m.Counted = ""
 	m.setLeftOut(messagesPart, nil)
+}
+
+// probed returns the items that a probe covers. A ban or a new policy changes only a row's verdict.
+func (p *page) probed() []json.RawMessage {
+	if len(p.Screening.Verdicts) != len(p.Items) {
+		return p.Items
+	}
+	return passed(p.Items, p.Screening.Verdicts)
 }

@@ -120,12 +120,57 @@ func TestClusterWithoutVerdicts(t *testing.T) {
 		}
 	}
 	wantPart(t, m, "classes/Post", Complete, "")
+}
 
-	m.Format = format
+func TestLossBesideWithheldRows(t *testing.T) {
+	c := newCluster(t)
+	for range 60 {
+		c.put("Order", object{"name": "paid"})
+	}
+	o := options(c, t.TempDir())
+	mustFetch(t, o)
+	c.withholds, c.classes["Order"] = withholding("secret", "later", "open25"), c.classes["Order"][:1]
+	for range 2 {
+		c.pass(time.Hour)
+		if l := mustFetch(t, o).Loss; l == nil || l.Rows != 59 || len(l.Parts) != 1 {
+			t.Fatalf("the loss is %+v, want 59 orders", l)
+		}
+	}
+	c.classes[conversations], c.messages = c.classes[conversations][:1], nil
+	c.pass(time.Hour)
+	mustFetch(t, o)
+	into := filepath.Join(t.TempDir(), "retained")
+	if ok, err := Retained(o.Dir, into); !ok || err != nil {
+		t.Fatalf("nothing is retained: %v", err)
+	}
+	if kept := fmt.Sprint(data(t, into)); c.withholds(kept) || strings.Count(kept, "paid") != 60 || !strings.Contains(kept, "open26") {
+		t.Errorf("retained: %s", kept)
+	}
+}
+
+func TestUnscreenedDirectoryContinues(t *testing.T) {
+	c := newCluster(t)
+	c.withholds = withholding()
+	o := options(c, t.TempDir())
+	m := mustFetch(t, o)
+	m.Format, m.Ended = format, false
 	text, err := json.Marshal(m)
-	if err := errors.Join(err, os.WriteFile(filepath.Join(o.Dir, manifestFile), text, 0o600)); err != nil {
+	if err := errors.Join(err, os.WriteFile(filepath.Join(o.Dir, manifestFile), text, 0o600), os.RemoveAll(filepath.Join(o.Dir, earlierDir))); err != nil {
 		t.Fatal(err)
 	}
-	_, err = Fetch(t.Context(), o)
-	wantText(t, fmt.Sprint(err), "fetch into a new directory")
+	c.pass(time.Hour)
+	c.withholds, o.Skip = withholding("secret"), []string{messagesPart}
+	if mustFetch(t, o).Format != format {
+		t.Error("the directory counts as screened before its messages are")
+	}
+	c.pass(time.Hour)
+	o.Skip = nil
+	wantScreened(t, o, 24, "secret")
+	for at, want := range map[time.Time]int{m.Began.Add(time.Minute): format, c.now().Add(time.Hour): screenedFormat} {
+		then := newFolder(t.TempDir())
+		_, err := AsOf(o.Dir, at, then.path)
+		if err := errors.Join(err, then.readManifest()); err != nil || then.manifest.Format != want {
+			t.Errorf("as of %v: format %d, %v, want %d", at, then.manifest.Format, err, want)
+		}
+	}
 }

@@ -194,7 +194,7 @@ func (f *fetch) sample(ctx context.Context, class string) sample {
 	if p.Count != nil {
 		s.count = *p.Count
 		if f.following != nil {
-			s.probe = fmt.Sprintf("%d-%x", s.count, checksum(0, p.Items...))
+			s.probe = fmt.Sprintf("%d-%x", s.count, checksum(0, p.probed()...))
 		}
 	}
 	if len(p.Items) > 0 {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cmd/internal/plural"
+	"github.com/quorate/quorate/cmd/leancloud/internal/withheld"
 )
 
 // view is a temporary fetched directory that is built from another one.
@@ -84,10 +85,10 @@ func (v *view) share(from, to string) error {
 	return v.copyFrom(from, to)
 }
 
-// addAttachments links what has no versions: uploads, the baseline, and exports that a person has added.
+// addAttachments links what has no versions: uploads, the baseline, the withheld rows, and exports that a person has added.
 func (v *view) addAttachments() error {
 	others, _ := fs.Glob(os.DirFS(v.source.path), exportDir+"*") // the pattern is valid
-	for _, name := range append(others, BaselineDir, earlierDir+"export") {
+	for _, name := range append(others, BaselineDir, earlierDir+"export", withheld.File) {
 		if ending := filepath.Ext(name); ownArchive.MatchString(name) || ending == ".part" || ending == ".unverified" || !v.source.has(name) {
 			continue
 		}

@@ -32,6 +32,7 @@ func importChanges(r *bring.Report, names []string) (lines []string) {
 		list("changed here", r.Edits)
 	}
 	list("not overwritten", r.Kept)
+	list("withheld by the source, and no longer updated", r.Withheld)
 	list("would lock clients out, and needs --confirm-rules", r.Lockouts)
 	list("would widen access, and waits", r.Widenings)
 	if r.Mode == bring.Take && r.Deleted.Count > 0 {

@@ -46,6 +46,7 @@ type followStatus struct {
 	Reminder string   `json:"reminder,omitempty"`
 
 	Widenings int64 `json:"widenings,omitempty"` // see [bring.Report.Widenings]
+	Withheld  int64 `json:"withheld,omitempty"`  // see [bring.Report.Withheld]
 
 	Requests      int64     `json:"requests"`
 	RequestsToday int64     `json:"requestsToday"`
@@ -70,7 +71,7 @@ func newFollowStatus(r *leancloud.Round) *followStatus {
 func (s *followStatus) count(r *bring.Report) {
 	s.Rejected, s.Unconfirmed, s.Conflicts = int64(r.Unread()), r.Unconfirmed(), r.ConflictCount
 	s.Unproven, s.Kept, s.Lockouts = r.Unproven, r.Kept.Count+r.NotDeleted+r.Expired, r.Lockouts.First
-	s.Widenings = r.Widenings.Count
+	s.Widenings, s.Withheld = r.Widenings.Count, r.Withheld.Count
 	s.DeletedRows, s.Duplicates = r.Deleted.First, len(r.Unique.Duplicates)+r.Unique.Unlisted
 	for _, p := range r.Parts {
 		s.Added, s.Changed, s.Deleted, s.Rejected = s.Added+p.Added, s.Changed+p.Changed, s.Deleted+p.Deleted, s.Rejected+p.Left
@@ -115,6 +116,7 @@ func (s *followStatus) text(importCommand string) string {
 	add(s.Widenings > 0, "%s. To list them, run: %s --dry-run", plural.Of(s.Widenings, "wider rule or ACL waits", "wider rules and ACLs wait"), importCommand)
 	add(s.Kept > 0 && s.Unconfirmed == 0, "Kept here, although changed or gone at LeanCloud: %s", plural.Of(s.Kept, "row", "rows"))
 	add(s.Reminder != "", "%s", s.Reminder)
+	add(s.Withheld > 0, "Withheld by the source, and no longer updated: %s. To list them, run: %s --dry-run", plural.Of(s.Withheld, "conversation", "conversations"), importCommand)
 	add(s.Duplicates > 0, "%s in unique indexes. To list them, run: %s --dry-run", plural.Of(s.Duplicates, "duplicate", "duplicates"), importCommand)
 	for _, row := range s.DeletedRows {
 		add(true, "Deleted: %s", row)

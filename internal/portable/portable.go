@@ -40,6 +40,12 @@ type Target struct {
 // Disappearing is why a message with a lifetime is withheld.
 const Disappearing = "disappearing messages"
 
+// The reasons for rows that were deleted after their page was read. These are lost, and not private.
+const (
+	DeletedConversations = "deleted conversations"
+	DeletedMessages      = "deleted messages"
+)
+
 // Never names what a fetch from a cluster leaves out without counting it.
 func Never() []string {
 	return []string{

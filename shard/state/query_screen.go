@@ -58,7 +58,7 @@ func (c reading) screen(to portable.Target, subjects []portable.Subject, indexes
 // unportable says why a conversation is withheld, or returns "".
 func (c reading) unportable(to portable.Target) string {
 	if c.live(c.v.Now()) != kernel.None {
-		return "deleted conversations"
+		return portable.DeletedConversations
 	}
 	switch p := &c.info.Policy; {
 	case IsPair(c.id()):
@@ -182,7 +182,7 @@ const portableTraits = TraitTallied | TraitUncounted | TraitUnlisted | TraitExte
 func screenMessage(m *Message, hidden bool) (v portable.Verdict) {
 	switch {
 	case m == nil || m.Deleted:
-		v.Withheld = "deleted messages"
+		v.Withheld = portable.DeletedMessages
 	case m.Is(TraitDisappearing):
 		v.Withheld = portable.Disappearing
 	case m.Is(^portableTraits):

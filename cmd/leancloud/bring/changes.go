@@ -48,7 +48,7 @@ func (r *Report) sortChanges() {
 	slices.SortStableFunc(r.Conflicts, func(a, b intake.Conflict) int {
 		return cmp.Or(cmp.Compare(a.Class, b.Class), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Column, b.Column))
 	})
-	for _, list := range []*List{&r.Deleted, &r.Changes, &r.Edits, &r.Kept, &r.Lockouts, &r.Widenings} {
+	for _, list := range []*List{&r.Deleted, &r.Changes, &r.Edits, &r.Kept, &r.Lockouts, &r.Widenings, &r.Withheld} {
 		slices.Sort(list.First)
 	}
 }

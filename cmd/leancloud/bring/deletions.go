@@ -25,6 +25,9 @@ func (r *run) deletions(ctx context.Context) (err error) {
 		if l.absent, err = r.findAbsent(ctx, l); err != nil {
 			return err
 		}
+		if err := r.keepWithheld(l); err != nil {
+			return err
+		}
 		if err := r.previewDeletions(ctx, l); err != nil {
 			return err
 		}

@@ -50,6 +50,9 @@ type Report struct {
 	// Widenings are the rules and ACLs that would grant more access. They wait until a loss is confirmed.
 	// The rules of an older fetch than the last imported need [Options.ConfirmRules].
 	Widenings List `json:"widenings,omitzero"`
+
+	// Withheld are the imported conversations that a source cluster no longer exports. They stay, and are not updated.
+	Withheld List `json:"withheld,omitzero"`
 }
 
 // Skipped is a file or directory that was not read.

@@ -16,7 +16,7 @@ func (r *run) checkRestrictions(node *intake.Answer) error {
 		}
 		if s.Manifest.Format == 1 {
 			r.Say("WARNING: an earlier release has fetched %s from a cluster. Its private groups, targeted messages and banned accounts "+
-				"lose their protection here: fetch into a new directory, and import that into a new app.", s.Path)
+				"lose their protection here: fetch again with this release, and import that fetch into a new app.", s.Path)
 		}
 		missing := slices.DeleteFunc(slices.Clone(s.Manifest.Needs), func(need string) bool { return slices.Contains(node.Restrictions, need) })
 		if len(missing) > 0 {
