@@ -122,3 +122,14 @@ func TestReportOnImportedConversations(t *testing.T) {
 		}
 	})
 }
+
+func TestReportOnImportedConversationsAsksEdges(t *testing.T) {
+	play(t, func(s *stage) {
+		var up, down importedchats.Support
+		edge := s.addEdge()
+		s.operate(http.MethodGet, "/v1/app/imported", nil, &up)
+		s.stop(edge)
+		s.operate(http.MethodGet, "/v1/app/imported", nil, &down)
+		s.says("{0 0} {0 1}", up, down)
+	})
+}

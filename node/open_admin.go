@@ -7,6 +7,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/doctor"
 	"github.com/quorate/quorate/node/internal/hookqueue"
+	"github.com/quorate/quorate/node/internal/importedchats"
 	"github.com/quorate/quorate/node/internal/serverapi"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/document"
@@ -31,6 +32,9 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 	settle := func(ctx context.Context, app wire.AppID, c *document.Settle) (int, error) {
 		return hookqueue.Settle(ctx, n.router, app, c)
 	}
+	joinSupport := func(ctx context.Context) importedchats.Support {
+		return doctor.ImportedJoinSupport(ctx, n.mux, n.table())
+	}
 	apps := admin.NewApps(n.meta, host, operator, validateApp, logger)
 	return &admin.Handlers{
 		Probes:      admin.NewProbes(n.cfg.Node, n.cfg.Cluster, n.readiness, n.writeCheck),
@@ -53,7 +57,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		DeadLetters: admin.NewDeadLetters(n.table, host, n.router, settle),
 		WordLists:   admin.NewWordLists(n.meta, objects, logger),
 		Reports:     admin.NewReports(host.reports(), host, &serverapi.Server{Dispatcher: n.dispatcher}),
-		Stats:       admin.NewAppStats(host.Queries(), host, wall),
+		Stats:       admin.NewAppStats(host.Queries(), host, wall, joinSupport),
 		Users:       admin.NewUsers(host, host.Queries(), n.sessions.Summary),
 		Activity:    admin.NewActivity(n.table, n.mux.Call, n.limiter.Storage, wall),
 		Schedule:    admin.NewBackupSchedule(n.meta, n.mux.Call),

@@ -36,7 +36,7 @@ func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 	}
 	err := c.reportImported(ctx, e, wasClosed)
 	if err != nil && !c.ListImported && ctx.Err() == nil { // the settings are in force, also in an older cluster
-		e.say("warning: imported conversations were not counted, and nodes of release 0.5.0 or earlier leave them open: %v", err)
+		e.say("warning: %v", err)
 		return nil
 	}
 	return err

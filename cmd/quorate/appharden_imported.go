@@ -3,10 +3,14 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 )
+
+var errImportedOpen = errors.New("strangers can still join imported conversations, because nodes or edges of release 0.5.0 or earlier leave them open: " +
+	"upgrade all nodes and edges, and run this command again")
 
 // importedPage is the response of GET /v1/app/imported.
 type importedPage struct {
@@ -14,6 +18,9 @@ type importedPage struct {
 	Open      []string        `json:"open"`
 	Added     []importedLine  `json:"added"`
 	Next      json.RawMessage `json:"next"`
+
+	Outdated    int `json:"outdated"`
+	Unreachable int `json:"unreachable"`
 }
 
 // importedLine is a line of --list-imported: an open conversation, or a member who was not imported.
@@ -39,19 +46,22 @@ func (l importedLine) describe() string {
 
 // reportImported says what conversation.join=invited does to imported conversations.
 func (c *appHardenCmd) reportImported(ctx context.Context, e *env, wasClosed bool) error {
-	var following, open, added int
+	var following, open, added, outdated, unreachable int
 	for after, first := "", true; first || after != ""; first = false {
 		var page importedPage
 		if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/app/imported?members=true&after=" + url.QueryEscape(after)}, &page); err != nil {
-			return err
+			return importedError(err)
 		}
 		if err := c.listImported(e, &page); err != nil {
 			return err
 		}
 		following, open, added, after = following+page.Following, open+len(page.Open), added+len(page.Added), string(page.Next)
+		outdated, unreachable = outdated+page.Outdated, unreachable+page.Unreachable
 	}
 	switch {
-	case following == 0:
+	case following == 0, outdated > 0:
+	case unreachable > 0:
+		e.say("warning: %d of the nodes and edges did not report a version: the imported conversations (%d) are closed only if all run 0.6.0 or later", unreachable, following)
 	case wasClosed:
 		e.say("imported conversations that are closed to strangers: %d", following)
 	case c.DryRun:
@@ -59,13 +69,32 @@ func (c *appHardenCmd) reportImported(ctx context.Context, e *env, wasClosed boo
 	default:
 		e.say("imported conversations that are now closed to strangers: %d", following)
 	}
-	if open > 0 {
-		e.say("imported conversations that stay open by their own policy: %d; --list-imported names them, and set_policy closes one", open)
-	}
-	if added > 0 {
-		e.say("members of imported conversations who joined or were added here, and stay: %d; --list-imported names them", added)
+	c.reportRemaining(e, open, added)
+	if outdated > 0 {
+		return errImportedOpen
 	}
 	return nil
+}
+
+// importedError explains a failed page. An old node lacks the route (404), or refuses the query of a new one (409).
+func importedError(err error) error {
+	if refused, ok := errors.AsType[*refusedError](err); ok && (refused.status == http.StatusNotFound || refused.status == http.StatusConflict) {
+		return errImportedOpen
+	}
+	return fmt.Errorf("imported conversations were not checked: %w", err)
+}
+
+func (c *appHardenCmd) reportRemaining(e *env, open, added int) {
+	advice := "; --list-imported names them"
+	if c.ListImported {
+		advice = ""
+	}
+	if open > 0 {
+		e.say("imported conversations that stay open by their own policy: %d%s; set_policy closes one", open, advice)
+	}
+	if added > 0 {
+		e.say("members of imported conversations who joined or were added here, and stay: %d%s", added, advice)
+	}
 }
 
 func (c *appHardenCmd) listImported(e *env, page *importedPage) error {

@@ -21,6 +21,10 @@ func TestHardenReportsImportedConversations(t *testing.T) {
 			_, _ = io.WriteString(rw, `{}`)
 		case app == "old":
 			http.NotFound(rw, r)
+		case app == "mixed":
+			rw.WriteHeader(http.StatusConflict)
+		case app == "outdated", app == "unreachable":
+			_, _ = io.WriteString(rw, `{"following":1,"`+app+`":1}`)
 		default:
 			_, _ = io.WriteString(rw, pages[r.URL.Query().Get("after")])
 		}
@@ -39,10 +43,19 @@ func TestHardenReportsImportedConversations(t *testing.T) {
 		{"closed", "--list-imported", "order  eve joined", false},
 		{"closed", "--list-imported --json", `{"conversation":"lobby","open":true}`, false},
 		{"old", "", "leave them open", false},
-		{"old", "--list-imported", "", true},
+		{"old", "--list-imported", "upgrade all", true},
+		{"mixed", "", "upgrade all", false},
+		{"outdated", "", "upgrade all", false},
+		{"outdated", "--list-imported", "upgrade all", true},
+		{"unreachable", "", "did not report a version", false},
+		{"closed", "", "stay: 1; --list-imported names them\n", false},
+		{"closed", "--list-imported", "stay: 1\n", false},
 	} {
 		t.Setenv("QUORATE_APP", c.app)
 		code, out, errs := try(t, strings.Fields("app harden "+c.flags)...)
+		if strings.Contains(out, "imported") || strings.Contains(errs, "closed to strangers") != (c.app == "open" || c.app == "closed") {
+			t.Errorf("%+v: a wrong claim: %s%s", c, out, errs)
+		}
 		if (code != exitDone) != c.fails || !strings.Contains(out+errs, c.want) {
 			t.Errorf("%+v: exit %d: %s%s", c, code, out, errs)
 		}

@@ -135,6 +135,7 @@ const maxAnswer = 64 << 20
 // refusedError is a node's "no", which the others would say too.
 type refusedError struct {
 	text        string
+	status      int // of a refusal with 403, 404 or 409
 	wrongKey    bool
 	notOperator bool // the master key is valid, but not that of the operator app
 }
@@ -213,7 +214,7 @@ func (p profile) read(resp *http.Response, base string, q question) ([]byte, err
 	case resp.StatusCode == http.StatusUnauthorized:
 		return nil, &refusedError{text: fmt.Sprintf("the cluster has no app %s with this master key: check QUORATE_APP, QUORATE_MASTER_KEY and \"quorate profile show\"", p.App), wrongKey: true}
 	case slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusConflict}, resp.StatusCode):
-		return nil, &refusedError{text: reason(answer), notOperator: resp.StatusCode == http.StatusForbidden && q.isAdmin()}
+		return nil, &refusedError{text: reason(answer), status: resp.StatusCode, notOperator: resp.StatusCode == http.StatusForbidden && q.isAdmin()}
 	case resp.StatusCode != http.StatusOK:
 		return nil, fmt.Errorf("call %s: %s: %s", base+q.path, resp.Status, reason(answer))
 	}

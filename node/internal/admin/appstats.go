@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/importedchats"
 	"github.com/quorate/quorate/node/internal/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -32,11 +33,12 @@ type AppStats struct {
 	queries query.Client
 	shards  Querier
 	wall    clock.Wall
+	support func(context.Context) importedchats.Support
 }
 
 // NewAppStats returns the handler.
-func NewAppStats(queries query.Client, shards Querier, wall clock.Wall) *AppStats {
-	return &AppStats{queries: queries, shards: shards, wall: wall}
+func NewAppStats(queries query.Client, shards Querier, wall clock.Wall, support func(context.Context) importedchats.Support) *AppStats {
+	return &AppStats{queries: queries, shards: shards, wall: wall, support: support}
 }
 
 // get counts messages only on request, because that reads rows of every active conversation.

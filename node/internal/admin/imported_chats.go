@@ -13,6 +13,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
+type importedPage struct {
+	importedchats.Page
+	importedchats.Support
+}
+
 // importedChats returns one page of the report on imported conversations.
 func (h *AppStats) importedChats(rw http.ResponseWriter, r *http.Request) {
 	var at importedchats.Request
@@ -33,6 +38,10 @@ func (h *AppStats) importedChats(rw http.ResponseWriter, r *http.Request) {
 	case err != nil:
 		httpjson.Error(rw, http.StatusServiceUnavailable, fmt.Errorf("read the conversations: %w", err))
 	default:
-		httpjson.Write(rw, http.StatusOK, page)
+		response := importedPage{Page: page}
+		if r.URL.Query().Get("after") == "" {
+			response.Support = h.support(r.Context())
+		}
+		httpjson.Write(rw, http.StatusOK, response)
 	}
 }

@@ -3,12 +3,16 @@ package doctor
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/adminapi"
 	"github.com/quorate/quorate/node/internal/importedchats"
 	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
 )
 
 // importFindings counts the imported conversations that strangers can join. If it runs out of time
@@ -38,4 +42,41 @@ func (d *Doctor) importFindings(ctx context.Context, apps []cluster.App) (found 
 		}
 	}
 	return found
+}
+
+// checkImportedJoins names the nodes and edges that ignore conversation.join=invited. It does not depend on
+// [Doctor.importFindings], because such nodes cannot count imported conversations.
+func (e *examination) checkImportedJoins(apps []cluster.App) {
+	if !slices.ContainsFunc(apps, func(app cluster.App) bool { return door.ByInvitation(app.Settings) }) {
+		return
+	}
+	for i, node := range e.nodes() {
+		if v := e.vitals[i]; v != nil && !v.ClosesImported {
+			e.warn("versions", node.ID, "its version lets strangers join imported conversations despite conversation.join=invited", "upgrade it to 0.6.0 or later")
+		}
+	}
+}
+
+// ImportedJoinSupport asks all nodes and edges whether they close imported conversations. No format level tells that.
+func ImportedJoinSupport(ctx context.Context, peers *mux.Mux, table *cluster.Table) importedchats.Support {
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	nodes := peer.MembersAndEdges(table)
+	vitals := make([]*Vitals, len(nodes))
+	_ = tasks.All(nodes, func(i int, node cluster.Node) (err error) { // a failure leaves nil
+		vitals[i], err = peer.CallStream[*Vitals](ctx, peers, node.ID, route.MethodVitals, false)
+		return err
+	})
+	return supportOf(vitals)
+}
+
+func supportOf(vitals []*Vitals) (s importedchats.Support) {
+	for _, v := range vitals {
+		if v == nil {
+			s.Unreachable++
+		} else if !v.ClosesImported {
+			s.Outdated++
+		}
+	}
+	return s
 }

@@ -48,6 +48,8 @@ type Vitals struct {
 	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps in which an id downloads one of its files
 	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files it could not all read in time
 
+	ClosesImported bool `json:"closes_imported,omitempty"` // it applies conversation.join to imported conversations; from release 0.6.0
+
 	skew time.Duration // a lower bound of its clock's offset from the examining node's
 }
 
@@ -81,7 +83,7 @@ type Probe struct {
 
 // Measure returns the vitals. With fix, it first closes the data directory to other users.
 func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
-	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled}
+	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, ClosesImported: true}
 	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
 		v.SyncP99 = syncs.At(0.99)
 	}

@@ -31,3 +31,9 @@ func ClosedIn(t *cluster.Table, id wire.AppID) bool {
 func isImportedBasic(c *state.Info) bool {
 	return c.Brought != 0 && c.Policy.Preset == state.PresetBasic
 }
+
+// Support counts the nodes and edges that may ignore conversation.join for imported conversations.
+type Support struct {
+	Outdated    int `json:"outdated,omitempty"`
+	Unreachable int `json:"unreachable,omitempty"`
+}
