@@ -139,12 +139,18 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 	}
 }
 
+// importCacheDir returns "" if there is none. Everything is then sent each time.
+func importCacheDir() string {
+	dir, err := os.UserCacheDir()
+	if err != nil {
+		return ""
+	}
+	return filepath.Join(dir, "quorate", "import")
+}
+
 func (c *appImportCmd) options() (bring.Options, error) {
 	o := bring.Options{Paths: c.Paths, Parallel: c.Parallel, Patience: c.Patience, Again: c.Again, ConfirmDeletions: c.ConfirmDeletions, Restore: c.RestoreDeleted}
-	o.ConfirmRules, o.AddOnly = c.ConfirmRules, c.AddOnly
-	if dir, err := os.UserCacheDir(); err == nil { // else everything is sent each time
-		o.Memory = filepath.Join(dir, "quorate", "import")
-	}
+	o.ConfirmRules, o.AddOnly, o.Memory = c.ConfirmRules, c.AddOnly, importCacheDir()
 	for _, path := range c.Paths {
 		if _, err := os.Stat(path); err != nil {
 			return o, misused("%v", err)

@@ -26,7 +26,7 @@ func TestImportWarnsOfFileHosts(t *testing.T) {
 		{bring.Take, nil, "shuts down: stored.example\n", 2},
 		{bring.DryRun, nil, "shuts down: row.example, stored.example\n", 2},
 		{bring.DryRun, nil, "3 imported files would get", 1},
-		{bring.DryRun, bring.Final(intake.ErrBatch), "were not checked", 1},
+		{bring.DryRun, bring.Final(intake.ErrBatch), "were not checked: upgrade all nodes to 0.6.0 or later\n", 1},
 	} {
 		var out strings.Builder
 		e := &env{stdout: &out, stderr: &out}
@@ -34,7 +34,7 @@ func TestImportWarnsOfFileHosts(t *testing.T) {
 			if b.Op == intake.OpFileURLs && b.Compare == (c.mode != bring.Take) {
 				return &intake.Answer{Changed: 3, FileHosts: []string{"stored.example"}}, c.refusal
 			}
-			return &intake.Answer{Guards: true, FileHosts: []string{"row.example"}}, nil
+			return &intake.Answer{Guards: true, Added: len(b.Items), FileHosts: []string{"row.example"}}, nil
 		}})
 		if err != nil {
 			t.Fatal(err)

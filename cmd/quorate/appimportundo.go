@@ -73,7 +73,7 @@ func (c *appUndoCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	o := bring.Options{Send: p.bringIn(), Say: e.say, Patience: 4 * batchTimeout}
+	o := bring.Options{Send: p.bringIn(), Say: e.say, Patience: 4 * batchTimeout, Memory: importCacheDir()}
 	out := &undoPrinter{e: e, json: c.JSON, verb: "restored"}
 	if c.DryRun {
 		o.Mode, out.verb = bring.DryRun, "to restore"

@@ -6,10 +6,13 @@ import (
 )
 
 // providerDomains belong to LeanCloud, or to the object stores that it has used for files.
-const providerDomains = "lcfile.com lncld.net clouddn.com qiniudn.com qbox.me s3.amazonaws.com"
+const providerDomains = "lcfile.com lncld.net clouddn.com qiniudn.com qbox.me"
 
-// IsProviderHost reports whether a host, in lower case, is one that an app cannot point at the nodes.
+// IsProviderHost reports whether a host, in lower case, has served files for LeanCloud. An app cannot point it at the nodes.
 func IsProviderHost(host string) bool {
+	if host == "s3.amazonaws.com" { // LeanCloud names its buckets in the path; a subdomain is somebody else's bucket
+		return true
+	}
 	return slices.ContainsFunc(strings.Fields(providerDomains), func(domain string) bool { return strings.HasSuffix("."+host, "."+domain) })
 }
 

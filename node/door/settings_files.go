@@ -44,7 +44,7 @@ func (s *Settings) files() []setting {
 	byID.Name, byID.Default = filesPrefix+"id-urls", "on"
 	return slices.Concat(
 		[]setting{size, ttl, permanent, byID, domains(&s.Files.Domains), base(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
-			"Base URL of new files, such as a CDN or a separate domain. none: the address that the client used.")},
+			"Base URL of new and imported files, such as a CDN or a separate domain. none: the address that the client used.")},
 		s.Files.Uploads.settings(filesPrefix+"rate.uploads", 600, 10_000, "new files"),
 		s.Files.Bytes.settings(filesPrefix+"rate.bytes", 1<<30, 4<<30, "uploaded bytes"),
 	)

@@ -47,12 +47,10 @@ func (t *objects) fileURLs(ctx context.Context, b *Batch) error {
 func (t *objects) applyFileURL(ctx context.Context, importer *merge.Importer, o *data.Object) error {
 	file, at := object(o.Columns), data.Place{App: t.app, Class: files.Class, ID: o.ID}
 	host := t.unservedHost(o.ID, file)
-	provider := fileurl.IsProviderHost(host)
-	if _, imported := merge.ProvenanceOf(o); host == "" || !imported && !provider {
+	if _, imported := merge.ProvenanceOf(o); host == "" || !imported && !fileurl.IsProviderHost(host) {
 		return nil
 	}
-	// Without content here, a URL at an unknown host may be the only one that works.
-	if t.kept.URL != "" && (provider || file.has(files.ColumnContent) || hasAssignedURL(o.ID, file)) {
+	if t.kept.URL != "" && !needsSourceURL(o.ID, file) {
 		switch moved, err := importer.Rebase(ctx, at, o, columnURL, jsonOf(newFileURL(t.kept.URL, at, file))); {
 		case moved:
 			t.count(0, 0, 1)
@@ -63,6 +61,20 @@ func (t *objects) applyFileURL(ctx context.Context, importer *merge.Importer, o 
 	}
 	t.reportFileHost(host)
 	return nil
+}
+
+// needsSourceURL reports whether a stored file has no content here, so that only its old URL can work.
+func needsSourceURL(id string, file object) bool {
+	return !file.has(files.ColumnContent) && !hasAssignedURL(id, file)
+}
+
+// keepSourceURL stops a row that is sent again from making the change that OpFileURLs has put off.
+func keepSourceURL(id string, here, row object) {
+	key := row.text(files.ColumnKey)
+	old := parseFileURL(here.text(columnURL), key)
+	if old != nil && strings.TrimLeft(old.Path, "/") == key && needsSourceURL(id, here) && hasAssignedURL(id, row) {
+		delete(row, columnURL) // the column is optional
+	}
 }
 
 // unservedHost returns the host of a file's URL, or "" if the settings say that it leads to the nodes or it need not.

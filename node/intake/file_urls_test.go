@@ -46,6 +46,30 @@ func (h *host) setFileColumn(t *testing.T, id, column string, value any) {
 	}
 }
 
+func (h *host) giveContent(t *testing.T, ids ...string) {
+	t.Helper()
+	for _, id := range ids {
+		s := &data.Save{Place: data.Place{App: app.ID, Class: files.Class, ID: id}, By: data.Asker{Node: true}, Mode: data.Update, Updated: h.get(t, files.Class, id).Updated}
+		s.Changes = []data.Change{{Path: files.ColumnContent, Op: jsonop.Set, Value: jsonOf(files.Content{Size: 1})}}
+		if _, err := h.data.Save(t.Context(), s); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+func TestFileURLWaitsForContent(t *testing.T) {
+	const bucket = "mine.s3.amazonaws.com"
+	withSettings(t, map[string]string{})
+	h, rows, both := newObjects(), []string{fileAt("f", sharedHost), fileAt("g", bucket)}, sharedHost+" "+bucket
+	h.wantFileURLs(t, Batch{}, 0, both, rows...)
+	app.Settings["files.url"] = "https://new.example.org"
+	h.wantFileURLs(t, Batch{Op: OpFileURLs}, 0, both)
+	h.wantFileURLs(t, Batch{Op: OpGuarded}, 0, "", rows...)
+	h.giveContent(t, "f", "g")
+	app.Settings["files.domains"] = bucket
+	h.wantFileURLs(t, Batch{Op: OpFileURLs}, 1, "")
+}
+
 // TestLateFileURL: the result is that of a first import with the setting, and listing LeanCloud's host changes nothing.
 func TestLateFileURL(t *testing.T) {
 	for _, domains := range []string{"none", sharedHost} {
@@ -54,6 +78,7 @@ func TestLateFileURL(t *testing.T) {
 		h.wantFileURLs(t, Batch{Compare: true}, 0, sharedHost, row)
 		h.wantFileURLs(t, Batch{}, 0, sharedHost, row)
 		h.wantFileURLs(t, Batch{Op: OpFileURLs}, 0, sharedHost)
+		h.giveContent(t, "f")
 		for _, base := range []string{"https://typo.example.org", "https://new.example.org"} {
 			app.Settings["files.url"] = base
 			h.wantFileURLs(t, Batch{Op: OpFileURLs, Compare: true}, 1, "")
@@ -61,6 +86,7 @@ func TestLateFileURL(t *testing.T) {
 			h.wantFileURLs(t, Batch{Op: OpFileURLs}, 0, "")
 			first := newObjects()
 			first.wantFileURLs(t, Batch{}, 0, "", row)
+			first.giveContent(t, "f")
 			got, want := h.get(t, files.Class, "f"), first.get(t, files.Class, "f")
 			if got.Version = want.Version; string(jsonOf(got)) != string(jsonOf(want)) {
 				t.Errorf("got  %s\nwant %s", jsonOf(got), jsonOf(want))
@@ -75,6 +101,7 @@ func TestFileURLsThatStay(t *testing.T) {
 	h, renamed := newObjects(), fileAt("renamed", sharedHost)
 	h.takeObjects(t, Batch{Class: files.Class}, renamed, fileAt("own", "OWN.example.org"), fileAt("edited", sharedHost), fileAt("empty", "other.example.org"),
 		rowOf("external", 1, `"url":"https://x.qbox.me/a","metaData":{"__source":"external"}`))
+	h.giveContent(t, "renamed", "own", "edited", "external")
 	h.setFileColumn(t, "edited", columnURL, "https://mine.clouddn.com/a")
 	h.setFileColumn(t, "renamed", "name", "another.png")
 	app.Settings["files.url"] = "https://new.example.org"
@@ -91,6 +118,9 @@ func TestFileURLsInPages(t *testing.T) {
 		rows[i] = fileAt(fmt.Sprint("f", i), sharedHost)
 	}
 	h.wantFileURLs(t, Batch{}, 0, sharedHost, rows...)
+	for i := range rows {
+		h.giveContent(t, fmt.Sprint("f", i))
+	}
 	app.Settings["files.url"] = "https://new.example.org"
 	h.wantFileURLs(t, Batch{Op: OpFileURLs}, len(rows), "")
 }

@@ -94,6 +94,7 @@ func fileRules(set *door.FileSettings) merge.Rules {
 		Shared:   true,
 		Write:    addURLToken,
 		Read: func(o *data.Object, row *merge.Row, here *merge.Stored) {
+			keepSourceURL(o.ID, object(here.Values), object(row.Values))
 			hideAddedToken(o.ID, object(here.Values), object(row.Values))
 			hideAddedSize(object(here.Values), object(row.Values))
 			delete(here.Values, files.ColumnContent)

@@ -157,6 +157,8 @@ type Answer struct {
 
 	// FileHosts are the hosts in file URLs that the cluster does not serve: of OpFileURLs, and of new or changed rows of _File.
 	FileHosts []string `json:"fileHosts,omitempty"`
+	// FileSettings changes whenever the settings that OpFileURLs applies do.
+	FileSettings string `json:"fileSettings,omitempty"`
 
 	Guards  bool       `json:"guards,omitempty"`  // the node knows OpGuarded and OpTally
 	Losses  []Loss     `json:"losses,omitempty"`  // of OpGuarded

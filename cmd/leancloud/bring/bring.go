@@ -165,6 +165,8 @@ type run struct {
 	lossWaits  bool // for confirmation
 	staleRules bool // a later schema export has been imported
 
+	fileSettings string // see [intake.Answer.FileSettings]; empty if a node cannot check file URLs
+
 	mu       sync.Mutex // of the report's lists
 	reported *names
 }
@@ -261,7 +263,7 @@ func (r *run) eachFile(wanted func(ledgerID) bool, visit func(s *opened, f *sour
 
 // reconcile prepares the cluster for the rules and rows.
 func (r *run) reconcile(ctx context.Context, schemas []*source.Schema) error {
-	if err := r.applyFileURLs(ctx); err != nil {
+	if err := r.checkFileURLs(ctx); err != nil {
 		return err
 	}
 	if r.memory.revision < intake.MergeRevision {
@@ -311,7 +313,7 @@ func (r *run) remember(ctx context.Context) error {
 	if r.Mode == Verify {
 		m.seen = map[mark]uint16{}
 	}
-	m.revision, r.memory = node.Revision, m
+	m.revision, r.memory, r.fileSettings = node.Revision, m, node.FileSettings
 	return nil
 }
 

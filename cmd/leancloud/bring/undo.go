@@ -73,6 +73,9 @@ type UndoEvent struct {
 // It needs only Options.Send, and changes nothing in a DryRun.
 func Undo(ctx context.Context, o Options, ids []int64, report func(UndoEvent)) (restored int, _ error) {
 	o = o.withDefaults()
+	if o.Mode == Take {
+		forgetFileScans(o.Memory) // restored files may have old URLs
+	}
 	for _, id := range slices.Backward(slices.Compact(slices.Sorted(slices.Values(ids)))) {
 		for _, part := range []string{intake.Conversations, intake.Objects} {
 			n, err := o.undoPart(ctx, &intake.Batch{Part: part, Op: intake.OpUndo, Import: id, Compare: o.Mode != Take}, report)

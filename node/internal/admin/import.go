@@ -72,6 +72,7 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
 	result.Restrictions = screening.Restrictions(app.Settings)
+	result.FileSettings = app.Settings["files.url"] + " " + app.Settings["files.domains"]
 	result.Guards, result.Protects = true, true
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
