@@ -112,6 +112,14 @@ func (o *cutover) request(method, path, body string, answer any) {
 	}
 }
 
+// post returns the response to a request of the server API.
+func (o *cutover) post(path, body string) string {
+	r := must[*http.Request](o.t)(http.NewRequestWithContext(o.t.Context(), http.MethodPost, o.c.HTTP(0)+path, strings.NewReader(body)))
+	r.Header.Set("X-Quorate-App", o.c.App.ID)
+	r.Header.Set("Authorization", "Bearer "+o.c.App.MasterKey)
+	return o.c.answerTo(r)
+}
+
 // rest returns the response to a request, or nil if it is refused.
 func (o *cutover) rest(method, path, body string) (answer map[string]any) {
 	o.t.Helper()

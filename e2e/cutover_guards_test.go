@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"bytes"
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -105,4 +106,12 @@ func TestCutoverEarlierFetch(t *testing.T) {
 	if got := o.related("_Role", role.id, "users"); !slices.Equal(got, []string{later.id}) {
 		t.Errorf("the role has %v, want only %s", got, later.id)
 	}
+
+	// Release 0.5.0 recorded an emptied fetch as imported where it had deleted nothing.
+	day(func() { clear(role.members) })
+	o.locked(func() { clear(o.cloud.rows) })
+	emptied := time.Now().UnixMilli() - 1
+	o.expect(false, "", o.fetch()...)
+	o.post("/v1/app/import", fmt.Sprintf(`{"part":"role-members","op":"watermark","origin":{"taken":%d,"proven":%[1]d}}`, emptied))
+	o.expect(false, "deleted: member "+later.id, "app", "import", o.dir)
 }

@@ -159,7 +159,11 @@ func (m *rightsModel) removals() []func() {
 		return user
 	}
 	return []func(){
-		func() { delete(m.cloud.rows, account().id) },
+		func() { // and somebody else takes the name
+			deleted, next := account(), m.create("_User")
+			delete(m.cloud.rows, deleted.id)
+			next.columns["username"], m.users = deleted.columns["username"], append(m.users, next)
+		},
 		func() {
 			maps.Copy(account().columns, map[string]string{"password": m.fresh(), "sessionToken": m.fresh()})
 		},
@@ -187,7 +191,7 @@ func (m *rightsModel) importInto(app *cutover, step string) {
 	if ended {
 		_, _ = app.run(1+m.rng.IntN(150), args...)
 	}
-	if out, err := app.run(0, args...); err != nil && (!ended || strings.Contains(step, "GOOD") || strings.Contains(step, "--add-only")) {
+	if out, err := app.run(0, args...); err != nil && (!ended && step == "DIR" || strings.Contains(step, "GOOD")) { // others report a loss, or the taken name
 		m.t.Errorf("%s: %v\n%s", step, err, out)
 	}
 }
@@ -235,7 +239,7 @@ func (m *rightsModel) accessAt(app *cutover) map[string]bool {
 		all["password "+old["password"]] = app.rest(http.MethodPost, "/1.1/login", fmt.Sprintf(`{"username":%q,"password":%q}`, old["username"], old["password"])) != nil
 	}
 	for id := range app.find("_Conversation", "{}") {
-		app.joinAsStranger(id)
+		all["a stranger joins "+id] = !strings.Contains(app.post("/v1/add_members", fmt.Sprintf(`{"as_user":"eve","conversation":%q,"users":["eve"]}`, id)), "not_member")
 		for _, list := range []string{"/members", bansPath, mutesPath, managersPath} {
 			var page struct {
 				Result  []string
@@ -252,14 +256,4 @@ func (m *rightsModel) accessAt(app *cutover) map[string]bool {
 		}
 	}
 	return all
-}
-
-func (o *cutover) joinAsStranger(conversation string) {
-	body := fmt.Sprintf(`{"as_user":"eve","conversation":%q,"users":["eve"]}`, conversation)
-	r := must[*http.Request](o.t)(http.NewRequestWithContext(o.t.Context(), http.MethodPost, o.c.HTTP(0)+"/v1/add_members", strings.NewReader(body)))
-	r.Header.Set("X-Quorate-App", o.c.App.ID)
-	r.Header.Set("Authorization", "Bearer "+o.c.App.MasterKey)
-	if answer := o.c.answerTo(r); !strings.Contains(answer, "not_member") {
-		o.t.Errorf("a stranger's join of %s: %s", conversation, answer)
-	}
 }

@@ -20,6 +20,10 @@ type Loss struct {
 	Parts   []string  `json:"parts"`
 	Rows    int64     `json:"rows"`              // deleted or overwritten in those parts since the last confirmation
 	Emptied bool      `json:"emptied,omitempty"` // most of the app is gone or anonymised
+
+	// LastGood is the fetch to import. It is after Before if the app has lived on with an earlier loss.
+	// Only History sets it, and only if the history has that fetch.
+	LastGood time.Time `json:"lastGood,omitzero"`
 }
 
 // partTally is what a part has lost since the last confirmation.
@@ -255,7 +259,7 @@ func (f *fetch) warnOfLoss() {
 			"  To see what each fetch changed:  quorate leancloud history %[4]s\n"+
 			"  To import the last good fetch:   quorate app import --as-of %[5]s %[4]s\n"+
 			"  If the loss is intended:         quorate leancloud confirm %[4]s",
-			what, plural.Of(l.Rows, "row was", "rows were"), strings.Join(l.Parts, ", "), dir, l.Before.Format(TimeLayout))
+			what, plural.Of(l.Rows, "row was", "rows were"), strings.Join(l.Parts, ", "), dir, f.folder.timelineOf(f.folder.last).good.Format(TimeLayout))
 	}
 }
 

@@ -51,6 +51,12 @@ func History(dir string) (all []Fetched, _ *Loss, _ error) {
 	if !confirmed.Before(all[len(all)-1].Time) {
 		return all, nil, err
 	}
+	if l := d.manifest.Loss; l != nil && !l.Before.Before(all[0].Time) {
+		l.LastGood = l.Before
+		if last, err := d.lastCheckpoint(); err == nil && last.Manifest.Loss != nil { // a damaged one must not hide the list
+			l.LastGood = d.timelineOf(last).good
+		}
+	}
 	return all, d.manifest.Loss, err
 }
 
@@ -104,7 +110,7 @@ func AsOf(dir string, t time.Time, into string) (fetched time.Time, err error) {
 		err = v.addAttachments()
 	}
 	if err == nil && i < len(points)-1 {
-		err = v.addLaterRows(p.Time)
+		err = v.addLaterRows()
 	}
 	if err != nil {
 		return fetched, fmt.Errorf("restore %s as of %s: %w", dir, p.Time.Format(TimeLayout), err)

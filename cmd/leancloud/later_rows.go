@@ -1,54 +1,60 @@
 package leancloud
 
 import (
+	"cmp"
 	"errors"
+	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
 )
 
-// LaterFile names the file, in a result of AsOf, with the lines that later fetches have added to a class
-// or list. An import that only adds may have stored them, and the earlier fetch must not delete them.
-// Without a later fetch there is no such file.
-func LaterFile(name string) string { return earlierDir + "later/" + strings.TrimSuffix(name, ".jsonl") }
+// LaterFile names the file, in a result of AsOf, with the lines of a class or list that still exist in the
+// latest fetch, or that an unconfirmed loss has taken. The earlier fetch must not delete those, and may
+// create them. The file is valid if [Snapshot.Later] is set.
+func LaterFile(name string) string {
+	return earlierDir + "later/" + strings.TrimSuffix(name, ".jsonl")
+}
 
-// addLaterRows writes each LaterFile for the fetch of a time.
-func (v *view) addLaterRows(fetched time.Time) error {
-	for part := range v.manifest.Snapshots {
-		if !v.has(part + ".jsonl") {
+// addLaterRows writes each LaterFile. It tolerates damage: the earlier fetch may be all that is left to import.
+func (v *view) addLaterRows() error {
+	last, err := v.source.lastCheckpoint()
+	if err != nil {
+		return unlessDamaged(err)
+	}
+	var lost timeline
+	if last.Manifest.Loss != nil {
+		lost = v.source.timelineOf(last)
+	}
+	for part, snapshot := range v.manifest.Snapshots {
+		if _, ok := last.Files[part+".jsonl"]; !ok || !filepath.IsLocal(part) {
 			continue
 		}
-		if err := v.writeLines(LaterFile(part), func(write func([]byte)) error { return v.laterRows(part, fetched, write) }); err != nil {
+		since := earliest(lost.good, cmp.Or(last.Tallies[part].Before, lost.good))
+		err := v.writeLines(LaterFile(part), func(write func([]byte)) error {
+			err := v.source.lines(part+".jsonl", 0, func(_ int64, line []byte) error { write(line); return nil })
+			if err != nil || since.IsZero() {
+				return err
+			}
+			return v.source.lostRows(part, func(row lostRow) error {
+				if row.at > since.UnixMilli() || lost.takes(part, row.at) {
+					write(row.line)
+				}
+				return nil
+			})
+		})
+		if err == nil {
+			snapshot.Later = last.Manifest.Snapshots[part].Taken
+			v.manifest.Snapshots[part] = snapshot
+		} else if unlessDamaged(err) != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (v *view) laterRows(part string, fetched time.Time, write func([]byte)) error {
-	name, known := part+".jsonl", newNames[bool]()
-	err := v.lines(name, 0, func(_ int64, line []byte) error {
-		known.set(rowKey(part, line), true)
-		return nil
-	})
-	add := func(line []byte) {
-		if known.set(rowKey(part, line), true) {
-			write(line)
-		}
-	}
-	err = errors.Join(err, v.source.lines(name, 0, func(_ int64, line []byte) error { add(line); return nil }))
-	held := v.source.manifest.Loss
-	if err != nil || held == nil {
-		return err
-	}
-	err = v.source.lostRows(part, func(row lostRow) error {
-		if row.at > latest(fetched, held.Before).UnixMilli() {
-			add(row.line)
-		}
-		return nil
-	})
-	if errors.Is(err, versions.ErrDamaged) { // the earlier fetch may be all that is left to import
+func unlessDamaged(err error) error {
+	if errors.Is(err, versions.ErrDamaged) {
 		return nil
 	}
 	return err

@@ -59,12 +59,12 @@ func Retained(dir, into string) (ok bool, err error) {
 // retention is one call of Retained.
 type retention struct {
 	*view
+	timeline
 
 	state   *checkpoint
 	loss    *Loss         // nil: only expired conversations are wanted
 	objects *names[int64] // ids and classes of the lost objects, whose lists and contents come with them
 	first   time.Time     // just before the first loss
-	good    time.Time     // see lastGood
 
 	checkpoints map[int64]*checkpoint // that were read, by their time
 }
@@ -108,7 +108,9 @@ func (r *retention) build() error {
 	m := &r.manifest
 	m.Loss, m.Empty, m.Expired, m.Moment, r.first = nil, false, 0, time.Time{}, r.state.Time
 	if r.loss != nil {
-		r.good = r.lastGood()
+		if r.timeline = r.source.timelineOf(r.state); !r.loss.Emptied {
+			r.good = r.loss.Before // nothing may have widened since
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.state.Files)) { // classes come first
 		var err error

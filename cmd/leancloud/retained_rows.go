@@ -2,41 +2,12 @@ package leancloud
 
 import (
 	"encoding/json"
-	"errors"
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/internal/objectacl"
 )
-
-// lastGood returns the last fetch before the loss. In an emptied app it is the one before the run of
-// fetches in which the loss spread: a class that was dropped a week earlier, and never confirmed, must
-// not bring back that week's deletions in other classes.
-func (r *retention) lastGood() time.Time {
-	good := r.loss.Before
-	if !r.loss.Emptied {
-		return good
-	}
-	spreadsAfter := map[int64]bool{}
-	for _, t := range r.state.Tallies {
-		spreadsAfter[t.Before.UnixMilli()] = true
-	}
-	previous := good
-	for _, p := range r.source.points() {
-		if !p.Time.After(r.loss.Before) {
-			continue
-		}
-		if p.Emptied {
-			break
-		}
-		if !p.Interrupted && !spreadsAfter[previous.UnixMilli()] {
-			good = p.Time
-		}
-		previous = p.Time
-	}
-	return good
-}
 
 // heldSince returns the last fetch at which a part was intact, and whether all that it has lost since is held.
 func (r *retention) heldSince(part string) (_ time.Time, held bool) {
@@ -57,7 +28,7 @@ func (r *retention) retains(part string, row lostRow) bool {
 	if row.kind == expired && (part == conversationsPart || part == installationsPart) {
 		return true
 	}
-	if since, held := r.heldSince(part); held && row.at > since.UnixMilli() {
+	if since, held := r.heldSince(part); held && row.at > since.UnixMilli() || row.kind == loss.Deleted && r.takes(part, row.at) {
 		return true
 	}
 	return part != messagesPart && r.dependsOnLost(part, row.line, row.at)
@@ -101,22 +72,17 @@ type intactPart struct {
 
 // readIntact leaves out what a damaged history cannot restore, so that the lost rows still arrive.
 // The caller closes changed, also after an error.
-func (r *retention) readIntact(part string) (_ *intactPart, err error) {
+func (r *retention) readIntact(part string) (*intactPart, error) {
 	p := &intactPart{changed: newRowStore(r.path), hasACLs: isClass(part) && !r.manifest.Parts[part].NoACL}
-	defer func() {
-		if errors.Is(err, versions.ErrDamaged) {
-			err = nil
-		}
-	}()
 	since, _ := r.heldSince(part)
 	c, err := r.checkpointAt(since)
 	if c == nil || err != nil {
-		return p, err
+		return p, unlessDamaged(err)
 	}
 	if p.complete = c.Manifest.Snapshots[part].proven(); isClass(part) || part == messagesPart {
 		err = r.source.firstVersions(part, r.source.pending(c)[part+".jsonl"], 0, p.changed)
 	}
-	return p, err
+	return p, unlessDamaged(err)
 }
 
 // checkpointAt returns that of the fetch which began at a time, or nil.

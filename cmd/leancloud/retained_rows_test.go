@@ -23,13 +23,17 @@ func TestRemovalsBesideAnOldLoss(t *testing.T) {
 	o := options(c, dir)
 	mustFetch(t, o)
 	c.classes["Post"] = c.classes["Post"][:8]
+	c.classes[fileClass] = c.classes[fileClass][1:] // by itself it would be ordinary
 	mustFetch(t, o)
 	c.classes[userClass] = c.classes[userClass][:1]
 	c.relations[roleClass+"/"+c.id(roleClass, 0)+"/users"] = nil
 	for range 2 {
 		mustFetch(t, o)
-		wantLines(t, retained(t, dir), map[string]int{"classes/Post": 20, "classes/_User": 1, roleMembersPart: 0})
+		wantLines(t, retained(t, dir), map[string]int{"classes/Post": 20, "classes/_File": 5, "classes/_User": 1, roleMembersPart: 0})
 		dropOldest(c, 100)
+	}
+	if all, lost, err := History(dir); err != nil || !lost.LastGood.Equal(all[2].Time) {
+		t.Errorf("%+v among %+v: %v", lost, all, err)
 	}
 }
 

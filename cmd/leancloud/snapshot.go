@@ -21,6 +21,9 @@ type Snapshot struct {
 	// Retained takes the place of Complete in a result of [Retained]. It deletes nothing, and only
 	// keeps older sources from creating the rows that the file lacks.
 	Retained time.Time `json:"retained,omitzero"`
+
+	// Later is set in a result of [AsOf]: when the lines of the part's [LaterFile] were taken.
+	Later time.Time `json:"later,omitzero"`
 }
 
 func (s Snapshot) proven() time.Time { return latest(s.Complete, s.Inherited) }

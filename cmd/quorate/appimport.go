@@ -119,7 +119,7 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 func (c *appImportCmd) outcome(report *bring.Report) error {
 	switch n := report.Unread(); {
 	case c.AsOf != "" && report.Outdated && !c.RestoreDeleted:
-		return errors.New(`the cluster has imported a later fetch, and --as-of does not take back its deletions and changes: run "quorate app import-undo" if you have not, or add --restore-deleted for the missing rows`)
+		return errors.New(`the cluster has imported a later fetch, and --as-of does not take back its deletions and changes: if it has done damage, run "quorate app import-undo", or add --restore-deleted for the missing rows`)
 	case report.Complete():
 		return nil
 	case n == 1:

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -97,11 +98,32 @@ func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Repor
 	}
 	return importViews(ctx, o, func(dir, into string) (bool, error) {
 		fetched, err := leancloud.AsOf(dir, at, into)
-		if err == nil {
-			o.Say("%s is read as it was after the fetch of %s", dir, asOf(fetched))
+		if err != nil {
+			return true, err
 		}
-		return true, err
+		o.Say("%s is read as it was after the fetch of %s", dir, asOf(fetched))
+		if _, lost, _ := leancloud.History(dir); lost != nil && fetched.Equal(lost.LastGood) && fetched.After(lost.Before) && o.Mode != bring.Verify {
+			err = importRetained(ctx, o, dir) // the last good fetch lacks the rows of an earlier loss
+		}
+		return true, cmp.Or(err, warnOfGaps(o, into))
 	})
+}
+
+// warnOfGaps says what the view of an earlier fetch lacks.
+func warnOfGaps(o bring.Options, view string) error {
+	var m leancloud.Manifest
+	text, err := os.ReadFile(filepath.Join(view, "manifest.json"))
+	if err = cmp.Or(err, json.Unmarshal(text, &m)); err != nil {
+		return err
+	}
+	if m.Loss != nil {
+		o.Say("WARNING: that fetch had already found %s. Nobody had confirmed it.", fetchedLoss(m.Loss))
+	}
+	if exported := m.Moments["export/data"]; m.WaitingAccounts > 0 && !exported.IsZero() {
+		o.Say("WARNING: %s changed after LeanCloud's last export, so an old password or session may still work, and a new one does not. "+
+			"Have the users with an updatedAt after %s reset their password.", plural.Of(m.WaitingAccounts, "account", "accounts"), exported.UTC().Format(leancloud.TimeLayout))
+	}
+	return nil
 }
 
 // importRetained adds the rows that a fetched directory had before an unconfirmed loss. Without it a
@@ -146,60 +168,6 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 	return nil
 }
 
-// droppedBefore counts, by class and list, the lines that fetches had dropped before a loss.
-func droppedBefore(fetches []leancloud.Fetched, lost *leancloud.Loss) string {
-	dropped := map[string]int64{}
-	for i := 0; lost != nil && i < len(fetches) && !fetches[i].Time.After(lost.Before); i++ {
-		for part, changes := range fetches[i].Changes {
-			dropped[part] += changes.Dropped
-		}
-	}
-	var counts []string
-	for _, part := range slices.Sorted(maps.Keys(dropped)) {
-		if dropped[part] > 0 && strings.Contains(part, "/") && part != "lists/unread" {
-			counts = append(counts, fmt.Sprintf("%d in %s", dropped[part], part))
-		}
-	}
-	return oneLine(strings.Join(counts, ", "))
-}
-
-// importLastGood applies the edits and deletions from before a directory's loss. In a cluster that has
-// missed them, they would otherwise wait with the loss, and a deleted account could still sign in.
-func importLastGood(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss) error {
-	if lost == nil || o.Restore {
-		return nil
-	}
-	if o.AddOnly || o.Mode != bring.Take {
-		o.Say("To import only the edits and deletions from before the loss, run: %s", lastGoodCommand(lost, dir))
-		return nil
-	}
-	o.Paths = withOtherSources(dir, o.Paths)
-	o.UpdateOnly, o.ConfirmDeletions, o.Upload = true, 0, nil
-	if left := o.Left; left != nil {
-		o.Left = func(r bring.Remark) {
-			if r.Line == 0 { // a deletion; the next run repeats the remarks about lines
-				left(r)
-			}
-		}
-	}
-	report, err := importViews(ctx, o, func(dir, into string) (bool, error) {
-		_, err := leancloud.AsOf(dir, lost.Before, into)
-		return true, err
-	})
-	if report != nil {
-		for _, line := range append(listLines("deleted before the loss", report.Deleted), importConflicts(report)...) {
-			o.Say("%s", oneLine(line))
-		}
-		if report.Unconfirmed()+report.Lockouts.Count > 0 {
-			o.Say("Some changes from before the loss need confirmation. To see only those, run: %s", lastGoodCommand(lost, dir))
-		}
-	}
-	if err != nil {
-		return fmt.Errorf("import the last fetch before the loss: %w", err)
-	}
-	return nil
-}
-
 // withOtherSources returns a fetched directory, and those of some paths that are none.
 func withOtherSources(dir string, paths []string) []string {
 	return append([]string{dir}, slices.DeleteFunc(slices.Clone(paths), isFetched)...)
@@ -210,17 +178,15 @@ func withOtherSources(dir string, paths []string) []string {
 func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 	dirs := slices.DeleteFunc(slices.Clone(o.Paths), func(path string) bool { return !isFetched(path) })
 	var failure error
+	var earlier beforeLoss
 	seen := map[string]*leancloud.Loss{} // before the import, during which follow may find more
 	for i := 0; i < len(dirs) && o.Mode != bring.Verify; i++ {
 		_, seen[dirs[i]], _ = leancloud.History(dirs[i]) // without it, no loss is confirmed
-		err := importRetained(ctx, o, dirs[i])
-		if err == nil {
-			err = importLastGood(ctx, o, dirs[i], seen[dirs[i]])
-		}
-		failure = errors.Join(failure, err)
+		failure = errors.Join(failure, earlier.run(ctx, o, dirs[i], seen[dirs[i]]))
 	}
 	o.AddOnly = o.AddOnly || failure != nil // a damaged history does not keep new rows out
 	report, err := bring.In(ctx, o)
+	earlier.addTo(report)
 	if err = cmp.Or(err, failure); err != nil || o.Mode != bring.Take || o.ConfirmDeletions == 0 || o.Restore || report.Unconfirmed() > 0 {
 		return report, err
 	}

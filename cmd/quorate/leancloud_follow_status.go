@@ -71,10 +71,10 @@ func newFollowStatus(r *leancloud.Round) *followStatus {
 func (s *followStatus) count(r *bring.Report) {
 	s.Rejected, s.Unconfirmed, s.Conflicts = int64(r.Unread()), r.Unconfirmed(), r.ConflictCount
 	s.Unproven, s.Kept, s.Lockouts = r.Unproven, r.Kept.Count+r.NotDeleted+r.Expired, r.Lockouts.First
-	s.Widenings, s.Withheld = r.Widenings.Count, r.Withheld.Count
+	s.Deleted, s.Widenings, s.Withheld = r.Deleted.Count, r.Widenings.Count, r.Withheld.Count
 	s.DeletedRows, s.Duplicates = r.Deleted.First, len(r.Unique.Duplicates)+r.Unique.Unlisted
 	for _, p := range r.Parts {
-		s.Added, s.Changed, s.Deleted, s.Rejected = s.Added+p.Added, s.Changed+p.Changed, s.Deleted+p.Deleted, s.Rejected+p.Left
+		s.Added, s.Changed, s.Rejected = s.Added+p.Added, s.Changed+p.Changed, s.Rejected+p.Left
 	}
 }
 

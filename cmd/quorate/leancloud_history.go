@@ -47,13 +47,15 @@ func (c *leancloudHistoryCmd) Run(e *env) error {
 	}
 	if lost != nil {
 		fmt.Fprintf(w, "\nNot confirmed: %s. If it is intended, run \"quorate leancloud confirm %s\".\n", fetchedLoss(lost), c.Dir)
+	}
+	if lost != nil && !lost.LastGood.IsZero() {
 		fmt.Fprintf(w, "To import the last good fetch, run: %s\n", lastGoodCommand(lost, c.Dir))
 	}
 	return w.Flush()
 }
 
 func lastGoodCommand(lost *leancloud.Loss, dir string) string {
-	return fmt.Sprintf("quorate app import --as-of %s %s", lost.Before.Local().Format(leancloud.TimeLayout), quoted(dir))
+	return fmt.Sprintf("quorate app import --as-of %s %s", lost.LastGood.Local().Format(leancloud.TimeLayout), quoted(dir))
 }
 
 func fetchNote(f *leancloud.Fetched) string {

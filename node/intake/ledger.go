@@ -25,7 +25,7 @@ const (
 	// OpGuarded imports the items within Batch.Keep, and reports what they overwrite. It is an operation
 	// so that an older node refuses the batch, and does not ignore the limit.
 	OpGuarded Op = "guarded"
-	// OpProtected is OpGuarded, and also withholds each rule that widens access, and each row whose ACL does.
+	// OpProtected is OpGuarded, and also withholds each rule and each entry of an ACL that widens access.
 	OpProtected Op = "protected"
 	// OpTally stores what the part has lost since the last confirmation. With Batch.Compare it only reads.
 	OpTally Op = "tally"

@@ -54,3 +54,14 @@ func TestProtectedBatches(t *testing.T) {
 		}
 	}
 }
+
+func TestProtectedACLStillNarrows(t *testing.T) {
+	const changed = `"ACL":{"bob":{"read":true},"cy":{"read":true}},"n":2`
+	h, b := newGuardHost(t), Batch{Part: Objects, Class: "Post", Op: OpProtected}
+	h.send(t.Context(), b, rowOf("o", 1, `"ACL":{"ann":{"read":true},"bob":{"read":true}},"n":1`))
+	h.send(t.Context(), b, rowOf("o", 2, changed))
+	h.has(t, b.Class, "o", `"ACL":{"bob":{"read":true}},"n":2`)
+	b.Op = ""
+	h.send(t.Context(), b, rowOf("o", 2, changed))
+	h.has(t, b.Class, "o", changed)
+}

@@ -163,6 +163,7 @@ type run struct {
 
 	protects   bool // the nodes can withhold what widens access
 	lossWaits  bool // for confirmation
+	confirmed  bool // a loss that would wait is carried out
 	staleRules bool // a later schema export has been imported
 
 	fileSettings string // see [intake.Answer.FileSettings]; empty if a node cannot check file URLs

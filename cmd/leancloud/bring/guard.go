@@ -201,11 +201,11 @@ func (g *guard) waiting() int64 {
 // decide judges the previews, and stores the tallies before any loss is carried out.
 func (r *run) decide(ctx context.Context) error {
 	waiting := r.judge()
-	confirmed := waiting > 0 && waiting <= int64(r.ConfirmDeletions)
+	r.confirmed = waiting > 0 && waiting <= int64(r.ConfirmDeletions)
 	for _, g := range r.guards {
 		next := g.round.Applied()
 		switch {
-		case confirmed:
+		case r.confirmed:
 			g.keep, next = loss.None, loss.Tally{}
 		case g.waiting() > 0:
 			next, r.partNamed(g.name, g.class).Unconfirmed = g.round.Refused(), g.waiting()

@@ -5,10 +5,8 @@ import (
 	"context"
 	"errors"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"syscall"
 
 	"github.com/quorate/quorate/cmd/leancloud"
 	"github.com/quorate/quorate/cmd/leancloud/source"
@@ -27,17 +25,20 @@ func (l *ledger) horizon() (taken, proven int64) {
 	return max(l.mark.Complete, l.added.Complete), max(l.mark.Proven, l.added.Proven)
 }
 
-// behind reports whether the sources' latest fetch is older than the horizon. Retained rows are dated
+// stands reports whether the sources show that a key existed at the horizon. Retained rows are dated
 // before their loss, but come from the latest fetch.
-func (l *ledger) behind() bool {
+func (l *ledger) stands(key string) bool {
 	taken, _ := l.horizon()
-	return l.fetch.Taken < taken && !l.retained
+	if l.fetch.Taken >= taken || l.retained {
+		return l.has(key, inFetch)
+	}
+	return l.fetch.Taken >= l.mark.Complete && l.later >= taken && l.has(key, inLater)
 }
 
 // supersedes reports whether a later complete fetch may lack a key that a file has.
 func (l *ledger) supersedes(o *source.Origin, key string) bool {
 	taken, _ := l.horizon()
-	return !o.Loose && !l.mark.Mixed && key != "" && millis(o.Taken) < taken && (l.behind() || !l.has(key, inFetch))
+	return !o.Loose && !l.mark.Mixed && key != "" && millis(o.Taken) < taken && !l.stands(key)
 }
 
 // advanceHorizon records a complete fetch whose deletions the run does not carry out. A fetch that has
@@ -46,22 +47,23 @@ func (r *run) advanceHorizon(ctx context.Context, l *ledger) error {
 	if l.fetch.Proven == 0 || r.anyManifest(func(m *leancloud.Manifest) bool { return m.Loss != nil || m.Empty || !m.Round.IsZero() }) {
 		return nil
 	}
-	return r.advance(ctx, l.addedID(), &l.added, l.fetch)
+	to := l.fetch
+	if l.retained { // the last good fetch is not older
+		to.Taken = to.Proven
+	}
+	return r.advance(ctx, l.addedID(), &l.added, to)
 }
 
-// readLater reads the keys that fetches after the ledger's have added, if its directory lists them.
+// readLater reads the keys of a file's [leancloud.LaterFile], if it has one.
 func (l *ledger) readLater(file *ledgerFile) error {
-	if file.in.Manifest == nil || !filepath.IsLocal(file.name) {
+	if file.Later.IsZero() || !filepath.IsLocal(file.name) {
 		return nil
 	}
 	f, err := os.Open(filepath.Join(file.in.Path, leancloud.LaterFile(file.name)))
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) { // the latter is an archive
-		return nil
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	defer f.Close()
-	l.knowsLater = true
 	for lines := bufio.NewReader(f); ; {
 		line, err := lines.ReadBytes('\n')
 		if errors.Is(err, io.EOF) {
@@ -76,7 +78,7 @@ func (l *ledger) readLater(file *ledgerFile) error {
 // mayBeLater reports whether a member that the fetch lacks may come from a later one. Memberships have
 // no time, but adding one updates its owner.
 func (r *run) mayBeLater(l, owners *ledger, owner string) bool {
-	if l.knowsLater || l.fetch.Taken >= l.mark.Latest || !owners.has(owner, updatedLater) {
+	if max(l.later, l.fetch.Taken) >= l.mark.Latest || !owners.has(owner, updatedLater) {
 		return false
 	}
 	if r.reported.addNew("later " + l.name) {

@@ -27,9 +27,9 @@ type ledger struct {
 	mark  intake.Watermark
 	added intake.Watermark // of the runs that have not deleted: see [ledger.horizon]
 
-	retained   bool // the fetch is a result of [leancloud.Retained]
-	inherited  bool // it proves only what an earlier one did: see [leancloud.Snapshot.Inherited]
-	knowsLater bool // its directory lists what later fetches have added
+	retained  bool  // the fetch is a result of [leancloud.Retained]
+	inherited bool  // it proves only what an earlier one did: see [leancloud.Snapshot.Inherited]
+	later     int64 // see [leancloud.Snapshot.Later]
 
 	// Keys are hashed to save memory. A collision can only keep a row from being deleted in this run.
 	seed maphash.Seed
@@ -140,7 +140,7 @@ func (l *ledger) chooseFetch(addOnly bool) {
 			if addOnly && !f.Retained.IsZero() {
 				l.retained, l.fetch.Proven = true, max(l.fetch.Proven, millis(f.Retained))
 			}
-			inherited = max(inherited, millis(f.Inherited))
+			inherited, l.later = max(inherited, millis(f.Inherited)), max(l.later, millis(f.Later))
 		}
 	}
 	if l.fetch.Proven == 0 && inherited >= l.mark.Proven {
@@ -153,12 +153,13 @@ func (l *ledger) isFetch(o *source.Origin) bool { return o.Dir == l.dir && o.SHA
 // checkProof reads the keys of the sources, and clears Proven if the fetch must delete nothing.
 func (r *run) checkProof(l *ledger) error {
 	var why string
+	r.report.Outdated = r.report.Outdated || l.fetch.Taken != 0 && !l.mark.Mixed && l.fetch.Taken < l.mark.Complete
 	switch {
 	case l.fetch.Taken == 0:
 	case l.mark.Mixed:
 		why = "several apps were imported into this one"
-	case l.fetch.Taken < l.mark.Complete:
-		why, r.report.Outdated = "a later fetch has been imported", true
+	case max(l.fetch.Taken, l.later) < l.mark.Complete:
+		why = "a later fetch has been imported"
 	case l.fetch.Proven == 0:
 		why = "the fetch cannot prove that it has every row"
 	case l.part == intake.Objects && r.rules.check(l.class) != nil:

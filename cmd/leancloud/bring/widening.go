@@ -16,7 +16,7 @@ func (r *run) anyManifest(is func(*leancloud.Manifest) bool) bool {
 // decideWidening follows the guards' verdict. A directory's loss counts even if the cluster has nothing
 // to delete: the rows may stay because they were edited here, or because their class is not served.
 func (r *run) decideWidening(ctx context.Context) error {
-	r.lossWaits = r.report.Unconfirmed() > 0 || r.ConfirmDeletions == 0 && r.anyManifest(func(m *leancloud.Manifest) bool { return m.Loss != nil })
+	r.lossWaits = r.report.Unconfirmed() > 0 || !r.confirmed && r.anyManifest(func(m *leancloud.Manifest) bool { return m.Loss != nil })
 	if r.lossWaits && r.guarded && !r.protects && !r.AddOnly {
 		r.Say("WARNING: the cluster's version cannot tell which changes widen access, so all changes to objects and rules wait with the loss: upgrade the cluster.")
 	}

@@ -29,7 +29,23 @@ func newPlan(rules *Rules, row *Row, o *data.Object, now int64) *plan {
 	if !full.overwrite.Forbidden(row.Keep, row.Protect) {
 		return full
 	}
+	if held := full.overwrite; !row.Keep.Forbids(held.Kind) && rules.Widens == nil { // only the ACL's new rights wait
+		p := &plan{rules: rules, row: row, changes: Values{}, aclLimit: full.changes[columnACL]}
+		held.Columns = []string{columnACL}
+		p.build(o, now).overwrite = held
+		return p
+	}
 	return (&plan{rules: rules, row: row, changes: Values{}, overwrite: full.overwrite, addOnly: true}).build(o, now)
+}
+
+// limitACL revokes what the row's ACL revokes, and grants nothing. The ACL's origin keeps its time, so a
+// later import of the same row still counts as newer.
+func (p *plan) limitACL() {
+	both, _ := intersect(p.here.Values[columnACL], p.aclLimit)
+	if !p.isEdited(columnACL) {
+		p.setBase(columnACL, both)
+	}
+	p.set(columnACL, both)
 }
 
 // mayAdd reports whether a plan that only adds merges a column.

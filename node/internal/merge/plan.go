@@ -31,6 +31,7 @@ type plan struct {
 
 	overwrite Overwrite
 	addOnly   bool
+	aclLimit  json.RawMessage // see limitACL; nil: the ACL is merged
 }
 
 func (p *plan) build(o *data.Object, now int64) *plan {
@@ -113,6 +114,8 @@ func (p *plan) column(column string) {
 	case aclIndexes[column] != "" || slices.Contains(p.rules.Obsolete, column): // an earlier release imported them as columns
 		p.set(column, nil)
 		p.setBase(column, nil)
+	case column == columnACL && p.aclLimit != nil:
+		p.limitACL()
 	case p.isOptional(column):
 		p.optional(column, &from)
 	case p.merge(column, p.age, p.before.Taken, &from):

@@ -35,7 +35,7 @@ type Row struct {
 	Exists bool
 	// Keep is the least kind of change that the row must not make to stored values.
 	Keep loss.Kind
-	// Protect forbids the row if it widens access to a stored object.
+	// Protect withholds what widens access to a stored object.
 	Protect bool
 
 	blocked map[string]bool // columns whose value another object keeps
