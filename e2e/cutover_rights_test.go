@@ -134,6 +134,7 @@ func (m *rightsModel) fill() {
 		chat := m.create("_Conversation")
 		chat.members = map[string]bool{"ann": true, "bob": true, "cy": true, "dan": true}
 		m.cloud.lists[chat.id+bansPath], m.cloud.lists[chat.id+mutesPath], m.cloud.lists[chat.id+managersPath] = []string{"troll"}, []string{"bob"}, []string{"ann"}
+		m.cloud.messages = append(m.cloud.messages, cloudMessage{ID: m.fresh(), Conversation: chat.id, From: "ann", Data: "hello", Timestamp: time.Now().UnixMilli() - 100})
 		m.chats = append(m.chats, chat)
 	}
 }
@@ -191,7 +192,7 @@ func (m *rightsModel) importInto(app *cutover, step string) {
 	if ended {
 		_, _ = app.run(1+m.rng.IntN(150), args...)
 	}
-	if out, err := app.run(0, args...); err != nil && (!ended && step == "DIR" || strings.Contains(step, "GOOD")) { // others report a loss, or the taken name
+	if out, err := app.run(0, args...); err != nil && (!ended && step == "DIR" || strings.Contains(step, "GOOD") || strings.Contains(step, "EXPORT")) { // others report a loss, or the taken name
 		m.t.Errorf("%s: %v\n%s", step, err, out)
 	}
 }

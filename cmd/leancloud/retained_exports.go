@@ -139,15 +139,24 @@ func (x *exportedRows) write(add func(name string, content []byte)) {
 	flush()
 }
 
-// noticed returns a function that gives the time of the first fetch after a class was intact, and for any
-// other name that of the first after the last good one.
+// noticed returns a function that gives the time from which the exports of a class may show the loss, and
+// for any other name that time for the app. An interrupted fetch vouches for no export: it starts them
+// before it reads the classes.
 func (r *retention) noticed() func(class string) time.Time {
 	points := r.source.points()
 	after := func(since time.Time) time.Time {
-		if i := slices.IndexFunc(points, func(p point) bool { return p.Time.After(since) }); i >= 0 {
-			return points[i].Time
+		next := r.state.Time
+		for _, p := range slices.Backward(points) {
+			if p.Time.After(since) {
+				next = p.Time
+			} else if !p.Interrupted {
+				if c, err := r.checkpointAt(p.Time); err == nil && c != nil && !c.Manifest.Clock.IsZero() { // or the next fetch has to do
+					return earliest(next, c.Manifest.Clock.Add(time.Millisecond))
+				}
+				break
+			}
 		}
-		return r.state.Time
+		return next
 	}
 	others, byClass := after(r.good), map[string]time.Time{}
 	for part := range r.state.Tallies {

@@ -31,7 +31,7 @@ func (r *retention) retains(part string, row lostRow) bool {
 	if since, held := r.heldSince(part); held && row.at > since.UnixMilli() || row.kind == loss.Deleted && r.takes(part, row.at) {
 		return true
 	}
-	return part != messagesPart && r.dependsOnLost(part, row.line, row.at)
+	return (part != messagesPart || row.kind == loss.Deleted) && r.dependsOnLost(part, row.line, row.at)
 }
 
 // noteObject records a retained object, which was intact until a time in ms since 1970.

@@ -1,6 +1,7 @@
 package leancloud
 
 import (
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -111,4 +112,31 @@ func TestEmptiedBetweenClassesAndLists(t *testing.T) {
 	mustFetch(t, options(c, dir))
 	mustFetch(t, options(c, dir))
 	wantLines(t, retained(t, dir), map[string]int{roleMembersPart: 1, relationsPart: 3})
+}
+
+// TestRulesOfAKilledFetch: it has started an export of the emptied app, and has read no class.
+func TestRulesOfAKilledFetch(t *testing.T) {
+	c, dir := newCloud(t), t.TempDir()
+	o := options(c, dir)
+	want := mustFetch(t, o).Exports[schemaExport].Started
+	dropOldest(c, 100)
+	var killed error
+	o.step = func(what string) error {
+		if what == "end "+schemasPart {
+			killed = errors.New("killed")
+		}
+		return killed
+	}
+	if _, err := Fetch(t.Context(), o); err == nil {
+		t.Fatal("it was not killed")
+	}
+	c.pass(time.Minute)
+	mustFetch(t, options(c, dir))
+	view := t.TempDir()
+	_, err := Retained(dir, view)
+	must(t, err)
+	d, err := readFolder(view, "")
+	if must(t, err); !d.export(schemaExport).Started.Equal(want) {
+		t.Errorf("the rules are of %v, want %v", d.export(schemaExport).Started, want)
+	}
 }

@@ -151,6 +151,7 @@ type run struct {
 	rules   *missingRules
 	gaps    *gapFinder
 	listed  *names // conversations that are in the sources
+	deleted *names // those of them that a later fetch lacks
 	threads bool   // messages of threads come with a part of their own
 
 	ledgers   map[ledgerID]*ledger
@@ -173,7 +174,7 @@ type run struct {
 }
 
 func newRun(o *Options) *run {
-	return &run{Options: o, report: &Report{Mode: o.Mode, Paths: o.Paths, Parts: map[string]*Part{}}, listed: newNames(), reported: newNames()}
+	return &run{Options: o, report: &Report{Mode: o.Mode, Paths: o.Paths, Parts: map[string]*Part{}}, listed: newNames(), deleted: newNames(), reported: newNames()}
 }
 
 // opened is a source, and the stages for which it has something.

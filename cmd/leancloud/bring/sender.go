@@ -225,6 +225,9 @@ func (s *sender) remark(key string, r Remark) {
 	if !r.Taken && !r.Gone && s.op == "" && s.hasRules() {
 		s.rules.refuse(key, s.file)
 	}
+	if s.name == intake.Conversations && r.Text == intake.DeletedThere {
+		s.deleted.add(key)
+	}
 	s.part.remark(r)
 	s.Left(r)
 }
@@ -431,6 +434,9 @@ func (s *sender) told(i *item, r *intake.Remark) {
 // ended tells whether the conversation of a line had ended where it comes from: it is not
 // in the directory, though it would be.
 func (s *sender) ended(i *item) bool {
+	if s.deleted.has(i.key) {
+		return true
+	}
 	var line struct {
 		Timestamp int64     `json:"timestamp"`
 		Created   time.Time `json:"createdAt"`
