@@ -87,7 +87,12 @@ func (m *cutoverModel) play(steps *rand.Rand, rounds int) {
 			_, _ = m.run(1+steps.IntN(70), "app", "import", fmt.Sprint("--resend=", steps.IntN(4) == 0), m.dir)
 		}
 		m.locked(func() { m.between = nil })
-		m.expect(true, "", m.fetch()...)
+		if out, err := m.run(0, m.fetch()...); strings.Contains(out, "looks emptied or anonymised") { // the model has rewritten nine rows in ten
+			m.expect(true, "", "leancloud", "confirm", m.dir)
+			m.expect(true, "", m.fetch()...)
+		} else if err != nil {
+			m.t.Fatalf("fetch: %v\n%s", err, out)
+		}
 		if out, err := m.run(0, "app", "import", m.dir); strings.Contains(out, "need confirmation") {
 			m.expect(true, "", "app", "import", "--confirm-deletions=100", m.dir)
 		} else if err != nil {
