@@ -71,9 +71,11 @@ func (h *Import) batch(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	result.Place, result.Revision = destinationID(h.meta.Table(), app.ID), intake.MergeRevision
-	result.Restrictions = screening.Restrictions(app.Settings)
-	result.FileSettings = app.Settings["files.url"] + " " + app.Settings["files.domains"]
-	result.Guards, result.Protects = true, true
+	result.Guards = true
+	if len(batch.Items) == 0 { // an import begins with an empty batch, to learn about the node and the app
+		result.Protects, result.Restrictions = true, screening.Restrictions(app.Settings)
+		result.FileSettings = app.Settings["files.url"] + " " + app.Settings["files.domains"]
+	}
 	result.Import = nextImport
 	httpjson.Write(rw, http.StatusOK, result)
 }
