@@ -19,7 +19,10 @@ describe.runIf(hasChromium)("the kit in an app", () => {
     await bob.call("startCall", {});
     await button("Search this chat").click();
     await bob.send("Are you there?");
-    await page.getByText("Are you there?", { exact: true }).waitFor();
+    await page
+      .getByRole("group", { name: "Bob" })
+      .getByText("Are you there?", { exact: true })
+      .waitFor();
     expect(await page.evaluate("history.length")).toBe(entries);
     expect(await page.getByRole("dialog").count()).toBe(0);
   });
