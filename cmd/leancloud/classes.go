@@ -83,6 +83,9 @@ func (c *class) dropped() bool {
 
 // compare refuses a class that has fewer objects than the server counts both before and after.
 // Objects that are deleted or created meanwhile change only one of the two counts.
+//
+// It also refuses a class that was emptied while it was read. The next fetch finds the loss of the
+// objects that were read, so the loss of the others would pass for ordinary deletions.
 func (c *class) compare(ctx context.Context) error {
 	if c.seen() >= c.sample.count {
 		return nil
@@ -91,10 +94,14 @@ func (c *class) compare(ctx context.Context) error {
 	if err := c.api.get(ctx, classesPath+c.class, url.Values{"count": {"1"}, "limit": {"0"}}, &after); err != nil {
 		return err
 	}
-	if after.Count != nil && c.seen() >= *after.Count {
+	switch before := plural.Of(c.sample.count, "object", "objects"); {
+	case after.Count == nil || c.seen() < *after.Count:
+		return &refusal{status: incomplete, text: fmt.Sprintf("the server counts %s, and has returned %d", before, c.seen())}
+	case c.seen()-*after.Count > c.sample.count/10: // the share at which deletions become unusual
+		return &refusal{status: incomplete, text: fmt.Sprintf("it shrank from %s to %d during the fetch: fetch again", before, *after.Count)}
+	default:
 		return nil
 	}
-	return &refusal{status: incomplete, text: fmt.Sprintf("the server counts %s, and has returned %d", plural.Of(c.sample.count, "object", "objects"), c.seen())}
 }
 
 func (c *class) seen() int64 { return c.Lines + c.place.Withheld }

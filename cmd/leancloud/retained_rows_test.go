@@ -140,3 +140,21 @@ func TestRulesOfAKilledFetch(t *testing.T) {
 		t.Errorf("the rules are of %v, want %v", d.export(schemaExport).Started, want)
 	}
 }
+
+// TestEmptiedDuringAScan: the few objects that the scan has not reached must not pass for ordinary deletions.
+func TestEmptiedDuringAScan(t *testing.T) {
+	c, dir := emptyCloud(t), t.TempDir()
+	for range pageSize + 5 {
+		c.put("Post", object{})
+	}
+	mustFetch(t, options(c, dir))
+	c.refuse = func(r *http.Request) (int, string) {
+		if r.FormValue("cursor") != "" {
+			c.classes["Post"] = nil
+		}
+		return 0, ""
+	}
+	wantText(t, mustFetch(t, options(c, dir)).Parts["classes/Post"].Note, "shrank from 1005 objects to 0")
+	mustFetch(t, options(c, dir))
+	wantLines(t, retained(t, dir), map[string]int{"classes/Post": pageSize + 5})
+}
