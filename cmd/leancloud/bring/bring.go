@@ -197,7 +197,7 @@ func In(ctx context.Context, o Options) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.rules = &missingRules{set: set, refused: map[string]string{}}
+	r.rules = &missingRules{set: set, refused: map[string]string{}, waiting: map[string]bool{}}
 	for _, s := range set.Sources {
 		if err := r.list(s); err != nil {
 			return nil, err

@@ -259,6 +259,9 @@ func (s *sender) losses(b *batch, a *intake.Answer) {
 			continue
 		}
 		line, list := b.at(l.Item), &s.report.Kept
+		if s.Restore && s.hasRules() {
+			s.rules.hold(line.key, l)
+		}
 		if line.of.remark.Store(true); (s.hasRules() || l.Widens) && !s.AddOnly {
 			if list = &s.report.Lockouts; l.Widens || l.Kind < loss.Replaced {
 				list = &s.report.Widenings

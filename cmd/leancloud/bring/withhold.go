@@ -3,9 +3,12 @@ package bring
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/quorate/quorate/cmd/leancloud/source"
+	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/intake"
 )
@@ -17,6 +20,19 @@ type missingRules struct {
 
 	mu      sync.Mutex
 	refused map[string]string // by class, or "" for all: the report's name of the part with the refused line
+	waiting map[string]bool   // classes whose narrower read permissions are not confirmed: see [missingRules.hold]
+}
+
+// hold takes the rules that a restore has not applied. Restored rows were private at the source if those
+// limit reading. Other narrower rules do not count, so an app that was closed to writes can be restored.
+func (m *missingRules) hold(class string, l intake.Loss) {
+	rules := strings.Split(l.Columns, ", ")
+	if l.Kind < loss.Replaced || !slices.Contains(rules, classes.OpFind) && !slices.Contains(rules, classes.OpGet) {
+		return
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.waiting[class] = true
 }
 
 // refuse records that a line with the rules of a class was left.
@@ -39,6 +55,9 @@ func (m *missingRules) check(class string) error {
 	defer m.mu.Unlock()
 	if file := cmp.Or(m.refused[class], m.refused[""]); file != "" {
 		return fmt.Errorf(left, class, file, "were refused")
+	}
+	if m.waiting[class] {
+		return fmt.Errorf("the rows of class %s are left, because more users could read them here than at the source: import with --confirm-rules", class)
 	}
 	return nil
 }
