@@ -212,7 +212,7 @@ func leftOutLines(m *leancloud.Manifest) (lines []string) {
 		}
 	}
 	if len(lines) > 0 {
-		lines = slices.Insert(lines, 0, "WARNING: this is not the whole app. LeanCloud's format cannot protect or carry these, so they are left out:")
+		lines = slices.Insert(lines, 0, "WARNING: this is not the whole app. LeanCloud's format cannot protect or carry these, so they are left out, in whole or in part:")
 	}
 	if len(m.Needs) > 0 {
 		lines = append(lines, "The app that imports this directory needs: "+oneLine(strings.Join(m.Needs, " ")))
