@@ -73,6 +73,7 @@ type liveCloud struct {
 	frozen   bool           // clients may not create objects
 
 	restricted bool                // only administrators create posts, and their column b is hidden
+	private    bool                // only administrators get posts
 	lists      map[string][]string // users, by a conversation's id and one of the paths below
 	noChats    bool                // messaging finds no conversation
 }
@@ -196,13 +197,16 @@ func (c *liveCloud) export(schemas bool) []byte {
 		name := class + ".0.jsonl"
 		if schemas {
 			name = class + "_all.json"
-			create := map[string]any{"*": !c.frozen}
+			get, create := map[string]any{"*": true}, map[string]any{"*": !c.frozen}
 			if class == "Post" {
+				if c.private {
+					get = map[string]any{"roles": []string{"admin"}}
+				}
 				if columns["b"] = map[string]any{"type": "String", "hidden": c.restricted}; c.restricted {
 					create = map[string]any{"roles": []string{"admin"}}
 				}
 			}
-			_ = json.NewEncoder(&file).Encode(map[string]any{"schema": columns, "permissions": map[string]any{"get": map[string]bool{"*": true}, "create": create}})
+			_ = json.NewEncoder(&file).Encode(map[string]any{"schema": columns, "permissions": map[string]any{"get": get, "create": create}})
 		} else {
 			fmt.Fprintf(&file, "#filetype:JSON-streaming {\"type\":\"Class\",\"class\":%q}\n", class)
 			for _, r := range c.class(class) {

@@ -84,6 +84,16 @@ func choose(points []point, t time.Time) int {
 // t, or that stated t as its moment. It returns when that fetch began. It only reads dir, and works
 // beside a running fetch. The result has links into dir, so do not write to its files.
 func AsOf(dir string, t time.Time, into string) (fetched time.Time, err error) {
+	return viewAsOf(dir, t, into, false)
+}
+
+// AsOfWithoutLoss is AsOf, except that the result does not prove the deletions of an unconfirmed loss
+// that had begun by then. An import can so apply the ordinary deletions, which would wait with those.
+func AsOfWithoutLoss(dir string, t time.Time, into string) (fetched time.Time, err error) {
+	return viewAsOf(dir, t, into, true)
+}
+
+func viewAsOf(dir string, t time.Time, into string, withoutLoss bool) (fetched time.Time, err error) {
 	d, err := readFolder(dir, into)
 	if err != nil {
 		return fetched, err
@@ -109,8 +119,12 @@ func AsOf(dir string, t time.Time, into string) (fetched time.Time, err error) {
 	if err == nil {
 		err = v.addAttachments()
 	}
+	lostAfter := p.Time
+	if withoutLoss {
+		lostAfter = time.Time{}
+	}
 	if err == nil && i < len(points)-1 {
-		err = v.addLaterRows()
+		err = v.addLaterRows(lostAfter)
 	}
 	if err != nil {
 		return fetched, fmt.Errorf("restore %s as of %s: %w", dir, p.Time.Format(TimeLayout), err)

@@ -5,19 +5,21 @@ import (
 	"errors"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
 )
 
 // LaterFile names the file, in a result of AsOf, with the lines of a class or list that still exist in the
-// latest fetch, or that an unconfirmed loss has taken. The earlier fetch must not delete those, and may
+// latest fetch, or that an unconfirmed loss has taken since. The earlier fetch must not delete those, and may
 // create them. The file is valid if [Snapshot.Later] is set.
 func LaterFile(name string) string {
 	return earlierDir + "later/" + strings.TrimSuffix(name, ".jsonl")
 }
 
-// addLaterRows writes each LaterFile. It tolerates damage: the earlier fetch may be all that is left to import.
-func (v *view) addLaterRows() error {
+// addLaterRows writes each LaterFile, without the lines that were lost by a time. It tolerates damage: the
+// earlier fetch may be all that is left to import.
+func (v *view) addLaterRows(lostAfter time.Time) error {
 	last, err := v.source.lastCheckpoint()
 	if err != nil {
 		return unlessDamaged(err)
@@ -37,7 +39,7 @@ func (v *view) addLaterRows() error {
 				return err
 			}
 			return v.source.lostRows(part, func(row lostRow) error {
-				if row.at > since.UnixMilli() || lost.takes(part, row.at) {
+				if row.at > lostAfter.UnixMilli() && (row.at > since.UnixMilli() || lost.takes(part, row.at)) {
 					write(row.line)
 				}
 				return nil

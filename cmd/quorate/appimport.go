@@ -113,6 +113,10 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 	if n := report.Before(); n > 0 {
 		e.say("%s imported by an earlier run and not sent again: --resend sends everything", plural.Of(n, "line was", "lines were"))
 	}
+	if c.AsOf != "" && c.ConfirmRules && report.Outdated && report.Complete() { // the rules were the purpose
+		e.say("The rules are those of this fetch. The cluster has imported a later one, whose other changes and deletions stay.")
+		return nil
+	}
 	return c.outcome(report)
 }
 
@@ -128,6 +132,8 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 		return fmt.Errorf("%d files that look like data were not read: see the report for the reasons", n)
 	case c.Verify:
 		return errors.New("the cluster differs from the sources: see the report above")
+	case report.Unconfirmed() > 0 && c.AsOf == "" && slices.ContainsFunc(c.Paths, isEmptied):
+		return errors.New("the source looks emptied or anonymised, so its overwrites and deletions need confirmation: to keep the data here, confirm nothing, and use --add-only from now on")
 	case report.Unconfirmed() > 0:
 		return fmt.Errorf("overwrites and deletions need confirmation: check them with --dry-run, then add --confirm-deletions=%d to accept them, or --add-only to keep the data", report.Unconfirmed())
 	case report.Lockouts.Count > 0:

@@ -15,25 +15,26 @@ import (
 // beforeLoss brings a cluster to a directory's state before its loss. It adds the retained rows, and
 // applies the edits and deletions of the last good fetch. In a cluster that has missed those, they would
 // otherwise wait with the loss, and a deleted account could still sign in.
-type beforeLoss struct{ reports []*bring.Report }
+type beforeLoss struct {
+	reports []*bring.Report // of the updates
+	gaps    []bring.Gap     // of the retained rows
+}
 
 func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss) error {
-	if err := importRetained(ctx, o, dir); err != nil || lost == nil || lost.LastGood.IsZero() || o.Restore {
+	retained, err := importRetained(ctx, o, dir)
+	if err != nil || lost == nil || lost.LastGood.IsZero() || o.Restore {
 		return err
+	}
+	if retained != nil {
+		b.noteGaps(ctx, o, dir, lost, retained)
 	}
 	if o.AddOnly || o.Mode != bring.Take {
 		o.Say("To import only the edits and deletions from before the loss, run: %s", lastGoodCommand(lost, dir))
 		return nil
 	}
-	var deleted int64
-	for _, at := range slices.CompactFunc([]time.Time{lost.Before, lost.LastGood}, time.Time.Equal) { // an earlier loss holds up the second
-		report, err := updateAsOf(ctx, o, dir, at)
-		if report != nil {
-			b.reports, deleted = append(b.reports, report), deleted+report.Deleted.Count
-		}
-		if err != nil {
-			return fmt.Errorf("import the last fetch before the loss: %w", err)
-		}
+	first := len(b.reports)
+	if err := b.update(ctx, o, dir, lost.Before, lost.LastGood); err != nil {
+		return err
 	}
 	last := b.reports[len(b.reports)-1]
 	for _, line := range listLines("WARNING: wider here than before the loss", last.Lockouts) {
@@ -42,8 +43,41 @@ func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost 
 	if last.Unconfirmed() > 0 {
 		o.Say("Some changes up to the last good fetch need confirmation. To see only those, run: %s --dry-run", lastGoodCommand(lost, dir))
 	}
-	if deleted > 0 { // a retained row may need the unique value of a deleted one
-		return importRetained(ctx, o, dir)
+	if slices.ContainsFunc(b.reports[first:], func(r *bring.Report) bool { return r.Deleted.Count > 0 }) {
+		_, err = importRetained(ctx, o, dir) // a retained row may need the unique value of a deleted one
+	}
+	return err
+}
+
+// noteGaps finds what the retained rows lack. The report of an emptied source cannot show that.
+func (b *beforeLoss) noteGaps(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss, retained *bring.Report) {
+	if b.gaps = append(b.gaps, retained.Gaps...); !lost.Emptied {
+		return
+	}
+	o.Paths = []string{dir}
+	_, err := importViews(ctx, o, func(dir, into string) (bool, error) {
+		_, m, err := viewAsOf(dir, lost.LastGood, into)
+		if err == nil {
+			warnOfPasswords(o, m)
+		}
+		return false, err
+	})
+	if err != nil {
+		o.Say("WARNING: it is unknown whether passwords changed after LeanCloud's last export: %v", err)
+	}
+}
+
+// update applies the edits and ordinary deletions of some fetches, oldest first. An earlier loss can hold
+// up those of a later fetch.
+func (b *beforeLoss) update(ctx context.Context, o bring.Options, dir string, fetches ...time.Time) error {
+	for _, at := range slices.CompactFunc(fetches, time.Time.Equal) {
+		report, err := updateAsOf(ctx, o, dir, at)
+		if report != nil {
+			b.reports = append(b.reports, report)
+		}
+		if err != nil {
+			return fmt.Errorf("import the last fetch before the loss: %w", err)
+		}
 	}
 	return nil
 }
@@ -59,15 +93,20 @@ func updateAsOf(ctx context.Context, o bring.Options, dir string, at time.Time) 
 		}
 	}
 	return importViews(ctx, o, func(dir, into string) (bool, error) {
-		_, err := leancloud.AsOf(dir, at, into)
+		_, err := leancloud.AsOfWithoutLoss(dir, at, into)
 		return true, err
 	})
 }
 
-// addTo adds the deletions and conflicts to the report of the latest fetch, which may be nil.
+// addTo adds the gaps, deletions and conflicts to the report of the latest fetch, which may be nil.
 func (b *beforeLoss) addTo(report *bring.Report) {
 	if report == nil {
 		return
+	}
+	for _, gap := range b.gaps {
+		if !slices.ContainsFunc(report.Gaps, func(g bring.Gap) bool { return g.What == gap.What && slices.Equal(g.Names, gap.Names) }) {
+			report.Gaps = append(report.Gaps, gap)
+		}
 	}
 	for _, earlier := range b.reports {
 		report.Deleted.Count += earlier.Deleted.Count

@@ -24,6 +24,14 @@ func isFetched(path string) bool {
 	return err == nil
 }
 
+func isEmptied(path string) bool {
+	if !isFetched(path) {
+		return false
+	}
+	_, lost, _ := leancloud.History(path) // nil after an error
+	return lost != nil && lost.Emptied
+}
+
 // newViewDir makes a temporary directory inside a fetched one, where a view can link the files: the
 // system's is often small, or in memory. That one serves only if dir is read-only.
 func newViewDir(dir string) (into string, remove func() error, err error) {
@@ -96,41 +104,59 @@ func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Repor
 	if !slices.ContainsFunc(o.Paths, isFetched) {
 		return nil, misused(`--as-of needs a directory that "quorate leancloud fetch" has written`)
 	}
-	return importViews(ctx, o, func(dir, into string) (bool, error) {
-		fetched, err := leancloud.AsOf(dir, at, into)
+	beforeLosses := map[string][]time.Time{} // by directory, if its fetch has an unconfirmed loss
+	report, err := importViews(ctx, o, func(dir, into string) (bool, error) {
+		fetched, m, err := viewAsOf(dir, at, into)
 		if err != nil {
 			return true, err
 		}
 		o.Say("%s is read as it was after the fetch of %s", dir, asOf(fetched))
-		if _, lost, _ := leancloud.History(dir); lost != nil && fetched.Equal(lost.LastGood) && fetched.After(lost.Before) && o.Mode != bring.Verify {
-			err = importRetained(ctx, o, dir) // the last good fetch lacks the rows of an earlier loss
+		if _, lost, _ := leancloud.History(dir); lost != nil && !lost.LastGood.IsZero() && fetched.After(lost.Before) && o.Mode != bring.Verify {
+			beforeLosses[dir] = []time.Time{lost.Before, slices.MinFunc([]time.Time{fetched, lost.LastGood}, time.Time.Compare)}
+			if fetched.Equal(lost.LastGood) { // it lacks the rows of an earlier loss
+				_, err = importRetained(ctx, o, dir)
+			}
 		}
-		return true, cmp.Or(err, warnOfGaps(o, into))
+		if m.Loss != nil {
+			o.Say("WARNING: that fetch had already found %s. Nobody had confirmed it.", fetchedLoss(m.Loss))
+		}
+		warnOfPasswords(o, m)
+		return true, err
 	})
+	if err != nil || report.Unconfirmed() == 0 || o.Mode != bring.Take {
+		return report, err
+	}
+	var earlier beforeLoss
+	for _, dir := range slices.Sorted(maps.Keys(beforeLosses)) {
+		err = errors.Join(err, earlier.update(ctx, o, dir, beforeLosses[dir]...))
+	}
+	earlier.addTo(report)
+	return report, err
 }
 
-// warnOfGaps says what the view of an earlier fetch lacks.
-func warnOfGaps(o bring.Options, view string) error {
-	var m leancloud.Manifest
-	text, err := os.ReadFile(filepath.Join(view, "manifest.json"))
-	if err = cmp.Or(err, json.Unmarshal(text, &m)); err != nil {
-		return err
+// viewAsOf is [leancloud.AsOf], and also returns the view's manifest.
+func viewAsOf(dir string, at time.Time, into string) (fetched time.Time, m *leancloud.Manifest, err error) {
+	if fetched, err = leancloud.AsOf(dir, at, into); err != nil {
+		return fetched, nil, err
 	}
-	if m.Loss != nil {
-		o.Say("WARNING: that fetch had already found %s. Nobody had confirmed it.", fetchedLoss(m.Loss))
-	}
+	text, err := os.ReadFile(filepath.Join(into, "manifest.json"))
+	m = new(leancloud.Manifest)
+	return fetched, m, cmp.Or(err, json.Unmarshal(text, m))
+}
+
+// warnOfPasswords is for a fetch after which no export will come.
+func warnOfPasswords(o bring.Options, m *leancloud.Manifest) {
 	if exported := m.Moments["export/data"]; m.WaitingAccounts > 0 && !exported.IsZero() {
 		o.Say("WARNING: %s changed after LeanCloud's last export, so an old password or session may still work, and a new one does not. "+
 			"Have the users with an updatedAt after %s reset their password.", plural.Of(m.WaitingAccounts, "account", "accounts"), exported.UTC().Format(leancloud.TimeLayout))
 	}
-	return nil
 }
 
 // importRetained adds the rows that a fetched directory had before an unconfirmed loss. Without it a
-// new cluster, which has nothing to lose, would take an emptied source as it is.
-func importRetained(ctx context.Context, o bring.Options, dir string) error {
+// new cluster, which has nothing to lose, would take an emptied source as it is. The report is nil unless it adds rows.
+func importRetained(ctx context.Context, o bring.Options, dir string) (*bring.Report, error) {
 	if !leancloud.MayRetain(dir) {
-		return nil
+		return nil, nil
 	}
 	o.AddOnly, o.Restore, o.Left = true, false, nil
 	// Other sources may have the rules of the rows. Expired conversations need none, and their view lacks
@@ -143,10 +169,10 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 	}
 	report, err := importViews(ctx, o, leancloud.Retained)
 	if err != nil {
-		return fmt.Errorf("import the rows that the source has lost: %w", err)
+		return nil, fmt.Errorf("import the rows that the source has lost: %w", err)
 	}
 	if report == nil {
-		return nil
+		return nil, nil
 	}
 	var added int64
 	for _, name := range slices.Sorted(maps.Keys(report.Parts)) {
@@ -157,15 +183,16 @@ func importRetained(ctx context.Context, o bring.Options, dir string) error {
 			}
 		}
 	}
-	if added > 0 {
-		verb := map[bool]string{true: "add", false: "would add"}[o.Mode == bring.Take]
-		o.Say("The source has lost rows that earlier fetches had, so those fetches come first. They %s %s.", verb, plural.Of(added, "line", "lines"))
+	if added == 0 {
+		return nil, nil
 	}
-	if dropped := droppedBefore(fetches, lost); added > 0 && dropped != "" {
+	verb := map[bool]string{true: "add", false: "would add"}[o.Mode == bring.Take]
+	o.Say("The source has lost rows that earlier fetches had, so those fetches come first. They %s %s.", verb, plural.Of(added, "line", "lines"))
+	if dropped := droppedBefore(fetches, lost); dropped != "" {
 		o.Say(`What was deleted before the loss stays deleted: %s. If the loss began earlier, choose a time from "quorate leancloud history %s", `+
 			"and import with --as-of TIME --restore-deleted.", dropped, dir)
 	}
-	return nil
+	return report, nil
 }
 
 // withOtherSources returns a fetched directory, and those of some paths that are none.
@@ -181,8 +208,11 @@ func importLatest(ctx context.Context, o bring.Options) (*bring.Report, error) {
 	var earlier beforeLoss
 	seen := map[string]*leancloud.Loss{} // before the import, during which follow may find more
 	for i := 0; i < len(dirs) && o.Mode != bring.Verify; i++ {
-		_, seen[dirs[i]], _ = leancloud.History(dirs[i]) // without it, no loss is confirmed
-		failure = errors.Join(failure, earlier.run(ctx, o, dirs[i], seen[dirs[i]]))
+		fetches, lost, _ := leancloud.History(dirs[i]) // without it, no loss is confirmed
+		seen[dirs[i]], failure = lost, errors.Join(failure, earlier.run(ctx, o, dirs[i], lost))
+		if advice := ownLossAdvice(fetches, lost, dirs[i]); advice != "" {
+			o.Say("%s", advice)
+		}
 	}
 	o.AddOnly = o.AddOnly || failure != nil // a damaged history does not keep new rows out
 	report, err := bring.In(ctx, o)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/quorate/quorate/cmd/internal/plural"
 	"github.com/quorate/quorate/cmd/leancloud"
@@ -51,11 +52,35 @@ func (c *leancloudHistoryCmd) Run(e *env) error {
 	if lost != nil && !lost.LastGood.IsZero() {
 		fmt.Fprintf(w, "To import the last good fetch, run: %s\n", lastGoodCommand(lost, c.Dir))
 	}
+	if advice := ownLossAdvice(fetches, lost, c.Dir); advice != "" {
+		fmt.Fprintln(w, advice)
+	}
 	return w.Flush()
 }
 
-func lastGoodCommand(lost *leancloud.Loss, dir string) string {
-	return fmt.Sprintf("quorate app import --as-of %s %s", lost.LastGood.Local().Format(leancloud.TimeLayout), quoted(dir))
+func lastGoodCommand(lost *leancloud.Loss, dir string) string { return asOfCommand(lost.LastGood, dir) }
+
+func asOfCommand(at time.Time, dir string) string {
+	return fmt.Sprintf("quorate app import --as-of %s %s", at.Local().Format(leancloud.TimeLayout), quoted(dir))
+}
+
+// ownLossAdvice is for an app that was emptied while an earlier loss was unconfirmed; otherwise it is "".
+// Only a person can tell the app's own cleanup from the start of the shutdown.
+func ownLossAdvice(fetches []leancloud.Fetched, lost *leancloud.Loss, dir string) string {
+	if lost == nil || !lost.Emptied {
+		return ""
+	}
+	for _, f := range slices.Backward(fetches) {
+		switch {
+		case f.Emptied, f.Interrupted:
+		case f.Unusual:
+			return "WARNING: a loss was already unconfirmed before the app was emptied, so accounts and rights that were removed since may remain. " +
+				"If your own app caused that loss, run this, and confirm its deletions: " + asOfCommand(f.Time, dir)
+		default:
+			return ""
+		}
+	}
+	return ""
 }
 
 func fetchNote(f *leancloud.Fetched) string {
