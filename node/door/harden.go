@@ -31,7 +31,7 @@ func Harden(texts map[string]string) (changes []Hardening) {
 		}
 	}
 	change(!s.Invited, Hardening{
-		Setting: settingJoin, To: joinInvited, Effect: "new and imported conversations are private, unless their own policy opens them",
+		Setting: settingJoin, To: joinInvited, Effect: "new conversations are private, unless their creator opens them",
 		Open: "join and read new and imported conversations whose id they know",
 	})
 	change(!s.Abuse.AppChoosesIDs, Hardening{
