@@ -113,17 +113,17 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 	if n := report.Before(); n > 0 {
 		e.say("%s imported by an earlier run and not sent again: --resend sends everything", plural.Of(n, "line was", "lines were"))
 	}
-	if c.AsOf != "" && c.ConfirmRules && report.Outdated && report.Complete() { // the rules were the purpose
-		e.say("The rules are those of this fetch. The cluster has imported a later one, whose other changes and deletions stay.")
-		return nil
-	}
-	return c.outcome(report)
+	return c.outcome(e, report)
 }
 
-func (c *appImportCmd) outcome(report *bring.Report) error {
+func (c *appImportCmd) outcome(e *env, report *bring.Report) error {
 	switch n := report.Unread(); {
 	case c.AsOf != "" && report.Outdated && !c.RestoreDeleted:
-		return errors.New(`the cluster has imported a later fetch, and --as-of does not take back its deletions and changes: if it has done damage, run "quorate app import-undo", or add --restore-deleted for the missing rows`)
+		if !c.ConfirmRules || !report.Complete() {
+			return errors.New(`the cluster has imported a later fetch, and --as-of does not take back its deletions and changes: if it has done damage, run "quorate app import-undo", or add --restore-deleted for the missing rows`)
+		}
+		e.say("The rules are those of this fetch. The cluster has imported a later one, whose other changes and deletions stay.")
+		return nil
 	case report.Complete():
 		return nil
 	case n == 1:
@@ -132,6 +132,14 @@ func (c *appImportCmd) outcome(report *bring.Report) error {
 		return fmt.Errorf("%d files that look like data were not read: see the report for the reasons", n)
 	case c.Verify:
 		return errors.New("the cluster differs from the sources: see the report above")
+	default:
+		return c.whyIncomplete(report)
+	}
+}
+
+// whyIncomplete names what waits for the user's decision, if anything does.
+func (c *appImportCmd) whyIncomplete(report *bring.Report) error {
+	switch {
 	case report.Unconfirmed() > 0 && c.AsOf == "" && slices.ContainsFunc(c.Paths, isEmptied):
 		return errors.New("the source looks emptied or anonymised, so its overwrites and deletions need confirmation: to keep the data here, confirm nothing, and use --add-only from now on")
 	case report.Unconfirmed() > 0:

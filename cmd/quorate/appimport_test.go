@@ -81,11 +81,11 @@ func TestImportNamesSkippedFiles(t *testing.T) {
 			}
 		}
 	}
-	if err := new(appImportCmd).outcome(r); err == nil || !strings.Contains(err.Error(), "not read") {
+	if err := new(appImportCmd).outcome(nil, r); err == nil || !strings.Contains(err.Error(), "not read") {
 		t.Errorf("with unread data: %v", err)
 	}
 	r.Skipped = r.Skipped[1:]
-	if err := new(appImportCmd).outcome(r); err != nil {
+	if err := new(appImportCmd).outcome(nil, r); err != nil {
 		t.Errorf("with an ignored file: %v", err)
 	}
 }

@@ -92,12 +92,17 @@ func importViews(ctx context.Context, o bring.Options, build func(dir, into stri
 	return report, err
 }
 
+// parseAsOf also reads a moment as a fetch prints it.
+func parseAsOf(text string) (time.Time, bool) {
+	if printed, err := time.ParseInLocation(asOfLayout, text, time.Local); err == nil && asOf(printed) == text {
+		return printed, true
+	}
+	return parsePastTime(text)
+}
+
 // importAsOf imports the fetched directories as they were at a time.
 func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Report, error) {
-	at, ok := parsePastTime(text)
-	if printed, err := time.ParseInLocation(asOfLayout, text, time.Local); err == nil && asOf(printed) == text {
-		at, ok = printed, true
-	}
+	at, ok := parseAsOf(text)
 	if !ok {
 		return nil, misused(`--as-of is %q, expected a time such as "2027-01-11 09:00:00" or 2027-01-11T01:00:00Z, or an age such as 2h`, text)
 	}
@@ -126,7 +131,7 @@ func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Repor
 	if err != nil || report.Unconfirmed() == 0 || o.Mode != bring.Take {
 		return report, err
 	}
-	var earlier beforeLoss
+	var earlier beforeLoss // ordinary deletions must not wait with the loss
 	for _, dir := range slices.Sorted(maps.Keys(beforeLosses)) {
 		err = errors.Join(err, earlier.update(ctx, o, dir, beforeLosses[dir]...))
 	}
