@@ -49,11 +49,16 @@ func TestCutoverAfterAnEarlierLoss(t *testing.T) {
 		delete(o.cloud.rows, users[0].id)
 		users[1].columns["password"], users[1].updated = o.fresh(), time.Now()
 	}, "--skip=export/data")
+	o.fetchAfter(func() { // the shutdown takes two fetches
+		for _, user := range o.cloud.class("_User")[4:] {
+			delete(o.cloud.rows, user.id)
+		}
+	})
 	o.fetchAfter(func() { clear(o.cloud.rows) })
 
 	// The ordinary deletion arrives at once, and the earlier loss when it is confirmed.
-	o.expect(true, "If your own app caused that loss", "leancloud", "history", o.dir)
-	o.expect(false, "add --confirm-deletions=5", "app", "import", "--as-of", good, o.dir)
+	o.expect(true, "dropped: 4 in classes/Post, 1 in classes/_User. Only if", "leancloud", "history", o.dir)
+	o.expect(false, "add --confirm-deletions=4", "app", "import", "--as-of", good, o.dir)
 	o.wantRows(11, 4)
 	o.expect(true, "", "app", "import", "--as-of", good, "--confirm-deletions=4", o.dir)
 	o.expect(false, "confirm nothing", "app", "import", o.dir)
@@ -74,4 +79,35 @@ func TestCutoverAfterAnEarlierLoss(t *testing.T) {
 			t.Errorf("the app key gets %s", got)
 		}
 	}
+}
+
+// TestCutoverLossOfUnimportedRows: an account vanishes together with a class that the cluster never had.
+func TestCutoverLossOfUnimportedRows(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	o := newCutover(t, Start(t))
+	create := func(class string, n int) func() {
+		return func() {
+			for range n {
+				o.create(class).updated = time.Now().AddDate(0, 0, -7) // a class of new rows may run empty
+			}
+		}
+	}
+	o.fetchAfter(create("_User", 12))
+	o.expect(true, "", "app", "import", o.dir)
+	o.fetchAfter(create("_User", 1))
+	o.fetchAfter(func() { // an ordinary deletion, of an account that only an export still has
+		delete(o.cloud.rows, o.cloud.class("_User")[12].id)
+		create("Post", 4)()
+	}, "--skip=export/data")
+	lost := o.fetchAfter(func() {
+		for _, row := range append(o.cloud.class("Post"), o.cloud.class("_User")[0]) {
+			delete(o.cloud.rows, row.id)
+		}
+	})
+	o.fetchAfter(func() { clear(o.cloud.rows) })
+	o.expect(false, "add --confirm-deletions=5", "app", "import", "--as-of", lost, o.dir)
+	o.wantRows(12, 4)
+	o.expect(true, "", "app", "import", "--as-of", lost, "--confirm-deletions=5", o.dir)
+	o.wantRows(11, 0)
 }

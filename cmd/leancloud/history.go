@@ -119,12 +119,12 @@ func viewAsOf(dir string, t time.Time, into string, withoutLoss bool) (fetched t
 	if err == nil {
 		err = v.addAttachments()
 	}
-	lostAfter := p.Time
+	until := p.Time
 	if withoutLoss {
-		lostAfter = time.Time{}
+		until = time.Time{}
 	}
 	if err == nil && i < len(points)-1 {
-		err = v.addLaterRows(lostAfter)
+		err = v.addLaterRows(until)
 	}
 	if err != nil {
 		return fetched, fmt.Errorf("restore %s as of %s: %w", dir, p.Time.Format(TimeLayout), err)

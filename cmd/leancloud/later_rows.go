@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/quorate/quorate/cmd/leancloud/internal/versions"
+	"github.com/quorate/quorate/internal/loss"
 )
 
 // LaterFile names the file, in a result of AsOf, with the lines of a class or list that still exist in the
@@ -17,9 +19,9 @@ func LaterFile(name string) string {
 	return earlierDir + "later/" + strings.TrimSuffix(name, ".jsonl")
 }
 
-// addLaterRows writes each LaterFile, without the lines that were lost by a time. It tolerates damage: the
-// earlier fetch may be all that is left to import.
-func (v *view) addLaterRows(lostAfter time.Time) error {
+// addLaterRows writes each LaterFile, without the lines that a loss had deleted by a time. It tolerates
+// damage: the earlier fetch may be all that is left to import.
+func (v *view) addLaterRows(until time.Time) error {
 	last, err := v.source.lastCheckpoint()
 	if err != nil {
 		return unlessDamaged(err)
@@ -39,7 +41,7 @@ func (v *view) addLaterRows(lostAfter time.Time) error {
 				return err
 			}
 			return v.source.lostRows(part, func(row lostRow) error {
-				if row.at > lostAfter.UnixMilli() && (row.at > since.UnixMilli() || lost.takes(part, row.at)) {
+				if (row.at > since.UnixMilli() || lost.takes(part, row.at)) && !v.leaveToGuard(part, row, until) {
 					write(row.line)
 				}
 				return nil
@@ -53,6 +55,19 @@ func (v *view) addLaterRows(lostAfter time.Time) error {
 		}
 	}
 	return nil
+}
+
+// leaveToGuard reports whether a loss had deleted a line by a time. It then adds the part to the view's
+// loss, so that an import asks before it deletes the line, however few such lines the cluster has.
+func (v *view) leaveToGuard(part string, row lostRow, until time.Time) bool {
+	l := v.manifest.Loss
+	if l == nil || row.kind != loss.Deleted || row.at > until.UnixMilli() {
+		return false
+	}
+	if i, found := slices.BinarySearch(l.Parts, part); !found {
+		l.Parts = slices.Insert(l.Parts, i, part)
+	}
+	return true
 }
 
 func unlessDamaged(err error) error {

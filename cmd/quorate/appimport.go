@@ -119,7 +119,7 @@ func (c *appImportCmd) Run(ctx context.Context, e *env) (err error) {
 func (c *appImportCmd) outcome(e *env, report *bring.Report) error {
 	switch n := report.Unread(); {
 	case c.AsOf != "" && report.Outdated && !c.RestoreDeleted:
-		if !c.ConfirmRules || !report.Complete() {
+		if !c.ConfirmRules || report.Mode != bring.Take || !report.Complete() {
 			return errors.New(`the cluster has imported a later fetch, and --as-of does not take back its deletions and changes: if it has done damage, run "quorate app import-undo", or add --restore-deleted for the missing rows`)
 		}
 		e.say("The rules are those of this fetch. The cluster has imported a later one, whose other changes and deletions stay.")

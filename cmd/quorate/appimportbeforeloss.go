@@ -49,6 +49,34 @@ func (b *beforeLoss) run(ctx context.Context, o bring.Options, dir string, lost 
 	return err
 }
 
+// runAsOf is run for the view of an earlier fetch, if that follows an unconfirmed loss. The last good
+// fetch always gets the rows of that loss. Another one is imported as it is, unless the loss will wait.
+func (b *beforeLoss) runAsOf(ctx context.Context, o bring.Options, dir, view string, fetched time.Time) error {
+	_, lost, _ := leancloud.History(dir)
+	if lost == nil || lost.LastGood.IsZero() || !fetched.After(lost.Before) || o.Mode == bring.Verify {
+		return nil
+	}
+	if !fetched.Equal(lost.LastGood) {
+		if waits, err := lossWaits(ctx, o, view); !waits {
+			return err
+		}
+	}
+	if _, err := importRetained(ctx, o, dir); err != nil || o.AddOnly || o.Restore || o.Mode != bring.Take {
+		return err
+	}
+	return b.update(ctx, o, dir, lost.Before, slices.MinFunc([]time.Time{fetched, lost.LastGood}, time.Time.Compare))
+}
+
+// lossWaits reports whether an import of a view would leave its loss out.
+func lossWaits(ctx context.Context, o bring.Options, view string) (bool, error) {
+	if o.AddOnly || o.Restore {
+		return !o.Restore, nil
+	}
+	o.Paths, o.Mode, o.Left, o.Upload, o.Say = withOtherSources(view, o.Paths), bring.DryRun, nil, nil, func(string, ...any) {}
+	report, err := bring.In(ctx, o)
+	return err == nil && report.Unconfirmed() > 0, err
+}
+
 // noteGaps finds what the retained rows lack. The report of an emptied source cannot show that.
 func (b *beforeLoss) noteGaps(ctx context.Context, o bring.Options, dir string, lost *leancloud.Loss, retained *bring.Report) {
 	if b.gaps = append(b.gaps, retained.Gaps...); !lost.Emptied {
@@ -123,10 +151,10 @@ func (b *beforeLoss) addTo(report *bring.Report) {
 	}
 }
 
-// droppedBefore counts, by class and list, the lines that fetches had dropped before a loss.
-func droppedBefore(fetches []leancloud.Fetched, lost *leancloud.Loss) string {
+// droppedBy counts, by class and list, the lines that some fetches have dropped.
+func droppedBy(fetches []leancloud.Fetched) string {
 	dropped := map[string]int64{}
-	for i := 0; lost != nil && i < len(fetches) && !fetches[i].Time.After(lost.Before); i++ {
+	for i := range fetches {
 		for part, changes := range fetches[i].Changes {
 			dropped[part] += changes.Dropped
 		}

@@ -109,32 +109,17 @@ func importAsOf(ctx context.Context, o bring.Options, text string) (*bring.Repor
 	if !slices.ContainsFunc(o.Paths, isFetched) {
 		return nil, misused(`--as-of needs a directory that "quorate leancloud fetch" has written`)
 	}
-	beforeLosses := map[string][]time.Time{} // by directory, if its fetch has an unconfirmed loss
+	var earlier beforeLoss
 	report, err := importViews(ctx, o, func(dir, into string) (bool, error) {
 		fetched, m, err := viewAsOf(dir, at, into)
 		if err != nil {
 			return true, err
 		}
 		o.Say("%s is read as it was after the fetch of %s", dir, asOf(fetched))
-		if _, lost, _ := leancloud.History(dir); lost != nil && !lost.LastGood.IsZero() && fetched.After(lost.Before) && o.Mode != bring.Verify {
-			beforeLosses[dir] = []time.Time{lost.Before, slices.MinFunc([]time.Time{fetched, lost.LastGood}, time.Time.Compare)}
-			if fetched.Equal(lost.LastGood) { // it lacks the rows of an earlier loss
-				_, err = importRetained(ctx, o, dir)
-			}
-		}
-		if m.Loss != nil {
-			o.Say("WARNING: that fetch had already found %s. Nobody had confirmed it.", fetchedLoss(m.Loss))
-		}
+		warnOfLoss(o, m)
 		warnOfPasswords(o, m)
-		return true, err
+		return true, earlier.runAsOf(ctx, o, dir, into, fetched)
 	})
-	if err != nil || report.Unconfirmed() == 0 || o.Mode != bring.Take {
-		return report, err
-	}
-	var earlier beforeLoss // ordinary deletions must not wait with the loss
-	for _, dir := range slices.Sorted(maps.Keys(beforeLosses)) {
-		err = errors.Join(err, earlier.update(ctx, o, dir, beforeLosses[dir]...))
-	}
 	earlier.addTo(report)
 	return report, err
 }
@@ -147,6 +132,15 @@ func viewAsOf(dir string, at time.Time, into string) (fetched time.Time, m *lean
 	text, err := os.ReadFile(filepath.Join(into, "manifest.json"))
 	m = new(leancloud.Manifest)
 	return fetched, m, cmp.Or(err, json.Unmarshal(text, m))
+}
+
+func warnOfLoss(o bring.Options, m *leancloud.Manifest) {
+	if m.Loss != nil {
+		o.Say("WARNING: that fetch had already found %s. Nobody had confirmed it.", fetchedLoss(m.Loss))
+	}
+	if m.Emptied() {
+		o.Say("WARNING: it found the app emptied or anonymised. To keep the data here, confirm nothing, and choose an earlier time.")
+	}
 }
 
 // warnOfPasswords is for a fetch after which no export will come.
@@ -193,7 +187,8 @@ func importRetained(ctx context.Context, o bring.Options, dir string) (*bring.Re
 	}
 	verb := map[bool]string{true: "add", false: "would add"}[o.Mode == bring.Take]
 	o.Say("The source has lost rows that earlier fetches had, so those fetches come first. They %s %s.", verb, plural.Of(added, "line", "lines"))
-	if dropped := droppedBefore(fetches, lost); dropped != "" {
+	earlier := slices.DeleteFunc(fetches, func(f leancloud.Fetched) bool { return lost == nil || f.Time.After(lost.Before) })
+	if dropped := droppedBy(earlier); dropped != "" {
 		o.Say(`What was deleted before the loss stays deleted: %s. If the loss began earlier, choose a time from "quorate leancloud history %s", `+
 			"and import with --as-of TIME --restore-deleted.", dropped, dir)
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -65,22 +66,23 @@ func asOfCommand(at time.Time, dir string) string {
 }
 
 // ownLossAdvice is for an app that was emptied while an earlier loss was unconfirmed; otherwise it is "".
-// Only a person can tell the app's own cleanup from the start of the shutdown.
+// Only a person can tell the app's own cleanup from the start of the shutdown. If the app has lived on
+// after that loss, the fetches after the last good one belong to the shutdown.
 func ownLossAdvice(fetches []leancloud.Fetched, lost *leancloud.Loss, dir string) string {
 	if lost == nil || !lost.Emptied {
 		return ""
 	}
-	for _, f := range slices.Backward(fetches) {
-		switch {
-		case f.Emptied, f.Interrupted:
-		case f.Unusual:
-			return "WARNING: a loss was already unconfirmed before the app was emptied, so accounts and rights that were removed since may remain. " +
-				"If your own app caused that loss, run this, and confirm its deletions: " + asOfCommand(f.Time, dir)
-		default:
-			return ""
-		}
+	fetches = slices.DeleteFunc(slices.Clone(fetches), func(f leancloud.Fetched) bool {
+		return !f.Time.After(lost.Before) || f.Emptied || lost.LastGood.After(lost.Before) && f.Time.After(lost.LastGood)
+	})
+	for len(fetches) > 0 && fetches[len(fetches)-1].Interrupted {
+		fetches = fetches[:len(fetches)-1]
 	}
-	return ""
+	if len(fetches) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("WARNING: a loss was already unconfirmed before the app was emptied, so removed accounts and rights may remain. Those fetches dropped: %s. "+
+		"Only if your own app removed all of these, run this, and confirm its deletions: %s", cmp.Or(droppedBy(fetches), "no row"), asOfCommand(fetches[len(fetches)-1].Time, dir))
 }
 
 func fetchNote(f *leancloud.Fetched) string {
