@@ -24,8 +24,8 @@ const (
 )
 
 func newBodies(size int) *bodies {
-	count := uint64(max(bodyPool/max(size, 1), 1))                              //nolint:gosec // it is positive
-	b := &bodies{size: size, count: count, pool: make([]byte, int(count)*size)} //nolint:gosec // it is about bodyPool, or one body
+	count := uint64(max(bodyPool/max(size, 1), 1))
+	b := &bodies{size: size, count: count, pool: make([]byte, int(count)*size)}
 	random := rand.NewChaCha8([32]byte{})
 	_, _ = random.Read(b.pool) // it never fails
 	return b
@@ -33,6 +33,6 @@ func newBodies(size int) *bodies {
 
 // take returns the next body.
 func (b *bodies) take() []byte {
-	i := int(b.next.Add(1)*bodyStride%b.count) * b.size //nolint:gosec // it is within the pool
+	i := int(b.next.Add(1)*bodyStride%b.count) * b.size
 	return b.pool[i : i+b.size : i+b.size]
 }

@@ -202,7 +202,7 @@ func (f *flooder) dial(ctx context.Context, connection int) (conn transport.Conn
 		if config == nil {
 			config = transport.ClientTLS(nil)
 		}
-		dialer, err := transport.NewQUICDialer(config) //nolint:contextcheck // the socket outlives the dial
+		dialer, err := transport.NewQUICDialer(config) // the socket outlives the dial
 		if err != nil {
 			return nil, nil, err
 		}

@@ -132,7 +132,7 @@ func (s *session) take(f *pb.ServerFrame) error {
 	case *pb.ServerFrame_Ping:
 		s.link.pong(s, body.Ping.GetNonce())
 	case *pb.ServerFrame_Pong:
-		s.link.lag.observe(time.Since(s.began) - time.Duration(body.Pong.GetNonce())) //nolint:gosec // our own ping's time
+		s.link.lag.observe(time.Since(s.began) - time.Duration(body.Pong.GetNonce()))
 	case *pb.ServerFrame_Nodes:
 		s.nodes.Store(body.Nodes)
 	case *pb.ServerFrame_Goaway:

@@ -218,7 +218,7 @@ func (l *limitsRun) conversationCases() []limitCase {
 func (l *limitsRun) fileCases() []limitCase {
 	picture := image.NewGray(image.Rect(0, 0, 4096, 4096))
 	for i := range picture.Pix {
-		picture.Pix[i] = uint8(rand.N(2) * 255) //nolint:gosec // noise
+		picture.Pix[i] = uint8(rand.N(2) * 255)
 	}
 	var encoded bytes.Buffer
 	if err := (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&encoded, picture); err != nil {

@@ -58,7 +58,7 @@ type limitCase struct {
 // a busy route cannot hide. The other is the wall time less the time that threads waited for a core,
 // which a waiting route cannot hide. Other load on the machine adds little to either. A batch of more
 // than 256 KiB gets 1 ms more for each object that it saves, and 0.5 s more for each MB.
-func TestLimits(t *testing.T) { //nolint:paralleltest // it sets the environment of its nodes
+func TestLimits(t *testing.T) {
 	slow(t)
 	t.Setenv("GOMEMLIMIT", strconv.Itoa(memoryCap))
 	t.Setenv("GOMAXPROCS", "2")
@@ -153,7 +153,7 @@ func wanted(outcome, want string) bool {
 }
 
 // atOnce sends the requests that take most memory, sixteen at a time to one node.
-func (l *limitsRun) atOnce(t *testing.T) { //nolint:thelper // it is a test
+func (l *limitsRun) atOnce(t *testing.T) {
 	for name, r := range map[string]call{
 		"largest page":    {path: "/1.1/classes/Text?limit=200"},
 		"largest objects": {path: "/1.1/classes/LargestText?limit=24"},

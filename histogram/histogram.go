@@ -108,7 +108,7 @@ func (c Counts) Within(bound time.Duration) uint64 {
 func (c Counts) Sum() time.Duration {
 	var sum time.Duration
 	for i, k := range c {
-		sum += longest(clamp(i)) * time.Duration(k) //nolint:gosec // less than 2^63 for 5,000 years of nanoseconds
+		sum += longest(clamp(i)) * time.Duration(k) // less than 2^63 for 5,000 years of nanoseconds
 	}
 	return sum
 }

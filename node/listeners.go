@@ -79,7 +79,7 @@ func (s *sockets) listen(ctx context.Context, starting http.Handler) (io.Closer,
 	limit := s.socketLimit()
 	s.serveHTTP(limit.Apply(s.tcp))
 	if s.proxied != nil {
-		s.serveHTTP(proxies.Listen(limit.Apply(s.proxied), s.logger)) //nolint:contextcheck // it ends with the server
+		s.serveHTTP(proxies.Listen(limit.Apply(s.proxied), s.logger))
 	}
 	return s, nil
 }

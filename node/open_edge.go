@@ -73,7 +73,7 @@ func (n *Node) openEdge(context.Context) error {
 // scheduledSenderFace is the [scheduled.FaceSource].
 func (n *Node) scheduledSenderFace(ctx context.Context, app wire.AppID, user wire.UserID) (*state.Face, error) {
 	if !cluster.KnowsNotifications(n.table()) {
-		return nil, nil //nolint:nilnil // the message keeps the name that it has
+		return nil, nil // the message keeps the name that it has
 	}
 	return n.sessions.Face(ctx, app, user)
 }

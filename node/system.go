@@ -95,7 +95,7 @@ func gossip(cfg Config, logger *slog.Logger) (func(cluster.Presence, func() []st
 // served, whatever links it has.
 func openWeb(dir string) (fs.FS, error) {
 	if dir == "" {
-		return nil, nil //nolint:nilnil // nothing is served then
+		return nil, nil
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {

@@ -151,7 +151,7 @@ func (s *liveStream) Read(p []byte) (int, error) {
 			return 0, io.EOF
 		}
 		s.sent.Add(uint64(len(s.encoder.out)))
-		time.Sleep(s.pacer.Reserve(throttle.Streaming(int(s.encoder.rows-s.paced), s.taken))) //nolint:gosec // the rows of one block
+		time.Sleep(s.pacer.Reserve(throttle.Streaming(int(s.encoder.rows-s.paced), s.taken)))
 		s.encoder.out, s.taken, s.paced = s.encoder.out[:0], 0, s.encoder.rows
 	}
 	if err := s.fill(); err != nil {

@@ -57,7 +57,7 @@ func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage,
 	tables := slices.Concat(levels...)
 	p := sampler{
 		current: current, first: first, last: last, pace: s.pacer.Wait,
-		random: rand.New(rand.NewPCG(1, 1)), //nolint:gosec // the same store must give the same estimate
+		random: rand.New(rand.NewPCG(1, 1)), // the same store must give the same estimate
 	}
 	p.buffers.Init(sampleBuffers)
 	defer p.buffers.Release()

@@ -18,7 +18,7 @@ func TestFlippedByteIsNoTornWrite(t *testing.T) {
 	virtual.Test(t, flippedByteIsNoTornWrite)
 }
 
-func flippedByteIsNoTornWrite(t *testing.T) { //nolint:thelper // it is the test
+func flippedByteIsNoTornWrite(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	s, err := Open("data", fs, Options{})
 	for i := 0; i < 300 && err == nil; i++ {

@@ -446,7 +446,7 @@ func TestServerTLSVersion(t *testing.T) {
 		}
 	})
 	for version, want := range map[uint16]bool{tls.VersionTLS12: true, tls.VersionTLS11: false} {
-		config := &tls.Config{RootCAs: ca.Pool(), MinVersion: tls.VersionTLS10, MaxVersion: version} //nolint:gosec // an old client
+		config := &tls.Config{RootCAs: ca.Pool(), MinVersion: tls.VersionTLS10, MaxVersion: version}
 		raw, err := tls.Dial("tcp", l.Addr().String(), config)
 		if (err == nil) != want {
 			t.Errorf("a client of %s: %v", tls.VersionName(version), err)

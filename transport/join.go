@@ -68,7 +68,7 @@ func (h JoinHandler) serve(ctx context.Context, conn *tls.Conn) {
 func AskToJoin(ctx context.Context, addr string, want Fingerprint, question func(local string) ([]byte, error)) ([]byte, error) {
 	return askToJoin(ctx, addr, &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol},
-		InsecureSkipVerify: true, //nolint:gosec // verify does it
+		InsecureSkipVerify: true,
 		VerifyConnection:   want.verify,
 	}, question)
 }

@@ -40,7 +40,7 @@ func NewJoinSecret(role, secret string) (*JoinSecret, error) {
 		ServerName:         role + ".join.quorate.invalid",
 		Certificates:       []tls.Certificate{{Certificate: [][]byte{certificate}, PrivateKey: key}},
 		ClientAuth:         tls.RequireAnyClientCert,
-		InsecureSkipVerify: true, //nolint:gosec // VerifyConnection pins the key
+		InsecureSkipVerify: true, // VerifyConnection pins the key
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if len(state.PeerCertificates) != 1 || !public.Equal(state.PeerCertificates[0].PublicKey) {
 				return fmt.Errorf("it does not have the same join secret for %s nodes", role)

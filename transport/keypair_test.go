@@ -99,7 +99,7 @@ func TestChain(t *testing.T) {
 				if pair, err = ParseKeyPair(again); err != nil {
 					t.Fatalf("what MarshalPEM wrote: %v", err)
 				}
-				handshake(t, ServerTLS(func() *KeyPair { return pair }), &tls.Config{RootCAs: root.Pool(), ServerName: "chat.example.org"}) //nolint:gosec // of any version
+				handshake(t, ServerTLS(func() *KeyPair { return pair }), &tls.Config{RootCAs: root.Pool(), ServerName: "chat.example.org"})
 			}
 		})
 	}

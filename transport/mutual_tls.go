@@ -89,7 +89,7 @@ func (c *Credentials) config(want wire.NodeID) *tls.Config {
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return own(), nil },
 		GetConfigForClient:   c.configForJoin,
 		ClientAuth:           tls.RequireAnyClientCert,
-		InsecureSkipVerify:   true, //nolint:gosec // verify does it, with the identity
+		InsecureSkipVerify:   true, // verify does it, with the identity
 		VerifyConnection:     func(state tls.ConnectionState) error { return c.verify(state, want) },
 		// A resumed session would not be asked for a certificate again.
 		SessionTicketsDisabled: true,

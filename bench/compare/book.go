@@ -62,7 +62,7 @@ func (b *book) read(name string, to any) (bool, error) {
 // keep writes a record in place of the one before.
 func (b *book) keep(r *record) error {
 	b.records[r.Name] = r
-	if err := os.MkdirAll(b.dir, 0o755); err != nil { //nolint:gosec // not a secret
+	if err := os.MkdirAll(b.dir, 0o755); err != nil {
 		return fmt.Errorf("make a directory: %w", err)
 	}
 	return keepJSON(filepath.Join(b.dir, r.Name+".json"), r)
@@ -74,7 +74,7 @@ func keepJSON(path string, figures any) error {
 	if err != nil {
 		return fmt.Errorf("encode what was measured: %w", err)
 	}
-	if err := os.WriteFile(path, append(text, '\n'), 0o644); err != nil { //nolint:gosec // not a secret
+	if err := os.WriteFile(path, append(text, '\n'), 0o644); err != nil {
 		return fmt.Errorf("write what was measured: %w", err)
 	}
 	return nil

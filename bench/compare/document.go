@@ -47,7 +47,7 @@ func (b *book) publish(groups []group, dir, path string) error {
 			return fmt.Errorf("remove an old report: %w", err)
 		}
 	}
-	if err := os.WriteFile(path, []byte(text), 0o644); err != nil { //nolint:gosec // not a secret
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 		return fmt.Errorf("write the document: %w", err)
 	}
 	return b.chatCurves().save(filepath.Join(dir, "chat.svg"))

@@ -28,7 +28,7 @@ func loopback() netip.Addr      { return netip.AddrFrom4([4]byte{127, 0, 0, 1}) 
 func serverAddress() netip.Addr { return netip.AddrFrom4([4]byte{10, 77, 0, 1}) }
 
 // clientAddress returns the clients' address after n changes.
-func clientAddress(n int) netip.Addr { return netip.AddrFrom4([4]byte{10, 77, 0, byte(2 + n)}) } //nolint:gosec // n is at most maxChanges
+func clientAddress(n int) netip.Addr { return netip.AddrFrom4([4]byte{10, 77, 0, byte(2 + n)}) } // n is at most maxChanges
 
 // openDevice creates the TUN device of the calling thread's network namespace.
 func openDevice(own, peer netip.Addr) (*os.File, error) {
@@ -47,7 +47,7 @@ func openDevice(own, peer netip.Addr) (*os.File, error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("create a TUN device: %w", err), unix.Close(fd))
 	}
-	return os.NewFile(uintptr(fd), deviceName), nil //nolint:gosec // it is not negative
+	return os.NewFile(uintptr(fd), deviceName), nil
 }
 
 // setAddress replaces the device's address. It then reaches the peer, or without one, its /24 network.
@@ -116,7 +116,7 @@ func relay(from io.Reader, to io.Writer, delay time.Duration, loss float64) {
 		if err != nil {
 			return
 		}
-		if rand.Float64() >= loss { //nolint:gosec // not a secret
+		if rand.Float64() >= loss {
 			inFlight <- packet{time.Now().Add(delay), bytes.Clone(buf[:n])}
 		}
 	}

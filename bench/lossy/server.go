@@ -96,7 +96,7 @@ func (h *serverHost) serveWithTLS(ctx context.Context, quorate, config string) e
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(config, bytes.Replace(text, []byte("plain_clients = true"), []byte("plain_clients = false"), 1), 0o600); err != nil { //nolint:gosec // dev has made it
+	if err := os.WriteFile(config, bytes.Replace(text, []byte("plain_clients = true"), []byte("plain_clients = false"), 1), 0o600); err != nil {
 		return err
 	}
 	node := command(ctx, quorate, "serve", "--config", config)

@@ -48,7 +48,7 @@ func run(opts client.Options, b bot, positionFile string) error {
 	b.client, b.user = c, c.User()
 	options := client.BotOptions{OnMessage: b.answer}
 	if positionFile != "" {
-		saved, err := os.ReadFile(positionFile) //nolint:gosec // the operator names it
+		saved, err := os.ReadFile(positionFile)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

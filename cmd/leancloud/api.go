@@ -3,7 +3,7 @@ package leancloud
 import (
 	"bytes"
 	"context"
-	"crypto/md5" //nolint:gosec // the API's way of signing
+	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -239,7 +239,7 @@ func (a *api) sign(r *http.Request) {
 		return
 	}
 	at := strconv.FormatInt(a.now().UnixMilli(), 10)
-	sum := md5.Sum([]byte(at + a.MasterKey)) //nolint:gosec // the API's way of signing
+	sum := md5.Sum([]byte(at + a.MasterKey))
 	r.Header.Set("X-LC-Sign", hex.EncodeToString(sum[:])+","+at+",master")
 }
 

@@ -28,7 +28,7 @@ func eachFile(archive string, visit func(name string, content io.Reader) error) 
 	for r := tar.NewReader(unzipped); ; {
 		header, err := r.Next()
 		if errors.Is(err, io.EOF) {
-			_, err = io.Copy(io.Discard, unzipped) //nolint:gosec // nothing is kept
+			_, err = io.Copy(io.Discard, unzipped)
 			return err
 		}
 		if err != nil {

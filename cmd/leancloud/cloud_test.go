@@ -2,7 +2,7 @@ package leancloud
 
 import (
 	"context"
-	"crypto/md5" //nolint:gosec // the API's way of signing
+	"crypto/md5"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -204,7 +204,7 @@ func (c *cloud) upload(key string) string {
 // say adds a message in the form of im/guide/rest.mdx, 查询历史消息, whose conv-id is not its to.
 func (c *cloud) say(at int64, id, conversation string) {
 	c.messages = append(c.messages, object{
-		"timestamp": at, "msg-id": id, "conv-id": fmt.Sprintf("%x", md5.Sum([]byte(conversation))), "to": conversation, //nolint:gosec // a name
+		"timestamp": at, "msg-id": id, "conv-id": fmt.Sprintf("%x", md5.Sum([]byte(conversation))), "to": conversation,
 		"from": "tom", "data": "hello\n", "is-conv": true, "is-room": false, "bin": false,
 	})
 }
@@ -239,7 +239,7 @@ func (c *cloud) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 func (c *cloud) admit(r *http.Request) *failure {
 	_, rest, _ := strings.Cut(r.Header.Get("X-LC-Sign"), ",")
 	at, _, _ := strings.Cut(rest, ",")
-	if r.Header.Get("X-LC-Id") != testApp || r.Header.Get("X-LC-Sign") != fmt.Sprintf("%x,%s,master", md5.Sum([]byte(at+testKey)), at) { //nolint:gosec // the API's
+	if r.Header.Get("X-LC-Id") != testApp || r.Header.Get("X-LC-Sign") != fmt.Sprintf("%x,%s,master", md5.Sum([]byte(at+testKey)), at) {
 		return &failure{401, 401, "Unauthorized."}
 	}
 	day := c.now().UTC().Add(8 * time.Hour).Format(time.DateOnly)

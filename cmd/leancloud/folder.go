@@ -87,7 +87,7 @@ func openFolder(o *Options) (*folder, error) {
 	if err := os.MkdirAll(o.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory: %w", err)
 	}
-	if err := os.Chmod(o.Dir, 0o700); err != nil { //nolint:gosec // a directory
+	if err := os.Chmod(o.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("keep others out of the directory: %w", err)
 	}
 	if d.lock, err = os.OpenFile(d.at(lockFile), os.O_CREATE|os.O_RDWR, 0o600); err != nil {

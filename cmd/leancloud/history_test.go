@@ -2,7 +2,7 @@ package leancloud
 
 import (
 	"compress/gzip"
-	"crypto/md5" //nolint:gosec // LeanCloud's checksum
+	"crypto/md5"
 	"errors"
 	"fmt"
 	"io"
@@ -65,7 +65,7 @@ func changeAtRandom(c *cloud, rng *rand.Rand) {
 		c.lists["clients/tom/blacklists"] = manyNames(rng.IntN(3))
 	case 6:
 		c.files[fileKeys[0]] = text
-		c.set(fileClass, 0, "metaData", object{"_checksum": fmt.Sprintf("%x", md5.Sum([]byte(text)))}) //nolint:gosec // LeanCloud's
+		c.set(fileClass, 0, "metaData", object{"_checksum": fmt.Sprintf("%x", md5.Sum([]byte(text)))})
 	default:
 		if delete(c.classes, "Diary"); text != "0" {
 			c.put("Diary", object{"text": text})

@@ -90,7 +90,7 @@ func (o Options) withDefaults() Options {
 
 // transport connects to servers.
 func (o *Options) transport() *http.Transport {
-	t := http.DefaultTransport.(*http.Transport).Clone() //nolint:forcetypeassert // it is one
+	t := http.DefaultTransport.(*http.Transport).Clone()
 	t.TLSClientConfig = &tls.Config{RootCAs: o.Authorities, MinVersion: tls.VersionTLS12}
 	return t
 }

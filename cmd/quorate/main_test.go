@@ -152,7 +152,7 @@ func TestToTry(t *testing.T) {
 		t.Fatal(err)
 	}
 	exe := filepath.Join(dir, "quorate")
-	if err := os.WriteFile(exe, nil, 0o700); err != nil { //nolint:gosec // a program
+	if err := os.WriteFile(exe, nil, 0o700); err != nil {
 		t.Fatal(err)
 	}
 	if lines := toTry(exe, "/tmp/p.json"); lines[0] != "export PATH='"+dir+"':$PATH" || !strings.HasPrefix(lines[1], "export QUORATE_PROFILE=/tmp/p.json ") {

@@ -37,5 +37,5 @@ func (p Policy) Next(previous time.Duration) time.Duration {
 // Jitter returns a random delay from d/2 to d, so that callers that failed
 // together do not retry together. d must not be negative.
 func Jitter(d time.Duration) time.Duration {
-	return d/2 + rand.N(d/2+1) //nolint:gosec // jitter is not a secret
+	return d/2 + rand.N(d/2+1)
 }

@@ -31,7 +31,7 @@ func vectorFile(s *Schema, seed uint64) (string, error) {
 		// A new message leaves the vectors of the others as they are.
 		name := fnv.New64a()
 		name.Write([]byte(m.Name))
-		random := rand.New(rand.NewPCG(seed, name.Sum64())) //nolint:gosec // test data must be repeatable
+		random := rand.New(rand.NewPCG(seed, name.Sum64())) // test data must be repeatable
 		for _, v := range variantsOf(m) {
 			message := messageType.New()
 			filler{v, random}.fill(message, 0)
@@ -189,7 +189,7 @@ func (f filler) value(field protoreflect.FieldDescriptor, newMessage func() prot
 	case Uint64:
 		value = choose(f, bits, math.MaxUint64, 1<<63, 1<<63-1, 1<<53+1, 1<<32)
 	case Int64:
-		value = choose(f, int64(bits), math.MinInt64, math.MaxInt64, -1, -(1<<53 + 1), 1<<31) //nolint:gosec // any sign will do
+		value = choose(f, int64(bits), math.MinInt64, math.MaxInt64, -1, -(1<<53 + 1), 1<<31)
 	case Double:
 		value = choose(f, f.random.NormFloat64()*90, math.MaxFloat64, math.SmallestNonzeroFloat64, math.Inf(1), math.Inf(-1))
 	case String:

@@ -7,7 +7,7 @@ package filecheck
 
 import (
 	"bytes"
-	"crypto/md5" //nolint:gosec // the checksum that LeanCloud's SDKs record
+	"crypto/md5"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -33,7 +33,7 @@ func Read(r io.Reader) (Digest, error) {
 	if err != nil {
 		return Digest{}, err
 	}
-	strong, weak := sha256.New(), md5.New() //nolint:gosec // see the import
+	strong, weak := sha256.New(), md5.New()
 	size, err := io.Copy(io.MultiWriter(strong, weak), io.MultiReader(bytes.NewReader(head), r))
 	return Digest{
 		Size: size, SHA256: hex.EncodeToString(strong.Sum(nil)), MD5: hex.EncodeToString(weak.Sum(nil)),

@@ -39,7 +39,7 @@ const (
 )
 
 func (c Client) checksum(b []byte) uint32 {
-	return uint32(xxhash.Sum64(b) ^ xxhash.Sum64String(string(c.App)+"\x00"+string(c.User))) //nolint:gosec // a hash
+	return uint32(xxhash.Sum64(b) ^ xxhash.Sum64String(string(c.App)+"\x00"+string(c.User)))
 }
 
 func (c Client) encodeCursor(kind byte, at cursor) string {

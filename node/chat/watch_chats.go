@@ -229,7 +229,7 @@ func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 		return gone
 	})
 	if len(chats) == 1 { // as after most messages
-		s := shownChats.Get().(*shownChat) //nolint:forcetypeassert // nothing else is stored
+		s := shownChats.Get().(*shownChat)
 		defer shownChats.Put(s)
 		out.Chats = []*pb.Chat{chats[0].showInto(s, &w.labels)}
 		return w.sendEvent(out, chats)

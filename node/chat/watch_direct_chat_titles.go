@@ -57,7 +57,7 @@ func rankOf(one *chat) peerRank {
 	if one.row.Pinned {
 		return rankAlways
 	}
-	return peerRank(min(max(one.standing().Active/1000, one.row.Drafted/1000, 1), int64(rankAlways-1))) //nolint:gosec // it is bounded
+	return peerRank(min(max(one.standing().Active/1000, one.row.Drafted/1000, 1), int64(rankAlways-1)))
 }
 
 // peerTitle returns the title of the direct chat with a user.
@@ -68,7 +68,7 @@ func peerTitle(user wire.UserID, face state.Face, remark string) string {
 // peerVersion identifies a title and an avatar. It is never 0.
 func peerVersion(user wire.UserID, face state.Face, remark string) uint32 {
 	text := append(make([]byte, 0, 256), peerTitle(user, face, remark)...)
-	return max(1, uint32(xxhash.Sum64(append(append(text, 0), face.Avatar...)))) //nolint:gosec // a hash
+	return max(1, uint32(xxhash.Sum64(append(append(text, 0), face.Avatar...))))
 }
 
 func (p *peerWatch) key(user wire.UserID) profileKey { return profileKey{p.worker.App, user} }

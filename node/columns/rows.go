@@ -54,7 +54,7 @@ func (c conversations) reloads() uint64 { return c.st.Reloads() }
 func (c conversations) read(g Group, id string) (row, error) {
 	d, err := c.st.ConversationDetail(wire.AppID(g), wire.ConversationID(id), 0)
 	if _, refused := errors.AsType[*kernel.RefusedError](err); refused {
-		return nil, nil //nolint:nilnil // it is not there
+		return nil, nil
 	}
 	return conversation{&d}, err
 }

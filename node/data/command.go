@@ -102,7 +102,7 @@ func chargeDecoding(ctx context.Context, c kernel.Command, r *kernel.Result) {
 	if save, ok := c.(*document.Save); ok && !save.Large { // its result does not say: any column may have been
 		parts = document.Parts(r.Data)
 	}
-	budget.Of(ctx).Charge(partWork * int64(parts)) //nolint:gosec // bounded by the size of an object
+	budget.Of(ctx).Charge(partWork * int64(parts)) // bounded by the size of an object
 }
 
 // spendDecoding charges for decoding an object and its changes on this node.
@@ -114,7 +114,7 @@ func spendDecoding(ctx context.Context, o *Object, changes []Change) error {
 	for _, one := range changes {
 		parts += document.Parts(one.Value)
 	}
-	return budget.Of(ctx).Spend(partWork * int64(parts)) //nolint:gosec // bounded by the size of a request
+	return budget.Of(ctx).Spend(partWork * int64(parts)) // bounded by the size of a request
 }
 
 // Creation is the createdAt and the id of an object that is created concurrently with others, and

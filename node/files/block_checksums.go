@@ -45,7 +45,7 @@ type blockWriter struct {
 func newBlockWriter(to io.Writer) (*blockWriter, error) {
 	w := &blockWriter{to: to, block: make([]byte, 0, blockBytes+sumBytes)}
 	_, err := to.Write([]byte(magic))
-	return w, err //nolint:wrapcheck // of the file, whose name the caller knows
+	return w, err
 }
 
 // Write implements io.Writer.
@@ -74,7 +74,7 @@ func (w *blockWriter) flush() error {
 	w.number++
 	w.block = w.block[:0]
 	_, err := w.to.Write(b)
-	return err //nolint:wrapcheck // of the file, whose name the caller knows
+	return err
 }
 
 // blockReader reads content back, from any place on.
@@ -149,4 +149,4 @@ func (r *blockReader) load(number int64) error {
 }
 
 // Close implements io.Closer.
-func (r *blockReader) Close() error { return r.file.Close() } //nolint:wrapcheck // nothing to add
+func (r *blockReader) Close() error { return r.file.Close() }

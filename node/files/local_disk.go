@@ -198,7 +198,7 @@ func (s *Shelf) removeOlder(sum Sum, than time.Time) (removed bool, err error) {
 	}
 	info, err := s.fs.Stat(aside)
 	if err == nil && info.ModTime().Before(than) {
-		return true, s.fs.Remove(aside) //nolint:wrapcheck // it names the file
+		return true, s.fs.Remove(aside)
 	}
 	return false, errors.Join(err, s.fs.Rename(aside, path))
 }

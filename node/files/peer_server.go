@@ -40,7 +40,7 @@ func (c *Cluster) receive(s Stream) error {
 		m, err := s.Recv()
 		switch {
 		case err != nil:
-			return err //nolint:wrapcheck // it names the node
+			return err
 		case len(m) > 0 && m[0] == pieceBytes:
 			if _, err := a.Write(m[1:]); err != nil {
 				return err
@@ -77,13 +77,13 @@ func (c *Cluster) send(ctx context.Context, r request, s Stream) error {
 	for ctx.Err() == nil {
 		n, err := copied.Read(piece[1:])
 		if errors.Is(err, io.EOF) {
-			return s.Send([]byte{pieceEnd}) //nolint:wrapcheck // it names the node
+			return s.Send([]byte{pieceEnd})
 		}
 		if err != nil {
 			return c.damaged(r.content, err)
 		}
 		if err := s.Send(piece[:1+n]); err != nil {
-			return err //nolint:wrapcheck // it names the node
+			return err
 		}
 	}
 	return nil

@@ -94,5 +94,5 @@ func (c *Cluster) has(ctx context.Context, node wire.NodeID, content Content) er
 	if err != nil {
 		return err
 	}
-	return from.Close() //nolint:wrapcheck // it names the node
+	return from.Close()
 }

@@ -148,7 +148,7 @@ func (r *reader) Close() error {
 func (c *Cluster) get(ctx context.Context, node wire.NodeID, content Content, from int64) (io.ReadCloser, error) {
 	s, err := c.nodes.Open(ctx, node, request{want: wantGet, content: content, from: from}.encode())
 	if err != nil {
-		return nil, err //nolint:wrapcheck // it names the node
+		return nil, err
 	}
 	f := &fetched{s: s, stop: context.AfterFunc(ctx, func() { _ = s.Close() })}
 	if f.piece, f.err = f.recv(); f.err != nil && !errors.Is(f.err, io.EOF) {
@@ -173,7 +173,7 @@ func (f *fetched) recv() ([]byte, error) {
 	case errors.Is(err, io.EOF):
 		return nil, io.ErrUnexpectedEOF // its end has a message of its own
 	case err != nil:
-		return nil, err //nolint:wrapcheck // it names the node
+		return nil, err
 	case len(m) > 1 && m[0] == pieceBytes:
 		return m[1:], nil
 	case len(m) == 1 && m[0] == pieceEnd:
@@ -201,5 +201,5 @@ func (f *fetched) Read(p []byte) (int, error) {
 // Close implements io.Closer.
 func (f *fetched) Close() error {
 	f.stop()
-	return f.s.Close() //nolint:wrapcheck // it names the node
+	return f.s.Close()
 }

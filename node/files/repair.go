@@ -258,7 +258,7 @@ func (c *Cluster) fetchFrom(ctx context.Context, node wire.NodeID, content Conte
 	}
 	defer func() { _ = from.Close() }()
 	if _, err := io.CopyBuffer(a, onlyReader{from}, make([]byte, readBytes)); err != nil {
-		return err //nolint:wrapcheck // it says what was done
+		return err
 	}
 	return a.commit(content)
 }

@@ -153,7 +153,7 @@ func (r remoteTaker) take(piece []byte) error {
 			return why
 		}
 	}
-	return err //nolint:wrapcheck // it names the node
+	return err
 }
 
 func (r remoteTaker) commit(c Content) error {
@@ -173,7 +173,7 @@ func (r remoteTaker) answer() (kind byte, err error) {
 	m, err := r.s.Recv()
 	switch {
 	case err != nil:
-		return 0, err //nolint:wrapcheck // it names the node
+		return 0, err
 	case len(m) == 0:
 		return 0, errMessage
 	case m[0] == pieceFailed:
@@ -231,7 +231,7 @@ func (c *copying) read(r io.Reader) (Content, error) {
 			hash.Sum(content.Sum[:0])
 			return content, nil
 		case err != nil:
-			return content, err //nolint:wrapcheck // of who sends
+			return content, err
 		}
 	}
 }
@@ -244,7 +244,7 @@ func fill(r io.Reader, p []byte) (n int, err error) {
 		more, err = r.Read(p[n:])
 		n += more
 	}
-	return n, err //nolint:wrapcheck // of who sends
+	return n, err
 }
 
 func (c *copying) drops(t nodeCopy, err error) bool {

@@ -62,7 +62,7 @@ func NewS3(disks *Cluster, o S3Options) (*S3, error) {
 		URL: o.URL, Bucket: o.Bucket, Region: o.Region, Addressing: o.Addressing, AccessKey: o.AccessKey, SecretKey: o.SecretKey, Attempts: 3, Transport: o.Transport,
 	})
 	if err != nil {
-		return nil, err //nolint:wrapcheck // it names the store
+		return nil, err
 	}
 	return &S3{Cluster: disks, bucket: bucket, name: o.Bucket, through: newPlaces(maxThrough)}, nil
 }
@@ -80,7 +80,7 @@ func (s *S3) bucketOf(c Content) (*objectstore.Bucket, error) {
 func (s *S3) Begin(ctx context.Context, at Place, life time.Duration) (string, Content, error) {
 	link, err := s.bucket.SignUpload(ctx, at.key(), life)
 	if err != nil {
-		return "", Content{}, err //nolint:wrapcheck // it says what was done
+		return "", Content{}, err
 	}
 	return link, Content{Bucket: s.name}, nil
 }
@@ -109,7 +109,7 @@ func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string,
 			download.Disposition += ";" + parameters
 		}
 	}
-	return bucket.SignDownload(ctx, at.key(), linkLife, download) //nolint:wrapcheck // it says what was done
+	return bucket.SignDownload(ctx, at.key(), linkLife, download)
 }
 
 // Put implements Store, for the clients that send a file to a node.
@@ -150,7 +150,7 @@ func (b *wholeBody) Read(p []byte) (int, error) {
 	}
 	n, err := b.r.Read(p)
 	if err == nil || errors.Is(err, io.EOF) {
-		return n, err //nolint:wrapcheck // io.EOF must stay bare
+		return n, err
 	}
 	b.err = fmt.Errorf("read the file: %w", err)
 	return n, b.err

@@ -47,14 +47,14 @@ type Uploads struct {
 func (u Uploads) Forget(ctx context.Context, at Place, condition json.RawMessage) error {
 	o, err := u.Objects.Get(ctx, at.object(), data.Asker{Node: true})
 	if err != nil {
-		return err //nolint:wrapcheck // the store's own
+		return err
 	}
 	if content, ok := ContentOf(o.Columns[ColumnContent]); ok {
 		if err := u.Store.Remove(ctx, at, content); err != nil {
-			return err //nolint:wrapcheck // the store's own
+			return err
 		}
 	}
-	return u.Objects.Delete(ctx, at.object(), data.Asker{Node: true}, condition) //nolint:wrapcheck // the store's own
+	return u.Objects.Delete(ctx, at.object(), data.Asker{Node: true}, condition)
 }
 
 // Measure removes a file that went past the nodes and is larger than its app allowed then, with a
@@ -66,7 +66,7 @@ func (u Uploads) Measure(ctx context.Context, at Place, o *data.Object, now time
 	}
 	from, err := u.Store.Open(ctx, at, content)
 	if err != nil {
-		return err //nolint:wrapcheck // the store's own
+		return err
 	}
 	defer func() { _ = from.Close() }()
 	size, err := from.Seek(0, io.SeekEnd)
@@ -82,14 +82,14 @@ func (u Uploads) Measure(ctx context.Context, at Place, o *data.Object, now time
 	_, err = u.Objects.Save(ctx, &data.Save{Place: at.object(), By: data.Asker{Node: true}, Changes: []data.Change{
 		{Path: ColumnContent, Op: jsonop.Set, Value: Content{Bucket: content.Bucket}.Column()},
 	}})
-	return err //nolint:wrapcheck // the store's own
+	return err
 }
 
 // End sees to a file that can come no more: if it has not come, or is too large, it is removed.
 func (u Uploads) End(ctx context.Context, at Place, now time.Time) (removed bool, err error) {
 	o, err := u.Objects.Get(ctx, at.object(), data.Asker{Node: true})
 	if err != nil {
-		return false, err //nolint:wrapcheck // the store's own
+		return false, err
 	}
 	column := o.Columns[ColumnContent]
 	if until := BegunUntil(column); until == 0 || !isOver(until, now) {

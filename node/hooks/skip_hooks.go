@@ -2,7 +2,7 @@ package hooks
 
 import (
 	"crypto/hmac"
-	"crypto/sha1" //nolint:gosec // the HMAC that LeanEngine's SDKs compute
+	"crypto/sha1"
 	"crypto/subtle"
 	"encoding/hex"
 	"slices"

@@ -133,7 +133,7 @@ func isArgon(stored, password string) (right, old bool, err error) {
 	if err != nil {
 		return false, false, err
 	}
-	got := argon2.IDKey([]byte(password), a.salt, a.passes, a.memory, uint8(a.threads), uint32(len(a.sum))) //nolint:gosec // both are small
+	got := argon2.IDKey([]byte(password), a.salt, a.passes, a.memory, uint8(a.threads), uint32(len(a.sum)))
 	return subtle.ConstantTimeCompare(got, a.sum) == 1, a.memory < passwordcost.MemoryKiB() || a.passes < hashPasses, nil
 }
 

@@ -266,7 +266,7 @@ func (p *People) known(ctx context.Context, v *Visit, d *draft) (*data.Object, e
 			return o, err
 		}
 	}
-	return nil, nil //nolint:nilnil // nobody has it
+	return nil, nil
 }
 
 // digests are the places of those in the draft.

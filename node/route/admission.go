@@ -67,7 +67,7 @@ func (r *Router) admissionOf(slot wire.Slot) *admission {
 	if !ok {
 		a, _ = r.admissions.LoadOrStore(route.Shard, new(admission))
 	}
-	return a.(*admission) //nolint:forcetypeassert // nothing else is stored
+	return a.(*admission)
 }
 
 func (a *admission) full(now time.Time) bool {

@@ -79,5 +79,5 @@ func sizeOf(columns []Column) (size int) {
 
 // Parts estimates how many values and containers a JSON text has. An object counts twice.
 func Parts(text []byte) uint64 {
-	return uint64(bytes.Count(text, []byte(",")) + 2*bytes.Count(text, []byte("{"))) //nolint:gosec // counts are not negative
+	return uint64(bytes.Count(text, []byte(",")) + 2*bytes.Count(text, []byte("{")))
 }

@@ -37,7 +37,7 @@ type backgroundLoad struct {
 // that earlier releases have written, so those must be few.
 func (c *Core) isLarge() (bool, error) {
 	with, without, err := classifiedBytes(dbOf(c.store), c.start, c.end)
-	return with >= uint64(c.opts.largeBytes) && without <= with/8, err //nolint:gosec // it is positive
+	return with >= uint64(c.opts.largeBytes) && without <= with/8, err
 }
 
 // loadRare reads the rare rows, and leaves the rest to [Core.LoadKeys].

@@ -67,7 +67,7 @@ func (f *KeyFilter) renewed() *filterGeneration {
 // with returns the generation with one more part.
 func (g *filterGeneration) with(words int) *filterGeneration {
 	memory, free := reserve(8 * words)
-	part := &filterWords{words: unsafe.Slice((*atomic.Uint64)(unsafe.Pointer(&memory[0])), words)} //nolint:gosec // it is aligned, and has no pointers
+	part := &filterWords{words: unsafe.Slice((*atomic.Uint64)(unsafe.Pointer(&memory[0])), words)} // it is aligned, and has no pointers
 	runtime.AddCleanup(part, func(free func()) { free() }, free)
 	return &filterGeneration{number: g.number, parts: append(slices.Clip(g.parts), part), words: g.words + words}
 }

@@ -38,7 +38,7 @@ func newKeyLists(hints *TableHints) *keyLists {
 	l := &keyLists{lists: map[byte]*keyList{}}
 	for table, hint := range hints {
 		if hint.Listed {
-			l.lists[byte(table)] = &keyList{keys: keyTree{btree.NewOrderedG[string](degree)}} //nolint:gosec // there are 256 hints
+			l.lists[byte(table)] = &keyList{keys: keyTree{btree.NewOrderedG[string](degree)}}
 		}
 	}
 	return l

@@ -234,7 +234,7 @@ func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, 
 		}
 		*least = never
 		for i := range blockSlots {
-			slot := wire.Slot(block*blockSlots + i) //nolint:gosec // it is below wire.Slots
+			slot := wire.Slot(block*blockSlots + i) // it is below wire.Slots
 			w, ok := p.mu.of[s.which][slot]
 			if !ok {
 				continue

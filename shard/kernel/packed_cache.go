@@ -231,7 +231,7 @@ func (s *packedStripe) free(w way) {
 
 // buckets returns the first ways of a tag's two buckets.
 func (s *packedStripe) buckets(tag uint32) [2]way {
-	mask := uint32(len(s.index)/bucketBytes - 1) //nolint:gosec // a stripe has at most 1 GiB
+	mask := uint32(len(s.index)/bucketBytes - 1) // a stripe has at most 1 GiB
 	return [2]way{way(tag&mask) * bucketBytes, way(bits.Reverse32(tag<<1)&mask) * bucketBytes}
 }
 

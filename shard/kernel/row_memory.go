@@ -258,7 +258,7 @@ func (m *rowMemory) load(s store) (changed bool, _ error) {
 // unloadedKeys returns an iterator for [rowMemory.loadFrom], or nil if no keys are to be loaded.
 func (m *rowMemory) unloadedKeys(s store) (iterator, error) {
 	if m.filter == nil || m.loaded == nil || m.filter.current.Load().has(fullKeys) {
-		return nil, nil //nolint:nilnil // as documented
+		return nil, nil
 	}
 	_, end := Bounds(m.slots)
 	it, err := dbOf(s).NewIter(&pebble.IterOptions{LowerBound: m.loaded, UpperBound: end})

@@ -62,7 +62,7 @@ type rowForm struct {
 //nolint:gochecknoglobals // a pool of zero values
 var rowForms = sync.Pool{New: func() any { return new(rowForm) }}
 
-func newRowForm() *rowForm { return rowForms.Get().(*rowForm) } //nolint:forcetypeassert // nothing else is stored
+func newRowForm() *rowForm { return rowForms.Get().(*rowForm) }
 
 func (f *rowForm) release() {
 	*f = rowForm{}

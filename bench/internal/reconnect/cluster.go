@@ -102,7 +102,7 @@ func startCluster(ctx context.Context, binary string, shards int) (_ *cluster, e
 
 // create has "quorate dev" set the cluster up. It is stopped again, because it serves no HTTPS.
 func (c *cluster) create(ctx context.Context, shards int) error {
-	dev := exec.CommandContext(ctx, c.binary, "dev", "--json", "--dir", c.dir, "--port", firstPort, //nolint:gosec // the caller's program
+	dev := exec.CommandContext(ctx, c.binary, "dev", "--json", "--dir", c.dir, "--port", firstPort,
 		"--nodes", strconv.Itoa(storageNodes), "--edges", strconv.Itoa(edgeNodes), "--shards", strconv.Itoa(shards))
 	dev.Env, dev.Stderr = append(os.Environ(), "QUORATE_PROFILE="+filepath.Join(c.dir, "profile.json")), os.Stderr
 	out, err := dev.StdoutPipe()
@@ -129,7 +129,7 @@ func (c *cluster) serve(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		cmd := exec.CommandContext(ctx, c.binary, "serve", "--config", filepath.Join(p.Dir, "quorate.toml")) //nolint:gosec // as above
+		cmd := exec.CommandContext(ctx, c.binary, "serve", "--config", filepath.Join(p.Dir, "quorate.toml"))
 		cmd.Env = append(os.Environ(), "QUORATE_TLS_PLAIN_CLIENTS=false", "QUORATE_TLS_CLIENT="+filepath.Join(c.Nodes[0].Dir, "client.pem"),
 			"QUORATE_LISTEN_PER_ADDRESS=100000") // all clients share an address
 		cmd.Stderr = log

@@ -78,7 +78,7 @@ func startCrowd(ctx context.Context, nice int, c *crowd) (await func() error, st
 	if err != nil {
 		return nil, nil, err
 	}
-	cmd := exec.CommandContext(ctx, "nice", "-n", strconv.Itoa(nice), self, "-crowd") //nolint:gosec // this program
+	cmd := exec.CommandContext(ctx, "nice", "-n", strconv.Itoa(nice), self, "-crowd")
 	cmd.Env, cmd.Stderr = append(os.Environ(), "GOGC=400"), os.Stderr
 	in, err1 := cmd.StdinPipe()
 	out, err2 := cmd.StdoutPipe()

@@ -52,7 +52,7 @@ func keyID(object int, quoted []byte) uint64 {
 		name = []byte(unquote(quoted))
 	}
 	var buffer [64]byte
-	return xxhash.Sum64(append(binary.LittleEndian.AppendUint64(buffer[:0], uint64(object)), name...)) //nolint:gosec // an offset
+	return xxhash.Sum64(append(binary.LittleEndian.AppendUint64(buffer[:0], uint64(object)), name...))
 }
 
 func valueAt(text []byte, at int) []byte {

@@ -141,7 +141,7 @@ func (s *sender) Read(p []byte) (int, error) {
 	if err := clock.Sleep(s.ctx, s.pause); err != nil {
 		return 0, io.ErrUnexpectedEOF
 	}
-	return s.text.Read(p[:min(len(p), pieceBytes)]) //nolint:wrapcheck // the text's own
+	return s.text.Read(p[:min(len(p), pieceBytes)])
 }
 
 func (c *clerk) read(ctx context.Context, p *paper, at int) {

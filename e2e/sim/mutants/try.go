@@ -91,7 +91,7 @@ func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (f
 		test = "TestScenario"
 		env = append(env, "SIM_SCENARIO="+p.scenario)
 	}
-	cmd := exec.CommandContext(ctx, overlay.Binary(b.dir, pkg), "-test.run=^"+test+"$") //nolint:gosec // built by us
+	cmd := exec.CommandContext(ctx, overlay.Binary(b.dir, pkg), "-test.run=^"+test+"$")
 	cmd.Env = append(os.Environ(), env...)
 	if pkg == simulator {
 		cmd.Env = append(cmd.Env, overlay.Environment(uint64(seed))...)

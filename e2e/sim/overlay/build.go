@@ -25,8 +25,8 @@ func BuildTests(ctx context.Context, dir string, packages ...string) error {
 	case !errors.Is(unfit, ErrNoFit):
 		return unfit
 	}
-	cmd := exec.CommandContext(ctx, "go", append(args, packages...)...) //nolint:gosec // our own arguments
-	cmd.Env = append(os.Environ(), "GOGC=400", "CGO_ENABLED=0")         // a call into C gives the processor away, as a system call does
+	cmd := exec.CommandContext(ctx, "go", append(args, packages...)...)
+	cmd.Env = append(os.Environ(), "GOGC=400", "CGO_ENABLED=0") // a call into C gives the processor away, as a system call does
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("build the tests of %v: %w\n%s", packages, err, out)
 	}

@@ -137,7 +137,7 @@ func (b *built) once(ctx context.Context, o *options, seed uint64, dir string) o
 
 // process runs the simulator and returns what it printed.
 func (b *built) process(ctx context.Context, o *options, dir string, result *outcome) ([]byte, error) {
-	cmd := exec.Command(b.binary, "-test.run=^TestSeed$", "-test.timeout=0") //nolint:gosec,noctx // our own program; it is ended below, in order
+	cmd := exec.Command(b.binary, "-test.run=^TestSeed$", "-test.timeout=0") //nolint:noctx // our own program; it is ended below, in order
 	cmd.Env = append(os.Environ(), overlay.Environment(result.Seed)...)
 	cmd.Env = append(cmd.Env, fmt.Sprint("SIM_SEED=", result.Seed), "SIM_DIR="+dir, "QUORATE_MUTANT="+o.mutant)
 	if o.again(result.Seed) {

@@ -114,7 +114,7 @@ func (o *object) change(c *data.Save) error {
 
 func decode(text json.RawMessage) (any, error) {
 	if len(text) == 0 {
-		return nil, nil //nolint:nilnil // nothing is there
+		return nil, nil
 	}
 	value, err := jsonop.Decode(text)
 	if err != nil {

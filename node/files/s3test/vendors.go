@@ -59,7 +59,7 @@ func (v Vendor) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	r = r.Clone(r.Context())
 	r.Host, r.URL.Scheme, r.URL.Host = r.URL.Host, "http", v.minio
-	return http.DefaultTransport.RoundTrip(r) //nolint:wrapcheck // a transport adds nothing
+	return http.DefaultTransport.RoundTrip(r)
 }
 
 func refusal(r *http.Request, status int, code string) *http.Response {

@@ -101,7 +101,7 @@ func (c *Controller) Scheduler() *Scheduler {
 // Admit waits for a request's turn. The error is a [wire.CodeUnavailable] with a RetryAfter.
 func (c *Controller) Admit(ctx context.Context, r Request) (*Permit, error) {
 	if c == nil {
-		return nil, nil //nolint:nilnil // a nil permit is valid
+		return nil, nil // a nil permit is valid
 	}
 	began, counts := time.Now(), &c.requests
 	if r.Class == SignIn {

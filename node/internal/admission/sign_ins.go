@@ -31,7 +31,7 @@ func (s *SignIns) Admit(ctx context.Context, app wire.AppID) (done func(), _ err
 // AdmitUser is [Controller.Admit] for a sign-in.
 func (s *SignIns) AdmitUser(ctx context.Context, app wire.AppID, user wire.UserID, patience time.Duration) (*Permit, error) {
 	if s == nil {
-		return nil, nil //nolint:nilnil // a nil permit is valid
+		return nil, nil // a nil permit is valid
 	}
 	s.waves.await(ctx)
 	return s.controller.Admit(ctx, Request{App: app, User: user, Class: SignIn, Patience: patience})

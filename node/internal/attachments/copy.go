@@ -38,7 +38,7 @@ func (s *Service) Copy(ctx context.Context, from state.Reader, id string, to *st
 		case err != nil && wire.CodeOf(err) != wire.CodeConflict: // a conflict is with an earlier attempt that still runs
 			return nil, err
 		case err != nil, time.Now().After(until):
-			return nil, nil //nolint:nilnil,nilerr // not done yet
+			return nil, nil //nolint:nilerr // not done yet
 		}
 	}
 	element, err := s.Finish(ctx, owner, to.ID)

@@ -140,7 +140,7 @@ func TestWrongCertificates(t *testing.T) {
 		{"another authority", "is not the CA that signed", func(w *certstest.Dir, _ *Options) { w.Write("ca.crt", certstest.NewCA(w.T).Pair().CertPEM()) }},
 		{"another node", `is for node "n2"`, func(w *certstest.Dir, _ *Options) { w.Write("node.pem", mustPEM(w.T, w.CA, "n2")) }},
 		{"a file that others can read", "expected 0600", func(w *certstest.Dir, _ *Options) {
-			if err := os.Chmod(w.Path("node.pem"), 0o644); err != nil { //nolint:gosec // the test's point
+			if err := os.Chmod(w.Path("node.pem"), 0o644); err != nil {
 				w.T.Fatal(err)
 			}
 		}},

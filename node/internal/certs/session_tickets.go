@@ -48,7 +48,7 @@ type ticketKeyID struct {
 	day  uint32
 }
 
-func (t *tickets) today() uint32 { return uint32(t.wall().Unix() / int64(day.Seconds())) } //nolint:gosec // days since 1970
+func (t *tickets) today() uint32 { return uint32(t.wall().Unix() / int64(day.Seconds())) } // days since 1970
 
 func (t *tickets) wrap(conn tls.ConnectionState, session *tls.SessionState) ([]byte, error) {
 	if conn.Version < tls.VersionTLS13 {
@@ -69,11 +69,11 @@ func (t *tickets) unwrap(ticket []byte, conn tls.ConnectionState) (*tls.SessionS
 		return t.local.DecryptTicket(ticket, conn)
 	}
 	if len(ticket) < dayBytes {
-		return nil, nil //nolint:nilnil // the contract of UnwrapSession
+		return nil, nil
 	}
 	issued := binary.BigEndian.Uint32(ticket)
 	if age := int64(t.today()) - int64(issued); age < -1 || age > ticketDays { // another node's clock may be ahead
-		return nil, nil //nolint:nilnil // as above
+		return nil, nil
 	}
 	key, err := t.key(conn.ServerName, issued)
 	if err != nil {

@@ -154,5 +154,5 @@ func codeUnit(s string) (rune, bool) {
 		return 0, false
 	}
 	n, err := strconv.ParseUint(digits[:4], 16, 16)
-	return rune(n), err == nil //nolint:gosec // 16 bits
+	return rune(n), err == nil
 }

@@ -131,7 +131,7 @@ func hostOf(address string) string {
 func readCertificate() (*tls.Config, <-chan *x509.Certificate) {
 	shown := make(chan *x509.Certificate, 1)
 	return &tls.Config{
-		InsecureSkipVerify: true, //nolint:gosec // see Survey
+		InsecureSkipVerify: true,
 		VerifyConnection: func(state tls.ConnectionState) error {
 			shown <- state.PeerCertificates[0]
 			return errors.New("only the certificate was wanted")
@@ -194,7 +194,7 @@ func probeHTTP(ctx context.Context, base string) Responder {
 	defer context.AfterFunc(ctx, func() { _ = raw.Close() })()
 	conn := raw
 	if req.URL.Scheme == "https" {
-		conn = tls.Client(raw, &tls.Config{ServerName: req.URL.Hostname(), InsecureSkipVerify: true}) //nolint:gosec // see Survey
+		conn = tls.Client(raw, &tls.Config{ServerName: req.URL.Hostname(), InsecureSkipVerify: true})
 	}
 	if req.Write(conn) != nil {
 		return Responder{}

@@ -25,7 +25,7 @@ type deliveries struct{ all []delivery }
 //nolint:gochecknoglobals // a pool of empty values
 var deliveriesPool = sync.Pool{New: func() any { return new(deliveries) }}
 
-func newDeliveries() *deliveries { return deliveriesPool.Get().(*deliveries) } //nolint:forcetypeassert // nothing else is stored
+func newDeliveries() *deliveries { return deliveriesPool.Get().(*deliveries) }
 
 func (ds *deliveries) add(shard wire.ShardID, r *record) {
 	at := slices.IndexFunc(ds.all, func(d delivery) bool { return d.shard == shard })

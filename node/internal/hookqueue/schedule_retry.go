@@ -43,7 +43,7 @@ type schedule []*object
 
 func (s *schedule) Len() int      { return len(*s) }
 func (s *schedule) Swap(i, j int) { (*s)[i], (*s)[j] = (*s)[j], (*s)[i] }
-func (s *schedule) Push(o any)    { *s = append(*s, o.(*object)) } //nolint:forcetypeassert // it has nothing else
+func (s *schedule) Push(o any)    { *s = append(*s, o.(*object)) }
 
 func (s *schedule) Less(i, j int) bool {
 	a, b := (*s)[i], (*s)[j]
@@ -208,7 +208,7 @@ func (d *dispatcher) next() (_ *object, probe bool, wait time.Duration) {
 	wait = maxBackoff
 	for _, l := range d.lanes {
 		if wait = min(wait, l.wait()); wait <= 0 {
-			o := heap.Pop(&l.schedule).(*object) //nolint:forcetypeassert // it has nothing else
+			o := heap.Pop(&l.schedule).(*object)
 			o.grown = false
 			l.active++
 			return o, l.outages >= outageAfter, 0

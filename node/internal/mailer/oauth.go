@@ -65,7 +65,7 @@ func fetchToken(ctx context.Context, client *http.Client, o OAuth) (string, time
 		return "", 0, err
 	}
 	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := client.Do(request) //nolint:gosec // the dialer decides who may be called
+	response, err := client.Do(request) // the dialer decides who may be called
 	if err != nil {
 		return "", 0, err
 	}

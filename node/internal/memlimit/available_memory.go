@@ -9,7 +9,7 @@ import (
 // Available returns how many bytes the process may use: the least of the machine's memory, the
 // limits of its control groups, and GOMEMLIMIT. It returns 0 if the machine's memory is unknown.
 func Available() uint64 {
-	return min(machineMemory(), cgroupLimit(os.DirFS("/")), uint64(debug.SetMemoryLimit(-1))) //nolint:gosec // GOMEMLIMIT, which is not negative
+	return min(machineMemory(), cgroupLimit(os.DirFS("/")), uint64(debug.SetMemoryLimit(-1)))
 }
 
 const (

@@ -21,7 +21,7 @@ import (
 // TestOverloadKeepsOrder: no command overtakes a refused one of its conversation.
 func TestOverloadKeepsOrder(t *testing.T) { synctest.Test(t, overloadKeepsOrder) }
 
-func overloadKeepsOrder(t *testing.T) { //nolint:thelper // it is a test
+func overloadKeepsOrder(t *testing.T) {
 	overloaded := false
 	d, s := &Dispatcher{Context: t.Context(), Admission: admission.NewController(2, slog.New(slog.DiscardHandler))}, new(session.Session)
 	d.Admission.ShardFull = func(wire.Slot) bool { return overloaded }

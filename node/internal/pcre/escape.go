@@ -149,5 +149,5 @@ func codePoint(match []string, base int) (rune, error) {
 	if err != nil || n > unicode.MaxRune {
 		return 0, fmt.Errorf(`\%.16s is beyond Unicode`, match[0])
 	}
-	return rune(n), nil //nolint:gosec // 32 bits
+	return rune(n), nil
 }

@@ -36,7 +36,7 @@ func CompileNFA(e *Expression) (*NFA, error) {
 		return nil, fmt.Errorf("compile the expression: %w", err)
 	}
 	n := &NFA{
-		states: make([]nfaState, len(program.Inst)), start: uint32(program.Start), //nolint:gosec // an index of Inst
+		states: make([]nfaState, len(program.Inst)), start: uint32(program.Start),
 		anchored: program.StartCond()&syntax.EmptyBeginText != 0,
 	}
 	n.prefix, _ = program.Prefix()

@@ -37,7 +37,7 @@ func (p *cleanupPacer) plan(commands uint64, diskFull bool) (budget time.Duratio
 	case !p.backlog:
 		return cleanupBudget, int(cleanupBudget / kernel.CleanupWork)
 	}
-	others := time.Duration(min(commands-p.commands, TimersPerSweep)) //nolint:gosec // it is small
+	others := time.Duration(min(commands-p.commands, TimersPerSweep))
 	return min(cleanupBudget+others*commandBudget, maxCleanupBudget), min(2*p.swept+minCleanups, TimersPerSweep)
 }
 

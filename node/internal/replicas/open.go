@@ -197,7 +197,7 @@ func searchBytes(memory uint64) int64 { return max(packedBytes(memory), minSearc
 const minPackedBytes = 16 << 20
 
 // packedBytes returns the most memory for the packed row cache: 1/32 of the node's.
-func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } //nolint:gosec // it is below 2^59
+func packedBytes(memory uint64) int64 { return int64(max(memory/32, minPackedBytes)) } // it is below 2^59
 
 // keyFilterBytes returns the most memory for the key filter: 1/256 of the node's.
 func keyFilterBytes(memory uint64) int64 { return packedBytes(memory) / 8 }

@@ -74,7 +74,7 @@ func (r *Replica) ClearWorkingSet() error {
 // ServeWorkingSet answers [route.MethodWorkingSet], whose request is | shard | entries |. One without entries asks for all.
 func (s *Set) ServeWorkingSet(body []byte) ([]byte, error) {
 	in := bin.NewReader(body)
-	id, entries := wire.ShardID(in.Uvarint()), in.Rest() //nolint:gosec // another number names no replica, or one without those slots
+	id, entries := wire.ShardID(in.Uvarint()), in.Rest() // another number names no replica, or one without those slots
 	r := s.Get(id)
 	if in.Err() != nil || r == nil {
 		return nil, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)

@@ -80,7 +80,7 @@ func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) 
 	if result.More && !sweep.more {
 		delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond
 	}
-	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) //nolint:gosec // at most TimersPerSweep
+	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // at most TimersPerSweep
 }
 
 func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, error) {

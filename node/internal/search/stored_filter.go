@@ -75,7 +75,7 @@ func (a *readAhead) block(c *state.Searchable, first wire.Seq) (b *block, read i
 			a.window *= 2
 		}
 	}
-	i, found := slices.BinarySearchFunc(a.blocks, first, func(b *block, first wire.Seq) int { return int(b.From) - int(first) }) //nolint:gosec // sequences are small
+	i, found := slices.BinarySearchFunc(a.blocks, first, func(b *block, first wire.Seq) int { return int(b.From) - int(first) })
 	if found {
 		b = a.blocks[i]
 	}

@@ -50,7 +50,7 @@ func newWebServer(handler http.Handler, logger *slog.Logger) *webServer {
 	w.server = &http.Server{
 		ErrorLog: slog.NewLogLogger(logger.Handler(), slog.LevelWarn),
 		ConnContext: func(ctx context.Context, conn net.Conn) context.Context {
-			c := conn.(*webConn) //nolint:forcetypeassert // Accept returns nothing else
+			c := conn.(*webConn)
 			return context.WithValue(edgescope.With(ctx, c.scope), openingKey{}, c.opening)
 		},
 		Handler: http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {

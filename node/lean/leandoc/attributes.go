@@ -1,7 +1,7 @@
 package leandoc
 
 import (
-	"crypto/md5" //nolint:gosec // a fingerprint that the dialect prescribes, not a secret
+	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -149,7 +149,7 @@ const maxDepth = 64
 func UniqueID(members []wire.UserID) string {
 	names := slices.Clone(members)
 	slices.Sort(names)
-	h := md5.New() //nolint:gosec // see above
+	h := md5.New()
 	for _, name := range slices.Compact(names) {
 		_, _ = h.Write([]byte(name))
 	}

@@ -1,7 +1,7 @@
 package leanrest
 
 import (
-	"crypto/md5" //nolint:gosec // the dialect's digest
+	"crypto/md5"
 	"encoding/hex"
 	"fmt"
 	"net/http"
@@ -10,7 +10,7 @@ import (
 )
 
 func signed(key string, at int64, suffix string) string {
-	sum := md5.Sum(fmt.Appendf(nil, "%d%s", at, key)) //nolint:gosec // the dialect's digest
+	sum := md5.Sum(fmt.Appendf(nil, "%d%s", at, key))
 	return fmt.Sprintf("%s,%d%s", hex.EncodeToString(sum[:]), at, suffix)
 }
 

@@ -169,5 +169,5 @@ type sending struct {
 // Write implements http.ResponseWriter.
 func (s sending) Write(answer []byte) (int, error) {
 	s.budget.Keep(int64(len(answer)))
-	return s.ResponseWriter.Write(answer) //nolint:wrapcheck // the answer itself
+	return s.ResponseWriter.Write(answer)
 }

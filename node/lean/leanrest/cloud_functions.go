@@ -42,7 +42,7 @@ func (q *request) forwardUpstream(rw http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	return q.door.upstream.Pass(rw, q.http, string(q.app.ID), to, q.upstreamHeaders()) //nolint:wrapcheck // see notPassed
+	return q.door.upstream.Pass(rw, q.http, string(q.app.ID), to, q.upstreamHeaders())
 }
 
 // notPassed is what a client gets to know if the app's server has not answered.

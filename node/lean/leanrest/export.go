@@ -1,7 +1,7 @@
 package leanrest
 
 import (
-	"crypto/md5" //nolint:gosec // the dialect's name of a thread
+	"crypto/md5"
 	"encoding/hex"
 
 	"github.com/quorate/quorate/node/ask"
@@ -95,7 +95,7 @@ func (e *exporter) itemOf(m *ask.AppMessage) (item, error) {
 
 // threadShown is the id of a thread in lists of messages.
 func threadShown(service wire.ConversationID, user wire.UserID) string {
-	sum := md5.Sum([]byte(string(service) + ":" + string(user))) //nolint:gosec // the dialect's name of it, and no secret
+	sum := md5.Sum([]byte(string(service) + ":" + string(user)))
 	return hex.EncodeToString(sum[:])
 }
 

@@ -253,5 +253,5 @@ func (p *patient) Read(b []byte) (int, error) {
 	}
 	n, err := p.ReadCloser.Read(b)
 	p.left -= n
-	return n, err //nolint:wrapcheck // the body's own
+	return n, err
 }

@@ -153,7 +153,7 @@ func (q *request) checkUploadedSize(id string) error {
 	}
 	defer func() { _ = from.Close() }()
 	if size, err := from.Seek(0, io.SeekEnd); err != nil || size <= int64(q.settings.Files.MaxBytes) {
-		return err //nolint:wrapcheck // nobody is told
+		return err
 	}
 	return errors.Join(tooLarge(q.settings.Files.MaxBytes), q.removeFile(id, nil))
 }

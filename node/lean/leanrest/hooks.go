@@ -118,7 +118,7 @@ func (r *requestHooks) call(ctx context.Context, call *hooks.Call) (map[string]j
 	call.Address, call.Nested = addressOf(r.request.http), r.nested
 	answer, err := r.engine.Before(ctx, call)
 	if errors.Is(err, hooks.ErrUndefined) {
-		return nil, nil //nolint:nilnil // see above
+		return nil, nil
 	}
 	size := 0
 	for _, value := range answer {

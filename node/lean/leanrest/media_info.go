@@ -54,7 +54,7 @@ func (t *timedReader) Read(p []byte) (int, error) {
 	if t.late = time.Now().After(t.deadline); t.late {
 		return 0, context.DeadlineExceeded
 	}
-	return t.ReadSeeker.Read(p) //nolint:wrapcheck // the reader's own
+	return t.ReadSeeker.Read(p)
 }
 
 // aboutMedia answers what a picture, a sound or a film is like.

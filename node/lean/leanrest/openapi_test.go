@@ -28,7 +28,7 @@ func TestDocument(t *testing.T) {
 		t.Fatal(err)
 	}
 	if flag.Lookup("rewrite").Value.String() == "true" {
-		if err := os.WriteFile(documentFile, got.Bytes(), 0o644); err != nil { //nolint:gosec // a document is for everybody
+		if err := os.WriteFile(documentFile, got.Bytes(), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}

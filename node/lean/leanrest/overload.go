@@ -17,7 +17,7 @@ const overloadPatience = 3 * time.Second
 // Clients are told apart by address, because finding their account is work too.
 func (q *request) awaitTurn() (*admission.Permit, error) {
 	if q.route.need == needNothing || q.actor.Kind == audit.Operator {
-		return nil, nil //nolint:nilnil // a nil permit is valid
+		return nil, nil // a nil permit is valid
 	}
 	r := admission.Request{App: q.app.ID, Class: admission.Messages, Patience: overloadPatience}
 	if q.role != leansign.Master {

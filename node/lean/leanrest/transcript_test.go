@@ -2,7 +2,7 @@ package leanrest
 
 import (
 	"bytes"
-	"crypto/md5" //nolint:gosec // the API's way of signing
+	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -47,7 +47,7 @@ func (s *transcript) play(t *testing.T, d *datadriven.TestData) string {
 	headers := map[string]string{"Content-Type": "application/json"}
 	if d.Cmd == "ask" {
 		at := fmt.Sprint(s.now)
-		sum := md5.Sum([]byte(at + testKey)) //nolint:gosec // see above
+		sum := md5.Sum([]byte(at + testKey))
 		headers["X-LC-Id"], headers["X-LC-Sign"] = testApp, hex.EncodeToString(sum[:])+","+at
 	}
 	var session string

@@ -195,5 +195,5 @@ func (b *uploadBody) Read(p []byte) (int, error) {
 		return 0, b.refusal
 	}
 	b.size += int64(n)
-	return n, err //nolint:wrapcheck // the reader's own
+	return n, err
 }

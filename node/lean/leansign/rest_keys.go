@@ -1,7 +1,7 @@
 package leansign
 
 import (
-	"crypto/md5" //nolint:gosec // the dialect's digest of a key
+	"crypto/md5"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/hex"
@@ -73,7 +73,7 @@ func sign(stamp, key string) string {
 	if key == "" {
 		return ""
 	}
-	sum := md5.Sum([]byte(stamp + key)) //nolint:gosec // the dialect's digest of a key
+	sum := md5.Sum([]byte(stamp + key))
 	return hex.EncodeToString(sum[:])
 }
 

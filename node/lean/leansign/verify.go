@@ -2,7 +2,7 @@ package leansign
 
 import (
 	"crypto/hmac"
-	"crypto/sha1" //nolint:gosec // the dialect signs with HMAC-SHA1
+	"crypto/sha1"
 	"encoding/hex"
 	"errors"
 	"strconv"

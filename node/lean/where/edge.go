@@ -37,7 +37,7 @@ func (o Order) Edge(doc map[string]any) (json.RawMessage, bool) {
 // After returns the place that an edge stands for; nil: there is no edge.
 func (o Order) After(edge json.RawMessage) (*Place, error) {
 	if len(edge) == 0 {
-		return nil, nil //nolint:nilnil // nothing is asked for
+		return nil, nil
 	}
 	decoded, err := jsonop.Decode(edge)
 	doc, ok := decoded.(map[string]any)

@@ -70,7 +70,7 @@ func expanded(pattern string, fold bool) int {
 	}
 	for _, end := range strings.Split(classes, "-")[1:] {
 		last, _ := utf8.DecodeRuneInString(end)
-		upto := uint64(last) //nolint:gosec // a rune is not negative
+		upto := uint64(last)
 		if hex, ok := strings.CutPrefix(end, `\x{`); ok {
 			hex, _, _ = strings.Cut(hex, "}")
 			upto, _ = strconv.ParseUint(hex, 16, 32) // else the parser refuses it

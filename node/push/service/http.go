@@ -75,7 +75,7 @@ func (c *caller) post(ctx context.Context, to string, header http.Header, kind s
 		r.Header = header.Clone()
 	}
 	r.Header.Set("Content-Type", kind)
-	answer, err := c.client.Do(r) //nolint:gosec // the dialer decides who may be called
+	answer, err := c.client.Do(r) // the dialer decides who may be called
 	if err != nil {
 		return nil, pathless(err)
 	}
@@ -106,7 +106,7 @@ func readReply(answer *http.Response, wall clock.Wall) (*reply, error) {
 func retryAfter(header http.Header, now time.Time) time.Duration {
 	text := strings.TrimSpace(header.Get("Retry-After"))
 	if seconds, err := strconv.ParseUint(text, 10, 64); err == nil {
-		return time.Duration(min(seconds, uint64(longestWait/time.Second))) * time.Second //nolint:gosec // a day at most
+		return time.Duration(min(seconds, uint64(longestWait/time.Second))) * time.Second // a day at most
 	}
 	until, err := http.ParseTime(text)
 	if err != nil {

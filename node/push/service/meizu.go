@@ -2,7 +2,7 @@ package service
 
 import (
 	"context"
-	"crypto/md5" //nolint:gosec // Meizu wants it
+	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"maps"
@@ -69,7 +69,7 @@ func (s *meizu) sign(form url.Values) string {
 	for _, name := range slices.Sorted(maps.Keys(form)) {
 		all.WriteString(name + "=" + form.Get(name))
 	}
-	sum := md5.Sum([]byte(all.String() + s.AppSecret)) //nolint:gosec // Meizu wants it
+	sum := md5.Sum([]byte(all.String() + s.AppSecret))
 	return hex.EncodeToString(sum[:])
 }
 

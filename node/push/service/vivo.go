@@ -3,7 +3,7 @@ package service
 import (
 	"cmp"
 	"context"
-	"crypto/md5" //nolint:gosec // vivo wants it
+	"crypto/md5"
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
@@ -63,7 +63,7 @@ func openVivo(credentials json.RawMessage, o *Options) (Service, error) {
 
 func (s *vivo) enter(ctx context.Context) (string, time.Duration, *Answer) {
 	now := s.wall.Millis()
-	sign := md5.Sum([]byte(string(s.AppID) + s.AppKey + strconv.FormatInt(now, 10) + s.AppSecret)) //nolint:gosec // vivo wants it
+	sign := md5.Sum([]byte(string(s.AppID) + s.AppKey + strconv.FormatInt(now, 10) + s.AppSecret))
 	r, err := s.postJSON(ctx, s.host+"/message/auth", nil, map[string]any{
 		"appId": json.RawMessage(s.AppID), "appKey": s.AppKey, "timestamp": now, "sign": hex.EncodeToString(sign[:]),
 	})

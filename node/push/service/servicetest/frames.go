@@ -128,7 +128,7 @@ func (l *line) begin(f *http2.MetaHeadersFrame) error {
 }
 
 func (l *line) more(f *http2.DataFrame) error {
-	if n := uint32(len(f.Data())); n > 0 { //nolint:gosec // a frame is short
+	if n := uint32(len(f.Data())); n > 0 {
 		if err := l.frames.WriteWindowUpdate(0, n); err != nil {
 			return err
 		}

@@ -1,7 +1,7 @@
 package servicetest
 
 import (
-	"crypto/md5" //nolint:gosec // Meizu wants it
+	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"net/http"
@@ -38,7 +38,7 @@ func (z *Meizu) answer(m *Maker, r *http.Request, body []byte) Reply {
 		return Reply{Status: http.StatusNotFound}
 	}
 	ids, message := form.Get("pushIds"), form.Get("messageJson")
-	sum := md5.Sum([]byte("appId=" + z.AppID + "messageJson=" + message + "pushIds=" + ids + z.AppSecret)) //nolint:gosec // Meizu wants it
+	sum := md5.Sum([]byte("appId=" + z.AppID + "messageJson=" + message + "pushIds=" + ids + z.AppSecret))
 	tokens := strings.Split(ids, ",")
 	notice := object([]byte(message))
 	code := m.said()

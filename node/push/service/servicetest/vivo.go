@@ -1,7 +1,7 @@
 package servicetest
 
 import (
-	"crypto/md5" //nolint:gosec // vivo wants it
+	"crypto/md5"
 	"encoding/hex"
 	"encoding/json"
 	"maps"
@@ -85,7 +85,7 @@ func vivoSays(code string, more map[string]any) Reply {
 
 func (v *Vivo) enter(login map[string]any) Reply {
 	millis := int64(numberAt(login, "timestamp"))
-	sum := md5.Sum([]byte(strconv.Itoa(v.AppID) + v.AppKey + strconv.FormatInt(millis, 10) + v.AppSecret)) //nolint:gosec // vivo wants it
+	sum := md5.Sum([]byte(strconv.Itoa(v.AppID) + v.AppKey + strconv.FormatInt(millis, 10) + v.AppSecret))
 	switch {
 	case numberAt(login, "appId") != float64(v.AppID), textAt(login, "appKey") != v.AppKey:
 		return vivoSays("10200", nil)
