@@ -437,7 +437,7 @@ compare:
 # Kotlin's messages are not committed: Maven generates them.
 generate: $(TOOLS)/protoc-gen-go
 	PATH=$(TOOLS):$$PATH protoc --go_out=. --go_opt=module=github.com/quorate/quorate wire/quorate.proto wire/leanmessage.proto
-	$(GO) test -vet=off ./node/internal/operations -run TestClientRules -rewrite
+	$(GO) test -vet=off ./node/internal/requests/operations -run TestClientRules -rewrite
 	$(GO) run ./internal/clientgen
 	@if command -v npm >/dev/null; then $(MAKE) web/node_modules/.package-lock.json && node web/scripts/generate.js; \
 	else echo "npm is missing, so the TypeScript client's messages were not generated"; fi

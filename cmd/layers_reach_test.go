@@ -15,7 +15,7 @@ var storageOwners = map[string][]string{
 	"github.com/cockroachdb/pebble/v2": {
 		"raftlog", "shard/kernel",
 		// They open a store, or pass one to a released signature.
-		"shard/state", "shard/state/statetest", "node", "node/backup", "node/holding", "node/internal/replicas", "node/offline",
+		"shard/state", "shard/state/statetest", "node", "node/backup", "node/holding", "node/internal/shards/replicas", "node/offline",
 		// They hold a node.Node or an offline.Store.
 		"cmd/quorate", "e2e/nemesis",
 	},

@@ -3,8 +3,8 @@ package node
 import (
 	"context"
 
-	"github.com/quorate/quorate/node/internal/acme"
-	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
 )
 
 type (

@@ -1,6 +1,6 @@
 package node
 
-import "github.com/quorate/quorate/node/internal/adminapi"
+import "github.com/quorate/quorate/node/internal/admin/adminapi"
 
 // The JSON bodies of the admin API.
 

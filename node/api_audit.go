@@ -1,7 +1,7 @@
 package node
 
 import (
-	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
 )
 
 // The JSON of the admin API's operator keys and audit log.

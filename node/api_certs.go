@@ -1,8 +1,8 @@
 package node
 
 import (
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/setup"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/meta/startup"
 )
 
 // Certificates are a node's TLS certificates. Changed files are reloaded for new
@@ -15,7 +15,7 @@ type Certificate = certs.Certificate
 
 // SetupError reports that a node cannot run as it is configured, so a restart
 // will not help.
-type SetupError = setup.Error
+type SetupError = startup.SetupError
 
 // EdgeCertificates are the certificates that an edge node gets when it joins.
 type EdgeCertificates = certs.EdgeCertificates

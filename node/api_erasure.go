@@ -1,7 +1,7 @@
 package node
 
 import (
-	"github.com/quorate/quorate/node/internal/erasure"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/shard/state"
 )
 

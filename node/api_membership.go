@@ -3,10 +3,9 @@ package node
 import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/quorate/quorate/node/internal/edges"
-	"github.com/quorate/quorate/node/internal/join"
-	"github.com/quorate/quorate/node/internal/membership"
-	"github.com/quorate/quorate/node/internal/recovery"
+	"github.com/quorate/quorate/node/internal/listeners/edges"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/shards/recovery"
 )
 
 // ErrDamaged is wrapped by the error of a node that stops because of a damaged
@@ -18,10 +17,10 @@ var ErrEdgeRemoved = edges.ErrRemoved
 
 // Token is a join token, which lets one node join the cluster. Its method Text
 // returns the form that operators copy.
-type Token = join.Token
+type Token = membership.JoinToken
 
 // ParseToken parses the text form of a join token.
-func ParseToken(text string) (t Token, _ error) { return join.ParseToken(text) }
+func ParseToken(text string) (t Token, _ error) { return membership.ParseJoinToken(text) }
 
 // NameStore writes the store's identity into the directory of a node that has joined.
 func NameStore(cfg Config, store string) error { return nameStore(vfs.Default, cfg, store) }

@@ -1,6 +1,6 @@
 package node
 
-import "github.com/quorate/quorate/node/internal/scrub"
+import "github.com/quorate/quorate/node/internal/shards/scrub"
 
 type (
 	// ScrubReport is the result of a scrub of all slots.

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/golden"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/router/propose"
 )
 
 // audited returns the entries that match some filters, oldest first. It reads them in small pages.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -154,7 +154,7 @@ func TestSlowChatDelaysNoOther(t *testing.T) {
 
 func TestSendsOfABot(t *testing.T) {
 	play(t, func(s *stage) {
-		s.says(`setting rate.exempt: has "", expected none, or up to 100 user ids separated by commas`, door.CheckSettings(map[string]string{"rate.exempt": "bot,,x"}))
+		s.says(`setting rate.exempt: has "", expected none, or up to 100 user ids separated by commas`, appsettings.Check(map[string]string{"rate.exempt": "bot,,x"}))
 		s.settings(`{"rate.send":"2","rate.exempt":"other, bot"}`)
 		ann, bot := s.user("ann"), s.user("bot")
 		pair, slow := ann.pair("bot"), ann.group("slow", client.Work, "bot")

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/membership"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/meta/membership"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/wire"
 )
@@ -230,7 +230,7 @@ func (a BootstrapApp) validate() error {
 	if len(a.Key) < minSecret || len(a.MasterKey) < minSecret || a.Key == a.MasterKey {
 		errs = append(errs, fmt.Errorf("app %s needs a key and a different master key, each of at least %d characters", a.ID, minSecret))
 	}
-	if err := door.CheckSettings(a.Settings); err != nil {
+	if err := appsettings.Check(a.Settings); err != nil {
 		errs = append(errs, fmt.Errorf("app %s: %w", a.ID, err))
 	}
 	return errors.Join(errs...)

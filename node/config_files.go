@@ -6,7 +6,7 @@ import (
 	"net/url"
 
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/objectstore"
+	"github.com/quorate/quorate/node/internal/shards/objectstore"
 )
 
 // Files configures where uploaded files are stored: on the nodes' own disks, unless it names an

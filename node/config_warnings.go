@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/doctor"
+	"github.com/quorate/quorate/node/internal/admin/doctor"
 )
 
 // Settings that contradict what counts keep no node from starting: their operator is

@@ -13,8 +13,8 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/httpfront"
-	"github.com/quorate/quorate/node/internal/monitor"
+	"github.com/quorate/quorate/node/internal/admin/monitor"
+	"github.com/quorate/quorate/node/internal/listeners/httpfront"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/wire"
 )
 

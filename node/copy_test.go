@@ -14,7 +14,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/storecheck"
+	"github.com/quorate/quorate/node/internal/shards/storecheck"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )

@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/divergence"
+	"github.com/quorate/quorate/node/internal/shards/scrub"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -52,7 +52,7 @@ func TestReplicaThatDiffers(t *testing.T) {
 		c.bend(odd, sh.ID, sh.Slots())
 		c.start(odd)
 		c.awaitServing(odd)
-		for began := time.Now(); len(odd.node.shards.Quarantined()) == 0 && time.Since(began) < 3*divergence.Interval; {
+		for began := time.Now(); len(odd.node.shards.Quarantined()) == 0 && time.Since(began) < 3*scrub.DivergenceInterval; {
 			time.Sleep(time.Millisecond) // of the bubble's clock
 		}
 		status := odd.node.status.Cluster(t.Context())
@@ -61,7 +61,7 @@ func TestReplicaThatDiffers(t *testing.T) {
 		}
 		c.eventually("it is made anew", func() bool { return odd.node.status.Cluster(t.Context()).Healthy })
 		c.wish(cluster.Wish{Do: cluster.Move, To: odd.id}, sh.ID)
-		time.Sleep(2 * divergence.Interval) // of the bubble's clock
+		time.Sleep(2 * scrub.DivergenceInterval) // of the bubble's clock
 		if got, want := odd.node.shards.Get(sh.ID).State.Record().Chain, c.nodes[0].node.shards.Get(sh.ID).State.Record().Chain; got != want {
 			t.Errorf("its chain is %x, want %x", got, want)
 		}

@@ -11,12 +11,12 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/tracing"
 	"github.com/quorate/quorate/node/gate"
-	"github.com/quorate/quorate/node/internal/acme"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/node/session"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard"
@@ -91,7 +91,7 @@ type Listeners struct {
 	LeaderChanged func(cluster.Life, shard.Leadership)
 	// Outlets returns who is told what happens in an app's conversations, beside those
 	// whom the app has named: always the same ones. Nil: nobody.
-	Outlets func(wire.AppID) []telling.Outlet
+	Outlets func(wire.AppID) []eventsink.Sink
 	// ObjectEvents gets the events for the after-hooks of all apps, in place of their engines. An error
 	// has the event delivered again. Nil: the engines get them.
 	ObjectEvents func(context.Context, wire.AppID, *document.Event) error

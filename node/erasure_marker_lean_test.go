@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/people"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -145,7 +145,7 @@ func (r *markerRun) breakHooks() {
 			tune(e)
 			e.ObjectEvents = func(_ context.Context, _ wire.AppID, event *document.Event) error {
 				if event.Hook == "afterSave" {
-					return telling.ErrRefused
+					return eventsink.ErrRefused
 				}
 				return context.DeadlineExceeded
 			}

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/filestore"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
 	"github.com/quorate/quorate/shard/jsonop"
 )
 

@@ -5,25 +5,24 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/optional"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/apps"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/capability"
-	"github.com/quorate/quorate/node/internal/filestore"
-	"github.com/quorate/quorate/node/internal/handover"
-	"github.com/quorate/quorate/node/internal/interceptors"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/handover"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/requests/interceptors"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/node/internal/sessions"
-	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/lean/leanrest"
 	"github.com/quorate/quorate/node/moderation"
@@ -36,7 +35,7 @@ type frontendHost struct {
 	*shardclient.Client
 	*sessions.Manager
 	*presenceClient
-	door.LimitHost
+	frontend.LimitHost
 
 	self         wire.NodeID
 	table        func() *cluster.Table
@@ -56,37 +55,37 @@ type restHost struct {
 	admission *admission.Controller
 }
 
-var _ capability.Admitter = restHost{}
+var _ frontend.Admitter = restHost{}
 
-// Admission implements [capability.Admitter].
+// Admission implements [frontend.Admitter].
 func (h restHost) Admission() *admission.Controller { return h.admission }
 
 // Audit gives the REST API the audit log and the operator keys.
 func (h restHost) Audit() (*audit.Recorder, audit.Authenticator) { return h.recorder, h.operators }
 
-// ClientURLs implements [door.Host].
+// ClientURLs implements [frontend.Host].
 func (h restHost) ClientURLs() []string { return h.OwnURLs() }
 
 // Except for the first of each group, these are found by type assertion. A method that two embedded parts
 // both have is not promoted, so the assertions name the whole host.
 var (
-	_ leanmessage.Host                 = frontendHost{}
-	_ door.LimitHost                   = frontendHost{}
-	_ optional.MemoryHost[budget.Pool] = frontendHost{}
-	_ handover.Registry[door.Session]  = frontendHost{}
-	_ capability.AppURLs               = frontendHost{}
-	_ capability.BackgroundSubmitter   = frontendHost{}
-	_ capability.SlotRouter            = frontendHost{}
-	_ query.Divider                    = frontendHost{}
+	_ leanmessage.Host                    = frontendHost{}
+	_ frontend.LimitHost                  = frontendHost{}
+	_ optional.MemoryHost[budget.Pool]    = frontendHost{}
+	_ handover.Registry[frontend.Session] = frontendHost{}
+	_ frontend.AppURLs                    = frontendHost{}
+	_ frontend.BackgroundSubmitter        = frontendHost{}
+	_ frontend.SlotRouter                 = frontendHost{}
+	_ query.Divider                       = frontendHost{}
 
-	_ leanrest.Host                             = restHost{}
-	_ door.LimitHost                            = restHost{}
-	_ optional.MemoryHost[budget.Pool]          = restHost{}
-	_ leanrest.HookHost                         = restHost{}
-	_ query.Host                                = restHost{}
-	_ audit.Host                                = restHost{}
-	_ moderation.FileHolder                     = restHost{}
-	_ capability.Thumbnailer[thumbnail.Service] = restHost{}
+	_ leanrest.Host                           = restHost{}
+	_ frontend.LimitHost                      = restHost{}
+	_ optional.MemoryHost[budget.Pool]        = restHost{}
+	_ leanrest.HookHost                       = restHost{}
+	_ query.Host                              = restHost{}
+	_ audit.Host                              = restHost{}
+	_ moderation.FileHolder                   = restHost{}
+	_ frontend.Thumbnailer[thumbnail.Service] = restHost{}
 )
 
 // host is valid after openEdge.
@@ -102,10 +101,10 @@ func (h frontendHost) reports() moderation.Reports {
 	return moderation.Reports{Store: h.Objects(), Millis: h.Millis, Files: h.Client}
 }
 
-// Self implements [door.Host].
+// Self implements [frontend.Host].
 func (h frontendHost) Self() wire.NodeID { return h.self }
 
-// Place implements [door.Host].
+// Place implements [frontend.Host].
 func (h frontendHost) Place() string { return h.Incarnation() }
 
 // Files implements [leanrest.Host].

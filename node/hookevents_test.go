@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/wire"
 )
@@ -29,7 +29,7 @@ func TestDropHookLetters(t *testing.T) {
 					delivered.Add(1)
 					return nil
 				case event.Class == "Large":
-					return fmt.Errorf("%w: too large", telling.ErrRefused)
+					return fmt.Errorf("%w: too large", eventsink.ErrRefused)
 				default:
 					return context.DeadlineExceeded
 				}

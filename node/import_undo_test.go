@@ -19,9 +19,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/intake"
-	"github.com/quorate/quorate/node/internal/filestore"
-	"github.com/quorate/quorate/node/internal/retention"
-	"github.com/quorate/quorate/node/internal/undo"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/shard/document"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/intake"
-	"github.com/quorate/quorate/node/internal/importedchats"
+	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 	"github.com/quorate/quorate/wire/pb"

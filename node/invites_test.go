@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -269,7 +269,7 @@ func TestGroupDefaults(t *testing.T) {
 		s.says("locked", sure(bob.Search().Directory(s.ctx, client.DirectorySearch{})).Items[0].Name)
 
 		for name, text := range map[string]string{"work": `{"pats":true}`, "public": `past`, "live": `{"member_limit":5}`, "meeting": `{"preset":"PRESET_WORK"}`} {
-			if door.CheckSettings(map[string]string{"conversation.defaults." + name: text}) == nil {
+			if appsettings.Check(map[string]string{"conversation.defaults." + name: text}) == nil {
 				t.Errorf("%s is accepted as the defaults of %s", text, name)
 			}
 		}

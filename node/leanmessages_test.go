@@ -8,7 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -303,7 +303,7 @@ func TestLM079_NoEcho(t *testing.T) {
 		cid := c.conversation(&state.CreateConversation{}, "tom", "jerry")
 		tom, jerry := c.session("tom", c.nodes[0]), c.session("jerry", c.nodes[1])
 		time.Sleep(time.Second)
-		for n, session := range []uint64{door.NoEcho, 0} {
+		for n, session := range []uint64{frontend.NoEcho, 0} {
 			host := c.nodes[2].node.host()
 			h := kernel.Header{App: testApp, Origin: kernel.Origin{Node: "n3", Session: session}}
 			r, err := host.Change(t.Context(), h, &state.SendMessage{Conversation: wireID(cid), From: "tom", Body: []byte("from behind")})

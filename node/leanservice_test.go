@@ -7,7 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
@@ -37,10 +37,10 @@ func (s *service) toSubscribers(text string) kernel.Result {
 	return s.c.do("", &state.SendMessage{Conversation: wireID(s.cid), From: "bot", Body: []byte(text)})
 }
 
-func (s *service) toUsers(text string, users ...string) door.SentToUsers {
+func (s *service) toUsers(text string, users ...string) frontend.SentToUsers {
 	s.c.t.Helper()
 	send := state.SendMessage{From: "bot", Body: []byte(text)}
-	sent, err := door.SendToUsers(s.c.t.Context(), s.host(), kernel.Header{App: testApp}, wireID(s.cid), userIDs(users...), send)
+	sent, err := frontend.SendToUsers(s.c.t.Context(), s.host(), kernel.Header{App: testApp}, wireID(s.cid), userIDs(users...), send)
 	if err != nil || len(sent.Refused) > 0 {
 		s.c.t.Fatalf("send to %q: %+v, %v", users, sent, err)
 	}
@@ -50,7 +50,7 @@ func (s *service) toUsers(text string, users ...string) door.SentToUsers {
 func (s *service) toAll(text string) kernel.Result {
 	s.c.t.Helper()
 	b := state.Broadcast{Service: wireID(s.cid)}
-	r, err := door.SendBroadcast(s.c.t.Context(), s.host(), kernel.Header{App: testApp}, b, state.SendMessage{From: "bot", Body: []byte(text)})
+	r, err := frontend.SendBroadcast(s.c.t.Context(), s.host(), kernel.Header{App: testApp}, b, state.SendMessage{From: "bot", Body: []byte(text)})
 	if err != nil || r.Refusal != kernel.None {
 		s.c.t.Fatalf("broadcast: %v, %v", r.Refusal, err)
 	}

@@ -20,9 +20,9 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/identity"
-	"github.com/quorate/quorate/node/internal/join"
-	"github.com/quorate/quorate/node/internal/rebalance"
-	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/shards/rebalance"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -232,7 +232,7 @@ func TestTokenIsGoodOnce(t *testing.T) {
 		}
 		c.newcomer(used)
 		refused(used, "n9", "n2 has used this token")
-		refused(join.NewToken(), "n9", "not of this cluster")
+		refused(membership.NewJoinToken(), "n9", "not of this cluster")
 		time.Sleep(6 * time.Second) // of the bubble's clock
 		refused(old, "n9", "has ended")
 	})

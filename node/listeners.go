@@ -20,13 +20,13 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/acme"
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/httpfront"
-	"github.com/quorate/quorate/node/internal/oslimit"
-	"github.com/quorate/quorate/node/internal/proxy"
-	"github.com/quorate/quorate/node/internal/webtransport"
+	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/listeners/httpfront"
+	"github.com/quorate/quorate/node/internal/listeners/proxy"
+	"github.com/quorate/quorate/node/internal/listeners/webtransport"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/transport"
 )
 

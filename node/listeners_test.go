@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/certs/certstest"
-	"github.com/quorate/quorate/node/internal/oslimit"
+	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/listeners/certs/certstest"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/transport"
 )
 

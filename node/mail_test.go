@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/node/internal/mailer/mailertest"
+	"github.com/quorate/quorate/internal/mailer/mailertest"
 )
 
 // TestMailTest: the operator learns what is wrong with the SMTP settings, and never the password.

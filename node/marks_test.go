@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/identity"
-	"github.com/quorate/quorate/node/internal/startup"
+	"github.com/quorate/quorate/node/internal/meta/startup"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/golden"
 	"github.com/quorate/quorate/internal/operatorkey"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )

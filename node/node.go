@@ -11,44 +11,43 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/files/thumbnail"
-	"github.com/quorate/quorate/node/internal/activity"
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/appdelete"
-	"github.com/quorate/quorate/node/internal/apps"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/backups"
-	"github.com/quorate/quorate/node/internal/clustertime"
-	"github.com/quorate/quorate/node/internal/connectivity"
-	"github.com/quorate/quorate/node/internal/cursors"
-	"github.com/quorate/quorate/node/internal/disk"
-	"github.com/quorate/quorate/node/internal/edges"
-	"github.com/quorate/quorate/node/internal/erasure"
-	"github.com/quorate/quorate/node/internal/fanout"
-	"github.com/quorate/quorate/node/internal/filestore"
-	"github.com/quorate/quorate/node/internal/health"
-	"github.com/quorate/quorate/node/internal/interceptors"
-	"github.com/quorate/quorate/node/internal/join"
-	"github.com/quorate/quorate/node/internal/limits"
-	"github.com/quorate/quorate/node/internal/memberreplay"
-	"github.com/quorate/quorate/node/internal/membership"
-	"github.com/quorate/quorate/node/internal/operations"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/pushes"
-	"github.com/quorate/quorate/node/internal/rebalance"
-	"github.com/quorate/quorate/node/internal/reclaim"
-	"github.com/quorate/quorate/node/internal/recovery"
-	"github.com/quorate/quorate/node/internal/replicas"
-	"github.com/quorate/quorate/node/internal/scheduled"
-	"github.com/quorate/quorate/node/internal/scrub"
+	"github.com/quorate/quorate/node/internal/admin/appdelete"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/backups"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
+	"github.com/quorate/quorate/node/internal/admin/health"
+	"github.com/quorate/quorate/node/internal/admin/monitor"
+	"github.com/quorate/quorate/node/internal/delivery"
+	"github.com/quorate/quorate/node/internal/delivery/fanout"
+	"github.com/quorate/quorate/node/internal/delivery/pushes"
+	"github.com/quorate/quorate/node/internal/listeners/edges"
+	"github.com/quorate/quorate/node/internal/listeners/tunnel"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/node/internal/meta/clustertime"
+	"github.com/quorate/quorate/node/internal/meta/connectivity"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+	"github.com/quorate/quorate/node/internal/requests/interceptors"
+	"github.com/quorate/quorate/node/internal/requests/operations"
+	"github.com/quorate/quorate/node/internal/requests/scheduled"
+	"github.com/quorate/quorate/node/internal/router/cursors"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/node/internal/sessions"
-	"github.com/quorate/quorate/node/internal/shardclient"
-	"github.com/quorate/quorate/node/internal/sinks"
-	"github.com/quorate/quorate/node/internal/startup"
-	"github.com/quorate/quorate/node/internal/storecheck"
-	"github.com/quorate/quorate/node/internal/tasks"
-	"github.com/quorate/quorate/node/internal/transient"
-	"github.com/quorate/quorate/node/internal/tunnel"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/internal/sessions/limits"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
+	"github.com/quorate/quorate/node/internal/sessions/transient"
+	"github.com/quorate/quorate/node/internal/shards/disk"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
+	"github.com/quorate/quorate/node/internal/shards/memberreplay"
+	"github.com/quorate/quorate/node/internal/shards/rebalance"
+	"github.com/quorate/quorate/node/internal/shards/reclaim"
+	"github.com/quorate/quorate/node/internal/shards/recovery"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/internal/shards/scrub"
+	"github.com/quorate/quorate/node/internal/shards/storecheck"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
@@ -112,7 +111,7 @@ type Node struct {
 	acceptLoss *storecheck.AcceptLoss
 	recovery   *recovery.Recovery
 	removal    *membership.RemovalWatch
-	joins      *join.Service
+	joins      *membership.Joins
 
 	edges    *edges.Directory
 	mirror   *cluster.Mirror // nil on a storage node
@@ -130,12 +129,12 @@ type Node struct {
 
 	interceptors *interceptors.Registry
 	pushes       *pushes.Manager
-	sinks        *sinks.Manager
+	delivery     *delivery.Manager
 
 	backupSource *backups.Source
 	backupJobs   *backups.Jobs
 	reclaimer    *reclaim.Reclaimer
-	activity     activity.History
+	activity     monitor.Activity
 	appDeleter   *appdelete.Deleter
 	appDeletion  *appdelete.Server
 	restorer     *backups.Restorer
@@ -278,7 +277,7 @@ func (n *Node) startJobs(context.Context) error {
 		}
 		return n.shards.RunCaches(ctx)
 	})
-	n.parts.run("event sinks", n.sinks.Run)
+	n.parts.run("event sinks", n.delivery.Run)
 	n.parts.run("push notifications", n.pushes.Run)
 	n.runRebalancing()
 	n.runDiskJobs()

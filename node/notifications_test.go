@@ -21,7 +21,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/quorate/quorate/internal/testsize"
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/node/push/service/servicetest"
 	"github.com/quorate/quorate/wire/pb"
 )

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/acme"
-	"github.com/quorate/quorate/node/internal/httpfront"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
+	"github.com/quorate/quorate/node/internal/listeners/httpfront"
+	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/transport"
 )
 

@@ -3,8 +3,7 @@ package node
 import (
 	"context"
 
-	"github.com/quorate/quorate/node/internal/activity"
-	"github.com/quorate/quorate/node/internal/monitor"
+	"github.com/quorate/quorate/node/internal/admin/monitor"
 )
 
 // runActivity records the node's rates and latencies. A simulated node has no process to measure.
@@ -13,10 +12,10 @@ func (n *Node) runActivity() {
 		return
 	}
 	n.parts.run("activity", func(ctx context.Context) error {
-		return n.activity.Run(ctx, func() activity.Reading {
+		return n.activity.Run(ctx, func() monitor.ActivityReading {
 			took := n.router.Took()
 			cpu, rss := monitor.Resources()
-			return activity.Reading{
+			return monitor.ActivityReading{
 				At: n.env.Wall(), Commands: took.Commands, Queries: took.Queries, Syncs: n.syncs.Counts(),
 				CPU: cpu, RSS: rss, PeerBytes: n.mux.Metrics().Bytes, Sessions: n.sessions.Len(),
 			}

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/internal/admin"
-	"github.com/quorate/quorate/node/internal/doctor"
-	"github.com/quorate/quorate/node/internal/hookqueue"
-	"github.com/quorate/quorate/node/internal/importedchats"
-	"github.com/quorate/quorate/node/internal/serverapi"
+	"github.com/quorate/quorate/node/internal/admin/doctor"
+	"github.com/quorate/quorate/node/internal/delivery"
+	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/node/internal/requests/serverapi"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/wire"
@@ -30,7 +30,7 @@ func (n *Node) adminHandlers(operator func() wire.AppID, servers *outbound.Diale
 		return BootstrapApp{ID: id, Key: key, MasterKey: masterKey}.validate()
 	}
 	settle := func(ctx context.Context, app wire.AppID, c *document.Settle) (int, error) {
-		return hookqueue.Settle(ctx, n.router, app, c)
+		return delivery.SettleHookEvents(ctx, n.router, app, c)
 	}
 	joinSupport := func(ctx context.Context) importedchats.Support {
 		return doctor.ImportedJoinSupport(ctx, n.mux, n.table())

@@ -5,10 +5,10 @@ import (
 
 	"github.com/quorate/quorate/node/files/thumbnail"
 	"github.com/quorate/quorate/node/internal/admin"
-	"github.com/quorate/quorate/node/internal/attachments"
-	"github.com/quorate/quorate/node/internal/httpfront"
-	"github.com/quorate/quorate/node/internal/serverapi"
-	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/internal/listeners/httpfront"
+	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/node/internal/requests/serverapi"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
 )
 
 // newAttachments creates the service for the files of messages. The file store opens later.

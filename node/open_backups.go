@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/backup"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/backups"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/backups"
 )
 
 // The types of the admin API for scheduled backups.

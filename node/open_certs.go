@@ -6,8 +6,8 @@ import (
 	"net"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/clustertime"
-	"github.com/quorate/quorate/node/internal/peer"
-	"github.com/quorate/quorate/node/internal/rebalance"
+	"github.com/quorate/quorate/node/internal/meta/clustertime"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/rebalance"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )

@@ -6,7 +6,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/connectivity"
+	"github.com/quorate/quorate/node/internal/meta/connectivity"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/peer"
-	"github.com/quorate/quorate/node/internal/rebalance"
-	"github.com/quorate/quorate/node/internal/reclaim"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/rebalance"
+	"github.com/quorate/quorate/node/internal/shards/reclaim"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"

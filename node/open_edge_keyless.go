@@ -8,9 +8,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/internal/admin"
-	"github.com/quorate/quorate/node/internal/edges"
-	"github.com/quorate/quorate/node/internal/httpfront"
-	"github.com/quorate/quorate/node/internal/serverapi"
+	"github.com/quorate/quorate/node/internal/listeners/edges"
+	"github.com/quorate/quorate/node/internal/listeners/httpfront"
+	"github.com/quorate/quorate/node/internal/requests/serverapi"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/lean/leanrest"
 )

@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/edges"
-	"github.com/quorate/quorate/node/internal/filestore"
-	"github.com/quorate/quorate/node/internal/replicas"
-	"github.com/quorate/quorate/node/internal/tunnel"
+	"github.com/quorate/quorate/node/internal/listeners/edges"
+	"github.com/quorate/quorate/node/internal/listeners/tunnel"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/outbound"
 )
 

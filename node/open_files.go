@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/filestore"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
 	"github.com/quorate/quorate/wire"
 )
 

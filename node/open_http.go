@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/quorate/quorate/node/internal/acme"
 	"github.com/quorate/quorate/node/internal/admin"
-	"github.com/quorate/quorate/node/internal/health"
-	"github.com/quorate/quorate/node/internal/httpfront"
+	"github.com/quorate/quorate/node/internal/admin/health"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
+	"github.com/quorate/quorate/node/internal/listeners/httpfront"
 	"github.com/quorate/quorate/node/lean/leanrest"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/upstream"

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/identity"
-	"github.com/quorate/quorate/node/internal/appdelete"
-	"github.com/quorate/quorate/node/internal/backups"
-	"github.com/quorate/quorate/node/internal/erasure"
-	"github.com/quorate/quorate/node/internal/memberreplay"
-	"github.com/quorate/quorate/node/internal/retention"
+	"github.com/quorate/quorate/node/internal/admin/appdelete"
+	"github.com/quorate/quorate/node/internal/admin/backups"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
+	"github.com/quorate/quorate/node/internal/shards/memberreplay"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 )
 
 // newDataJobs creates backup, restore, erasure, the deletion of apps and the replay of memberships. It starts nothing.

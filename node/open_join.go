@@ -14,10 +14,10 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/identity"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/join"
-	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -130,7 +130,7 @@ func (n *Node) redeemToken(ctx context.Context, r *JoinRequest) (Config, error) 
 }
 
 func (n *Node) admit(ctx context.Context, r *JoinRequest) (wire.NodeID, error) {
-	request := &join.Request{Secret: r.Secret, Node: r.Node.node(), Store: r.Store, Level: r.Level, Lost: r.Lost, OnlyEdge: r.Role == RoleEdge, OnlyStorage: r.Role == RoleStorage}
+	request := &membership.JoinRequest{Secret: r.Secret, Node: r.Node.node(), Store: r.Store, Level: r.Level, Lost: r.Lost, OnlyEdge: r.Role == RoleEdge, OnlyStorage: r.Role == RoleStorage}
 	if r.provenRole == "" {
 		return n.joins.Redeem(ctx, request)
 	}

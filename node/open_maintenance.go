@@ -4,10 +4,9 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/divergence"
-	"github.com/quorate/quorate/node/internal/propose"
-	"github.com/quorate/quorate/node/internal/rebalance"
-	"github.com/quorate/quorate/node/internal/scrub"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/internal/shards/rebalance"
+	"github.com/quorate/quorate/node/internal/shards/scrub"
 )
 
 // runRebalancing starts divergence detection, leader balancing, Raft reconfiguration and the planner.
@@ -17,7 +16,7 @@ func (n *Node) runRebalancing() {
 	n.leaders = rebalance.NewLeaders(n.meta, n.shards, fitness, n.status.Neighbours, logger)
 	n.sealer = rebalance.NewSealer(n.meta, n.shards, n.mux.Call, logger)
 	n.planner = rebalance.NewPlanner(n.meta, n.sealer, n.status.Nodes, n.serving.Load, logger)
-	n.parts.run("divergence detection", divergence.NewDetector(n.shards, n.status.Witnesses, n.compareMeta).Run)
+	n.parts.run("divergence detection", scrub.NewDivergenceDetector(n.shards, n.status.Witnesses, n.compareMeta).Run)
 	n.parts.run("leader balancing", n.leaders.Run)
 	n.parts.run("raft reconfiguration", rebalance.NewReconfigurer(n.meta, n.shards, n.status.Nodes, n.status.Neighbours, logger).Run)
 	n.parts.run("planner", n.planner.Run)

@@ -7,10 +7,9 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/edges"
-	"github.com/quorate/quorate/node/internal/membership"
-	"github.com/quorate/quorate/node/internal/setup"
-	"github.com/quorate/quorate/node/internal/startup"
+	"github.com/quorate/quorate/node/internal/listeners/edges"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/meta/startup"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/transport/mux"
@@ -72,7 +71,7 @@ func (n *Node) openMux(ctx context.Context) error {
 // stopAsCopy ends this process, because another one is its node. The links end at once, so that it
 // cannot vote while it closes. A supervisor must not restart it: it would take over when the original restarts.
 func (n *Node) stopAsCopy(cause error) {
-	err := setup.Errorf("%w: %s", cause, startup.CopyAdvice(n.cfg.Dir, n.cfg.isEdge()))
+	err := startup.SetupErrorf("%w: %s", cause, startup.CopyAdvice(n.cfg.Dir, n.cfg.isEdge()))
 	n.parts.fail(err)
 	n.abortOpen(err)
 	n.marks.Disconnect()

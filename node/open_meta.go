@@ -9,9 +9,8 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/holding"
-	"github.com/quorate/quorate/node/internal/join"
-	"github.com/quorate/quorate/node/internal/membership"
-	"github.com/quorate/quorate/node/internal/startup"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/meta/startup"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/wire"
@@ -103,7 +102,7 @@ func (n *Node) openMeta(ctx context.Context) (err error) {
 	}
 	n.meta, n.tables = meta, meta
 	n.metaIfOpen.Store(meta)
-	n.joins = join.NewService(n.cfg.Node, meta, n.env.Wall, n.env.Logger)
+	n.joins = membership.NewJoins(n.cfg.Node, meta, n.env.Wall, n.env.Logger)
 	n.parts.push("meta group", func() error { return errors.Join(net.Close(), meta.Close()) })
 	n.parts.run("store identity watch", n.store.Watch)
 	n.parts.run("format level", eachTable(meta, n.rollbackGuard().Follow(n.parts.fail)))

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/identity"
-	"github.com/quorate/quorate/node/internal/disk"
-	"github.com/quorate/quorate/node/internal/doctor"
-	"github.com/quorate/quorate/node/internal/filestore"
-	"github.com/quorate/quorate/node/internal/health"
-	"github.com/quorate/quorate/node/internal/monitor"
-	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/admin/doctor"
+	"github.com/quorate/quorate/node/internal/admin/health"
+	"github.com/quorate/quorate/node/internal/admin/monitor"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/disk"
+	"github.com/quorate/quorate/node/internal/shards/filestore"
 	"github.com/quorate/quorate/node/metrics"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/wire"
@@ -120,8 +120,8 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	logs, rows := n.storeMetrics()
 	monitor.CollectStores(v, logs, rows, n.syncs.Counts())
 	monitor.CollectShards(v, n.shards, n.table())
-	monitor.CollectSinks(v, n.shards, &n.sinks.EventCounts)
-	monitor.CollectClassHooks(v, &n.sinks.HookCounts)
+	monitor.CollectSinks(v, n.shards, &n.delivery.EventCounts)
+	monitor.CollectClassHooks(v, &n.delivery.HookCounts)
 	monitor.CollectPush(v, n.pushes.All())
 }
 

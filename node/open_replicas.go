@@ -4,19 +4,19 @@ import (
 	"context"
 
 	"github.com/quorate/quorate/node/holding"
-	"github.com/quorate/quorate/node/internal/replicas"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/raftnet"
 	"github.com/quorate/quorate/shard/kernel"
 )
 
 // openShards opens the replicas that the table places on this node.
 func (n *Node) openShards(ctx context.Context) error {
-	n.newSinks()
+	n.newDelivery()
 	n.env.Replicas.ClockReady = n.clock.Known
 	n.shards = replicas.NewSet(n.stores, replicas.Options{
 		Self:    raftnet.Server{Node: n.cfg.Node, Generation: n.store.Generation()},
 		Network: n.raftNetwork(), Meta: n.meta, Tracer: n.env.Tracer,
-		NewSinks: n.sinks.NewDelivery, Observer: n.pushes, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
+		NewDelivery: n.delivery.NewShard, Observer: n.pushes, Admission: n.admission, LeaderChanged: n.env.LeaderChanged,
 		Trusted:     n.clock.Trusted,
 		TimersFired: func(due []kernel.Timer) { n.scheduled.TimersFired(due) },
 		Tuning:      n.env.Replicas, Processors: n.env.Processors, Memory: n.env.Memory, DecodedRows: n.env.DecodedRows,
@@ -37,7 +37,7 @@ func (n *Node) runReplicas(ctx context.Context) error {
 		r.Go(func() { n.tracker.Record(ctx, r) })
 		r.Go(func() { n.fanOut.Run(ctx, r.FanOut) })
 		r.Go(func() { n.shards.RunSearchWarmup(ctx, r, n.mux.Call) })
-		n.sinks.StartDelivery(r)
+		n.delivery.Start(r.ID, r.Delivery)
 		if r.Generation > n.shards.Self().Generation { // the cluster did not begin with it here
 			n.files.Steward.Moved()
 		}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"github.com/quorate/quorate/node/internal/recovery"
-	"github.com/quorate/quorate/node/internal/storecheck"
+	"github.com/quorate/quorate/node/internal/shards/recovery"
+	"github.com/quorate/quorate/node/internal/shards/storecheck"
 	"github.com/quorate/quorate/raftlog"
 )
 

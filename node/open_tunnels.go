@@ -8,8 +8,8 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/tunnel"
+	"github.com/quorate/quorate/node/internal/listeners/tunnel"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"

@@ -18,8 +18,8 @@ import (
 	"github.com/quorate/quorate/golden"
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/internal/admin"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/wire"
 )

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
-	"github.com/quorate/quorate/node/telling"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -41,7 +41,7 @@ func (o *outside) Tell(_ context.Context, _ wire.AppID, id wire.ConversationID, 
 			continue
 		}
 		if o.hates != "" && string(e.Message.Body) == o.hates {
-			return i, telling.ErrRefused
+			return i, eventsink.ErrRefused
 		}
 		if text := string(e.Message.Body); slices.Contains(o.heard[id], text) {
 			o.again++
@@ -58,7 +58,7 @@ func (c *testCluster) tellOutside() *outside {
 	server := &outside{heard: map[wire.ConversationID][]string{}}
 	for _, n := range c.nodes {
 		n.tune = func(e *Env) {
-			e.Outlets = func(wire.AppID) []telling.Outlet { return []telling.Outlet{server} }
+			e.Outlets = func(wire.AppID) []eventsink.Sink { return []eventsink.Sink{server} }
 		}
 	}
 	c.startAll()

@@ -13,7 +13,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )

@@ -1,9 +1,9 @@
 package node
 
 import (
-	"github.com/quorate/quorate/node/internal/edges"
-	"github.com/quorate/quorate/node/internal/peer"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/listeners/edges"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )

@@ -13,10 +13,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/client"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/peopleevent"
-	"github.com/quorate/quorate/node/internal/peoplehook"
 	"github.com/quorate/quorate/node/moderation"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -78,8 +77,8 @@ func (s *stage) receivePeopleEvents(types peopleevent.Set) *peopleReceiver {
 			if tune != nil {
 				tune(e)
 			}
-			e.Outlets = func(wire.AppID) []telling.Outlet {
-				return []telling.Outlet{peoplehook.Sink{Webhook: r, Reports: nodeReports{n}, Chosen: types}}
+			e.Outlets = func(wire.AppID) []eventsink.Sink {
+				return []eventsink.Sink{webhook.peopleSink{Webhook: r, Reports: nodeReports{n}, Chosen: types}}
 			}
 		}
 	}
@@ -158,7 +157,7 @@ func TestPeopleEventsOutliveOutages(t *testing.T) {
 				want = append(want, fmt.Sprintf("user.updated [profile:[avatar: name: properties:[]] user:%s]", user))
 			}
 		}
-		r.failWith(telling.ErrRefused)
+		r.failWith(eventsink.ErrRefused)
 		change("dead")
 		s.after(time.Minute)
 		r.failWith(errors.New("connection refused"))

@@ -11,8 +11,8 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
@@ -46,7 +46,7 @@ func TestPublicKeySignsNoToken(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		newer, signing := c.newKey(false, testMaster), c.newSigningKey()
 		signed := c.dial("mary", c.nodes[1], func(o *client.Options) { o.Key = signing.Key })
-		for _, setting := range door.SettingsList() {
+		for _, setting := range appsettings.List() {
 			if setting.Name != "key.public" && !strings.HasPrefix(setting.Name, "leanmessage.sign.") {
 				continue
 			}

@@ -20,8 +20,8 @@ type lockScreen struct {
 	had   int
 }
 
-// delivery is one payload, with the keys that Apple documents and ours.
-type delivery struct {
+// shownPush is one payload, with the keys that Apple documents and ours.
+type shownPush struct {
 	APS struct {
 		Alert struct{ Title, Body string }
 		Badge *int
@@ -56,11 +56,11 @@ func (s *lockScreen) phone() *actor {
 }
 
 // next waits, and returns what was delivered since the last call.
-func (s *lockScreen) next() []delivery {
+func (s *lockScreen) next() []shownPush {
 	s.after(6 * time.Second)
 	taken := s.apple.Taken()[s.had:]
 	s.had += len(taken)
-	return pick(taken, func(p servicetest.Push) (d delivery) {
+	return pick(taken, func(p servicetest.Push) (d shownPush) {
 		s.ok(json.Unmarshal(p.Body, &d))
 		return d
 	})
@@ -68,10 +68,10 @@ func (s *lockScreen) next() []delivery {
 
 func (s *lockScreen) shows(want ...string) {
 	s.t.Helper()
-	s.same(pick(s.next(), func(d delivery) string { return d.APS.Alert.Body }), want)
+	s.same(pick(s.next(), func(d shownPush) string { return d.APS.Alert.Body }), want)
 }
 
-func (s *lockScreen) one() delivery {
+func (s *lockScreen) one() shownPush {
 	s.t.Helper()
 	got := s.next()
 	if len(got) != 1 {

@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/cursors"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/query"
-	"github.com/quorate/quorate/node/internal/search"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/requests/search"
+	"github.com/quorate/quorate/node/internal/router/cursors"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -119,7 +119,7 @@ func TestSplitBetweenGroupingAndExecution(t *testing.T) {
 			read := func(c ask.Cursor) wire.Seq { return c.Read }
 
 			send()
-			check("AskEach", int(sure(door.Unread(s.ctx, host, door.Asker{App: testApp, User: "ben"}, ids, 1))))
+			check("AskEach", int(sure(frontend.Unread(s.ctx, host, frontend.Caller{App: testApp, User: "ben"}, ids, 1))))
 
 			searcher := search.Client{Chat: ben, Queries: n.shardClient.Queries()}
 			found := sure(searcher.Messages(s.ctx, &pb.Request{Op: &pb.Request_SearchMessages{SearchMessages: &pb.SearchMessages{Query: "milk"}}}))

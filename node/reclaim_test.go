@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/backup"
-	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )

@@ -14,7 +14,7 @@ import (
 
 	"github.com/quorate/quorate/internal/testsize"
 	"github.com/quorate/quorate/node/gate"
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"

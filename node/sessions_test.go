@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/presence"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -14,7 +14,7 @@ import (
 
 // opened opens a session of another door, which follows its user's log as such
 // doors do.
-func (c *testCluster) opened(n *testNode, s door.Session) {
+func (c *testCluster) opened(n *testNode, s frontend.Session) {
 	c.t.Helper()
 	b := n.node
 	login := &state.Login{User: s.User, Tag: s.Tag, Session: s.Name, Node: string(n.id), Device: "d1"}
@@ -53,7 +53,7 @@ func TestLM005_TagOfAnotherDoor(t *testing.T) {
 	bubble(t, func(t *testing.T, c *testCluster) {
 		edge := c.other(c.leader("tom"))
 		doubted := make(chan struct{}, 10)
-		s := door.Session{App: testApp, User: "tom", Name: "s1", Tag: "phone", Doubt: func() { doubted <- struct{}{} }}
+		s := frontend.Session{App: testApp, User: "tom", Name: "s1", Tag: "phone", Doubt: func() { doubted <- struct{}{} }}
 		c.opened(edge, s)
 		if holder := c.tagHolder("tom", "phone"); holder != "s1" {
 			t.Fatalf("the tag is held by %q", holder)

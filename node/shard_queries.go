@@ -6,25 +6,25 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/internal/admin"
-	"github.com/quorate/quorate/node/internal/attachments"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/export"
-	"github.com/quorate/quorate/node/internal/importedchats"
-	"github.com/quorate/quorate/node/internal/operations"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/propose"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/query"
-	"github.com/quorate/quorate/node/internal/replicas"
-	"github.com/quorate/quorate/node/internal/screening"
-	"github.com/quorate/quorate/node/internal/search"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/admin/export"
+	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/node/internal/leancloud/screening"
+	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/node/internal/requests/operations"
+	"github.com/quorate/quorate/node/internal/requests/search"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/node/internal/sessions"
-	"github.com/quorate/quorate/node/internal/shardclient"
-	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
@@ -110,7 +110,7 @@ func (n *Node) answerNative(st *state.State, h query.Header, req *pb.Request) (s
 }
 
 func answerAsk(ctx context.Context, r *replicas.Replica, h query.Header, request ask.Request) (shardclient.AskResponse, error) {
-	return shardclient.AnswerAsk(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Hooks}, h, &request)
+	return shardclient.AnswerAsk(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Delivery.Hooks}, h, &request)
 }
 
 func answerAudit(st *state.State, _ query.Header, q audit.Query) (state.AuditPage, error) {
@@ -122,7 +122,7 @@ func (n *Node) answerViewers(_ context.Context, r *replicas.Replica, h query.Hea
 }
 
 func (n *Node) noteAnnounced(ctx context.Context, _ *replicas.Replica, h query.Header, _ struct{}) (struct{}, error) {
-	return struct{}{}, propose.Meta(ctx, n.meta, cluster.SetAppSettings{App: h.App, Settings: map[string]string{door.SettingAnnounced: "on"}})
+	return struct{}{}, propose.Meta(ctx, n.meta, cluster.SetAppSettings{App: h.App, Settings: map[string]string{appsettings.SettingAnnounced: "on"}})
 }
 
 // shardQueries returns the function with which the router answers queries from this node's replicas.

@@ -13,13 +13,13 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/disk"
-	"github.com/quorate/quorate/node/internal/membership"
-	"github.com/quorate/quorate/node/internal/memlimit"
-	"github.com/quorate/quorate/node/internal/search"
-	"github.com/quorate/quorate/node/internal/setup"
+	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+	"github.com/quorate/quorate/node/internal/requests/search"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/internal/shards/disk"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/transport"
 )
@@ -33,8 +33,8 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	if err = errors.Join(err, noWeb); err != nil {
 		return Env{}, err
 	}
-	memory := memlimit.Available()
-	cache, cacheGrowth := memlimit.BlockCacheBytes(memory, cfg.SharedMachine)
+	memory := oslimit.AvailableMemory()
+	cache, cacheGrowth := oslimit.BlockCacheBytes(memory, cfg.SharedMachine)
 	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node), handshakes: admission.NewHandshakes(runtime.GOMAXPROCS(0))}
 	env := Env{
 		Certificates: certificates, Ports: doors.listen, Clients: doors.open, public: &doors.public, warmUp: search.Prepare,
@@ -83,7 +83,7 @@ func (t *tlsNetwork) Listen(ctx context.Context) (transport.NodeListener, error)
 func gossip(cfg Config, logger *slog.Logger) (func(cluster.Presence, func() []string) (cluster.Gossip, error), error) {
 	key, err := membership.ParseGossipKey(cfg.Gossip.Key)
 	if err != nil {
-		return nil, setup.Errorf("%w", err)
+		return nil, startup.SetupErrorf("%w", err)
 	}
 	secret := cluster.GossipSecret{ClusterID: cfg.Cluster, Keys: []cluster.Secret{key}}
 	return func(self cluster.Presence, seeds func() []string) (cluster.Gossip, error) {
@@ -99,7 +99,7 @@ func openWeb(dir string) (fs.FS, error) {
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return nil, setup.Errorf("open the files for browsers (web): %w", err)
+		return nil, startup.SetupErrorf("open the files for browsers (web): %w", err)
 	}
 	return root.FS(), nil
 }

@@ -9,8 +9,8 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/identity"
-	"github.com/quorate/quorate/node/internal/operations"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/requests/operations"
+	"github.com/quorate/quorate/node/internal/router/propose"
 )
 
 // previousLevel is the format level of release 0.3.0.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/testsize"
-	"github.com/quorate/quorate/node/internal/erasure"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )

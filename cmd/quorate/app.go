@@ -12,8 +12,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -71,7 +71,7 @@ A shorter messages.retention or leanmessage.idle takes effect after the grace pe
 
 // Run changes the settings.
 func (c *appSetCmd) Run(ctx context.Context, e *env) error {
-	if err := door.CheckSettings(c.Settings); err != nil {
+	if err := appsettings.Check(c.Settings); err != nil {
 		return misused("%v", err)
 	}
 	q := question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: c.Settings, Now: c.Now}}
@@ -101,7 +101,7 @@ func (c *appCreateCmd) Run(ctx context.Context, e *env, parsed *kong.Context) er
 	if c.ID == "" && slices.ContainsFunc(parsed.Path, isID) { // usually a variable that this shell does not have
 		e.say("warning: --id is empty, so the app gets a new id and new keys. To keep those of LeanCloud, export LEANCLOUD_APP_ID and run this again")
 	}
-	if err := door.CheckSettings(c.Settings); err != nil {
+	if err := appsettings.Check(c.Settings); err != nil {
 		return misused("%v", err)
 	}
 	wanted := node.NewApp{Name: c.Name, Settings: c.Settings, ID: wire.AppID(c.ID)}
@@ -153,7 +153,7 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 		return err
 	}
 	others := maps.Clone(a.Settings)
-	for _, s := range door.SettingsList() {
+	for _, s := range appsettings.List() {
 		value, set := others[s.Name]
 		delete(others, s.Name)
 		if show(s.Name) {
@@ -167,7 +167,7 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 }
 
 // settingText is a setting in lines that a terminal has room for.
-func settingText(s door.Setting, value string, set bool) string {
+func settingText(s appsettings.Setting, value string, set bool) string {
 	const width, indent = 76, "   "
 	values := s.Values
 	if set {

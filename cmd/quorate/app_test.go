@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 )
 
 // TestAppMisuse: settings that no node would take are refused before one is
@@ -84,7 +84,7 @@ func TestAppFitsATerminal(t *testing.T) {
 			t.Errorf("it prints\n%s\nwant %q in it", &out, want)
 		}
 	}
-	for _, s := range door.SettingsList() {
+	for _, s := range appsettings.List() {
 		if !strings.Contains(out.String(), "\n"+s.Name+" = ") {
 			t.Errorf("setting %s is not printed", s.Name)
 		}

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 )
 
 type appHardenCmd struct {
@@ -30,7 +30,7 @@ func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 	if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
 		return err
 	}
-	wasClosed := door.ByInvitation(app.Settings)
+	wasClosed := appsettings.ByInvitation(app.Settings)
 	if err := c.changeSettings(ctx, e, &app); err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 }
 
 func (c *appHardenCmd) changeSettings(ctx context.Context, e *env, app *node.AppInfo) error {
-	changes, settings := door.Harden(app.Settings), map[string]string{}
+	changes, settings := appsettings.Harden(app.Settings), map[string]string{}
 	if len(changes) == 0 {
 		e.say("app %s is hardened already: nothing to change", app.ID)
 		return nil

@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/identity"
 	"github.com/quorate/quorate/web"
 )
@@ -74,7 +74,7 @@ func (c *devCmd) checkFlags() error {
 	if c.Port < 1 || c.Port+10*(c.Nodes+c.Edges) > 65535 {
 		return misused("--port must be a port with %d free ports above it", 10*(c.Nodes+c.Edges))
 	}
-	if err := door.CheckSettings(c.AppSettings); err != nil {
+	if err := appsettings.Check(c.AppSettings); err != nil {
 		return misused("--app-setting: %v", err)
 	}
 	return nil
@@ -332,7 +332,7 @@ func (d *devCluster) liveKitURL(ctx context.Context) string {
 	if err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
 		return ""
 	}
-	return door.ParseLiveKitSettings(app.Settings).URL
+	return appsettings.ParseLiveKitSettings(app.Settings).URL
 }
 
 func healthy(ctx context.Context, hc *http.Client, address string) bool {

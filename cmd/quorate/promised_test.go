@@ -7,8 +7,8 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 )
 
 // TestCommands: scripts that were written against a release go on working.
@@ -36,7 +36,7 @@ func TestCommands(t *testing.T) {
 // release, and an app takes the settings that it had.
 func TestConfiguration(t *testing.T) {
 	has := keys("", reflect.TypeFor[node.Config]())
-	for _, s := range door.SettingsList() {
+	for _, s := range appsettings.List() {
 		has = append(has, "setting "+s.Name)
 	}
 	golden.Promise(t, "configuration", has)

@@ -14,8 +14,8 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/golden"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 )
 
 // The tests in this file generate the marked sections of three reference pages. They fail when a
@@ -184,7 +184,7 @@ func placeholder(t reflect.Type) string {
 func TestReferenceOfSettings(t *testing.T) {
 	var app strings.Builder
 	group := ""
-	for _, s := range door.SettingsList() {
+	for _, s := range appsettings.List() {
 		if prefix, _, _ := strings.Cut(s.Name, "."); prefix != group {
 			group = prefix
 			app.WriteString("\n### " + group + "\n\n" + tableHead("Setting", "Values", "Default", "Meaning"))

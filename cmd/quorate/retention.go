@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"net/url"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 )
 
 // shorteningFlags belong to the commands that can shorten how long data is kept.
@@ -30,7 +30,7 @@ func (conversationRetainCmd) Help() string {
 
 // Run sets the retention.
 func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
-	switch keep, err := door.ParseRetention(c.Keep); {
+	switch keep, err := appsettings.ParseRetention(c.Keep); {
 	case err != nil:
 		return misused("the retention %v", err)
 	case keep > 0 && !c.Yes && !c.DryRun:

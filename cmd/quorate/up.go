@@ -15,9 +15,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/fileowner"
 	"github.com/quorate/quorate/node"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )
@@ -197,7 +197,7 @@ func (c *upCmd) createFirst(ctx context.Context, e *env, w whereabouts) error {
 		return err
 	}
 	settings := map[string]string{"messages.retention": "forever"}
-	for _, change := range door.Harden(nil) {
+	for _, change := range appsettings.Harden(nil) {
 		settings[change.Setting] = change.To
 	}
 	_, _, err = w.createCluster(c.Dir, node.TLS{}, app, settings)

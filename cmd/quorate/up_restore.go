@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node"
 	"github.com/quorate/quorate/node/backup"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -212,7 +212,7 @@ func loadBackup(ctx context.Context, e *env, archive *backup.Archive, to backup.
 		e.say(`The old cluster's backups stay until you delete them: see "quorate backup prune --help".`)
 		e.say(`If it kept files in a bucket, set files.s3 again. Once it is gone for good, run "quorate app claim-files APP", so that this cluster may delete files.`)
 		for i := range m.Apps {
-			if s := m.Apps[i].Settings; s[door.SettingRetention+door.PendingSuffix]+s[door.SettingIdle+door.PendingSuffix] != "" {
+			if s := m.Apps[i].Settings; s[appsettings.SettingRetention+appsettings.PendingSuffix]+s[appsettings.SettingIdle+appsettings.PendingSuffix] != "" {
 				e.say(`App %s had its retention shortened before this backup. If that can still be undone, "quorate doctor" says until when.`, m.Apps[i].ID)
 			}
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/e2e/sim/history"
 	"github.com/quorate/quorate/e2e/sim/inspect"
-	"github.com/quorate/quorate/node/telling"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -28,7 +28,7 @@ type ear struct {
 const toldWithin = 30 * time.Second
 
 // outlets is the ear as a life of a node reaches it.
-func (l *life) outlets(wire.AppID) []telling.Outlet {
+func (l *life) outlets(wire.AppID) []eventsink.Sink {
 	if !l.m.w.plan.outside {
 		return nil
 	}
@@ -37,7 +37,7 @@ func (l *life) outlets(wire.AppID) []telling.Outlet {
 	if l.mouth == nil {
 		l.mouth = &mouth{l}
 	}
-	return []telling.Outlet{l.mouth, peopleSink{l.mouth}}
+	return []eventsink.Sink{l.mouth, peopleSink{l.mouth}}
 }
 
 // mouth is a life's way to the ear.

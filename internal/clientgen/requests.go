@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// requestRules is written by TestClientRules in node/internal/operations, which only the server can import.
+// requestRules is written by TestClientRules in node/internal/requests/operations, which only the server can import.
 //
 //go:embed requests.json
 var requestRules []byte
@@ -52,7 +52,7 @@ func (s *Schema) loadRequests(text []byte) error {
 			Internal: rule.Internal, AppOnly: rule.AppOnly, SessionOnly: rule.SessionOnly,
 		}
 		if r.Result == nil {
-			return fmt.Errorf("request %s is not in requests.json: add its row to node/internal/operations/table.go, and run make generate", f.Name)
+			return fmt.Errorf("request %s is not in requests.json: add its row to node/internal/requests/operations/table.go, and run make generate", f.Name)
 		}
 		// In any other position, the field is a filter.
 		if c := f.Message.Field("conversation"); c != nil && c.Number == 1 && c.Kind == String && !c.Repeated {

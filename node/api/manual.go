@@ -9,7 +9,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -28,7 +28,7 @@ const (
 type manual struct {
 	Introduction []string // paragraphs
 	Chapters     []chapter
-	Webhooks     []*webhook
+	Webhooks     []*webhookSection
 	Schemas      map[string]*schema
 
 	enums    map[string]*enum

@@ -9,7 +9,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/quorate/quorate/node/internal/operations"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 )
 
 type object = map[string]any

@@ -8,22 +8,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/node/events"
-	"github.com/quorate/quorate/node/internal/peoplehook"
-	"github.com/quorate/quorate/node/internal/webhookdoc"
+	"github.com/quorate/quorate/node/internal/delivery/webhook"
+	"github.com/quorate/quorate/node/internal/delivery/webhookdoc"
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// webhook is a documented URL of the app's server.
-type webhook struct {
+// webhookSection is a documented URL of the app's server.
+type webhookSection struct {
 	webhookdoc.Webhook
 
 	Request, Reply *schema // Reply is nil if only the status counts
 }
 
 func (m *manual) addWebhooks(examples jsonObject) {
-	for _, described := range append(events.Describe(), peoplehook.Describe(), service.DescribeWebhook()) {
-		w := &webhook{Webhook: described, Request: m.requestOf(&described)}
+	for _, described := range append(webhook.Describe(), webhook.DescribePeople(), service.DescribeWebhook()) {
+		w := &webhookSection{Webhook: described, Request: m.requestOf(&described)}
 		w.Request.illustrate(examples[w.Request.Name])
 		if described.Response.Type != nil {
 			w.Reply = m.structSchema(described.Response)
@@ -99,7 +98,7 @@ func goShape(t reflect.Type, tag reflect.StructTag) object {
 }
 
 // openAPI returns the operation for one type of request.
-func (w *webhook) openAPI(name string) object {
+func (w *webhookSection) openAPI(name string) object {
 	accepted := object{"description": "The request is accepted."}
 	if w.Reply != nil {
 		accepted = object{"description": w.Reply.Description, "content": object{"application/json": object{"schema": ref("schemas", w.Reply.Name)}}}

@@ -9,7 +9,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/quorate/quorate/node/internal/objectstore"
+	"github.com/quorate/quorate/node/internal/shards/objectstore"
 )
 
 // bucket is a place in a store that speaks S3.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )

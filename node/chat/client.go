@@ -5,9 +5,9 @@ import (
 	"errors"
 	"sync"
 
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
@@ -28,7 +28,7 @@ type Host interface {
 	Follow(r tail.Request) (*tail.Subscription, error)
 	// Go runs a task, whose context ends with the node.
 	Go(task func(ctx context.Context))
-	Settings(app wire.AppID) door.ChatSettings
+	Settings(app wire.AppID) appsettings.ChatSettings
 }
 
 // Client is who asks, at a node.
@@ -37,7 +37,7 @@ type Client struct {
 	protocol.Asker
 }
 
-// Handler runs one request. The table in node/internal/operations says which one it is for, and
+// Handler runs one request. The table in node/internal/requests/operations says which one it is for, and
 // who may call it.
 type Handler func(Client, context.Context, *pb.Request) (*pb.Response, error)
 

@@ -3,7 +3,7 @@ package chat
 import (
 	"context"
 
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/wire/pb"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/backoff"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -12,9 +12,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/fanout"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/delivery/fanout"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -166,7 +166,7 @@ func (h *testHost) Follow(r tail.Request) (*tail.Subscription, error) {
 }
 
 func (*testHost) Divide(_ wire.AppID, roots []string) [][]string { return [][]string{roots} }
-func (*testHost) Settings(wire.AppID) door.ChatSettings          { return door.ChatSettings{} }
+func (*testHost) Settings(wire.AppID) appsettings.ChatSettings   { return appsettings.ChatSettings{} }
 func (*testHost) Shard(state.LogKey) (wire.ShardID, bool)        { return 1, true }
 func (h *testHost) Go(task func(context.Context))                { h.tasks.Go(func() { task(h.t.Context()) }) }
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/route"
 )
 

@@ -3,8 +3,8 @@ package chat
 import (
 	"context"
 
-	"github.com/quorate/quorate/node/internal/fanout"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/delivery/fanout"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/fanout"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/delivery/fanout"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

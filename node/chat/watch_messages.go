@@ -7,8 +7,8 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/quorate/quorate/node/internal/capability"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -104,7 +104,7 @@ func (s *messageStream) readDeferred(ctx context.Context) error {
 // silenceBanned clears Notify of the streamed messages whose senders the app has banned, which are not pushed
 // either. Such a ban is in the sender's slot, so the conversation's shard cannot take it into account.
 func (s *messageStream) silenceBanned(ctx context.Context, ranges []state.LogRange, pages map[wire.ConversationID]*state.MessagePage) error {
-	bans, ok := s.Host.(capability.BanChecker)
+	bans, ok := s.Host.(frontend.BanChecker)
 	if !ok {
 		return nil
 	}

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/wire/pb"
 )
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/wire"

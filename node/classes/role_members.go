@@ -8,8 +8,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/wire"

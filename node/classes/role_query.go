@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/constraint"
+	"github.com/quorate/quorate/node/internal/leancloud/constraint"
 	"github.com/quorate/quorate/wire"
 )
 

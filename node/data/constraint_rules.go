@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/release"
-	"github.com/quorate/quorate/node/internal/constraint"
+	"github.com/quorate/quorate/node/internal/leancloud/constraint"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -20,7 +20,7 @@ import (
 
 // Shards is the Store on a cluster's shards.
 type Shards struct {
-	log    door.Log
+	log    frontend.Log
 	millis func() int64 // the time, for ids
 	knows  func() bool  // whether all nodes understand commands about objects
 
@@ -35,7 +35,7 @@ var _ Store = (*Shards)(nil)
 // New returns a Store on the shards that a log brings commands to. Millis is the time in
 // milliseconds since 1970; knows tells whether all nodes understand commands about
 // objects, without which none is sent.
-func New(log door.Log, millis func() int64, knows func() bool) *Shards {
+func New(log frontend.Log, millis func() int64, knows func() bool) *Shards {
 	return &Shards{log: log, millis: millis, knows: knows}
 }
 

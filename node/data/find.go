@@ -14,8 +14,7 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/budget"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/capability"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/lean/where"
 	"github.com/quorate/quorate/shard/document"
@@ -266,7 +265,7 @@ func (f *Search) sort(query *where.Query) string {
 // shard is asked for little more than its share, and for more only if that was not enough.
 func (s *Shards) first(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects, order where.Order) ([]ask.Object, int, error) {
 	most := q.Limit
-	if cluster, ok := s.log.(capability.ShardShares); ok && !plan.ByID {
+	if cluster, ok := s.log.(frontend.ShardShares); ok && !plan.ByID {
 		q.Limit = shareOfPage(most, cluster.LargestShare())
 	}
 	for repeated := false; ; repeated = true {
@@ -337,7 +336,7 @@ func (s *Shards) askOf(ctx context.Context, app wire.AppID, ids []string, q ask.
 		root := document.Key{Class: q.Class, ID: id}.Root()
 		of[root], roots = id, append(roots, root)
 	}
-	return door.AskEach(ctx, s.log, door.Asker{App: app}, roots, func(roots []string) *ask.Request {
+	return frontend.AskEach(ctx, s.log, frontend.Caller{App: app}, roots, func(roots []string) *ask.Request {
 		some := q
 		for _, root := range roots {
 			some.Of = append(some.Of, of[root])

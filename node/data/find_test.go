@@ -12,14 +12,14 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/budget"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
 )
 
 // indexingShards is two shards, of which one is indexing until a time.
 type indexingShards struct {
-	door.Log
+	frontend.Log
 
 	until    time.Time
 	prepared []bool // of each request
@@ -92,7 +92,7 @@ func TestShareOfPage(t *testing.T) {
 
 // unevenShards is two equal shards, and the ids of their objects. Each object in an answer costs work.
 type unevenShards struct {
-	door.Log
+	frontend.Log
 
 	ids    [2][]string
 	cost   int64
@@ -134,7 +134,7 @@ func TestUnevenPage(t *testing.T) {
 }
 
 // oldShard ignores the edge of a search, as a node of an earlier release does.
-type oldShard struct{ door.Log }
+type oldShard struct{ frontend.Log }
 
 func (oldShard) AskAll(context.Context, wire.AppID, wire.UserID, *ask.Request) ([]*ask.Answer, error) {
 	return []*ask.Answer{{AppAnswer: ask.AppAnswer{Objects: &ask.ObjectPage{Objects: []ask.Object{{ID: "b"}}}}}}, nil

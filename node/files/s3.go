@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/objectstore"
+	"github.com/quorate/quorate/node/internal/shards/objectstore"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/objectstore"
+	"github.com/quorate/quorate/node/internal/shards/objectstore"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/wire"
 )
 

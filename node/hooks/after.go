@@ -15,7 +15,7 @@ import (
 const patienceAfter = 15 * time.Second
 
 // After tells an app's LeanEngine what has happened in conversations. It is a
-// [telling.Outlet]: what the engine was not there for, it is told later.
+// [eventsink.Sink]: what the engine was not there for, it is told later.
 type After struct{ *Engine }
 
 // After returns it; false: the engine has no hook that wants to know.
@@ -23,10 +23,10 @@ func (e *Engine) After() (After, bool) {
 	return After{e}, e != nil && slices.ContainsFunc([]string{"_messageSent", "_conversationStarted", "_conversationAdded", "_conversationRemoved"}, e.has)
 }
 
-// Name implements [telling.Outlet].
+// Name implements [eventsink.Sink].
 func (After) Name() string { return "leanengine" }
 
-// Tell implements [telling.Outlet].
+// Tell implements [eventsink.Sink].
 func (a After) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
 		hook, told, err := a.about(ctx, id, e)

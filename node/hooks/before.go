@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/wire"
 )
@@ -55,7 +55,7 @@ func (e *Engine) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	ctx, cancel := context.WithTimeout(ctx, e.settings.Hooks.Patience)
 	defer cancel()
 	refusal, err := ask(ctx, hook, a)
-	if err != nil && e.settings.Hooks.Down == door.HookDownRefuse {
+	if err != nil && e.settings.Hooks.Down == appsettings.HookDownRefuse {
 		return &gate.Refusal{Detail: "hook failed", Later: true}
 	}
 	return refusal

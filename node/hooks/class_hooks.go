@@ -14,10 +14,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/keyedsem"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/keyedsem"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/outbound"
 )
 
@@ -51,8 +51,8 @@ type ClassOptions struct {
 }
 
 // NewClasses returns the class hooks of an app; nil: it has no engine, or has turned them off.
-func NewClasses(app cluster.App, s door.Settings, o ClassOptions) *Classes {
-	if s.REST.Upstream == "" || s.Hooks.Classes == door.ClassHooksOff {
+func NewClasses(app cluster.App, s appsettings.Settings, o ClassOptions) *Classes {
+	if s.REST.Upstream == "" || s.Hooks.Classes == appsettings.ClassHooksOff {
 		return nil
 	}
 	return &Classes{
@@ -134,7 +134,7 @@ func (c *Classes) Before(ctx context.Context, call *Call) (map[string]json.RawMe
 }
 
 // After calls a hook whose answer does not matter: one that has thrown an error was called. If the
-// error is a [telling.ErrRefused], the engine is up and the fault lies with this call.
+// error is a [eventsink.ErrRefused], the engine is up and the fault lies with this call.
 func (c *Classes) After(ctx context.Context, call *Call) error {
 	bounded, cancel := context.WithTimeout(ctx, afterTimeout)
 	defer cancel()
@@ -149,11 +149,11 @@ func (c *Classes) After(ctx context.Context, call *Call) error {
 	// Where the hook may not have run, it is better called twice than never.
 	switch refused, ok := errors.AsType[*RefusedError](err); {
 	case ok && refused.isMissingHook():
-		return fmt.Errorf("%w: %.200s", telling.ErrRefused, refused.Detail)
+		return fmt.Errorf("%w: %.200s", eventsink.ErrRefused, refused.Detail)
 	case ok && !refused.isFromGateway():
 		return nil
 	case errors.Is(err, ErrUndefined), errors.Is(err, errTooLarge), sent && errors.Is(err, context.DeadlineExceeded) && c.answers(ctx):
-		return fmt.Errorf("%w: %w", telling.ErrRefused, err)
+		return fmt.Errorf("%w: %w", eventsink.ErrRefused, err)
 	default:
 		return err
 	}

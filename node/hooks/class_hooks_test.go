@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/telling"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/virtual"
 )
@@ -73,7 +73,7 @@ func (e *classEngine) Save(_ context.Context, names []string) error {
 // node returns the hooks as a node has them that has just started.
 func (e *classEngine) node(key string, log io.Writer) *Classes {
 	texts := map[string]string{"leancloud.upstream": e.url, "leancloud.hooks.secret": key}
-	return NewClasses(cluster.App{ID: "app", Key: "key", MasterKey: "master"}, door.ParseSettings(texts), ClassOptions{
+	return NewClasses(cluster.App{ID: "app", Key: "key", MasterKey: "master"}, appsettings.Parse(texts), ClassOptions{
 		Host: e, Lists: e, Dialer: outbound.New("127.0.0.1"), Logger: slog.New(slog.NewTextHandler(log, nil)),
 	})
 }
@@ -169,7 +169,7 @@ func TestClassHookAnswers(t *testing.T) {
 			case errors.As(err, new(*UnavailableError)):
 				got[0] = unavailable
 			}
-			if err := c.After(t.Context(), &Call{Hook: Hook{"Tea", AfterSave}}); errors.Is(err, telling.ErrRefused) {
+			if err := c.After(t.Context(), &Call{Hook: Hook{"Tea", AfterSave}}); errors.Is(err, eventsink.ErrRefused) {
 				got[1] = dead
 			} else if err != nil {
 				got[1] = retried
@@ -189,7 +189,7 @@ func TestRemovedHook(t *testing.T) {
 		if _, err := c.Before(t.Context(), &Call{Hook: teaSave}); !errors.Is(err, ErrUndefined) {
 			t.Errorf("before: %v", err)
 		}
-		if err := c.After(t.Context(), &Call{Hook: Hook{"Tea", AfterSave}}); !errors.Is(err, telling.ErrRefused) {
+		if err := c.After(t.Context(), &Call{Hook: Hook{"Tea", AfterSave}}); !errors.Is(err, eventsink.ErrRefused) {
 			t.Errorf("after: %v", err)
 		}
 	})

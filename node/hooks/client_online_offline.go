@@ -3,7 +3,7 @@ package hooks
 import (
 	"context"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -32,12 +32,12 @@ type client struct {
 
 // ClientOnline tells the engine that a session has begun. It waits for nothing; run runs a task
 // in a goroutine.
-func (e *Engine) ClientOnline(s door.Session, run func(func(context.Context))) {
+func (e *Engine) ClientOnline(s frontend.Session, run func(func(context.Context))) {
 	e.ofClient("_clientOnline", s, client{}, run)
 }
 
 // ClientOffline tells it that one has ended. Clean says that the client wished it.
-func (e *Engine) ClientOffline(s door.Session, clean bool, run func(func(context.Context))) {
+func (e *Engine) ClientOffline(s frontend.Session, clean bool, run func(func(context.Context))) {
 	told := client{CloseCode: closedByLoss, CloseText: "connection lost"}
 	switch {
 	case s.Replaced:
@@ -48,7 +48,7 @@ func (e *Engine) ClientOffline(s door.Session, clean bool, run func(func(context
 	e.ofClient("_clientOffline", s, told, run)
 }
 
-func (e *Engine) ofClient(hook string, s door.Session, told client, run func(func(context.Context))) {
+func (e *Engine) ofClient(hook string, s frontend.Session, told client, run func(func(context.Context))) {
 	if e == nil || !e.has(hook) || s.User == "" {
 		return
 	}

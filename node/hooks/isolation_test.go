@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/keyedsem"
+	"github.com/quorate/quorate/internal/keyedsem"
 )
 
 func TestHangingHookDelaysNoOther(t *testing.T) {

@@ -12,10 +12,10 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/keyedsem"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/keyedsem"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/wire"
@@ -39,7 +39,7 @@ var errFunction = errors.New("the hook has failed")
 // Engine is an app's LeanEngine. It is a [gate.Gate].
 type Engine struct {
 	app      cluster.App
-	settings door.Settings
+	settings appsettings.Settings
 	names    []string // of the hooks that it has
 	host     Host
 	asker    *outbound.Asker
@@ -51,7 +51,7 @@ type Engine struct {
 }
 
 // NewEngine returns the LeanEngine of an app; nil: it has none with hooks.
-func NewEngine(host Host, app cluster.App, s door.Settings, dialer *outbound.Dialer, logger *slog.Logger) *Engine {
+func NewEngine(host Host, app cluster.App, s appsettings.Settings, dialer *outbound.Dialer, logger *slog.Logger) *Engine {
 	if s.REST.Upstream == "" || s.Hooks.Names == "" {
 		return nil
 	}

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/shard/state"
@@ -52,11 +52,11 @@ func engine(t *testing.T, play http.HandlerFunc, settings ...string) *Engine {
 		name, value, _ := strings.Cut(s, "=")
 		texts[name] = value
 	}
-	if err := door.CheckSettings(texts); err != nil {
+	if err := appsettings.Check(texts); err != nil {
 		t.Fatal(err)
 	}
 	app := cluster.App{ID: "app", Key: "key", MasterKey: "master", Settings: texts}
-	return NewEngine(host{}, app, door.ParseSettings(texts), outbound.New("127.0.0.1"), slog.New(slog.DiscardHandler))
+	return NewEngine(host{}, app, appsettings.Parse(texts), outbound.New("127.0.0.1"), slog.New(slog.DiscardHandler))
 }
 
 func saying(text string) *gate.Act {
@@ -191,7 +191,7 @@ func TestLM103_Conversations(t *testing.T) {
 			body, _ := io.ReadAll(r.Body)
 			told, called = string(body), strings.TrimPrefix(r.URL.Path, "/1.1/functions/")
 			_, _ = io.WriteString(rw, `{"result":`+c.answer+`}`)
-		}, "leancloud.hooks="+strings.Join(door.HookNames(), " "))
+		}, "leancloud.hooks="+strings.Join(appsettings.HookNames(), " "))
 		c.act.App, c.act.By = "app", "tom"
 		r := e.Pass(t.Context(), &c.act)
 		refused := ""

@@ -5,23 +5,23 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/quorate/quorate/node/events"
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/node/internal/delivery/webhook"
 	"github.com/quorate/quorate/node/lean/leandoc"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
 
 // Services tells an app's server what users say to its service conversations, in the form that
-// LeanMessage has for it. It is a [telling.Outlet].
-type Services struct{ Server *events.Webhook }
+// LeanMessage has for it. It is a [eventsink.Sink].
+type Services struct{ Server *webhook.Webhook }
 
-var _ telling.Sieve = Services{}
+var _ eventsink.Filter = Services{}
 
-// Name implements [telling.Outlet].
+// Name implements [eventsink.Sink].
 func (Services) Name() string { return "services" }
 
-// Sift implements [telling.Sieve].
+// Sift implements [eventsink.Filter].
 func (Services) Sift(_ context.Context, ids []wire.ConversationID, _ int64) map[wire.ConversationID]bool {
 	threads := map[wire.ConversationID]bool{}
 	for _, id := range ids {
@@ -30,7 +30,7 @@ func (Services) Sift(_ context.Context, ids []wire.ConversationID, _ int64) map[
 	return threads
 }
 
-// Tell implements [telling.Outlet]. Each request has one message, so that a repetition has the same id.
+// Tell implements [eventsink.Sink]. Each request has one message, so that a repetition has the same id.
 func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	service, _ := state.ServiceOf(id)
 	for i, e := range entries {
@@ -51,7 +51,7 @@ func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.Conversation
 		if err != nil {
 			return i, fmt.Errorf("write a message to a service: %w", err)
 		}
-		if err := s.Server.Post(ctx, events.ID(app, id, e.Offset)+"_service", body); err != nil {
+		if err := s.Server.Post(ctx, webhook.ID(app, id, e.Offset)+"_service", body); err != nil {
 			return i, err
 		}
 	}

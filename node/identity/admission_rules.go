@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/startup"
+	"github.com/quorate/quorate/node/internal/meta/startup"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/quorate/quorate/node/internal/smallfile"
+	"github.com/quorate/quorate/internal/smallfile"
 )
 
 // levelFile holds the cluster's format level as a decimal number. Every version must be able to

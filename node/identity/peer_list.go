@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/smallfile"
+	"github.com/quorate/quorate/internal/smallfile"
 )
 
 const (

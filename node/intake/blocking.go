@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/capability"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/state"
@@ -106,7 +106,7 @@ func listChat(kind state.LedgerQuery) func(*taking, context.Context, *Batch) ([]
 }
 
 func (t *taking) askSlot(ctx context.Context, slot wire.Slot, r *ask.Request) (*ask.Answer, error) {
-	if router, ok := t.host.(capability.SlotRouter); ok {
+	if router, ok := t.host.(frontend.SlotRouter); ok {
 		return router.AskSlot(ctx, route.Query{Slot: slot, App: t.app}, r)
 	}
 	return t.host.Ask(ctx, t.app, "", "", r)

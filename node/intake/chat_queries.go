@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 )

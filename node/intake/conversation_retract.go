@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -8,9 +8,9 @@ import (
 	"errors"
 
 	"github.com/quorate/quorate/internal/filecheck"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/kernel"
 )
 

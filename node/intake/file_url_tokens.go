@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // The merge never sees a URL token that the import has added. So a row compares equal both to a

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 func TestImportKeepsFileURLs(t *testing.T) {

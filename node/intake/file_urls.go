@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/internal/fileurl"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 

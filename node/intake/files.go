@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 const columnURL, columnMeta = "url", "metaData"
@@ -23,7 +23,7 @@ const noURL = "no source so far has its url: if none has, set files.domains or f
 // prepareFile gives a row of _File the key under which its old URL finds it. The row gets a new
 // URL if the old one ends: its domain is not among the app's own, and files.url is set. A row
 // without a URL gets one from the settings. A file that LeanCloud never hosted stays where it is.
-func prepareFile(row *merge.Row, set *door.FileSettings) {
+func prepareFile(row *merge.Row, set *appsettings.FileSettings) {
 	o := object(row.Values)
 	if _, ours := files.ContentOf(o[files.ColumnContent]); ours { // from another cluster, which has other places for it
 		delete(o, files.ColumnContent)
@@ -86,7 +86,7 @@ func parseFileURL(text, key string) *url.URL {
 	return u
 }
 
-func fileRules(set *door.FileSettings) merge.Rules {
+func fileRules(set *appsettings.FileSettings) merge.Rules {
 	return merge.Rules{
 		Optional: []string{columnURL, files.ColumnKey},
 		Choose:   map[string]merge.Chooser{columnURL: urlChooser(set.URL), files.ColumnKey: chooseKey},

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/undo"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
 )
 
 // UndoLevel is the format level from which imports can be undone.

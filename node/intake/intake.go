@@ -14,12 +14,12 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/backoff"
 	"github.com/quorate/quorate/internal/failfast"
 	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -200,7 +200,7 @@ func Take(ctx context.Context, host Host, app *cluster.App, b *Batch) (*Answer, 
 	if len(b.Items) > MaxItems {
 		return nil, fmt.Errorf("%w: there are %d", ErrBatch, len(b.Items))
 	}
-	set := door.ParseSettings(app.Settings)
+	set := appsettings.Parse(app.Settings)
 	t := &taking{host: host, app: app.ID, rules: state.RulesOpen, kept: set.Files, importID: b.Import}
 	t.listing.source = fmt.Sprintf("%.200s", cmp.Or(b.Source, b.Origin.App))
 	defer t.countImport(ctx, b)
@@ -260,7 +260,7 @@ type taking struct {
 	host  Host
 	app   wire.AppID
 	rules state.Rules // of new conversations
-	kept  door.FileSettings
+	kept  appsettings.FileSettings
 
 	guarded bool
 	protect bool // see [OpProtected]

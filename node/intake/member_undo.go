@@ -8,11 +8,11 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/tasks"
-	"github.com/quorate/quorate/node/internal/undo"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
 )
 
 // A restored member of a role or relation counts as added here. So no import removes it again, until

@@ -11,10 +11,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/query"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -265,7 +265,7 @@ func (t *taking) address(ctx context.Context, lines []line) []line {
 
 // presets returns the kinds of those conversations that are here.
 func (t *taking) presets(ctx context.Context, ids []string) (map[wire.ConversationID]state.Preset, error) {
-	kinds, err := query.Collect(ctx, t.grouping(), door.ConversationIDs(ids), func(ctx context.Context, group []wire.ConversationID) ([]ask.Kind, error) {
+	kinds, err := query.Collect(ctx, t.grouping(), frontend.ConversationIDs(ids), func(ctx context.Context, group []wire.ConversationID) ([]ask.Kind, error) {
 		a, err := t.host.Ask(ctx, t.app, "", string(group[0]), &ask.Request{Kinds: &ask.Kinds{Of: group}})
 		if err != nil {
 			return nil, err

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/shard/state"

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/tasks"
-	"github.com/quorate/quorate/node/internal/undo"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/shard/jsonop"
 )

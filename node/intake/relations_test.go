@@ -9,7 +9,7 @@ import (
 
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 	"github.com/quorate/quorate/node/people"
 )
 

@@ -8,10 +8,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/internal/constraint"
+	"github.com/quorate/quorate/node/internal/leancloud/constraint"
 )
 
 // UniqueIndex is an element of "unique" in an item of [Schemas].

@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/internal/loss"
 	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 func operations() []string {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/undo"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
 )
 
 // undonePrefix, followed by a path, is the entry among the imported rules with the value whose import was undone.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/quorate/quorate/internal/objectacl"
 	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // widens reports whether the change of a rule admits a request that is refused today. A nil value

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/quorate/quorate/node/internal/merge"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"

@@ -3,7 +3,7 @@ package moderation
 import (
 	"context"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/words"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -24,12 +24,12 @@ func NewWatch(lists func() Lists, reports func() Reports, app wire.AppID) *Watch
 }
 
 // Want says which list is in force from now on.
-func (w *Watch) Want(s door.WordSettings) { w.want(door.WordSettings{Report: s.Report}) }
+func (w *Watch) Want(s appsettings.WordSettings) { w.want(appsettings.WordSettings{Report: s.Report}) }
 
-// Name implements [telling.Outlet].
+// Name implements [eventsink.Sink].
 func (*Watch) Name() string { return "words" }
 
-// Tell implements [telling.Outlet].
+// Tell implements [eventsink.Sink].
 func (w *Watch) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	list, err := w.list(ctx)
 	if err != nil {

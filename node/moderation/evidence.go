@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/node/words"
 	"github.com/quorate/quorate/shard/state"
@@ -37,7 +37,7 @@ var _ gate.NameFilter = (*Filter)(nil)
 func NewFilter(lists func() Lists, app wire.AppID) *Filter { return &Filter{newHeld(lists, app)} }
 
 // Want says which lists are in force from now on.
-func (f *Filter) Want(s door.WordSettings) {
+func (f *Filter) Want(s appsettings.WordSettings) {
 	s.Report = "" // those are told by [Watch]
 	f.want(s)
 }
@@ -97,23 +97,23 @@ type held struct {
 	turn  chan struct{} // of one who reads
 
 	mu     sync.Mutex
-	wanted door.WordSettings
-	have   door.WordSettings // what now was made of
-	now    *words.List       // nil: nothing was read yet
+	wanted appsettings.WordSettings
+	have   appsettings.WordSettings // what now was made of
+	now    *words.List              // nil: nothing was read yet
 }
 
 func newHeld(lists func() Lists, app wire.AppID) held {
 	return held{lists: lists, app: app, turn: make(chan struct{}, 1)}
 }
 
-func (h *held) want(s door.WordSettings) {
+func (h *held) want(s appsettings.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.wanted = s
 }
 
 // ready returns the list that is in force; nil: it was not read yet.
-func (h *held) ready() (*words.List, door.WordSettings) {
+func (h *held) ready() (*words.List, appsettings.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.have != h.wanted {
@@ -122,7 +122,7 @@ func (h *held) ready() (*words.List, door.WordSettings) {
 	return h.now, h.wanted
 }
 
-func (h *held) take(l *words.List, of door.WordSettings) {
+func (h *held) take(l *words.List, of appsettings.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.now, h.have = l, of
@@ -158,14 +158,14 @@ func (h *held) list(ctx context.Context) (*words.List, error) {
 }
 
 // ListsOf returns what the settings of an app name: the list of each action for which there is one.
-func ListsOf(s door.WordSettings) map[words.Action]string {
+func ListsOf(s appsettings.WordSettings) map[words.Action]string {
 	all := map[words.Action]string{words.Replace: s.Replace, words.Refuse: s.Refuse, words.Report: s.Report}
 	maps.DeleteFunc(all, func(_ words.Action, setting string) bool { return setting == "" })
 	return all
 }
 
 // read makes one list of those that settings name.
-func (l Lists) read(ctx context.Context, app wire.AppID, s door.WordSettings) (*words.List, error) {
+func (l Lists) read(ctx context.Context, app wire.AppID, s appsettings.WordSettings) (*words.List, error) {
 	var all []words.Entry
 	for action, setting := range ListsOf(s) {
 		list, err := l.Get(ctx, app, setting)

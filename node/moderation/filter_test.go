@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data/datatest"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/virtual"
@@ -30,7 +30,7 @@ func send(body string) *gate.Act {
 func TestFilter(t *testing.T) {
 	l := Lists{datatest.New(func() int64 { return 1 })}
 	f := NewFilter(func() Lists { return l }, app)
-	s := door.WordSettings{Replace: put(t, l, "rude", "坏蛋"), Refuse: put(t, l, "worse"), Report: put(t, l, "mild")}
+	s := appsettings.WordSettings{Replace: put(t, l, "rude", "坏蛋"), Refuse: put(t, l, "worse"), Report: put(t, l, "mild")}
 	f.Want(s)
 
 	hidden := send("a rude, mild word")
@@ -68,7 +68,7 @@ func TestFilterWaits(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		l := Lists{datatest.New(func() int64 { return 1 })}
 		f := NewFilter(func() Lists { return l }, app)
-		f.Want(door.WordSettings{Refuse: "GONE 1"})
+		f.Want(appsettings.WordSettings{Refuse: "GONE 1"})
 		begun := time.Now()
 		if r := f.Pass(t.Context(), send("tea")); r == nil || r.Code != 0 || !strings.Contains(r.Detail, "cannot be read") {
 			t.Errorf("without a list: %v", r)
@@ -78,7 +78,7 @@ func TestFilterWaits(t *testing.T) {
 		}
 		go func() {
 			time.Sleep(time.Second) // of the bubble's clock
-			f.Want(door.WordSettings{Refuse: put(t, l, "worse")})
+			f.Want(appsettings.WordSettings{Refuse: put(t, l, "worse")})
 		}()
 		if r := f.Pass(t.Context(), send("tea")); r != nil {
 			t.Errorf("with a list after a second: %v", r)

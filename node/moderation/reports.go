@@ -11,8 +11,8 @@ import (
 	"reflect"
 
 	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/data/datatest"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -76,7 +76,7 @@ func TestWatch(t *testing.T) {
 	store := datatest.New(millis)
 	l, r := Lists{store}, Reports{Store: store, Millis: millis}
 	w := NewWatch(func() Lists { return l }, func() Reports { return r }, app)
-	w.Want(door.WordSettings{Report: put(t, l, "mild"), Refuse: "of another"})
+	w.Want(appsettings.WordSettings{Report: put(t, l, "mild"), Refuse: "of another"})
 	mild := &state.Message{ID: "m1", From: "tom", Body: []byte("mild"), ContentType: state.PlainContent}
 	edited := *mild
 	edited.Edited = 5

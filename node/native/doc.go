@@ -1,5 +1,5 @@
 // Package native exports the stages of the native protocol for programs that
 // embed them: converting requests into commands and queries, and state into
-// frames. Everything here forwards to node/internal/operations, which has the
-// table of requests and their handlers, or to node/internal/protocol.
+// frames. Everything here forwards to node/internal/requests/operations, which has the
+// table of requests and their handlers, or to internal/protocol.
 package native

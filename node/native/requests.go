@@ -3,9 +3,9 @@ package native
 import (
 	"cmp"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/gate"
-	"github.com/quorate/quorate/node/internal/operations"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/requests/operations"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
@@ -61,7 +61,7 @@ func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 // checkHookedIDs refuses a login that only onAuthData checks if it has several ids, and the one that
 // finds the account is the client's. The hook may have checked another one.
 func (v *Visit) checkHookedIDs(sent json.RawMessage, l *login) error {
-	if _, weChat := v.Settings.WeChat.App(l.platform); weChat || v.By.Node || v.Settings.ThirdParty != door.ThirdPartyTrusted {
+	if _, weChat := v.Settings.WeChat.App(l.platform); weChat || v.By.Node || v.Settings.ThirdParty != appsettings.ThirdPartyTrusted {
 		return nil
 	}
 	var before, after ids

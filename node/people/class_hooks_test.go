@@ -7,9 +7,9 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 )
 
 // authDataHook is an engine with only onAuthData, which exchanges Eve's code for her id.
@@ -31,7 +31,7 @@ func (authDataHook) AuthData(_ context.Context, logins json.RawMessage) (json.Ra
 // TestOnAuthDataWithASecondID: a hook that checks the openid does not know that a uid would decide.
 func TestOnAuthDataWithASecondID(t *testing.T) {
 	w := newWorld(t)
-	w.v.Settings.ThirdParty, w.v.Hooks = door.ThirdPartyTrusted, authDataHook{}
+	w.v.Settings.ThirdParty, w.v.Hooks = appsettings.ThirdPartyTrusted, authDataHook{}
 	w.mustSignUp(authData("qq", `"openid":"ann"`))
 	eve := w.mustSignUp(authData("qq", `"openid":"eve"`))
 	for _, login := range []string{`"openid":"eve","uid":"ann"`, `"code":"for openid","uid":"ann"`} {

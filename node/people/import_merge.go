@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // secretRehashed holds the digest of the hash that replaced an imported one at the first sign-in. While

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 )
 
 // Proof is what somebody signs in with: one of the names, and the password or a code that
@@ -44,7 +44,7 @@ func (p *People) LogIn(ctx context.Context, v *Visit, proof *Proof) (*User, erro
 	if o, err = p.prove(ctx, v, o, proof.Password); err != nil {
 		return nil, err
 	}
-	if v.Settings.VerifyEmail == door.VerifyRequired && unverifiedEmail(o.Columns) != "" {
+	if v.Settings.VerifyEmail == appsettings.VerifyRequired && unverifiedEmail(o.Columns) != "" {
 		return nil, ErrUnverified
 	}
 	return signedIn(o), nil

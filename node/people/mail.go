@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/mailer"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/mailer"
 )
 
 // The paths of the pages that links in mails lead to. Mails that were sent depend on them.
@@ -74,7 +74,7 @@ func unverifiedEmail(columns map[string]json.RawMessage) string {
 // verifyNewEmail sends the verification mail for an address that a stored draft has set, if the app wants that.
 // The change stands if the mail fails, and the user can request another one.
 func (p *People) verifyNewEmail(ctx context.Context, v *Visit, d *draft, u *User) {
-	wanted := v.Settings.VerifyEmail == door.VerifyAlways || v.Settings.VerifyEmail == door.VerifyRequired
+	wanted := v.Settings.VerifyEmail == appsettings.VerifyAlways || v.Settings.VerifyEmail == appsettings.VerifyRequired
 	if !wanted || d.textAt(columnEmail) == "" || unverifiedEmail(u.Columns) == "" {
 		return
 	}

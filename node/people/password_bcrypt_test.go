@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // bcryptHash is a hash of the password "U*U".

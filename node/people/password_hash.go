@@ -14,7 +14,7 @@ import (
 	"golang.org/x/crypto/argon2"
 
 	"github.com/quorate/quorate/node/budget"
-	"github.com/quorate/quorate/node/internal/passwordcost"
+	"github.com/quorate/quorate/node/internal/leancloud/passwordcost"
 )
 
 // The cost of a password's hash: as RFC 9106 and OWASP have it for servers with many users.

@@ -8,11 +8,11 @@ import (
 	"runtime"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/mailer"
+	"github.com/quorate/quorate/internal/wechat"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/mailer"
-	"github.com/quorate/quorate/node/internal/query"
-	"github.com/quorate/quorate/node/internal/wechat"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/outbound"
 	"github.com/quorate/quorate/wire"
@@ -81,7 +81,7 @@ func New(store data.Store, opts Options) *People {
 type Visit struct {
 	App      wire.AppID
 	AppName  string // for mails
-	Settings door.UserSettings
+	Settings appsettings.UserSettings
 	Secret   string     // the app's master key, which signs what its server is asked
 	By       data.Asker // who it is
 	From     string     // the address that he has; empty: not known
@@ -117,7 +117,7 @@ var (
 // ErrBlankName is returned for a username of white space.
 var ErrBlankName = fmt.Errorf("%w: it is blank", ErrNoName)
 
-// ErrUnverified refuses a login by password, see [door.VerifyRequired].
+// ErrUnverified refuses a login by password, see [appsettings.VerifyRequired].
 var ErrUnverified = errors.New("the e-mail address is not verified")
 
 // LockedError refuses somebody who has failed too often.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/data/datatest"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/merge"
+	"github.com/quorate/quorate/node/internal/leancloud/merge"
 )
 
 // world is the accounts of one app, whose server is in the test.
@@ -31,7 +31,7 @@ func newWorld(t *testing.T) *world {
 	w := &world{t: t, now: 1_700_000_000_000, answer: func(map[string]any) (int, string) { return http.StatusOK, "" }}
 	w.store = datatest.New(func() int64 { return w.now })
 	w.People = New(w.store, Options{Millis: func() int64 { return w.now }, Ask: w.ask})
-	w.v = &Visit{App: "app", Secret: "master", From: "192.0.2.1", Settings: door.UserSettings{Webhook: "https://example.com/users", ThirdParty: door.ThirdPartyAsked}}
+	w.v = &Visit{App: "app", Secret: "master", From: "192.0.2.1", Settings: appsettings.UserSettings{Webhook: "https://example.com/users", ThirdParty: appsettings.ThirdPartyAsked}}
 	return w
 }
 

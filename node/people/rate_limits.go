@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
 )
@@ -66,7 +66,7 @@ type usage struct {
 	local   bool // this node counts it
 }
 
-func newUsage(p *People, v *Visit, limit door.RateLimit) *usage {
+func newUsage(p *People, v *Visit, limit appsettings.RateLimit) *usage {
 	u := &usage{people: p, local: p.countsAlone()}
 	if !v.By.Node {
 		u.request = ratelimit.Request{Limit: limit.Limit, App: string(v.App), Address: v.From, Amount: 1}

@@ -7,13 +7,13 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
 )
 
 func (w *world) limitCodes(address, app int64) {
-	w.v.Settings.Codes = door.RateLimit{Limit: ratelimit.Limit{Name: "codes", Address: address, App: app}, AddressSet: true}
+	w.v.Settings.Codes = appsettings.RateLimit{Limit: ratelimit.Limit{Name: "codes", Address: address, App: app}, AddressSet: true}
 }
 
 func (w *world) sendTo(number int) error {

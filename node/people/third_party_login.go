@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 )
 
 // anonymous is the platform of users without a name: an app makes up a long id, and who
@@ -194,9 +194,9 @@ func (p *People) vouch(ctx context.Context, v *Visit, l *login) error {
 		return invalid("%s is no platform", l.platform)
 	case v.By.Node:
 		return nil
-	case v.Settings.ThirdParty == door.ThirdPartyTrusted:
+	case v.Settings.ThirdParty == appsettings.ThirdPartyTrusted:
 		return v.mayTrust(l)
-	case v.Settings.ThirdParty != door.ThirdPartyAsked:
+	case v.Settings.ThirdParty != appsettings.ThirdPartyAsked:
 		return ErrThirdClosed
 	}
 	status, answer, err := p.ask(ctx, v, map[string]any{"event": "login", "platform": l.platform, "authData": l.data})

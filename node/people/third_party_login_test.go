@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 )
 
 const weixin = `{"authData":{"weixin":{"openid":"o-1","access_token":"t-1"}}}`
@@ -15,7 +15,7 @@ const weixin = `{"authData":{"weixin":{"openid":"o-1","access_token":"t-1"}}}`
 // TestAnonymous: an app makes up an id, and comes back with it.
 func TestAnonymous(t *testing.T) {
 	w := newWorld(t)
-	w.v.Settings.ThirdParty = door.ThirdPartyOff
+	w.v.Settings.ThirdParty = appsettings.ThirdPartyOff
 	const somebody = `{"authData":{"anonymous":{"id":"0b5cf3c6-2f2c-4fd4-9d0a-3ac8e4a93d3a"}}}`
 	first, again := w.mustSignUp(somebody), w.mustSignUp(somebody)
 	defer func() { // once he has a name, the id is nobody's

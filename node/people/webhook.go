@@ -11,7 +11,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/keyedsem"
+	"github.com/quorate/quorate/internal/keyedsem"
 	"github.com/quorate/quorate/outbound"
 )
 

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"maps"
 
+	"github.com/quorate/quorate/internal/wechat"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/wechat"
 )
 
 // maxWeChatFailures is how many rejected logins lock a client address out. Each one uses the app's

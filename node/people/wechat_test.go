@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/wechat"
+	"github.com/quorate/quorate/internal/wechat/wechattest"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/wechat"
-	"github.com/quorate/quorate/node/internal/wechat/wechattest"
 	"github.com/quorate/quorate/outbound"
 )
 
@@ -32,8 +32,8 @@ const (
 func newWeChatWorld(t *testing.T) weChatWorld {
 	w := weChatWorld{newWorld(t), wechattest.Start(t)}
 	w.weChat = wechat.New(outbound.New("127.0.0.1"), w.opts.Millis)
-	w.v.Settings.ThirdParty = door.ThirdPartyOff
-	w.v.Settings.WeChat = door.WeChatSettings{
+	w.v.Settings.ThirdParty = appsettings.ThirdPartyOff
+	w.v.Settings.WeChat = appsettings.WeChatSettings{
 		API: w.api.URL, MiniIDs: "wx-lc_weapp weapp2=wx-weapp2", MiniSecrets: wechattest.Secret + " weapp2=" + wechattest.Secret,
 		AppIDs: "wx-weixin", AppSecrets: wechattest.Secret,
 	}
@@ -167,7 +167,7 @@ func TestMainAccount(t *testing.T) {
 
 func TestUnconfirmedWeChatIDs(t *testing.T) {
 	w := newWeChatWorld(t)
-	w.v.Settings.ThirdParty = door.ThirdPartyTrusted
+	w.v.Settings.ThirdParty = appsettings.ThirdPartyTrusted
 	ann := w.mustSignUp(w.byCode("ann", "lc_weapp", asMain))
 	w.mustSignUp(w.byCode("ann", "weixin", asSecondary))
 	unbound, basic := grant("eve", "lc_weapp"), grant("eve", "weixin")
@@ -204,7 +204,7 @@ func TestUnconfirmedWeChatIDs(t *testing.T) {
 
 func TestLinkAndUnlinkWeChat(t *testing.T) {
 	w := newWeChatWorld(t)
-	w.v.Settings.ThirdParty = door.ThirdPartyAsked
+	w.v.Settings.ThirdParty = appsettings.ThirdPartyAsked
 	ann := w.mustSignUp(authData("github", `"uid":"ann"`))
 	linked, _ := loginsOf(w.mustChange(ann, w.byCode("ann", "lc_weapp", asMain)))
 

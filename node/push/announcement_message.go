@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/quorate/quorate/node/internal/capability"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/push/announcement"
 )
 
@@ -14,7 +14,7 @@ var errNothingToShow = errors.New("its message was recalled or deleted, or has n
 // messageContent returns the notification for the message of an announcement, as that is now. So an edit
 // or a recall applies to the devices that have yet to get it.
 func (a *App) messageContent(ctx context.Context, o *announcement.Order) (*content, error) {
-	host, ok := a.host.(capability.BroadcastReader)
+	host, ok := a.host.(frontend.BroadcastReader)
 	if !ok {
 		return nil, errNothingToShow
 	}

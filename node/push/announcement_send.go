@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/push/announcement"
 	"github.com/quorate/quorate/node/push/service"

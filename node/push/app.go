@@ -7,11 +7,11 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/keyedsem"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/internal/keyedsem"
-	"github.com/quorate/quorate/node/internal/tasks"
 	"github.com/quorate/quorate/node/push/service"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -78,9 +78,9 @@ func NewApp(app wire.AppID, host Node, o *Options, logger *slog.Logger) *App {
 
 // Outlets returns an outlet for each service of the app, from now on with these settings. That of a
 // service is always the same one.
-func (a *App) Outlets(s *Settings) []telling.Outlet {
+func (a *App) Outlets(s *Settings) []eventsink.Sink {
 	a.settings.Store(s)
-	var all []telling.Outlet
+	var all []eventsink.Sink
 	for _, kind := range s.Kinds {
 		all = append(all, a.outlet(kind))
 	}

@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/data/datatest"
 	"github.com/quorate/quorate/node/push/service/servicetest"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire"
@@ -40,7 +40,7 @@ type world struct {
 	online  []wire.UserID
 	asked   int // who is there
 	app     *App
-	outlet  telling.Outlet
+	outlet  eventsink.Sink
 	sent    wire.Offset
 
 	logins   map[wire.UserID]Logins // of users who are not in online
@@ -154,7 +154,7 @@ func (w *world) serve(kind string, credentials json.RawMessage, bases map[string
 	w.set(func(s *Settings) { s.Kinds, s.Version = Kinds(all), version })
 }
 
-func (w *world) set(change func(*Settings)) []telling.Outlet {
+func (w *world) set(change func(*Settings)) []eventsink.Sink {
 	s := *w.app.settings.Load()
 	change(&s)
 	return w.app.Outlets(&s)
@@ -438,7 +438,7 @@ func TestHurry(t *testing.T) {
 		_, first := w.outlet.Tell(t.Context(), app, "tea", entries)
 		w.apple.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{} })
 		_, resting := w.outlet.Tell(t.Context(), app, "tea", entries)
-		w.outlet.(telling.Resting).Hurry()
+		w.outlet.(eventsink.Pausing).Hurry()
 		if _, err := w.outlet.Tell(t.Context(), app, "tea", entries); first == nil || resting == nil || err != nil {
 			t.Errorf("down: %v; up again: %v; hurried: %v", first, resting, err)
 		}

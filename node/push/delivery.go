@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/keyedsem"
-	"github.com/quorate/quorate/node/internal/lookahead"
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/keyedsem"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -26,7 +26,7 @@ const (
 	maxVersions = 3
 )
 
-// outlet pushes through one kind of service. It is a [telling.Outlet].
+// outlet pushes through one kind of service. It is a [eventsink.Sink].
 type outlet struct {
 	app *App
 
@@ -41,16 +41,16 @@ type outlet struct {
 	partly map[place]*partly
 }
 
-// Name implements [telling.Outlet].
+// Name implements [eventsink.Sink].
 func (o *outlet) Name() string { return "push." + o.kind }
 
-// Hurry implements [telling.Resting].
+// Hurry implements [eventsink.Pausing].
 func (o *outlet) Hurry() {
 	o.app.vault.wake()
 	o.queue.hurry()
 }
 
-// Tell implements [telling.Outlet].
+// Tell implements [eventsink.Sink].
 func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
 		at := place{conversation: id, offset: e.Offset}
@@ -197,7 +197,7 @@ func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why e
 		}
 	}
 	if why == nil && len(had.waiting) > 0 {
-		return lookahead.ErrPending
+		return eventsink.ErrPending
 	}
 	return why
 }

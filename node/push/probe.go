@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/lookahead"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -30,17 +30,17 @@ const (
 	probePages = 10
 )
 
-var _ lookahead.Sink = (*outlet)(nil)
+var _ eventsink.LookAheader = (*outlet)(nil)
 
 // worthProbing reports whether the devices that wait may be the only ones that fail.
 func (p *partly) worthProbing() bool {
 	return p != nil && !p.outage && len(p.waiting) > 0 && len(p.waiting) <= maxSuspects
 }
 
-// LookAhead implements [lookahead.Sink]. A device that waits for one message is sent no later one,
+// LookAhead implements [eventsink.LookAheader]. A device that waits for one message is sent no later one,
 // which keeps its notifications in order.
 func (o *outlet) LookAhead(ctx context.Context, id wire.ConversationID, failed wire.Offset, later iter.Seq[*state.Entry]) (time.Duration, bool) {
-	first, delay := o.progress(place{conversation: id, offset: failed}), lookahead.Never
+	first, delay := o.progress(place{conversation: id, offset: failed}), eventsink.Never
 	if first != nil && len(first.inFlight) > 0 {
 		delay = retryInterval
 	}
@@ -90,7 +90,7 @@ func (p *partly) nextProbe(before *partly, blocked map[string]bool) time.Duratio
 	case len(p.inFlight) > 0:
 		return retryInterval
 	case p.waitsOnlyFor(blocked):
-		return lookahead.Never
+		return eventsink.Never
 	default:
 		return max(firstPause, time.Since(p.since)) // it doubles
 	}

@@ -20,11 +20,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/delivery"
 	"github.com/quorate/quorate/node/push/announcement"
 	"github.com/quorate/quorate/node/push/service/servicetest"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
 	cursor "github.com/quorate/quorate/shard/outlet"
@@ -99,11 +100,11 @@ type leader struct {
 
 	applying sync.Mutex
 	shard    *statetest.State
-	replica  *telling.Replica
+	replica  *delivery.Conversations
 	messages map[wire.UserID][]sentMessage
 	count    int
 
-	counts telling.Counts
+	counts delivery.Counts
 	reads  atomic.Int32  // of messages, by attempts
 	late   []cursor.Late // every row that was written
 }
@@ -210,8 +211,8 @@ func (l *leader) addService(kind string, users []wire.UserID) {
 func (l *leader) start() {
 	logger, settings := slog.New(slog.DiscardHandler), l.app.settings.Load()
 	l.app = NewApp(app, l, l.app.vault.options, logger)
-	l.replica = telling.New(l.shard.State, telling.Options{Millis: l.Millis, Logger: logger, Counts: &l.counts})
-	l.replica.Want(map[wire.AppID][]telling.Outlet{app: l.app.Outlets(settings)})
+	l.replica = delivery.NewConversations(l.shard.State, delivery.ConversationOptions{Millis: l.Millis, Logger: logger, Counts: &l.counts})
+	l.replica.Want(map[wire.AppID][]eventsink.Sink{app: l.app.Outlets(settings)})
 	l.replica.Lead(true)
 	l.replica.Begin(l.propose)
 }

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/internal/capability"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -102,7 +102,7 @@ func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID
 
 // isBanned reports whether the app has banned a user. A stream that they had open is then not pushed.
 func (a *App) isBanned(ctx context.Context, user wire.UserID) (bool, error) {
-	if bans, ok := a.host.(capability.BanChecker); ok && user != "" {
+	if bans, ok := a.host.(frontend.BanChecker); ok && user != "" {
 		return bans.IsBanned(ctx, a.id, user)
 	}
 	return false, nil
@@ -122,11 +122,11 @@ func (a *audience) woken(said *hooks.Waking) func(wire.UserID) bool {
 }
 
 var (
-	_ telling.Sieve   = (*outlet)(nil)
-	_ telling.Resting = (*outlet)(nil)
+	_ eventsink.Filter  = (*outlet)(nil)
+	_ eventsink.Pausing = (*outlet)(nil)
 )
 
-// Sift implements [telling.Sieve]: a conversation costs nothing for each message while none of its
+// Sift implements [eventsink.Filter]: a conversation costs nothing for each message while none of its
 // members has a device of this service to wake.
 func (o *outlet) Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool {
 	due := time.UnixMilli(until).Add(grace + beat - time.Millisecond).Truncate(beat)

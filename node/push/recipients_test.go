@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/telling"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -69,7 +69,7 @@ func TestLM090_Kinds(t *testing.T) {
 // TestSift: a conversation is wanted while a member is away whom this service reaches.
 func TestSift(t *testing.T) {
 	begin(t, `{"alert":"hi"}`, func(t *testing.T, w *world) {
-		wants := func(name string, o telling.Sieve, want bool) {
+		wants := func(name string, o eventsink.Filter, want bool) {
 			time.Sleep(time.Minute) // of the bubble's clock
 			if got := o.Sift(t.Context(), []wire.ConversationID{"tea"}, w.Millis())["tea"]; got != want {
 				t.Errorf("%s: wanted is %t", name, got)
@@ -81,6 +81,6 @@ func TestSift(t *testing.T) {
 		w.app.Changed("tea")
 		wants("who is away has no device", w.app.outlet("apns"), false)
 		alone := w.app.Outlets(&Settings{Hook: func(context.Context, string, *state.Message, []wire.UserID) hooks.Waking { return hooks.Waking{} }})
-		wants("a hook without services", alone[0].(telling.Sieve), true)
+		wants("a hook without services", alone[0].(eventsink.Filter), true)
 	})
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/push/service"
 	"github.com/quorate/quorate/wire"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -3,7 +3,7 @@ package session
 import (
 	"time"
 
-	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 )
 
 // Options tune sessions. The zero value is ready to use.

@@ -3,8 +3,8 @@ package session
 import (
 	"time"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/mutant"
-	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"

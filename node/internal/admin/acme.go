@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/acme"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 // ACME reads and changes which names get public certificates, and from which CA.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/activity"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/monitor"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )
@@ -45,7 +45,7 @@ func NewActivity(table func() *cluster.Table, send peer.Transport, storage func(
 func (h *Activity) history(rw http.ResponseWriter, r *http.Request) {
 	window, only := cmp.Or(r.URL.Query().Get("window"), "10m"), wire.NodeID(r.URL.Query().Get("node"))
 	nodes := slices.DeleteFunc(peer.MembersAndEdges(h.table()), func(n cluster.Node) bool { return only != "" && n.ID != only })
-	switch step := activity.Steps()[window]; {
+	switch step := monitor.ActivitySteps()[window]; {
 	case step == 0:
 		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("window is %q, expected 10m, 1h or 24h", window))
 	case len(nodes) == 0:
@@ -53,7 +53,7 @@ func (h *Activity) history(rw http.ResponseWriter, r *http.Request) {
 	case needLevel(rw, h.table(), consoleLevel):
 		now := h.wall()
 		samples, missing := peer.Gather[[]adminapi.Sample](r.Context(), h.send, nodes, route.MethodActivity, window)
-		httpjson.Write(rw, http.StatusOK, adminapi.Activity{StepSeconds: int64(step.Seconds()), Samples: activity.Merge(samples, now), Missing: missing})
+		httpjson.Write(rw, http.StatusOK, adminapi.Activity{StepSeconds: int64(step.Seconds()), Samples: monitor.MergeActivity(samples, now), Missing: missing})
 	}
 }
 

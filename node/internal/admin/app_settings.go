@@ -9,11 +9,11 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/peopleevent"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/retention"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/shard/state"
 )
 
@@ -64,7 +64,7 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	if !httpjson.Read(rw, r, &change) {
 		return nil, nil, false
 	}
-	if err := door.CheckSettings(change.Settings); err != nil {
+	if err := appsettings.Check(change.Settings); err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return nil, nil, false
 	}
@@ -73,7 +73,7 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), countTimeout)
 	defer cancel()
-	if change.Settings[door.SettingRetention]+change.Settings[door.SettingIdle] != "" {
+	if change.Settings[appsettings.SettingRetention]+change.Settings[appsettings.SettingIdle] != "" {
 		if err := h.meta.Refresh(ctx); err != nil { // by an old table, a shorter limit could pass for a longer one
 			httpjson.Error(rw, http.StatusServiceUnavailable, err)
 			return nil, nil, false
@@ -82,7 +82,7 @@ func (h *AppSettings) plan(rw http.ResponseWriter, r *http.Request) (_ map[strin
 	now := h.wall()
 	settings, changes := retention.Plan(callerApp(h.meta.Table(), r).Settings, change.Settings, now, change.Now)
 	for _, c := range changes {
-		query := state.ExpiryQuery{Millis: c.Keep.Milliseconds(), At: c.Effective.UnixMilli(), Idle: c.Setting == door.SettingIdle}
+		query := state.ExpiryQuery{Millis: c.Keep.Milliseconds(), At: c.Effective.UnixMilli(), Idle: c.Setting == appsettings.SettingIdle}
 		answers, err := h.shards.AskAll(ctx, callerID(r), "", expiryRequest(query))
 		deletes := sumDeletes(answers...)
 		deletes.AtLeast = deletes.AtLeast || err != nil // a shard that is down must not prevent the change

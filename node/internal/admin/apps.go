@@ -10,11 +10,12 @@ import (
 	"net/url"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -24,14 +25,14 @@ const noOperatorWarning = `this request used the master key of an app that is no
 // Apps creates, lists and deletes apps, and chooses the operator's app.
 type Apps struct {
 	meta     *cluster.Meta
-	apps     door.Apps
+	apps     frontend.Apps
 	operator func() wire.AppID
 	validate func(id wire.AppID, key, masterKey string) error
 	logger   *slog.Logger
 }
 
 // NewApps returns the handler. validate checks the id and the keys of a migrated app.
-func NewApps(meta *cluster.Meta, apps door.Apps, operator func() wire.AppID, validate func(id wire.AppID, key, masterKey string) error, logger *slog.Logger) *Apps {
+func NewApps(meta *cluster.Meta, apps frontend.Apps, operator func() wire.AppID, validate func(id wire.AppID, key, masterKey string) error, logger *slog.Logger) *Apps {
 	return &Apps{meta: meta, apps: apps, operator: operator, validate: validate, logger: logger}
 }
 
@@ -94,7 +95,7 @@ func (h *Apps) create(rw http.ResponseWriter, r *http.Request) {
 	if !httpjson.Read(rw, r, &request) {
 		return
 	}
-	if err := door.CheckSettings(request.Settings); err != nil {
+	if err := appsettings.Check(request.Settings); err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, err)
 		return
 	}
@@ -156,13 +157,13 @@ func (h *Apps) chooseOperator(rw http.ResponseWriter, r *http.Request) {
 
 // explainSettings lists the settings that an app can have.
 func explainSettings(rw http.ResponseWriter, _ *http.Request) {
-	httpjson.Write(rw, http.StatusOK, map[string][]door.Setting{"settings": door.SettingsList()})
+	httpjson.Write(rw, http.StatusOK, map[string][]appsettings.Setting{"settings": appsettings.List()})
 }
 
 // shownSettings returns an app's settings without secrets. Of a URL, a read-only key sees only the
 // host, because the rest often holds a token.
 func shownSettings(r *http.Request, settings map[string]string) map[string]string {
-	shown := door.Shown(settings)
+	shown := appsettings.Redact(settings)
 	if !audit.ActorOf(r.Context()).ReadOnly {
 		return shown
 	}

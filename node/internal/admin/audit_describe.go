@@ -11,10 +11,10 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/backup"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire/jsontext"
 )
@@ -79,9 +79,9 @@ func describeAppSettings(body []byte, q *audit.Request) {
 	var change adminapi.AppChange
 	_ = json.Unmarshal(body, &change) // the handler reports it
 	fields("now")(body, q)
-	shown := door.Shown(change.Settings)
+	shown := appsettings.Redact(change.Settings)
 	q.Target = withSettings(q.Target, change.Settings, func(name, value string) bool {
-		return shown[name] == value && !strings.Contains(value, "/") && door.CheckSettings(map[string]string{name: value}) == nil
+		return shown[name] == value && !strings.Contains(value, "/") && appsettings.Check(map[string]string{name: value}) == nil
 	})
 }
 

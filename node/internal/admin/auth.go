@@ -10,12 +10,12 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/edgescope"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/membership"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/edgescope"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -28,7 +28,7 @@ var errWrongKey = wire.Errorf(wire.CodeUnauthenticated, "", "send X-Quorate-App 
 // Auth checks who calls a route, and records the call in the audit log.
 type Auth struct {
 	Table     func() *cluster.Table
-	Apps      door.Apps
+	Apps      frontend.Apps
 	Operators audit.Authenticator
 	Audit     *audit.Recorder
 	// FirstApp is the first app in the node's configuration.
@@ -109,7 +109,7 @@ func (a *Auth) authenticate(r *http.Request, route Route) (audit.Actor, error) {
 		app = cluster.App{}
 	}
 	app.ID = callerID(r) // an unknown app takes the same path as a wrong key
-	_, err := door.TryKeys(r.Context(), a.Apps, app, key, func(keys auth.Keys) error {
+	_, err := frontend.TryKeys(r.Context(), a.Apps, app, key, func(keys auth.Keys) error {
 		if !ok || !keys.IsMaster(key) {
 			return auth.ErrRefused
 		}

@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/backups"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/peer"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/backups"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
 )

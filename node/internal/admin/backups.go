@@ -11,7 +11,7 @@ import (
 
 	"github.com/quorate/quorate/node/backup"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/bin"
 )

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 var errNoOperatorToHide = errors.New(`the cluster has no operator app to hide from the edges: choose it first with "quorate app operator ID"`)

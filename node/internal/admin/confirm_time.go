@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 // ConfirmTime serves "quorate cluster confirm-time". It refuses if the caller's time is not the cluster's.

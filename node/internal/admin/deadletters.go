@@ -10,9 +10,9 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/outlet"

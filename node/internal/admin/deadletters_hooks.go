@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/internal/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/shard/document"
 	"github.com/quorate/quorate/wire"
 )

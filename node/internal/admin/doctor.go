@@ -4,8 +4,8 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 // Doctor serves "quorate doctor".

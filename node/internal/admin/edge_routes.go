@@ -4,8 +4,8 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 var errOnEdge = errors.New("this is an edge node, which has no admin API: send the request to a storage node")

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/wire"
 )
 

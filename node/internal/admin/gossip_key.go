@@ -3,8 +3,8 @@ package admin
 import (
 	"net/http"
 
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/membership"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/meta/membership"
 )
 
 func (h *Operations) rotateGossipKey(rw http.ResponseWriter, r *http.Request) {

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/internal/release"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/intake"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/screening"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/leancloud/screening"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -8,8 +8,8 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/importedchats"
+	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/wire"
 )
 

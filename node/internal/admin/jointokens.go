@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/acme"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/certs"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/join"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -28,12 +28,12 @@ const maxScopeNames = 32
 type JoinTokens struct {
 	self  wire.NodeID
 	certs *certs.Manager
-	joins *join.Service
-	apps  door.Apps
+	joins *membership.Joins
+	apps  frontend.Apps
 }
 
 // NewJoinTokens returns the handler.
-func NewJoinTokens(self wire.NodeID, certificates *certs.Manager, joins *join.Service, apps door.Apps) *JoinTokens {
+func NewJoinTokens(self wire.NodeID, certificates *certs.Manager, joins *membership.Joins, apps frontend.Apps) *JoinTokens {
 	return &JoinTokens{self: self, certs: certificates, joins: joins, apps: apps}
 }
 
@@ -77,7 +77,7 @@ func (h *JoinTokens) create(rw http.ResponseWriter, r *http.Request) {
 	httpjson.Write(rw, http.StatusOK, adminapi.JoinToken{Seconds: request.Seconds, Token: token.Text(), Role: cmp.Or(request.Role, adminapi.RoleStorage), Scope: request.Scope})
 }
 
-func (h *JoinTokens) register(ctx context.Context, request *adminapi.JoinToken) (join.Token, error) {
+func (h *JoinTokens) register(ctx context.Context, request *adminapi.JoinToken) (membership.JoinToken, error) {
 	lifetime := time.Duration(request.Seconds) * time.Second
 	if request.Role == adminapi.RoleEdge {
 		return h.joins.CreateEdgeToken(ctx, lifetime, request.Scope)

@@ -5,10 +5,10 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/mailer"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/mailer"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/outbound"
 )
 
@@ -30,7 +30,7 @@ func (h *Mail) test(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	app := callerApp(h.table(), r)
-	settings := door.ParseSettings(app.Settings).Users.Mail
+	settings := appsettings.Parse(app.Settings).Users.Mail
 	message := mailer.Template{
 		Subject: "Test mail from {{appname}}",
 		Body:    "The SMTP settings of {{appname}} work.\n\nLinks in mails begin with users.mail.url. If that is right, this one shows the time of a node:\n\n{{link}}\n",

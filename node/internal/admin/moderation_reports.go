@@ -9,10 +9,9 @@ import (
 	"strconv"
 
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/evidence"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -30,11 +29,11 @@ const (
 type Reports struct {
 	reports moderation.Reports
 	shards  Proposer
-	reader  evidence.Reader
+	reader  EvidenceReader
 }
 
 // NewReports returns the handler.
-func NewReports(reports moderation.Reports, shards Proposer, reader evidence.Reader) *Reports {
+func NewReports(reports moderation.Reports, shards Proposer, reader EvidenceReader) *Reports {
 	return &Reports{reports: reports, shards: shards, reader: reader}
 }
 
@@ -76,7 +75,7 @@ func (h *Reports) get(rw http.ResponseWriter, r *http.Request) {
 	var found *adminapi.Evidence
 	report, err := h.reports.Get(ctx, callerID(r), r.PathValue("report"))
 	if err == nil {
-		found, err = evidence.Collect(ctx, h.reader, callerID(r), report, withContext)
+		found, err = collectEvidence(ctx, h.reader, callerID(r), report, withContext)
 	}
 	respondReport(rw, found, err)
 }

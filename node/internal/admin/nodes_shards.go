@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/membership"
-	"github.com/quorate/quorate/node/internal/propose"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/meta/membership"
+	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/wire"
 )
 

@@ -13,9 +13,9 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/operatorkey"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/wire"
 )
 

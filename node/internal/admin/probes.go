@@ -3,8 +3,8 @@ package admin
 import (
 	"net/http"
 
-	"github.com/quorate/quorate/node/internal/health"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/health"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/wire"
 )
 

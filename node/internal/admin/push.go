@@ -10,10 +10,10 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/node/push"
 	"github.com/quorate/quorate/wire"
 )
@@ -80,12 +80,12 @@ func (h *Push) publish(rw http.ResponseWriter, r *http.Request) {
 		}
 		app := callerApp(h.meta.Table(), r)
 		kinds := push.Kinds(all)
-		publishedKinds, publishedVersion := door.PushServices(app.Settings)
+		publishedKinds, publishedVersion := appsettings.PushServices(app.Settings)
 		if slices.Equal(publishedKinds, kinds) && (publishedVersion == version || len(kinds) == 0) {
 			httpjson.Write(rw, http.StatusOK, adminapi.PushServices{Services: all})
 			return
 		}
-		if !proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: app.ID, Settings: door.WithPushServices(kinds, version)}) {
+		if !proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: app.ID, Settings: appsettings.WithPushServices(kinds, version)}) {
 			return
 		}
 	}

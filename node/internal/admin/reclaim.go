@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 // Reclaimer frees the space of deleted data.

@@ -10,12 +10,12 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
-	"github.com/quorate/quorate/node/internal/retention"
-	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/shards/retention"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -64,7 +64,7 @@ func (h *Retention) plan(rw http.ResponseWriter, r *http.Request) (request admin
 	if !httpjson.Read(rw, r, &request) {
 		return request, nil
 	}
-	keep, err := door.ParseRetention(request.Keep)
+	keep, err := appsettings.ParseRetention(request.Keep)
 	if err != nil {
 		httpjson.Error(rw, http.StatusBadRequest, fmt.Errorf("the retention %w", err))
 		return request, nil

@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"github.com/quorate/quorate/node/backup"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 )
 
 // Access says who may call a route. With the zero value nobody may.

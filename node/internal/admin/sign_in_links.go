@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/apps"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/meta/apps"
 )
 
 // linkTTL is how long a link signs in to the console.

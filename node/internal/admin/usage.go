@@ -3,8 +3,8 @@ package admin
 import (
 	"net/http"
 
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 )
 
 // Process measures the node's process.

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/adminapi"
-	"github.com/quorate/quorate/node/internal/httpjson"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
 	"github.com/quorate/quorate/node/moderation"
 	"github.com/quorate/quorate/node/words"
 )
@@ -39,7 +39,7 @@ func NewWordLists(meta *cluster.Meta, objects data.Store, logger *slog.Logger) *
 
 // listSettings returns the settings that name the app's word lists.
 func listSettings(app *cluster.App) map[words.Action]string {
-	return moderation.ListsOf(door.ParseSettings(app.Settings).Words)
+	return moderation.ListsOf(appsettings.Parse(app.Settings).Words)
 }
 
 func (h *WordLists) get(rw http.ResponseWriter, r *http.Request) {
@@ -79,7 +79,7 @@ func (h *WordLists) update(rw http.ResponseWriter, r *http.Request) {
 				return
 			}
 		}
-		settings[door.SettingWords+action], changed[action] = setting, len(list)
+		settings[appsettings.SettingWords+action], changed[action] = setting, len(list)
 	}
 	if !proposeMeta(rw, r, h.meta, cluster.SetAppSettings{App: app.ID, Settings: settings}) {
 		return

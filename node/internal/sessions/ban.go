@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/internal/query"
-	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"

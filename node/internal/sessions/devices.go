@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/presence"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -27,7 +27,7 @@ const (
 // read for this sign-in, lacks something. So a reconnect on the same day is a read.
 func (m *Manager) RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error) {
 	table := m.opts.Table()
-	login.Platform = door.Platform(login.Platform)
+	login.Platform = appsettings.Platform(login.Platform)
 	login.Agent = strings.ToValidUTF8(login.Agent[:min(len(login.Agent), maxAgentBytes)], "")
 	if !cluster.KnowsRules(table) || known.Records(login, m.opts.Wall.Millis()) {
 		return kernel.Result{}, nil
@@ -107,7 +107,7 @@ func (m *Manager) ServeConnections(ctx context.Context, body []byte) ([]byte, er
 	return format.Response.Append(nil, m.registry.connections(req.App, req.Users))
 }
 
-func deviceSettings(t *cluster.Table, id wire.AppID) door.DeviceSettings {
+func deviceSettings(t *cluster.Table, id wire.AppID) appsettings.DeviceSettings {
 	app, _ := t.App(id)
-	return door.ParseDeviceSettings(app.Settings)
+	return appsettings.ParseDeviceSettings(app.Settings)
 }

@@ -154,7 +154,7 @@ func (m *Manager) nodeInfo(n *cluster.Node) *pb.NodeInfo {
 	return &pb.NodeInfo{Name: string(n.ID), Http: m.opts.BaseURL(at.HTTP), Quic: at.QUIC}
 }
 
-// ClientURLs implements [door.Host]. Where there are edges it lists only those, the least loaded first.
+// ClientURLs implements [frontend.Host]. Where there are edges it lists only those, the least loaded first.
 func (m *Manager) ClientURLs() []string { return m.ClientURLsFor("") }
 
 // ClientURLsFor is ClientURLs for the clients of one app, which only some edges or none may serve.

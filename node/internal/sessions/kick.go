@@ -7,8 +7,8 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/internal/sessionname"
-	"github.com/quorate/quorate/node/internal/shardclient"
-	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/state"

@@ -20,15 +20,15 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
 	"github.com/quorate/quorate/node/chat"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/peer"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/shardclient"
-	"github.com/quorate/quorate/node/internal/tasks"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/wire"
 )
@@ -39,14 +39,14 @@ type Options struct {
 	Operators audit.Authenticator
 
 	SignIns *admission.SignIns
-	Limits  door.LimitHost
+	Limits  frontend.LimitHost
 	Self    wire.NodeID
 	Cluster string
 	// Incarnation names this run of the node; see [NewIncarnation].
 	Incarnation string
 
 	Table    func() *cluster.Table
-	Apps     door.Apps
+	Apps     frontend.Apps
 	Shards   *shardclient.Client
 	Presence *presence.Client
 	Peers    peer.Caller
@@ -148,29 +148,29 @@ func (m *Manager) Ended(s *session.Session, clean bool) {
 	m.release(describe(s), clean)
 }
 
-// Opened implements [door.Presence]. For a known session, it records what has changed.
-func (m *Manager) Opened(s door.Session) {
+// Opened implements [frontend.Presence]. For a known session, it records what has changed.
+func (m *Manager) Opened(s frontend.Session) {
 	if m.registry.open(s) {
 		m.opts.Engine(s.App).ClientOnline(s, m.opts.Shards.Go)
 		m.collectIfDue()
 	}
 }
 
-// Closed implements [door.Presence]. Only the first call has an effect.
-func (m *Manager) Closed(s door.Session, clean bool) {
+// Closed implements [frontend.Presence]. Only the first call has an effect.
+func (m *Manager) Closed(s frontend.Session, clean bool) {
 	if m.registry.end(s) {
 		m.release(s, clean)
 	}
 }
 
 // MovedIn implements [handover.Registry].
-func (m *Manager) MovedIn(s door.Session) {
+func (m *Manager) MovedIn(s frontend.Session) {
 	m.registry.open(s)
 	m.collectIfDue()
 }
 
 // MovedOut implements [handover.Registry].
-func (m *Manager) MovedOut(s door.Session) { m.registry.end(s) }
+func (m *Manager) MovedOut(s frontend.Session) { m.registry.end(s) }
 
 func (m *Manager) collectIfDue() {
 	if m.opts.CollectGarbage != nil && m.registry.collectionDue() {
@@ -179,8 +179,8 @@ func (m *Manager) collectIfDue() {
 }
 
 // describe returns a native session in the form that both protocols share.
-func describe(s *session.Session) door.Session {
-	return door.Session{
+func describe(s *session.Session) frontend.Session {
+	return frontend.Session{
 		App: s.Identity.App, User: s.Identity.User, Name: s.Name, Tag: s.Tag, Device: s.Identity.Device, HasWill: s.HasWill, InRoom: s.InRoom.Load(), Replaced: s.Replaced(),
 	}
 }

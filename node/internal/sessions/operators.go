@@ -4,9 +4,9 @@ import (
 	"context"
 	"strings"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/pb"

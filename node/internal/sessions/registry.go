@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/presence"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/wire"
 )
@@ -27,7 +27,7 @@ type userSession struct {
 type registry struct {
 	mu      sync.Mutex
 	all     map[uint64]*session.Session // native sessions, by ID
-	others  map[string]door.Session     // sessions of other protocols, by name
+	others  map[string]frontend.Session // sessions of other protocols, by name
 	user    map[userKey][]userSession   // of both kinds
 	closing map[string]bool             // names in others whose clients have logged out
 	asked   map[uint64]time.Time        // when native sessions were asked to move, by ID
@@ -70,7 +70,7 @@ func (l *registry) add(s *session.Session) {
 
 func (l *registry) initLocked() {
 	if l.all == nil {
-		l.all, l.others, l.user = map[uint64]*session.Session{}, map[string]door.Session{}, map[userKey][]userSession{}
+		l.all, l.others, l.user = map[uint64]*session.Session{}, map[string]frontend.Session{}, map[userKey][]userSession{}
 		l.closing, l.asked = map[string]bool{}, map[uint64]time.Time{}
 	}
 }
@@ -95,7 +95,7 @@ func (l *registry) unlistLocked(k userKey, s userSession) {
 }
 
 // open adds or updates a session of another protocol, and reports whether it is new.
-func (l *registry) open(s door.Session) bool {
+func (l *registry) open(s frontend.Session) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.initLocked()
@@ -109,7 +109,7 @@ func (l *registry) open(s door.Session) bool {
 }
 
 // end removes a session of another protocol, and reports whether it was there.
-func (l *registry) end(s door.Session) bool {
+func (l *registry) end(s frontend.Session) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if _, there := l.others[s.Name]; !there {
@@ -167,7 +167,7 @@ func (l *registry) connections(app wire.AppID, users []wire.UserID) (all []prese
 }
 
 // toPing returns the sessions of other protocols that some users have on a named device.
-func (l *registry) toPing(app wire.AppID, users []wire.UserID, device string) (all []door.Session) {
+func (l *registry) toPing(app wire.AppID, users []wire.UserID, device string) (all []frontend.Session) {
 	if device == "" {
 		return nil
 	}
@@ -184,7 +184,7 @@ func (l *registry) toPing(app wire.AppID, users []wire.UserID, device string) (a
 }
 
 // named returns a session of another protocol. Known is true for a native session of that name too.
-func (l *registry) named(name string) (s door.Session, known bool) {
+func (l *registry) named(name string) (s frontend.Session, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if s, known = l.others[name]; known {
@@ -197,7 +197,7 @@ func (l *registry) named(name string) (s door.Session, known bool) {
 }
 
 // withTag returns the sessions that hold a tag.
-func (l *registry) withTag() (native []*session.Session, others []door.Session) {
+func (l *registry) withTag() (native []*session.Session, others []frontend.Session) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, s := range l.all {

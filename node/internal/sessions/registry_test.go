@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/session"
 )
 
@@ -19,7 +19,7 @@ func TestSessionsOfAllProtocols(t *testing.T) {
 		}
 	}
 	native := &session.Session{ID: 1, Identity: auth.Identity{App: "app", User: "tom"}, Tag: "phone"}
-	lean := door.Session{App: "app", User: "tom", Name: "s2"}
+	lean := frontend.Session{App: "app", User: "tom", Name: "s2"}
 	l.remove(native)
 	if l.end(lean) {
 		t.Error("a session that was not opened has ended")
@@ -43,7 +43,7 @@ func TestSessionsOfAllProtocols(t *testing.T) {
 
 func TestCollectionDue(t *testing.T) {
 	var l registry
-	named := func(i int) door.Session { return door.Session{App: "app", User: "ann", Name: strconv.Itoa(i)} }
+	named := func(i int) frontend.Session { return frontend.Session{App: "app", User: "ann", Name: strconv.Itoa(i)} }
 	signIn := func(n int) (due int) {
 		for i := range n {
 			if l.open(named(i)); l.collectionDue() {

@@ -6,12 +6,13 @@ import (
 	"errors"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/operatorkey"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/internal/sessionname"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/edgescope"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/listeners/edgescope"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -85,11 +86,11 @@ func (m *Manager) authenticate(ctx context.Context, name wire.AppID, token strin
 		return app, id, err
 	}
 	appID := app.ID
-	app, err = door.TryKeys(ctx, m.opts.Apps, app, token, func(keys auth.Keys) (err error) {
+	app, err = frontend.TryKeys(ctx, m.opts.Apps, app, token, func(keys auth.Keys) (err error) {
 		id, err = auth.Verify(appID, keys, token, m.opts.Wall())
 		return err
 	})
-	if err == nil && m.expired(&app, &id) || errors.Is(err, auth.ErrExpired) && door.ParseDeviceSettings(app.Settings).Expire {
+	if err == nil && m.expired(&app, &id) || errors.Is(err, auth.ErrExpired) && appsettings.ParseDeviceSettings(app.Settings).Expire {
 		return app, id, errTokenExpired
 	}
 	if err == nil {
@@ -115,7 +116,7 @@ func bindDevice(id *auth.Identity, device, platform string) error {
 	if device != "" && device != id.Device && (id.Device != "" || id.Login != 0) {
 		return wire.Errorf(wire.CodeUnauthenticated, signInOp, "the token is not for the device %q: get one for this device", device)
 	}
-	id.Device, id.Platform = cmp.Or(id.Device, device), door.Platform(cmp.Or(id.Platform, platform))
+	id.Device, id.Platform = cmp.Or(id.Device, device), appsettings.Platform(cmp.Or(id.Platform, platform))
 	return nil
 }
 
@@ -125,11 +126,11 @@ func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumed int64) (
 	if err := m.opts.Isolated(); err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
 	}
-	limits := door.LimitsOf(m.opts.Limits, id.App)
+	limits := frontend.LimitsOf(m.opts.Limits, id.App)
 	if limits == nil {
 		return m.checkUser(ctx, id, resumed)
 	}
-	if err := limits.Check(door.SignIn(id.User)); err != nil {
+	if err := limits.Check(frontend.SignIn(id.User)); err != nil {
 		return userState{}, protocol.WithOp(signInOp, err)
 	}
 	if err := limits.OpenSession(); err != nil {
@@ -139,7 +140,7 @@ func (m *Manager) admit(ctx context.Context, id *auth.Identity, resumed int64) (
 	if err != nil {
 		return user, err
 	}
-	return user, protocol.WithOp(signInOp, limits.Take(ctx, door.SignIn(id.User)))
+	return user, protocol.WithOp(signInOp, limits.Take(ctx, frontend.SignIn(id.User)))
 }
 
 // checkUser refuses a user who is banned, a token that is revoked, and a client that resumes a login
@@ -211,7 +212,7 @@ func (m *Manager) claim(ctx context.Context, id *auth.Identity, known *state.Dev
 	}
 	if err != nil && (will != nil || hello.GetTag() != "") {
 		m.opts.Tasks.Go(func(ctx context.Context) {
-			if err := m.logout(ctx, door.Session{App: id.App, User: id.User, Name: name}, hello.GetTag()); err != nil {
+			if err := m.logout(ctx, frontend.Session{App: id.App, User: id.User, Name: name}, hello.GetTag()); err != nil {
 				m.opts.Logger.Warn("the tag of a failed sign-in was not released", "session", name, "error", err)
 			}
 		})

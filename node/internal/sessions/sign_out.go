@@ -6,11 +6,11 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/apps"
-	"github.com/quorate/quorate/node/internal/handover"
-	"github.com/quorate/quorate/node/internal/presence"
-	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/listeners/handover"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 )
@@ -19,7 +19,7 @@ import (
 const lossRetryDelay = time.Second
 
 // release gives up what an ended session held on its user's shard. Clean says that it signed out.
-func (m *Manager) release(s door.Session, clean bool) {
+func (m *Manager) release(s frontend.Session, clean bool) {
 	announced := s
 	announced.Name = handover.FirstName(s.Name) // as in the hook for its start
 	m.opts.Engine(s.App).ClientOffline(announced, clean, m.opts.Shards.Go)
@@ -43,7 +43,7 @@ func (m *Manager) release(s door.Session, clean bool) {
 
 // recordSignOut notes that a user has signed out of their last session on this node. If they have
 // none elsewhere, their presence becomes "signed out" rather than "lost".
-func (m *Manager) recordSignOut(s door.Session) {
+func (m *Manager) recordSignOut(s frontend.Session) {
 	if table := m.opts.Table(); m.Count(s.App, s.User) > 0 || !cluster.KnowsChats(table) || apps.ChatSettings(table, s.App).Presence == state.AudienceNobody {
 		return
 	}
@@ -51,7 +51,7 @@ func (m *Manager) recordSignOut(s door.Session) {
 }
 
 // signOut releases what a session held. If that fails, it reports the session as lost, so that nothing stays.
-func (m *Manager) signOut(ctx context.Context, s door.Session, tag string) bool {
+func (m *Manager) signOut(ctx context.Context, s frontend.Session, tag string) bool {
 	err := m.logout(ctx, s, tag)
 	if err != nil {
 		m.reportLost(ctx, s, false)
@@ -59,7 +59,7 @@ func (m *Manager) signOut(ctx context.Context, s door.Session, tag string) bool 
 	return err == nil
 }
 
-func (m *Manager) logout(ctx context.Context, s door.Session, tag string) error {
+func (m *Manager) logout(ctx context.Context, s frontend.Session, tag string) error {
 	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
 	defer cancel()
 	_, err := m.opts.Shards.Apply(ctx, "session.close", kernel.Header{App: s.App, Actor: s.User}, &state.Logout{User: s.User, Tag: tag, Session: s.Name})
@@ -68,7 +68,7 @@ func (m *Manager) logout(ctx context.Context, s door.Session, tag string) error 
 
 // reportLost retries until a leader has accepted the report, or ctx is done. An edge that has lost its
 // keys may not report, and what its sessions held expires with its lease.
-func (m *Manager) reportLost(ctx context.Context, s door.Session, cancelWill bool) {
+func (m *Manager) reportLost(ctx context.Context, s frontend.Session, cancelWill bool) {
 	for ctx.Err() == nil && !m.opts.Table().Keyless(m.opts.Self) {
 		loss := presence.Loss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Name, Others: s.Replaced || m.Count(s.App, s.User) > 0, CancelWill: cancelWill}
 		if m.opts.Presence.ReportLoss(ctx, loss) {

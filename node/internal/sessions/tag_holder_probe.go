@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/clock"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leanmessage"
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/wire"
@@ -82,7 +82,7 @@ func (m *Manager) ServeProbe(ctx context.Context, body []byte) ([]byte, error) {
 	}
 	if !known {
 		m.opts.Tasks.Go(func(ctx context.Context) {
-			m.reportLost(ctx, door.Session{App: p.app, User: p.user, Tag: p.tag, Name: p.session}, false)
+			m.reportLost(ctx, frontend.Session{App: p.app, User: p.user, Tag: p.tag, Name: p.session}, false)
 		})
 	}
 	return bin.AppendBool(nil, known && (s.IsThere == nil || s.IsThere(ctx, p.device))), nil

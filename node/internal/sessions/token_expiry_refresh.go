@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -74,7 +74,7 @@ func (m *Manager) watchToken(s *session.Session) {
 
 // expired reports whether the app ends sessions with their tokens, and this token has expired.
 func (m *Manager) expired(app *cluster.App, id *auth.Identity) bool {
-	return !m.opts.Wall().Before(id.Expires) && door.ParseDeviceSettings(app.Settings).Expire
+	return !m.opts.Wall().Before(id.Expires) && appsettings.ParseDeviceSettings(app.Settings).Expire
 }
 
 // refreshDeadline returns when a session ends, or else when its session token expires. It is 0 while

@@ -3,11 +3,11 @@ package sessions
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
-	"github.com/quorate/quorate/node/internal/protocol"
-	"github.com/quorate/quorate/node/internal/shardclient"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 )
@@ -31,7 +31,7 @@ func (m *Manager) setWill(ctx context.Context, h kernel.Header, will *state.SetW
 // cancelWill runs when a user has signed out of their last session here. It cancels the will of a
 // session that was lost while they were still online. The will is read first and then named, so a
 // later one stays.
-func (m *Manager) cancelWill(ctx context.Context, s door.Session) {
+func (m *Manager) cancelWill(ctx context.Context, s frontend.Session) {
 	if m.Count(s.App, s.User) > 0 {
 		return
 	}
@@ -39,6 +39,6 @@ func (m *Manager) cancelWill(ctx context.Context, s door.Session) {
 	defer cancel()
 	a, err := m.opts.Shards.Ask(reading, s.App, s.User, string(s.User), &ask.Request{Sessions: &ask.Sessions{}})
 	if err == nil && a.Sessions != nil && a.Sessions.Will != nil { // after an error, the next sign-out does it
-		m.reportLost(ctx, door.Session{App: s.App, User: s.User, Name: a.Sessions.Will.Session}, true)
+		m.reportLost(ctx, frontend.Session{App: s.App, User: s.User, Name: a.Sessions.Will.Session}, true)
 	}
 }

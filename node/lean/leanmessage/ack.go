@@ -5,10 +5,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/capability"
-	"github.com/quorate/quorate/node/internal/cursors"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/cursors"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -100,9 +99,9 @@ func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 const ackEvery = 500 * time.Millisecond
 
 // newAcks returns the batcher that turns acknowledgements into cursor moves.
-func newAcks(host door.Host) *cursors.Batcher {
+func newAcks(host frontend.Host) *cursors.Batcher {
 	submit := func(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
-		if background, ok := host.(capability.BackgroundSubmitter); ok {
+		if background, ok := host.(frontend.BackgroundSubmitter); ok {
 			background.SubmitBackground(h, c, done)
 		} else {
 			host.Submit(h, c, done)

@@ -5,15 +5,15 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
 )
 
 // tenant is an app as the sockets that are bound to it know it. It is shared and
 // never changed.
 type tenant struct {
 	cluster.App
-	settings door.Settings
+	settings appsettings.Settings
 }
 
 // tenantOf returns the app's tenant, with the settings that it has now.
@@ -22,7 +22,7 @@ func (d *Door) tenantOf(app cluster.App) *tenant {
 	defer d.mu.Unlock()
 	t := d.tenants[app.ID]
 	if t == nil || !slices.Equal(t.Keys(), app.Keys()) || !maps.Equal(t.Settings, app.Settings) {
-		t = &tenant{App: app, settings: door.ParseSettings(app.Settings)}
+		t = &tenant{App: app, settings: appsettings.Parse(app.Settings)}
 		d.tenants[app.ID] = t
 	}
 	return t

@@ -6,7 +6,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -27,10 +27,10 @@ func (s *socket) bind(ctx context.Context, in *leanpb.GenericCommand) error {
 	}
 }
 
-// tryKeys is door.TryKeys for the socket's app, which has the newer keys from then on.
+// tryKeys is frontend.TryKeys for the socket's app, which has the newer keys from then on.
 func tryKeys(ctx context.Context, s *socket, shown string, try func(auth.Keys) error) error {
 	t := s.tenant.Load()
-	app, err := door.TryKeys(ctx, s.door.host, t.App, shown, try)
+	app, err := frontend.TryKeys(ctx, s.door.host, t.App, shown, try)
 	if err == nil {
 		renew(s, t, app)
 	}

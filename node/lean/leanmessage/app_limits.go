@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -13,7 +13,7 @@ import (
 // checkLimits applies the limits that a user has across all protocols, and the app's storage
 // quota. It runs on the reading goroutine, which it slows down during a flood.
 func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
-	limits := door.LimitsOf(c.host(), c.app)
+	limits := frontend.LimitsOf(c.host(), c.app)
 	if limits == nil {
 		return nil
 	}
@@ -38,29 +38,29 @@ func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
 }
 
 // useOf returns what a command needs of those limits. An amount of 0 stands for 1.
-func useOf(rate rateClass, in *leanpb.GenericCommand) door.Use {
+func useOf(rate rateClass, in *leanpb.GenericCommand) frontend.Use {
 	switch m := in.GetDirectMessage(); {
 	case rate == rateFree, rate == rateLookup:
-		return door.Use{Class: ratelimit.Background}
+		return frontend.Use{Class: ratelimit.Background}
 	case rate == rateHistory:
-		return door.Use{Class: ratelimit.Reads}
+		return frontend.Use{Class: ratelimit.Reads}
 	case rate == rateSend && (m.GetTransient() || m.GetWill()):
-		return door.Use{Class: ratelimit.Transients}
+		return frontend.Use{Class: ratelimit.Transients}
 	case rate == rateSend && m.GetDt() != "":
-		return door.Use{Class: ratelimit.Sends, Stores: true, Key: m.GetCid() + "\x00" + m.GetDt()}
+		return frontend.Use{Class: ratelimit.Sends, Stores: true, Key: m.GetCid() + "\x00" + m.GetDt()}
 	case rate == rateSend, editsIn(in) > 0:
-		return door.Use{Class: ratelimit.Sends, Stores: true, Amount: editsIn(in)}
+		return frontend.Use{Class: ratelimit.Sends, Stores: true, Amount: editsIn(in)}
 	}
 	switch in.GetOp() {
 	case leanpb.OpType_start:
-		return door.Use{Class: ratelimit.Conversations, Stores: true}
+		return frontend.Use{Class: ratelimit.Conversations, Stores: true}
 	case leanpb.OpType_refresh:
-		return door.Use{Class: ratelimit.Background}
+		return frontend.Use{Class: ratelimit.Background}
 	case leanpb.OpType_query, leanpb.OpType_count, leanpb.OpType_members, leanpb.OpType_is_member, leanpb.OpType_max_read,
 		leanpb.OpType_query_shutup, leanpb.OpType_check_shutup, leanpb.OpType_check_block:
-		return door.Use{Class: ratelimit.Reads}
+		return frontend.Use{Class: ratelimit.Reads}
 	default:
-		return door.Use{Class: ratelimit.Writes}
+		return frontend.Use{Class: ratelimit.Writes}
 	}
 }
 
@@ -79,18 +79,18 @@ func editsIn(in *leanpb.GenericCommand) (n int64) {
 
 // refundConversation gives back the charge for a conversation that was only found.
 func (c *client) refundConversation() {
-	if limits := door.LimitsOf(c.host(), c.app); limits != nil {
-		limits.Refund(door.Use{User: c.user, Class: ratelimit.Conversations, Amount: 1})
+	if limits := frontend.LimitsOf(c.host(), c.app); limits != nil {
+		limits.Refund(frontend.Use{User: c.user, Class: ratelimit.Conversations, Amount: 1})
 	}
 }
 
 // checkSessionLimits refuses a session above the user's rate limit or the app's quota.
 func (s *socket) checkSessionLimits(who credentials) error {
-	limits := door.LimitsOf(s.door.host, s.tenant.Load().ID)
+	limits := frontend.LimitsOf(s.door.host, s.tenant.Load().ID)
 	if limits == nil {
 		return nil
 	}
-	err := limits.Check(door.SignIn(who.user))
+	err := limits.Check(frontend.SignIn(who.user))
 	if err == nil {
 		err = limits.OpenSession()
 	}
@@ -99,14 +99,14 @@ func (s *socket) checkSessionLimits(who credentials) error {
 
 // countSignIn takes a sign-in from the user's rate limit, before anything is written for it.
 func (c *client) countSignIn(ctx context.Context, who credentials) error {
-	limits := door.LimitsOf(c.host(), c.app)
+	limits := frontend.LimitsOf(c.host(), c.app)
 	if limits == nil || limits.Settings().Limit(ratelimit.SignIns) == 0 {
 		return nil
 	}
 	if _, err := c.admit(ctx, who); err != nil {
 		return err
 	}
-	return who.limited(limits.Take(ctx, door.SignIn(who.user)))
+	return who.limited(limits.Take(ctx, frontend.SignIn(who.user)))
 }
 
 // limited converts a limit's refusal of a session. A client that reconnects takes an error for

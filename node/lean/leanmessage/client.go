@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -131,9 +131,9 @@ func addressOf(conn Conn) string {
 }
 
 // session is what the node knows of the session.
-func (c *client) session() door.Session {
+func (c *client) session() frontend.Session {
 	s := c.now()
-	return door.Session{App: c.app, User: c.user, Name: c.name, Tag: c.tag, Device: s.device, Address: addressOf(c.socket.conn), HasWill: s.hasWill, InRoom: s.inRoom, Replaced: s.replaced, Resumed: s.resumed, Doubt: c.revalidateLater, IsThere: c.isThere}
+	return frontend.Session{App: c.app, User: c.user, Name: c.name, Tag: c.tag, Device: s.device, Address: addressOf(c.socket.conn), HasWill: s.hasWill, InRoom: s.inRoom, Replaced: s.replaced, Resumed: s.resumed, Doubt: c.revalidateLater, IsThere: c.isThere}
 }
 
 // run runs a task of the session. ctx ends with the session.

@@ -1,14 +1,14 @@
 package leanmessage
 
 import (
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/wire"
 )
 
 // maxClientID is how many characters a client id may have.
 const maxClientID = 64
 
-func validUser(user wire.UserID, settings *door.Settings) error {
+func validUser(user wire.UserID, settings *appsettings.Settings) error {
 	if n := len([]rune(string(user))); n > maxClientID {
 		return errorf(CodeInvalidLogin, "the client id has %d characters, want at most %d", n, maxClientID)
 	}

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -227,7 +227,7 @@ func (t codes) failed(err error) *Error {
 		return t.refused(e.Refusal, e.Text)
 	}
 	if e, ok := errors.AsType[*wire.Error](err); ok {
-		if refusal, ok := door.RefusalOf(e.Code); ok {
+		if refusal, ok := frontend.RefusalOf(e.Code); ok {
 			return t.refused(refusal, e.Text)
 		}
 		return &Error{Code: CodeInternalError, Detail: e.Code.String() + ": " + e.Text}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
@@ -110,7 +110,7 @@ func isMember(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanp
 			roots = append(roots, string(id))
 		}
 	}
-	answers, err := door.AskEach(ctx, c.host(), door.Asker{App: c.app, User: c.user}, roots, func(some []string) *ask.Request {
+	answers, err := frontend.AskEach(ctx, c.host(), frontend.Caller{App: c.app, User: c.user}, roots, func(some []string) *ask.Request {
 		q := &ask.Kinds{}
 		for _, id := range some {
 			q.Of = append(q.Of, wire.ConversationID(id))

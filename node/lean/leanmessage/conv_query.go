@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/budget"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -23,7 +23,7 @@ const (
 func queryConversations(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	settings := &c.tenant().settings
-	s := door.Search{
+	s := frontend.Search{
 		App: c.app, User: c.user, Where: []byte(m.GetWhere().GetData()), Sort: m.GetSort(), Limit: defaultFound, Skip: int(m.GetSkip()),
 		Recent: c.moves.recently(), Now: c.host().Millis(), Private: settings.Allow.PrivateQueries, Compact: m.GetFlag()&flagCompact != 0, Last: m.GetFlag()&flagLast != 0,
 	}
@@ -46,7 +46,7 @@ func queryConversations(ctx context.Context, c *client, in *leanpb.GenericComman
 	ctx, spent := budget.Begin(ctx, budget.PoolOf(c.host()))
 	defer spent.End()
 	spent.Scale(settings.Limit.Work)
-	found, err := door.Find(ctx, c.host(), s)
+	found, err := frontend.Find(ctx, c.host(), s)
 	if err == nil {
 		var items []byte
 		if items, err = ask.Items(found, c.host().Millis()); err == nil {

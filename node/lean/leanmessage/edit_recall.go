@@ -4,10 +4,10 @@ import (
 	"context"
 	"unicode/utf8"
 
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
-	"github.com/quorate/quorate/node/internal/protocol"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -55,7 +55,7 @@ func modify(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.
 }
 
 // patchMessage changes one message, and returns when.
-func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow door.AllowSettings) (at int64, err error) {
+func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow appsettings.AllowSettings) (at int64, err error) {
 	var act *gate.Act
 	id := c.threadOrSelf(storedID(p.GetCid()))
 	if err := checkPatch(id, p, allow); err != nil {
@@ -88,7 +88,7 @@ func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow do
 }
 
 // checkPatch refuses a change that the app does not allow, or that names no message.
-func checkPatch(id wire.ConversationID, p *leanpb.PatchItem, allow door.AllowSettings) error {
+func checkPatch(id wire.ConversationID, p *leanpb.PatchItem, allow appsettings.AllowSettings) error {
 	switch {
 	case p.GetRecall() && !allow.Recall:
 		return errorf(CodeRecallDisabled, "the app does not recall messages: see the setting leanmessage.recall")

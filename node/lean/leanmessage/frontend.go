@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/cursors"
-	"github.com/quorate/quorate/node/internal/handover"
+	"github.com/quorate/quorate/node/internal/listeners/handover"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/cursors"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
@@ -54,7 +54,7 @@ type Tunnel interface {
 
 // Host is the node that the door stands in.
 type Host interface {
-	door.Host
+	frontend.Host
 	// IsThere asks the node of a session that holds a user's tag whether its client is
 	// there, for a device that comes back. If not, the session counts as lost, and the
 	// tag is free in a moment.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/handover"
+	"github.com/quorate/quorate/node/internal/listeners/handover"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -99,7 +99,7 @@ func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 		return errorf(CodeKickedByApp, "the user was logged out")
 	}
 	err = c.claim(ctx, held, from)
-	if registry, ok := c.host().(handover.Registry[door.Session]); ok {
+	if registry, ok := c.host().(handover.Registry[frontend.Session]); ok {
 		registry.MovedIn(c.session()) // after a failure too, so that its end releases what it has claimed
 	}
 	c.reportToNode()

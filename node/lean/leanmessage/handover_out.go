@@ -9,8 +9,8 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/handover"
+	"github.com/quorate/quorate/node/internal/listeners/handover"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -90,7 +90,7 @@ func (s *socket) handOver() {
 	s.close(statusGoingAway, "")
 	for _, c := range frozen {
 		c.logs.Close()
-		if registry, ok := s.door.host.(handover.Registry[door.Session]); ok && moved {
+		if registry, ok := s.door.host.(handover.Registry[frontend.Session]); ok && moved {
 			registry.MovedOut(c.session())
 		} else {
 			s.door.host.Closed(c.session(), false)

@@ -1,7 +1,7 @@
 package leanmessage
 
 import (
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -51,7 +51,7 @@ func sharedPush(b *tail.Batch, e *state.Entry, encode func() []byte) []byte {
 
 // pushMessage tells of a message, if it is for this session.
 func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) (outgoing, bool) {
-	if e.Message == nil || e.Origin.Session == door.NoEcho && e.Message.From == c.user {
+	if e.Message == nil || e.Origin.Session == frontend.NoEcho && e.Message.From == c.user {
 		return outgoing{}, false
 	}
 	body := sharedPush(b, e, func() []byte {

@@ -4,7 +4,7 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 )
 
 // Options tune a Door. The zero value is ready to use.

@@ -3,7 +3,7 @@ package leanmessage
 import (
 	"time"
 
-	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/wire/leanpb"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/wire"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -75,7 +75,7 @@ func isLookup(m *leanpb.ConvCommand) bool {
 
 // take counts a command of a user, or says how long he has to wait, if he gives
 // more than the settings allow.
-func (r *rates) take(key rateKey, kind rateClass, allowed *door.RateSettings) (wait time.Duration) {
+func (r *rates) take(key rateKey, kind rateClass, allowed *appsettings.RateSettings) (wait time.Duration) {
 	if kind == rateFree {
 		return 0
 	}

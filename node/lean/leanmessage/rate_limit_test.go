@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/virtual"
 	"github.com/quorate/quorate/wire/leanpb"
 )
@@ -99,7 +99,7 @@ func TestLM063_WhoComesBackTooOften(t *testing.T) {
 func TestRatesForgetWhoIsQuiet(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		var r rates
-		allowed := &door.RateSettings{Send: 2, Other: 0}
+		allowed := &appsettings.RateSettings{Send: 2, Other: 0}
 		tom := rateKey{testApp, "tom"}
 		for i, wait := range []time.Duration{0, 0, 50 * time.Second} {
 			if i == 2 {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/query"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -103,7 +103,7 @@ func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error
 	if err := c.rejoinRoom(ctx); err != nil {
 		return nil, err
 	}
-	in, err := door.Memberships(ctx, c.host(), c.app, c.user, maxFollowed)
+	in, err := frontend.Memberships(ctx, c.host(), c.app, c.user, maxFollowed)
 	if err != nil {
 		return nil, err
 	}

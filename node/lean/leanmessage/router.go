@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/capability"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/wire"
 )
 
@@ -43,7 +43,7 @@ func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
 
 // clientURLs lists the nodes for the app that a request names, if the host tells apps apart.
 func (d *Door) clientURLs(request *http.Request) []string {
-	if host, ok := d.host.(capability.AppURLs); ok {
+	if host, ok := d.host.(frontend.AppURLs); ok {
 		return host.ClientURLsFor(wire.AppID(request.URL.Query().Get("appId")))
 	}
 	return d.host.ClientURLs()

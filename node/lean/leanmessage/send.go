@@ -3,9 +3,9 @@ package leanmessage
 import (
 	"context"
 
+	"github.com/quorate/quorate/internal/protocol"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/protocol"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -86,7 +86,7 @@ func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priori
 	send.SetPriority(priority)
 	send.Body, send.ContentType = content(m)
 	answer := func(r kernel.Result, err error) {
-		if host, counts := c.host().(door.LimitHost); counts && r.Refusal == kernel.TooSoon {
+		if host, counts := c.host().(frontend.LimitHost); counts && r.Refusal == kernel.TooSoon {
 			host.CountSlowMode(c.app)
 		}
 		if e := messageError(m, r, err); e != nil {

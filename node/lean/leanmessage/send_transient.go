@@ -6,7 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -34,7 +34,7 @@ func (c *client) sendTransient(ctx context.Context, in *leanpb.GenericCommand, d
 	}
 	one.SetTransientPriority(priorityOf(in))
 	one.Body, one.ContentType = content(m)
-	c.host().Signal(door.Signal{
+	c.host().Signal(frontend.Signal{
 		App: c.app, Conversation: storedID(m.GetCid()), From: c.user, Origin: c.origin(ctx), Message: one,
 	}, func(err error) {
 		if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeLimit { // the size was checked before, so this is a rate

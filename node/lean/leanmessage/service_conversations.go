@@ -7,7 +7,7 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -86,13 +86,13 @@ func (c *client) resendToService(h kernel.Header, service wire.ConversationID, s
 			done(refused, nil)
 			return
 		}
-		done(door.SendToService(ctx, c.host(), h, service, send))
+		done(frontend.SendToService(ctx, c.host(), h, service, send))
 	})
 }
 
 // serviceHistory returns a page of what the user sees of a service.
 func (c *client) serviceHistory(ctx context.Context, q *ask.History) (*ask.HistoryPage, error) {
-	return door.ServiceHistory(ctx, c.host(), c.app, c.user, *q)
+	return frontend.ServiceHistory(ctx, c.host(), c.app, c.user, *q)
 }
 
 // readService notes how far the user has read a service, or whatever else it is.
@@ -104,7 +104,7 @@ func (c *client) readService(ctx context.Context, p ask.PlaceIn) {
 		return
 	}
 	at := ask.Place{Message: p.Message, Time: p.Time}
-	if err := door.ReadService(ctx, c.host(), kernel.Header{App: c.app, Actor: c.user}, p.Conversation, at); err != nil {
+	if err := frontend.ReadService(ctx, c.host(), kernel.Header{App: c.app, Actor: c.user}, p.Conversation, at); err != nil {
 		c.door().opts.Logger.Debug("what was read of a service is not noted", "app", c.app, "error", err)
 		return
 	}
@@ -154,7 +154,7 @@ func (c *client) tryPushServicesUnread(ctx context.Context, of []wire.Conversati
 			return err
 		}
 		states = slices.DeleteFunc(states, func(s ask.State) bool { return s.Refusal != kernel.None })
-		news, err := door.OpenBroadcasts(ctx, c.host(), c.app, c.user, c.host().Millis())
+		news, err := frontend.OpenBroadcasts(ctx, c.host(), c.app, c.user, c.host().Millis())
 		if err != nil {
 			return err
 		}
@@ -171,8 +171,8 @@ func (c *client) tryPushServicesUnread(ctx context.Context, of []wire.Conversati
 // pushUnreadIfCurrent pushes what is unread, if the session was pushed as many messages as
 // the answers know: a client counts itself what it is pushed. The last try pushes
 // in any case.
-func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.State, news *door.News, last bool) bool {
-	joined := door.JoinServices(states, news.Unread)
+func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.State, news *frontend.News, last bool) bool {
+	joined := frontend.JoinServices(states, news.Unread)
 	tuples := make([]*leanpb.UnreadTuple, len(of))
 	for i, service := range of {
 		one := &ask.State{Conversation: service, Preset: state.PresetSystem}
@@ -203,13 +203,13 @@ type missedOfServices struct {
 // missedOfServices asks what the user has missed of broadcasts, and joins it to what he has
 // missed in the services' own logs and in his threads.
 func (c *client) missedOfServices(ctx context.Context, parts []ask.State) (missedOfServices, error) {
-	news, err := door.OpenBroadcasts(ctx, c.host(), c.app, c.user, c.host().Millis())
+	news, err := frontend.OpenBroadcasts(ctx, c.host(), c.app, c.user, c.host().Millis())
 	if err != nil {
 		return missedOfServices{}, err
 	}
 	m := missedOfServices{follow: &followed{id: state.BroadcastLog, preset: state.PresetSystem, upto: news.After, seq: news.Seq}}
 	if !c.socket.offline {
-		m.unread = slices.DeleteFunc(door.JoinServices(parts, news.Unread), func(s ask.State) bool { return !s.Told })
+		m.unread = slices.DeleteFunc(frontend.JoinServices(parts, news.Unread), func(s ask.State) bool { return !s.Told })
 		return m, nil
 	}
 	for _, b := range news.Unread {
@@ -228,7 +228,7 @@ func (c *client) markBroadcastsReplayed(ctx context.Context, upto wire.Seq) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 	defer cancel()
-	if err := door.HandedBroadcasts(ctx, c.host(), c.app, c.user, upto); err != nil {
+	if err := frontend.MarkBroadcastsDelivered(ctx, c.host(), c.app, c.user, upto); err != nil {
 		c.door().opts.Logger.Debug("broadcasts will be replayed again", "app", c.app, "error", err)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/admission"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/virtual"
 )
 

@@ -13,8 +13,8 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -51,7 +51,7 @@ type world struct {
 	gates    *gate.Line
 	before   func(kernel.Command) // called before a command is applied
 	opening  func()               // is called before a session is noted
-	sessions map[string]door.Session
+	sessions map[string]frontend.Session
 	ended    []string // names of sessions that were closed, with "!" when clean
 	peers    []*peer
 	streams  []*pipe
@@ -61,7 +61,7 @@ type world struct {
 // without the prefix of their names.
 func newWorld(t testing.TB, opts Options, settings ...string) *world {
 	t.Helper()
-	w := &world{t: t, settings: map[string]string{"leanmessage.enabled": "on", "leanmessage.rate.send": "0", "leanmessage.rate.other": "0"}, sessions: map[string]door.Session{}}
+	w := &world{t: t, settings: map[string]string{"leanmessage.enabled": "on", "leanmessage.rate.send": "0", "leanmessage.rate.other": "0"}, sessions: map[string]frontend.Session{}}
 	for _, s := range settings {
 		name, value, _ := strings.Cut(s, "=")
 		w.settings["leanmessage."+name] = value
@@ -145,11 +145,11 @@ func (s *pipe) Close() error {
 	return nil
 }
 
-// Self implements door.Host.
+// Self implements frontend.Host.
 func (w *world) Self() wire.NodeID { return "n1" }
 func (w *world) Place() string     { return "n1/1" }
 
-// Millis implements door.Host.
+// Millis implements frontend.Host.
 func (w *world) Millis() int64 {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -163,13 +163,13 @@ func (w *world) pass(d time.Duration) {
 	w.ahead += d
 }
 
-// ClientURLs implements door.Host.
+// ClientURLs implements frontend.Host.
 func (w *world) ClientURLs() []string { return []string{"http://n1:7400", "https://n2:7410"} }
 
-// Go implements door.Host.
+// Go implements frontend.Host.
 func (w *world) Go(task func(ctx context.Context)) { w.tasks.Go(func() { task(w.ctx) }) }
 
-// App implements door.Apps.
+// App implements frontend.Apps.
 func (w *world) App(_ context.Context, id wire.AppID) (cluster.App, bool, error) {
 	if id != testApp {
 		return cluster.App{}, false, nil
@@ -199,7 +199,7 @@ func (w *world) isOut() error {
 	return nil
 }
 
-// Change implements door.Log.
+// Change implements frontend.Log.
 func (w *world) Change(_ context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error) {
 	if err := w.isOut(); err != nil {
 		return kernel.Result{}, err
@@ -295,12 +295,12 @@ func (w *world) app(c kernel.Command) kernel.Result {
 	return r
 }
 
-// Submit implements door.Log.
+// Submit implements frontend.Log.
 func (w *world) Submit(h kernel.Header, c kernel.Command, done func(kernel.Result, error)) {
 	done(w.Change(w.ctx, h, c))
 }
 
-// Unique implements door.Log.
+// Unique implements frontend.Log.
 func (w *world) Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error) {
 	h.Token = kernel.Token{}
 	members := create.Members
@@ -316,7 +316,7 @@ func (w *world) Unique(ctx context.Context, h kernel.Header, create *state.Creat
 	return w.Change(ctx, h, &one)
 }
 
-// Ask implements door.Log.
+// Ask implements frontend.Log.
 func (w *world) Ask(ctx context.Context, app wire.AppID, user wire.UserID, _ string, r *ask.Request) (*ask.Answer, error) {
 	if err := w.isOut(); err != nil {
 		return nil, err
@@ -333,7 +333,7 @@ func (w *world) Ask(ctx context.Context, app wire.AppID, user wire.UserID, _ str
 	return a, json.Unmarshal(b, a)
 }
 
-// Divide implements door.Log.
+// Divide implements frontend.Log.
 func (w *world) Divide(_ wire.AppID, roots []string) [][]string {
 	if len(roots) == 0 {
 		return nil
@@ -341,7 +341,7 @@ func (w *world) Divide(_ wire.AppID, roots []string) [][]string {
 	return [][]string{roots}
 }
 
-// AskAll implements door.Log.
+// AskAll implements frontend.Log.
 func (w *world) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r *ask.Request) ([]*ask.Answer, error) {
 	a, err := w.Ask(ctx, app, user, "", r)
 	if err != nil {
@@ -350,14 +350,14 @@ func (w *world) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r 
 	return []*ask.Answer{a}, nil
 }
 
-// Follow implements door.Log.
+// Follow implements frontend.Log.
 func (w *world) Follow(r tail.Request) (*tail.Subscription, error) { return w.edge.Subscribe(r) }
 
-// Unfollow implements door.Log.
+// Unfollow implements frontend.Log.
 func (w *world) Unfollow(s *tail.Subscription) { w.edge.Unsubscribe(s) }
 
-// Signal implements door.Log.
-func (w *world) Signal(s door.Signal, done func(error)) {
+// Signal implements frontend.Log.
+func (w *world) Signal(s frontend.Signal, done func(error)) {
 	err := w.st.MaySpeak(s.App, s.Conversation, s.From)
 	if err == nil {
 		w.hub.Signal(state.LogKey{App: s.App, Conversation: s.Conversation}, s.Origin, s.Message)
@@ -365,8 +365,8 @@ func (w *world) Signal(s door.Signal, done func(error)) {
 	done(err)
 }
 
-// Opened implements door.Presence.
-func (w *world) Opened(s door.Session) {
+// Opened implements frontend.Presence.
+func (w *world) Opened(s frontend.Session) {
 	if w.opening != nil {
 		w.opening()
 	}
@@ -375,8 +375,8 @@ func (w *world) Opened(s door.Session) {
 	w.sessions[s.Name] = s
 }
 
-// Closed implements door.Presence. Only the first call does anything.
-func (w *world) Closed(s door.Session, clean bool) {
+// Closed implements frontend.Presence. Only the first call does anything.
+func (w *world) Closed(s frontend.Session, clean bool) {
 	w.mu.Lock()
 	if _, there := w.sessions[s.Name]; !there {
 		w.mu.Unlock()
@@ -388,7 +388,7 @@ func (w *world) Closed(s door.Session, clean bool) {
 		name += "!"
 	}
 	w.ended = append(w.ended, name)
-	last := !slices.ContainsFunc(w.all(), func(o door.Session) bool { return o.User == s.User })
+	last := !slices.ContainsFunc(w.all(), func(o frontend.Session) bool { return o.User == s.User })
 	w.mu.Unlock()
 	if clean {
 		_, _ = w.do(kernel.Header{App: s.App, Actor: s.User}, &state.Logout{User: s.User, Tag: s.Tag, Session: s.Name, Last: last})
@@ -397,7 +397,7 @@ func (w *world) Closed(s door.Session, clean bool) {
 	_, _ = w.do(kernel.Header{App: s.App}, &state.SessionsLost{Losses: []state.SessionLoss{{User: s.User, Tag: s.Tag, Session: s.Name, Last: last}}})
 }
 
-func (w *world) all() (all []door.Session) {
+func (w *world) all() (all []frontend.Session) {
 	for _, s := range w.sessions {
 		all = append(all, s)
 	}
@@ -411,7 +411,7 @@ func (w *world) closings() []string {
 	return slices.Clone(w.ended)
 }
 
-// Online implements door.Presence.
+// Online implements frontend.Presence.
 func (w *world) Online(_ context.Context, _ wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
 	if err := w.isOut(); err != nil {
 		return nil, err
@@ -420,7 +420,7 @@ func (w *world) Online(_ context.Context, _ wire.AppID, users []wire.UserID) ([]
 	defer w.mu.Unlock()
 	var online []wire.UserID
 	for _, u := range users {
-		if slices.ContainsFunc(w.all(), func(s door.Session) bool { return s.User == u }) {
+		if slices.ContainsFunc(w.all(), func(s frontend.Session) bool { return s.User == u }) {
 			online = append(online, u)
 		}
 	}
@@ -445,8 +445,8 @@ func (w *world) IsThere(ctx context.Context, h Holder) bool {
 // Link implements Host.
 func (w *world) Link(context.Context, Link) error { return w.isOut() }
 
-// Present implements door.Presence.
-func (w *world) Present(_ context.Context, app wire.AppID, id wire.ConversationID, limit int) (door.Presents, error) {
+// Present implements frontend.Presence.
+func (w *world) Present(_ context.Context, app wire.AppID, id wire.ConversationID, limit int) (frontend.Audience, error) {
 	n, users, _ := w.hub.Present(state.LogKey{App: app, Conversation: id}, limit)
-	return door.Presents{Count: n, Users: users}, nil
+	return frontend.Audience{Count: n, Users: users}, nil
 }

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/sendqueue"
+	"github.com/quorate/quorate/node/internal/sessions/sendqueue"
 	"github.com/quorate/quorate/transport"
 	"github.com/quorate/quorate/wire"
 )

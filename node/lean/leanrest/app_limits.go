@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
@@ -16,11 +16,11 @@ const codeAppQuota = 140
 
 // checkLimits applies the limits that a user has across all protocols, and the app's storage quota.
 func (q *request) checkLimits() (err error) {
-	limits := door.LimitsOf(q.host, q.app.ID)
+	limits := frontend.LimitsOf(q.host, q.app.ID)
 	if limits == nil {
 		return nil
 	}
-	use := door.Use{Class: ratelimit.Writes, Amount: 1, Stores: q.route.stores()}
+	use := frontend.Use{Class: ratelimit.Writes, Amount: 1, Stores: q.route.stores()}
 	switch {
 	case q.route.method == get:
 		use.Class = ratelimit.Reads
@@ -44,8 +44,8 @@ func (q *request) checkLimits() (err error) {
 
 // refundConversation gives back the charge for a conversation that was only found.
 func (q *request) refundConversation() {
-	if limits := door.LimitsOf(q.host, q.app.ID); limits != nil && q.limited != unknownClient {
-		limits.Refund(door.Use{User: q.limited, Class: ratelimit.Conversations, Amount: 1})
+	if limits := frontend.LimitsOf(q.host, q.app.ID); limits != nil && q.limited != unknownClient {
+		limits.Refund(frontend.Use{User: q.limited, Class: ratelimit.Conversations, Amount: 1})
 	}
 }
 
@@ -68,7 +68,7 @@ func (r *route) stores() bool {
 	return r.createsConversation() || r.path == "/1.1/fileTokens" || strings.HasPrefix(r.path, "/1.1/files") || strings.HasPrefix(r.path, "/1.1/classes/")
 }
 
-// limitFailure converts a refusal of [door.AppLimits]. The code is for one that ends by itself.
+// limitFailure converts a refusal of [frontend.AppLimits]. The code is for one that ends by itself.
 func limitFailure(err error, code int) error {
 	refusal, ok := errors.AsType[*wire.Error](err)
 	switch {

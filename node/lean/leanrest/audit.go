@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 

@@ -7,9 +7,10 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/wire"
 )
@@ -110,7 +111,7 @@ func (q *request) identifyByAppKey() error {
 		return err
 	}
 	// An unknown app takes the same way as a wrong key.
-	q.app, q.settings = app, door.ParseSettings(app.Settings)
+	q.app, q.settings = app, appsettings.Parse(app.Settings)
 	key, sign := header("X-LC-Key", "X-AVOSCloud-Application-Key"), q.http.Header.Get("X-LC-Sign")
 	err = q.tryKeys(key+sign, func(keys auth.Keys) error {
 		q.role, q.actor = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Header(key) })
@@ -135,9 +136,9 @@ func (q *request) identifyByAppKey() error {
 	return nil
 }
 
-// tryKeys is door.TryKeys for the request's app, which has the newer keys from then on.
+// tryKeys is frontend.TryKeys for the request's app, which has the newer keys from then on.
 func (q *request) tryKeys(shown string, try func(auth.Keys) error) error {
-	app, err := door.TryKeys(q.ctx(), q.host, q.app, shown, try)
+	app, err := frontend.TryKeys(q.ctx(), q.host, q.app, shown, try)
 	q.app = app
 	return err
 }

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/outbound"
@@ -46,7 +46,7 @@ func TestLargeBatchWithAHook(t *testing.T) {
 		_, _ = fmt.Fprintf(rw, `{"cups":%d}`, found.Count)
 	}))
 	defer engine.Close()
-	settings := door.ParseSettings(map[string]string{"leancloud.upstream": engine.URL, "leancloud.hooks.secret": "hook-key-of-the-tests"})
+	settings := appsettings.Parse(map[string]string{"leancloud.upstream": engine.URL, "leancloud.hooks.secret": "hook-key-of-the-tests"})
 	w.engine = hooks.NewClasses(w.app, settings, hooks.ClassOptions{Host: w, Lists: w, Dialer: outbound.New("127.0.0.1"), Logger: slog.New(slog.DiscardHandler)})
 	w.rest = Handler(w, people.Options{}, nil)
 

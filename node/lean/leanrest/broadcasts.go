@@ -4,8 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/push/announcement"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -39,7 +40,7 @@ func sendBroadcast(q *request) (any, error) {
 		return nil, err
 	}
 	answer, err := q.sayToAll(b, c, n.Transient != nil && *n.Transient)
-	if kinds, _ := door.PushServices(q.app.Settings); err != nil || len(c.Push) == 0 || len(kinds) == 0 {
+	if kinds, _ := appsettings.PushServices(q.app.Settings); err != nil || len(c.Push) == 0 || len(kinds) == 0 {
 		return answer, err
 	}
 	if _, err := q.pushBook().Add(q.ctx(), announcement.Order{Data: c.Push, Until: till}, ""); err != nil {
@@ -52,7 +53,7 @@ func (q *request) sayToAll(b state.Broadcast, c *state.SendMessage, transient bo
 	if transient {
 		return q.signalAll(b, c)
 	}
-	result, err := door.SendBroadcast(q.ctx(), q.host, q.header(), b, *c)
+	result, err := frontend.SendBroadcast(q.ctx(), q.host, q.header(), b, *c)
 	if err == nil && result.Refusal != kernel.None {
 		err = refused(result.Refusal, result.Text)
 	}
@@ -61,7 +62,7 @@ func (q *request) sayToAll(b state.Broadcast, c *state.SendMessage, transient bo
 
 func (q *request) signalAll(b state.Broadcast, c *state.SendMessage) (any, error) {
 	m := q.transientMessage(c)
-	answer, err := q.awaitSignal(m, func(done func(error)) { door.SignalBroadcast(q.host, q.app.ID, b, *m, done) })
+	answer, err := q.awaitSignal(m, func(done func(error)) { frontend.SignalBroadcast(q.host, q.app.ID, b, *m, done) })
 	if failure404(err) != nil { // nobody was ever there to be told anything
 		err = nil
 	}

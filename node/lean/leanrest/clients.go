@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -38,10 +38,10 @@ func (q *request) onlineUsers(ids []string) (any, error) {
 }
 
 // roomPresence asks who is in a chat room now.
-func (q *request) roomPresence(shown string) (door.Presents, error) {
+func (q *request) roomPresence(shown string) (frontend.Audience, error) {
 	id, err := q.conversationOf(shown, state.PresetRoom, codeConvNotFound)
 	if err != nil {
-		return door.Presents{}, err
+		return frontend.Audience{}, err
 	}
 	return q.host.Present(q.ctx(), q.app.ID, id, q.settings.Limit.RoomSample)
 }
@@ -110,7 +110,7 @@ func (q *request) countUnread(client, shown string) (any, error) {
 			ids = append(ids, string(thread))
 		}
 	}
-	count, err := door.Unread(q.ctx(), q.host, door.Asker{App: q.app.ID, User: u}, ids, uint64(q.settings.Limit.UnreadMessages))
+	count, err := frontend.Unread(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, ids, uint64(q.settings.Limit.UnreadMessages))
 	return map[string]any{"count": count}, err
 }
 
@@ -167,7 +167,7 @@ func (q *request) subscriptions(client string) (any, error) {
 
 // services finds the service conversations among those that a user is in.
 func services(ctx context.Context, q *request, u wire.UserID) ([]subscription, error) {
-	memberships, err := door.Memberships(ctx, q.host, q.app.ID, u, 0)
+	memberships, err := frontend.Memberships(ctx, q.host, q.app.ID, u, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -177,9 +177,9 @@ func services(ctx context.Context, q *request, u wire.UserID) ([]subscription, e
 		ids = append(ids, string(memberships[i].Conversation))
 		joined[memberships[i].Conversation] = memberships[i].Joined
 	}
-	answers, err := door.AskEach(ctx, q.host, door.Asker{App: q.app.ID}, ids, func(roots []string) *ask.Request {
+	answers, err := frontend.AskEach(ctx, q.host, frontend.Caller{App: q.app.ID}, ids, func(roots []string) *ask.Request {
 		return &ask.Request{Find: &ask.Find{
-			Where: []byte(`{"sys":true}`), Sort: leandoc.ColumnID, Limit: len(roots), Of: door.ConversationIDs(roots), Compact: true,
+			Where: []byte(`{"sys":true}`), Sort: leandoc.ColumnID, Limit: len(roots), Of: frontend.ConversationIDs(roots), Compact: true,
 		}}
 	})
 	if err != nil {

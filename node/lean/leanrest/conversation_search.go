@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/lean/where"
 	"github.com/quorate/quorate/shard/state"
@@ -28,7 +28,7 @@ const maxSkip = ask.MaxFound - wire.MaxPageEntries
 // find looks for conversations, on all shards that may have some. The edge is where
 // the next page begins; none: this was the last one.
 func (q *request) find(s search) (documents []map[string]any, edge json.RawMessage, err error) {
-	found, err := door.Find(q.ctx(), q.host, s.of(q))
+	found, err := frontend.Find(q.ctx(), q.host, s.of(q))
 	if err != nil {
 		return nil, nil, queryFailed(err)
 	}
@@ -46,12 +46,12 @@ func (q *request) find(s search) (documents []map[string]any, edge json.RawMessa
 }
 
 // of is the search as the shards know it.
-func (s *search) of(q *request) door.Search {
+func (s *search) of(q *request) frontend.Search {
 	condition := s.where
 	if s.kind != 0 {
 		condition = ofKind(s.where, s.kind)
 	}
-	return door.Search{App: q.app.ID, Where: condition, Sort: s.sort, Limit: s.limit, Skip: s.skip, After: s.after, Stranger: q.isStranger()}
+	return frontend.Search{App: q.app.ID, Where: condition, Sort: s.sort, Limit: s.limit, Skip: s.skip, After: s.after, Stranger: q.isStranger()}
 }
 
 func (s *search) edge(last map[string]any) json.RawMessage {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/internal/cql"
+	"github.com/quorate/quorate/node/internal/leancloud/cql"
 )
 
 const (

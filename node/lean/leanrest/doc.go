@@ -9,7 +9,7 @@
 //	{"code":4401,"error":"for people"}
 //
 // with LeanCloud's codes. The package stores nothing: every change and query goes
-// through [door.Host].
+// through [frontend.Host].
 //
 // What always holds: nothing is done before the request has shown a key of its app.
 // What only the app's server may do needs the master key. A path without a route is

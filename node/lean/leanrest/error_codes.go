@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/internal/failfast"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
 )
@@ -146,7 +146,7 @@ func failureOf(err error) *failure {
 	if !ok {
 		return &failure{status: http.StatusInternalServerError, code: codeInternal, text: "internal error"}
 	}
-	if r, ok := door.RefusalOf(e.Code); ok {
+	if r, ok := frontend.RefusalOf(e.Code); ok {
 		return refused(r, e.Text)
 	}
 	switch e.Code {

@@ -5,7 +5,7 @@ import (
 	"encoding/hex"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/state"
@@ -33,7 +33,7 @@ func (q *request) exportMessages(from wire.UserID) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	found, err := door.AppMessages(q.ctx(), q.host, q.app.ID, ask.AppMessages{
+	found, err := frontend.AppMessages(q.ctx(), q.host, q.app.ID, ask.AppMessages{
 		Start: s.start, End: s.end, Newer: s.newer, Limit: s.limit, From: from, NoBroadcasts: q.route.path == v1+"/messages/history",
 	})
 	if err != nil {

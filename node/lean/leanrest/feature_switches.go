@@ -3,7 +3,7 @@ package leanrest
 import (
 	"net/http"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 )
 
 // feature is something that an app must switch on before a route answers.
@@ -16,7 +16,7 @@ const (
 
 // check returns the refusal for an app that has the feature switched off. The zero
 // value refuses nothing.
-func (f feature) check(allow *door.AllowSettings) error {
+func (f feature) check(allow *appsettings.AllowSettings) error {
 	switch {
 	case f == featureRoles && !allow.Roles:
 		return &failure{status: http.StatusForbidden, code: codeMemberInfoDisabled, text: "the app has no roles: see the setting leanmessage.roles"}

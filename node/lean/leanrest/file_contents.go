@@ -14,10 +14,10 @@ import (
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
-	"github.com/quorate/quorate/node/internal/edgescope"
+	"github.com/quorate/quorate/node/internal/listeners/edgescope"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/shard/jsonop"
 	"github.com/quorate/quorate/shard/kernel"
@@ -134,7 +134,7 @@ func (c *contents) take(r *http.Request) error {
 		return err
 	}
 	leave := r.URL.Query().Get(leaveName)
-	app, err = door.TryKeys(r.Context(), c.host, app, leave, func(keys auth.Keys) error {
+	app, err = frontend.TryKeys(r.Context(), c.host, app, leave, func(keys auth.Keys) error {
 		u, err := auth.ReadUpload(at.App, leave, keys, time.UnixMilli(c.host.Millis()))
 		if err == nil && u.File != at.ID {
 			err = auth.ErrRefused

@@ -18,7 +18,7 @@ import (
 
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/mediatype"
+	"github.com/quorate/quorate/node/internal/requests/mediatype"
 	"github.com/quorate/quorate/virtual"
 )
 

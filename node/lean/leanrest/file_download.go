@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
-	"github.com/quorate/quorate/node/internal/mediatype"
+	"github.com/quorate/quorate/node/internal/requests/mediatype"
 )
 
 // serve sends the content of a file.

@@ -7,10 +7,10 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/fileurl"
 	"github.com/quorate/quorate/node/auth"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -39,7 +39,7 @@ func (c *contents) authorize(r *http.Request, object *data.Object, at files.Plac
 	exports := func(master string) bool {
 		return master != "" && auth.SameSecret(r.URL.Query().Get(fileurl.ExportParameter), fileurl.ExportToken(master, string(at.App), at.ID))
 	}
-	if own == "" && door.ParseSettings(app.Settings).Files.IDURLs || slices.ContainsFunc(auth.KeysOf(&app).MasterKeys(), exports) {
+	if own == "" && appsettings.Parse(app.Settings).Files.IDURLs || slices.ContainsFunc(auth.KeysOf(&app).MasterKeys(), exports) {
 		return nil
 	}
 	if own != "" || asked.Token == "" {

@@ -13,12 +13,13 @@ import (
 	"testing"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/data"
 	"github.com/quorate/quorate/node/data/datatest"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/node/upstream"
@@ -47,7 +48,7 @@ type world struct {
 	strangers []cluster.App // other apps
 	online    []wire.UserID
 	present   map[wire.ConversationID][]wire.UserID
-	signals   []door.Signal
+	signals   []frontend.Signal
 	asked     []string      // of the app's server
 	last      kernel.Header // of the last change
 	objects   data.Store
@@ -80,7 +81,7 @@ func newHost(t *testing.T, settings ...string) *world {
 		name, value, _ := strings.Cut(s, "=")
 		w.app.Settings["leanmessage."+name] = value
 	}
-	if err := door.CheckSettings(w.app.Settings); err != nil {
+	if err := appsettings.Check(w.app.Settings); err != nil {
 		t.Fatal(err)
 	}
 	w.objects, w.files = datatest.New(w.Millis), bytesOf{}
@@ -189,13 +190,13 @@ func (w *world) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r 
 func (w *world) Follow(tail.Request) (*tail.Subscription, error) { panic("nobody follows") }
 func (w *world) Unfollow(*tail.Subscription)                     {}
 
-func (w *world) Signal(s door.Signal, done func(error)) {
+func (w *world) Signal(s frontend.Signal, done func(error)) {
 	w.signals = append(w.signals, s)
 	done(nil)
 }
 
-func (w *world) Opened(door.Session)       {}
-func (w *world) Closed(door.Session, bool) {}
+func (w *world) Opened(frontend.Session)       {}
+func (w *world) Closed(frontend.Session, bool) {}
 
 func (w *world) Online(_ context.Context, _ wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
 	return slices.DeleteFunc(slices.Clone(users), func(u wire.UserID) bool { return !slices.Contains(w.online, u) }), nil
@@ -203,16 +204,16 @@ func (w *world) Online(_ context.Context, _ wire.AppID, users []wire.UserID) ([]
 
 func (w *world) OnlineCount(context.Context, wire.AppID) (int, error) { return len(w.online), nil }
 
-func (w *world) Present(_ context.Context, _ wire.AppID, id wire.ConversationID, limit int) (door.Presents, error) {
+func (w *world) Present(_ context.Context, _ wire.AppID, id wire.ConversationID, limit int) (frontend.Audience, error) {
 	there := w.present[id]
-	return door.Presents{Count: len(there), Users: there[:min(limit, len(there))]}, nil
+	return frontend.Audience{Count: len(there), Users: there[:min(limit, len(there))]}, nil
 }
 
 func (w *world) Objects() data.Store { return w.objects }
 func (w *world) Files() files.Store  { return w.files }
 
 func (w *world) FileDomain(name string) wire.AppID {
-	if door.IsFileDomain(w.app.Settings, name) {
+	if appsettings.IsFileDomain(w.app.Settings, name) {
 		return w.app.ID
 	}
 	return ""

@@ -14,12 +14,11 @@ import (
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/audit"
-	"github.com/quorate/quorate/node/internal/capability"
-	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/upstream"
 	"github.com/quorate/quorate/wire"
@@ -36,7 +35,7 @@ const (
 
 // Host is the node that the door stands in.
 type Host interface {
-	door.Host
+	frontend.Host
 
 	// OnlineCount says how many users of the app have a session on any node.
 	OnlineCount(ctx context.Context, app wire.AppID) (int, error)
@@ -63,7 +62,7 @@ type handler struct {
 
 	audit     *audit.Recorder // nil, as is operators, unless the host is an audit.Host
 	operators audit.Authenticator
-	admission *admission.Controller // nil unless the host is a capability.Admitter
+	admission *admission.Controller // nil unless the host is a frontend.Admitter
 }
 
 // Handler returns what answers requests under /1.1/, /1.2/ and /files/. It needs no
@@ -80,7 +79,7 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 	if audited, ok := host.(audit.Host); ok {
 		h.audit, h.operators = audited.Audit()
 	}
-	if admitter, ok := host.(capability.Admitter); ok {
+	if admitter, ok := host.(frontend.Admitter); ok {
 		h.admission = admitter.Admission()
 	}
 	h.bans = userban.NewChecker(host)

@@ -9,10 +9,10 @@ import (
 	"net/http"
 	"sync"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/budget"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/hooks"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/node/people"
@@ -293,6 +293,6 @@ func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) 
 	if err != nil {
 		return nil, err
 	}
-	urls := &legacyURLs{objects: store, app: app, idURLs: door.ParseSettings(current.Settings).Files.IDURLs}
+	urls := &legacyURLs{objects: store, app: app, idURLs: appsettings.Parse(current.Settings).Files.IDURLs}
 	return call, expandFiles(ctx, classes.New(store, host.Millis), urls, call)
 }

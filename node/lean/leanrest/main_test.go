@@ -3,7 +3,7 @@ package leanrest
 import (
 	"testing"
 
-	"github.com/quorate/quorate/node/internal/passwordcost"
+	"github.com/quorate/quorate/node/internal/leancloud/passwordcost"
 )
 
 func TestMain(m *testing.M) {

@@ -6,8 +6,9 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -33,7 +34,7 @@ type newMessage struct {
 }
 
 // check refuses what can be no message, and returns it with its body.
-func (n *newMessage) check(s *door.Settings) (*state.SendMessage, error) {
+func (n *newMessage) check(s *appsettings.Settings) (*state.SendMessage, error) {
 	from, err := user("from_client", n.From)
 	if err != nil {
 		return nil, err
@@ -97,7 +98,7 @@ func sendMessage(q *request) (any, error) {
 func (q *request) sendToConversation(c *state.SendMessage, transient, silent bool) (any, error) {
 	h := q.header()
 	if silent {
-		h.Origin.Session = door.NoEcho
+		h.Origin.Session = frontend.NoEcho
 	}
 	if err := q.interceptMessage(c, transient); err != nil {
 		return nil, err
@@ -128,7 +129,7 @@ func targetRefused(result kernel.Result) error {
 func (q *request) sendTransient(c *state.SendMessage, from kernel.Origin) (any, error) {
 	m := q.transientMessage(c)
 	return q.awaitSignal(m, func(done func(error)) {
-		q.host.Signal(door.Signal{App: q.app.ID, Conversation: c.Conversation, Origin: from, Message: m}, done)
+		q.host.Signal(frontend.Signal{App: q.app.ID, Conversation: c.Conversation, Origin: from, Message: m}, done)
 	})
 }
 

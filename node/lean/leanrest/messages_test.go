@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -144,7 +144,7 @@ func TestLM105_TransientAndEcho(t *testing.T) {
 	}
 	for body, want := range map[string]uint64{
 		`{"from_client":"Tom","message":"hi"}`:                   0,
-		`{"from_client":"Tom","message":"hi","no_sync":true}`:    door.NoEcho,
+		`{"from_client":"Tom","message":"hi","no_sync":true}`:    frontend.NoEcho,
 		`{"from_client":"Tom","message":"hi","transient":false}`: 0,
 	} {
 		if w.master(post, path, body).ok(nil); w.last.Origin.Session != want || w.last.Actor != "" {
@@ -170,7 +170,7 @@ func TestLM105_Rooms(t *testing.T) {
 	w.master(get, "/1.2/rtm/chatrooms/"+conversation+"/members", "").no(http.StatusBadRequest, 4316)
 
 	w.say("chatrooms", id, "Tom", "hello")
-	if w.last.Origin.Session != door.NoEcho {
+	if w.last.Origin.Session != frontend.NoEcho {
 		t.Errorf("a message into a room comes from %+v, want no echo", w.last.Origin)
 	}
 	if list := w.items("/1.2/rtm/chatrooms/" + id + "/messages"); len(list) != 1 || !list[0].IsRoom || list[0].IsConv {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
@@ -71,7 +71,7 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 	moves := a.UserSince
 	// A cursor from a future-dated event hides real ones, so the client must reload its conversations.
 	n.incomplete = moves.Missing || since > q.host.Millis()+kernel.MaxAheadMillis
-	memberships, err := door.Memberships(q.ctx(), q.host, q.app.ID, u, 0)
+	memberships, err := frontend.Memberships(q.ctx(), q.host, q.app.ID, u, 0)
 	if err != nil {
 		return n, err
 	}
@@ -130,8 +130,8 @@ func (n *missed) addUserEntry(e *state.Entry, k ask.Kind) {
 }
 
 func (q *request) kindsOf(all []string) (map[wire.ConversationID]ask.Kind, error) {
-	answers, err := door.AskEach(q.ctx(), q.host, door.Asker{App: q.app.ID}, all, func(roots []string) *ask.Request {
-		return &ask.Request{Kinds: &ask.Kinds{Of: door.ConversationIDs(roots)}}
+	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID}, all, func(roots []string) *ask.Request {
+		return &ask.Request{Kinds: &ask.Kinds{Of: frontend.ConversationIDs(roots)}}
 	})
 	if err != nil {
 		return nil, err
@@ -156,7 +156,7 @@ func rootsOf(of map[wire.ConversationID]ask.SinceIn) []string {
 
 // addConversationEvents adds what happened in conversations.
 func (q *request) addConversationEvents(n *missed, u wire.UserID, of map[wire.ConversationID]ask.SinceIn, since int64) error {
-	answers, err := door.AskEach(q.ctx(), q.host, door.Asker{App: q.app.ID, User: u}, rootsOf(of), func(roots []string) *ask.Request {
+	answers, err := frontend.AskEach(q.ctx(), q.host, frontend.Caller{App: q.app.ID, User: u}, rootsOf(of), func(roots []string) *ask.Request {
 		one := &ask.Since{Since: since}
 		for _, root := range roots {
 			one.Of = append(one.Of, of[wire.ConversationID(root)])

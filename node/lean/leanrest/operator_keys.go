@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/internal/operatorkey"
 	"github.com/quorate/quorate/node/classes"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/files"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/wire"
 )
@@ -39,7 +39,7 @@ func (q *request) identifyOperator(secret string) error {
 	if !known {
 		return &failure{status: http.StatusNotFound, code: codeOther, text: "X-Quorate-App names no app"}
 	}
-	q.app, q.settings, q.role, q.actor = app, door.ParseSettings(app.Settings), leansign.Master, audit.OperatorActor(key)
+	q.app, q.settings, q.role, q.actor = app, appsettings.Parse(app.Settings), leansign.Master, audit.OperatorActor(key)
 	if !q.actor.May(q.effect()) {
 		return q.refuseKey(&failure{status: http.StatusForbidden, code: codeForbidden, text: audit.ErrReadOnly.Text})
 	}

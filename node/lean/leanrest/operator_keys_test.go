@@ -10,7 +10,7 @@ import (
 
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/operatorkey"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/people"
 )
 

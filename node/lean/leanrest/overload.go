@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/admission"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/wire"
 )

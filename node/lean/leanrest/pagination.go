@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/where"
 )
 
@@ -47,7 +47,7 @@ func listConversations(q *request) (any, error) {
 	}
 	if counted {
 		s.after = nil
-		if answer["count"], err = door.Count(q.ctx(), q.host, s.of(q)); err != nil {
+		if answer["count"], err = frontend.Count(q.ctx(), q.host, s.of(q)); err != nil {
 			return nil, queryFailed(err)
 		}
 	}

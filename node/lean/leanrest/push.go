@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/classes"
 	"github.com/quorate/quorate/node/data"
-	"github.com/quorate/quorate/node/door"
 	"github.com/quorate/quorate/node/lean/leandoc"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/node/lean/where"
@@ -227,7 +227,7 @@ func (q *request) storePush(o announcement.Order) (any, error) {
 	if err := cmp.Or(p.check(), err); err != nil {
 		return nil, err
 	}
-	if kinds, _ := door.PushServices(q.app.Settings); len(kinds) == 0 {
+	if kinds, _ := appsettings.PushServices(q.app.Settings); len(kinds) == 0 {
 		return nil, wrong(codeOther, "the app has no push services yet: see quorate push set --help")
 	}
 	o.Name, o.Data, o.At, o.Until, o.Topic, o.Team, o.Channel = p.Name, p.Data, at, until, p.Topic, p.Team, cmp.Or(p.Channel, o.Channel)

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/push/announcement"
 )
 
 func (w *world) withPush() *world {
-	maps.Copy(w.app.Settings, door.WithPushServices([]string{"apns"}, 1))
+	maps.Copy(w.app.Settings, appsettings.WithPushServices([]string{"apns"}, 1))
 	return w
 }
 

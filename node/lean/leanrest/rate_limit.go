@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
@@ -37,7 +37,7 @@ type rateKey struct {
 func newRates() *rates { return &rates{counts: map[rateKey]int{}} }
 
 // take counts a request, or refuses it until the minute is over.
-func (r *rates) take(app wire.AppID, f family, s door.RESTSettings, now int64) error {
+func (r *rates) take(app wire.AppID, f family, s appsettings.RESTSettings, now int64) error {
 	most := 0
 	switch f {
 	case familyMessages:

@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/cluster"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/hooks"
-	"github.com/quorate/quorate/node/internal/audit"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/wire"
@@ -28,7 +28,7 @@ type request struct {
 	host     Host
 	door     *handler // for requests within this one
 	app      cluster.App
-	settings door.Settings
+	settings appsettings.Settings
 	role     leansign.Role
 	actor    audit.Actor // zero unless the role is Master
 	query    url.Values  // and, of a request that reads or removes, what its body has

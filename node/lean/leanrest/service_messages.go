@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/quorate/quorate/node/ask"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
@@ -51,7 +51,7 @@ func (q *request) sayTo(service wire.ConversationID, n *newMessage, c *state.Sen
 	if err != nil {
 		return nil, err
 	}
-	if most := min(q.settings.Limit.Recipients, door.MaxToUsers); len(to) > most {
+	if most := min(q.settings.Limit.Recipients, frontend.MaxToUsers); len(to) > most {
 		return nil, wrong(codeOther, "%d to_clients, want at most %d", len(to), most)
 	}
 	c.Conversation = service
@@ -61,7 +61,7 @@ func (q *request) sayTo(service wire.ConversationID, n *newMessage, c *state.Sen
 	if transient {
 		return q.signalTo(service, to, c)
 	}
-	result, err := door.SendToUsers(q.ctx(), q.host, q.header(), service, to, *c)
+	result, err := frontend.SendToUsers(q.ctx(), q.host, q.header(), service, to, *c)
 	if err == nil && len(result.Refused) == len(to) {
 		err = targetRefused(kernel.Result{Refusal: result.Refused[0].Refusal})
 	}
@@ -175,7 +175,7 @@ func (q *request) changeOfService(id wire.ConversationID, mid string, c *message
 		if err := q.interceptMessage(&edit, false); err != nil {
 			return nil, err
 		}
-		result, err := door.EditBroadcast(q.ctx(), q.host, q.header(), edit)
+		result, err := frontend.EditBroadcast(q.ctx(), q.host, q.header(), edit)
 		if err == nil && result.Refusal != kernel.None {
 			err = refused(result.Refusal, result.Text)
 		}
@@ -254,7 +254,7 @@ func listForUser(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	page, err := door.ServiceHistory(q.ctx(), q.host, q.app.ID, u, ask.History{
+	page, err := frontend.ServiceHistory(q.ctx(), q.host, q.app.ID, u, ask.History{
 		Conversation: id, Start: s.start, End: s.end, Newer: s.newer, Limit: s.limit,
 	})
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/quorate/quorate/node/files"
 	"github.com/quorate/quorate/node/files/thumbnail"
-	"github.com/quorate/quorate/node/internal/capability"
-	"github.com/quorate/quorate/node/internal/mediatype"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/requests/mediatype"
 )
 
 const (
@@ -50,7 +50,7 @@ func (c *contents) serveThumbnail(rw http.ResponseWriter, r *http.Request, f sto
 
 // thumbnailsOf returns the host's service if it has one, so that a node has one memory budget for thumbnails.
 func thumbnailsOf(host Host) *thumbnail.Service {
-	if h, ok := host.(capability.Thumbnailer[thumbnail.Service]); ok {
+	if h, ok := host.(frontend.Thumbnailer[thumbnail.Service]); ok {
 		return h.Thumbnails()
 	}
 	return thumbnail.NewService(host.Go)

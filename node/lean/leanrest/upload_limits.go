@@ -9,8 +9,9 @@ import (
 	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
 	"github.com/quorate/quorate/node/auth"
-	"github.com/quorate/quorate/node/door"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
 	"github.com/quorate/quorate/node/lean/leansign"
 	"github.com/quorate/quorate/node/ratelimit"
 	"github.com/quorate/quorate/wire"
@@ -32,18 +33,18 @@ type upload struct {
 	contents *contents
 	app      wire.AppID
 	address  string
-	settings door.FileSettings
+	settings appsettings.FileSettings
 
-	ctx    context.Context //nolint:containedctx // the request's, for reads of its body
-	user   wire.UserID     // whose bytes are counted; empty: nobody's
-	limits door.AppLimits  // nil: the app has none
+	ctx    context.Context    //nolint:containedctx // the request's, for reads of its body
+	user   wire.UserID        // whose bytes are counted; empty: nobody's
+	limits frontend.AppLimits // nil: the app has none
 }
 
-func (c *contents) upload(r *http.Request, app wire.AppID, settings door.FileSettings, exempt bool) *upload {
+func (c *contents) upload(r *http.Request, app wire.AppID, settings appsettings.FileSettings, exempt bool) *upload {
 	if exempt {
-		settings.Uploads, settings.Bytes = door.RateLimit{}, door.RateLimit{}
+		settings.Uploads, settings.Bytes = appsettings.RateLimit{}, appsettings.RateLimit{}
 	}
-	return &upload{contents: c, app: app, address: from(r), settings: settings, ctx: r.Context(), limits: door.LimitsOf(c.host, app)}
+	return &upload{contents: c, app: app, address: from(r), settings: settings, ctx: r.Context(), limits: frontend.LimitsOf(c.host, app)}
 }
 
 func (q *request) newUpload() *upload {
@@ -78,7 +79,7 @@ func (q *request) uploadUser(id string, until time.Time) string {
 // uploadOfPut returns the limits of a PUT. Without proof of a user it counts as anonymous.
 func (c *contents) uploadOfPut(r *http.Request, app *cluster.App, id string) *upload {
 	exempt := c.exempt(r, app, id)
-	u := c.upload(r, app.ID, door.ParseSettings(app.Settings).Files, exempt)
+	u := c.upload(r, app.ID, appsettings.Parse(app.Settings).Files, exempt)
 	if exempt {
 		return u
 	}
@@ -140,8 +141,8 @@ func (u *upload) fits(size int64) error {
 }
 
 // bytes returns the use of the user's limit. Bytes that have arrived are never refunded to them.
-func (u *upload) bytes(n int64) door.Use {
-	return door.Use{User: u.user, Class: ratelimit.UploadBytes, Amount: n}
+func (u *upload) bytes(n int64) frontend.Use {
+	return frontend.Use{User: u.user, Class: ratelimit.UploadBytes, Amount: n}
 }
 
 func (u *upload) takeBytes(n int64) error {
@@ -156,11 +157,11 @@ func (u *upload) takeBytes(n int64) error {
 // refundBytes gives the app back the bytes of a file that was not stored.
 func (u *upload) refundBytes(n int64) { u.contents.limits.Refund(u.request(u.settings.Bytes, n)) }
 
-func (u *upload) request(limit door.RateLimit, amount int64) ratelimit.Request {
+func (u *upload) request(limit appsettings.RateLimit, amount int64) ratelimit.Request {
 	return ratelimit.Request{Limit: limit.Limit, App: string(u.app), Address: u.address, Amount: amount}
 }
 
-func (u *upload) apply(op func(ratelimit.Request) *ratelimit.ExceededError, limit door.RateLimit, amount int64) error {
+func (u *upload) apply(op func(ratelimit.Request) *ratelimit.ExceededError, limit appsettings.RateLimit, amount int64) error {
 	if amount <= 0 {
 		return nil
 	}

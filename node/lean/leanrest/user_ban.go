@@ -4,7 +4,7 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/quorate/quorate/node/internal/userban"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/wire"
 )

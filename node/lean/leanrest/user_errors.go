@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/mailer"
-	"github.com/quorate/quorate/node/internal/wechat"
+	"github.com/quorate/quorate/internal/mailer"
+	"github.com/quorate/quorate/internal/wechat"
 	"github.com/quorate/quorate/node/people"
 )
 

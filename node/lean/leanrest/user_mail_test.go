@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/mailer/mailertest"
-	"github.com/quorate/quorate/node/internal/wechat/wechattest"
+	"github.com/quorate/quorate/internal/mailer/mailertest"
+	"github.com/quorate/quorate/internal/wechat/wechattest"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/outbound"
 )

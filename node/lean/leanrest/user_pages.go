@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"net/url"
 
-	"github.com/quorate/quorate/node/door"
-	"github.com/quorate/quorate/node/internal/mailpage"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/leancloud/mailpage"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/wire"
 )
@@ -71,7 +71,7 @@ func openLink(q *request, page *mailpage.Page, code string) error {
 	if !known {
 		return people.ErrCode
 	}
-	q.app, q.settings = app, door.ParseSettings(app.Settings)
+	q.app, q.settings = app, appsettings.Parse(app.Settings)
 	page.Chinese = q.settings.Users.Chinese()
 	purpose := people.ToVerify
 	if page.Kind == mailpage.Reset {

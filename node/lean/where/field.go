@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/quorate/quorate/node/budget"
-	"github.com/quorate/quorate/node/internal/pcre"
+	"github.com/quorate/quorate/node/internal/leancloud/pcre"
 )
 
 // operation is what a condition asks of the value at a key.

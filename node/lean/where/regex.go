@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/quorate/quorate/node/budget"
-	"github.com/quorate/quorate/node/internal/pcre"
+	"github.com/quorate/quorate/node/internal/leancloud/pcre"
 )
 
 // exhausted is more work than any meter allows.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/tokencache"
+	"github.com/quorate/quorate/internal/tokencache"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/quorate/quorate/node/internal/webhookdoc"
+	"github.com/quorate/quorate/node/internal/delivery/webhookdoc"
 	"github.com/quorate/quorate/outbound"
 )
 

@@ -1,0 +1,112 @@
+package appsettings
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/wire"
+)
+
+// AbuseSettings limit what an app's users can do, in all protocols. The zero value limits nothing.
+type AbuseSettings struct {
+	PerUser  [ratelimit.Classes]int64 // in the period of each class; 0: no limit
+	Exempt   string                   // the users to whom PerUser does not apply, separated by commas
+	Storage  int64                    // bytes of the app; 0: no limit
+	Sessions int64                    // of the app's users; 0: no limit
+
+	AppChoosesIDs     bool // clients can only propose generated ids for new conversations
+	AppListsGroups    bool // clients cannot put a conversation into the directory
+	AppWritesProfiles bool // clients cannot change their user's name, avatar and properties
+	AppCreatesClasses bool // clients can create objects only in classes that exist
+}
+
+// The names of the quotas. [ratelimit.Class.Setting] has those of the rate limits.
+const (
+	SettingStorageQuota = "quota.storage"
+	SettingSessionQuota = "quota.sessions"
+)
+
+const (
+	settingExempt   = "rate.exempt"
+	settingIDs      = "conversation.ids"
+	settingListers  = "conversation.listers"
+	settingProfiles = "profile.writers"
+	settingClasses  = "class.creators"
+	onlyApp         = "app"
+
+	maxCount, maxBytes = 1_000_000_000, 1 << 50
+)
+
+// ParseAbuseSettings reads them without reading all settings.
+func ParseAbuseSettings(texts map[string]string) (s AbuseSettings) {
+	for _, o := range s.all() {
+		if text, ok := texts[o.Name]; ok {
+			_ = o.parse(text) // it sets nothing if it fails
+		}
+	}
+	return s
+}
+
+// Limit returns the limit of a class for each user, or 0.
+func (s *AbuseSettings) Limit(c ratelimit.Class) int64 {
+	if c == ratelimit.Transients {
+		c = ratelimit.Sends
+	}
+	return s.PerUser[c]
+}
+
+func (s *AbuseSettings) all() []setting {
+	help := func(c ratelimit.Class, what, more string) string {
+		return fmt.Sprintf("Rate limit: %s per user per %s.%s 0: no limit.", what, c.PeriodName(), more)
+	}
+	rate := func(c ratelimit.Class, what, more string) setting {
+		return count(c.Setting(), &s.PerUser[c], help(c, what, more))
+	}
+	const uploads = ratelimit.UploadBytes
+	return []setting{
+		rate(ratelimit.Sends, "messages, edits, reactions and pins", " Transient messages have a second budget of this size."),
+		rate(ratelimit.Conversations, "new conversations", ""),
+		rate(ratelimit.FriendRequests, "friend requests", ""),
+		rate(ratelimit.Writes, "other changes", ""),
+		rate(ratelimit.Reads, "queries", ""),
+		rate(ratelimit.Searches, "pages of search results", ""),
+		rate(ratelimit.Background, "read cursors, receipts and subscriptions", " Above it they are delayed, not refused."),
+		rate(ratelimit.SignIns, "sign-ins and reconnects", ""),
+		size(uploads.Setting(), &s.PerUser[uploads], help(uploads, "uploaded bytes", "")),
+		userList(settingExempt, &s.Exempt, "Users to whom no rate.* limit applies, such as bots. Slow mode, quotas and the leanmessage.rate.* limits still do."),
+		size(SettingStorageQuota, &s.Storage, "Quota: the size of the app's data and files, without replication. Above it, new messages, conversations, objects and files are refused. 0: no limit."),
+		count(SettingSessionQuota, &s.Sessions, "Quota: sessions of the app's users in the whole cluster. Further sign-ins have to wait. 0: no limit."),
+		numbered(settingIDs, func(i int) { s.AppChoosesIDs = i == 1 },
+			"Who can choose the id of a new conversation. With app, users get only the random ids that the clients generate.", "anyone", onlyApp),
+		numbered(settingListers, func(i int) { s.AppListsGroups = i == 1 },
+			"Who can put a group into the directory: whoever may change its policy, or only the app's back end.", "owners", onlyApp),
+		numbered(settingProfiles, func(i int) { s.AppWritesProfiles = i == 1 },
+			"Who can change the name, avatar and properties in a user's profile: that user too, or only the app's back end.", "user", onlyApp),
+		numbered(settingClasses, func(i int) { s.AppCreatesClasses = i == 1 },
+			"Who can create a class by saving its first object. With app, that needs the master key or an import, and clients get error 119.", "anyone", onlyApp),
+	}
+}
+
+// userList is a setting of user ids. It stores them without the spaces around the commas.
+func userList(name string, at *string, help string) setting {
+	const none, most = "none", 100
+	values := fmt.Sprintf("%s, or up to %d user ids separated by commas", none, most)
+	return setting{Setting{name, none, values, help}, func(text string) error {
+		if text == none {
+			*at = ""
+			return nil
+		}
+		users := strings.Split(text, ",")
+		if len(users) > most {
+			return fmt.Errorf("has %d ids, expected %s", len(users), values)
+		}
+		for i := range users {
+			if users[i] = strings.TrimSpace(users[i]); wire.ValidID(users[i]) != nil {
+				return fmt.Errorf("has %q, expected %s", users[i], values)
+			}
+		}
+		*at = strings.Join(users, ",")
+		return nil
+	}}
+}

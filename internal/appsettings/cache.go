@@ -1,0 +1,75 @@
+package appsettings
+
+import (
+	"hash/maphash"
+	"maps"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// maxCachedSettings is how many versions of settings are kept, of all apps. Beyond it, a new one replaces any other.
+const maxCachedSettings = 4096
+
+// settingsIdleTime is how long a version stays at least after its last use.
+const settingsIdleTime = time.Minute
+
+// settingsCache memoizes parsing, which takes hundreds of allocations. Its key is the texts themselves, so
+// a change takes effect at once, apps with equal settings share an entry, and nobody has to invalidate it.
+// A new version evicts those that are no longer used.
+type settingsCache struct {
+	seed maphash.Seed
+
+	mu       sync.RWMutex
+	versions map[uint64]*cachedSettings
+	swept    time.Time
+}
+
+// cachedSettings are shared. Only idle ever changes.
+type cachedSettings struct {
+	texts map[string]string
+	all   Settings
+	chats ChatSettings
+	idle  atomic.Bool // unused since the last sweep
+}
+
+var parsedSettings = newSettingsCache() //nolint:gochecknoglobals // it memoizes a pure function
+
+func newSettingsCache() *settingsCache {
+	return &settingsCache{seed: maphash.MakeSeed(), versions: map[uint64]*cachedSettings{}}
+}
+
+// of returns the parsed texts, which the caller must not change.
+func (c *settingsCache) of(texts map[string]string) *cachedSettings {
+	var hash uint64
+	for name, text := range texts {
+		hash += maphash.Comparable(c.seed, [2]string{name, text})
+	}
+	c.mu.RLock()
+	s := c.versions[hash]
+	c.mu.RUnlock()
+	if s == nil || !maps.Equal(s.texts, texts) {
+		s = &cachedSettings{texts: maps.Clone(texts), all: parseSettings(texts), chats: parseChatSettings(texts)}
+		c.add(hash, s)
+	}
+	if s.idle.Load() { // most calls write no shared memory
+		s.idle.Store(false)
+	}
+	return s
+}
+
+func (c *settingsCache) add(hash uint64, s *cachedSettings) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if time.Since(c.swept) >= settingsIdleTime {
+		maps.DeleteFunc(c.versions, func(_ uint64, old *cachedSettings) bool { return old.idle.Swap(true) })
+		c.swept = time.Now()
+	}
+	for old := range c.versions {
+		if len(c.versions) < maxCachedSettings {
+			break
+		}
+		delete(c.versions, old)
+	}
+	c.versions[hash] = s
+}

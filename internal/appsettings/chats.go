@@ -1,0 +1,77 @@
+package appsettings
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/shard/state"
+)
+
+// ChatSettings are of presence, pairs, and conversations with a preset.
+type ChatSettings struct {
+	Presence     state.Audience // the widest that users can choose; nobody: it is not even written down
+	Pairs        state.PairRules
+	RecallMillis *int64 // for how long senders can recall in new ones; nil: as the preset says
+
+	BlocksStopAdds bool // a user cannot add somebody who has blocked them to a conversation
+	Announced      bool // the app has sent a message to all users, so chat lists show those
+}
+
+// The names of these settings.
+const (
+	settingPresence = "presence"
+	settingWriters  = "pair.writers"
+	settingBlocked  = "pair.blocked"
+	settingRecall   = "conversation.recall"
+	settingAdders   = "conversation.adders"
+)
+
+// SettingAnnounced is set by the app's first message to all users, and by nobody else.
+const SettingAnnounced = "chats.announced"
+
+const onlyUnblocked = "unblocked"
+
+// ParseChatSettings reads them without copying all settings.
+func ParseChatSettings(texts map[string]string) (s ChatSettings) {
+	if len(texts[settingPresence])+len(texts[settingWriters])+len(texts[settingBlocked])+len(texts[settingRecall])+len(texts[settingAdders]) > 0 {
+		s = parsedSettings.of(texts).chats
+	}
+	s.Announced = texts[SettingAnnounced] != ""
+	return s
+}
+
+// parseChatSettings applies no defaults, so that RecallMillis is nil unless it is set.
+func parseChatSettings(texts map[string]string) (s ChatSettings) {
+	for _, o := range s.all() {
+		if text, ok := texts[o.Name]; ok {
+			_ = o.parse(text) // it sets nothing if it fails
+		}
+	}
+	return s
+}
+
+func (s *ChatSettings) all() []setting {
+	rule := func(bit state.PairRules) func(int) {
+		return func(i int) { s.Pairs = s.Pairs&^bit | bit*state.PairRules(i) }
+	}
+	var window time.Duration
+	recall := duration("", &window, bounds{"2m", 0, 365 * 24 * time.Hour},
+		"How long senders can recall a message in new direct chats and new conversations with a preset. 0: no limit.")
+	parse := recall.parse
+	recall.Name, recall.parse = settingRecall, func(text string) error {
+		err := parse(text)
+		if err == nil {
+			s.RecallMillis = new(window.Milliseconds())
+		}
+		return err
+	}
+	return []setting{
+		recall,
+		numbered(settingPresence, func(i int) { s.Presence = state.Audience(i) },
+			"The widest audience that can see whether a user is online and when they were last seen. With nobody, presence is not stored at all.", "everybody", "friends", "nobody"),
+		numbered(settingWriters, rule(state.PairFriendsOnly), "Who can send messages to each other in direct chats.", "anyone", "friends"),
+		numbered(settingBlocked, rule(state.PairTellBlocked),
+			"What happens to a direct message from a blocked sender: it is dropped but appears to be sent, or it is refused.", "dropped", "refused"),
+		numbered(settingAdders, func(i int) { s.BlocksStopAdds = i == 1 },
+			"Who can add a user to a conversation, among those whom its policy allows. With unblocked, nobody whom that user has blocked.", "anyone", onlyUnblocked),
+	}
+}

@@ -1,0 +1,56 @@
+package appsettings
+
+import (
+	"slices"
+	"strings"
+)
+
+// DeviceSettings bound a user's devices and sessions.
+type DeviceSettings struct {
+	Max    int  // devices on which a user can be signed in; 0: any number
+	Expire bool // a native session ends when the app's token expires
+
+	onPlatform [len(platforms)]int
+}
+
+// otherPlatform stands for the platforms that have no limit of their own.
+const otherPlatform = "other"
+
+//nolint:gochecknoglobals // a table
+var platforms = [...]string{otherPlatform, "android", "ios", "ipad", "web", "windows", "mac", "linux"}
+
+// Platform returns the platform that a device counts for.
+func Platform(said string) string {
+	return platforms[max(0, slices.Index(platforms[:], strings.ToLower(said)))]
+}
+
+// MaxOn returns on how many devices of a platform a user can be signed in; 0: any number.
+func (s *DeviceSettings) MaxOn(platform string) int {
+	return s.onPlatform[slices.Index(platforms[:], Platform(platform))]
+}
+
+// ParseDeviceSettings returns that part of [Parse].
+func ParseDeviceSettings(texts map[string]string) DeviceSettings {
+	return parsedSettings.of(texts).all.Devices
+}
+
+const (
+	settingMaxDevices = "devices.max"
+	settingExpire     = "session.expire"
+)
+
+func (s *DeviceSettings) all() []setting {
+	limit := func(name string, at *int, devices string) setting {
+		o := number("", at, limits{usual: 0, least: 0, most: 50},
+			"On how many "+devices+" a user can be signed in. One more signs the oldest out. 0: no limit.")
+		o.Name = name
+		return o
+	}
+	expire := toggle("", &s.Expire, "Ends a native session when the app's token expires, unless the client has refreshed it.")
+	expire.Name = settingExpire
+	list := []setting{expire, limit(settingMaxDevices, &s.Max, "devices")}
+	for i, platform := range platforms {
+		list = append(list, limit(settingMaxDevices+"."+platform, &s.onPlatform[i], "devices of the platform "+platform))
+	}
+	return list
+}

@@ -1,0 +1,52 @@
+package appsettings
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/outbound"
+)
+
+const eventsPrefix = "events."
+
+// EventSettings configure an app's webhook.
+type EventSettings struct {
+	URL    string
+	Secret string // see [CheckEventSecret]; empty: requests are not signed
+	Types  string // the chosen types of events, separated by spaces; empty: all of [eventsink.DefaultTypes]
+	Before BeforeHookSettings
+}
+
+// BeforeHookSettings configure the hook that an app's server uses to allow, change or refuse a request.
+type BeforeHookSettings struct {
+	URL      string
+	Patience time.Duration // the timeout of one call
+	Down     string        // [HookDownRefuse]: a request is refused if the hook gives no response
+}
+
+// CheckEventSecret validates a webhook secret. Its error does not repeat the secret.
+func CheckEventSecret(text string) error {
+	_, err := outbound.NewSigner(text)
+	return err
+}
+
+// events lists the settings of the webhook and the before-hook.
+func (s *Settings) events() []setting {
+	before := &s.Events.Before
+	timeout := duration("", &before.Patience, bounds{"3s", 100 * time.Millisecond, 8 * time.Second}, "Timeout for the server in events.before.")
+	timeout.Name = eventsPrefix + "before.timeout"
+	return []setting{
+		webhook(eventsPrefix+"before", &before.URL, "URL of the before-hook, which is called before a message or conversation is stored or changed. Its requests are signed with events.secret."),
+		timeout,
+		choice(eventsPrefix+"before.down", &before.Down, []string{HookDownPass, HookDownRefuse}, "What happens to a request when the server in events.before gives no valid response in time."),
+		webhook(eventsPrefix+"webhook", &s.Events.URL, "URL of the webhook that receives the events of conversations."),
+		checked(Setting{
+			Name: eventsPrefix + "secret", Default: "none", Values: "whsec_ and the base64 of 24 to 64 random bytes",
+			Help: "The secret that signs events, as specified by Standard Webhooks. It is never shown.",
+		}, &s.Events.Secret, CheckEventSecret),
+		checked(Setting{
+			Name: eventsPrefix + "types", Default: "all", Values: "event types, separated by spaces",
+			Help: "The event types that are delivered to events.webhook. The word all stands for the events of conversations, and people for the events about people, which are off by default.",
+		}, &s.Events.Types, eventsink.CheckTypes),
+	}
+}

@@ -1,0 +1,86 @@
+package appsettings
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// FileSettings are about pictures, voice messages and other files.
+type FileSettings struct {
+	MaxBytes int    // of one file
+	URL      string // what the URLs of files begin with; empty: the address at which the upload was asked for
+	Domains  string // names under which files were before they were brought in, separated by spaces
+	IDURLs   bool   // the id alone downloads a file that release 0.3.0 or an earlier one has stored
+
+	Uploads, Bytes RateLimit
+
+	LinkTTL      time.Duration // of the links to the files of messages
+	PermanentURL string        // what their permanent links begin with; empty: they have none
+}
+
+// settingDomains is in the settings of few apps.
+const settingDomains = filesPrefix + "domains"
+
+// IsFileDomain tells whether an app's files were under a name before they were brought in,
+// without reading all settings.
+func IsFileDomain(texts map[string]string, name string) bool {
+	domains := texts[settingDomains]
+	return domains != "" && slices.Contains(strings.Fields(domains), strings.ToLower(name))
+}
+
+const filesPrefix = "files."
+
+func (s *Settings) files() []setting {
+	size := number("", &s.Files.MaxBytes, limits{100 << 20, 1, 5 << 30}, "Maximum size of a file in bytes. Larger uploads are refused.")
+	size.Name = filesPrefix + "size"
+	ttl := duration("", &s.Files.LinkTTL, bounds{"1h", time.Minute, 7 * 24 * time.Hour}, "How long the links of begin_upload and get_file_links work.")
+	ttl.Name = filesPrefix + "links.ttl"
+	permanent := base(filesPrefix+"links.permanent", &s.Files.PermanentURL, "https://chat.example.com",
+		"The nodes' public URL, to give files of the native protocol a link that LeanCloud's SDKs can show. Anyone who has it can read the file until its message is gone.")
+	byID := toggle("", &s.Files.IDURLs, "Files that release 0.3.0 or earlier stored can be downloaded by their id, whatever their ACL says. off: their readers get new URLs, and the old ones stop working.")
+	byID.Name, byID.Default = filesPrefix+"id-urls", "on"
+	return slices.Concat(
+		[]setting{size, ttl, permanent, byID, domains(&s.Files.Domains), base(filesPrefix+"url", &s.Files.URL, "https://files.example.com",
+			"Base URL of new and imported files, such as a CDN or a separate domain. none: the address that the client used.")},
+		s.Files.Uploads.settings(filesPrefix+"rate.uploads", 600, 10_000, "new files"),
+		s.Files.Bytes.settings(filesPrefix+"rate.bytes", 1<<30, 4<<30, "uploaded bytes"),
+	)
+}
+
+func domains(at *string) setting {
+	const none, values = "none", "none, or names such as files.example.com, separated by spaces"
+	const help = "The app's file domains at LeanCloud that now point at the nodes, so that URLs in old messages and profiles keep working."
+	return setting{Setting{settingDomains, none, values, help}, func(text string) error {
+		*at = ""
+		if text == none {
+			return nil
+		}
+		for name := range strings.FieldsSeq(text) {
+			if u, err := url.Parse("https://" + name); err != nil || u.Host != name || u.Port() != "" || strings.ToLower(name) != name || !strings.Contains(name, ".") {
+				return fmt.Errorf("has %q, expected %s", name, values)
+			}
+		}
+		*at = text
+		return nil
+	}}
+}
+
+// base is a setting with a URL that others begin with.
+func base(name string, at *string, example, help string) setting {
+	const none = "none"
+	values := "none, or a URL such as " + example
+	return setting{Setting{name, none, values, help}, func(text string) error {
+		if text == none {
+			*at = ""
+			return nil
+		}
+		if u, err := url.Parse(text); err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || u.RawQuery != "" || u.Fragment != "" {
+			return fmt.Errorf("is %q, expected %s", text, values)
+		}
+		*at = strings.TrimRight(text, "/")
+		return nil
+	}}
+}

@@ -1,0 +1,78 @@
+package appsettings
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// HookSettings say when the app's own server is asked before something is done.
+type HookSettings struct {
+	Names    string        // of LeanEngine's hooks that are called, separated by spaces
+	Key      string        // which the engine knows as LEANCLOUD_APP_HOOK_KEY
+	Patience time.Duration // how long one has
+	Down     string        // HookDownPass or HookDownRefuse: what becomes of a request when it has not answered
+	Services string        // URL of the server that is told what users say to service conversations; empty: none
+	Classes  string        // ClassHooksOn or ClassHooksOff
+}
+
+// Whether the class and account hooks that an app's LeanEngine lists are called.
+const (
+	ClassHooksOn  = "on"
+	ClassHooksOff = "off"
+)
+
+// What becomes of a request whose hook has not answered.
+const (
+	HookDownPass   = "pass"
+	HookDownRefuse = "refuse"
+)
+
+// HookNames are LeanEngine's hooks that can be called.
+func HookNames() []string {
+	return []string{
+		"_messageReceived", "_messageUpdate", "_receiversOffline",
+		"_conversationStart", "_conversationAdd", "_conversationRemove", "_conversationUpdate", "_rtmClientSign",
+		"_messageSent", "_conversationStarted", "_conversationAdded", "_conversationRemoved", "_clientOnline", "_clientOffline",
+	}
+}
+
+const hooksPrefix = "leancloud.hooks"
+
+func (s *Settings) hooks() []setting {
+	h := &s.Hooks
+	names := checked(Setting{
+		Name: hooksPrefix, Default: "none", Values: "hook names, separated by spaces: " + strings.Join(HookNames(), " "),
+		Help: "The messaging hooks that the app's LeanEngine (leancloud.upstream) defines, and that nodes call.",
+	}, &h.Names, checkHooks)
+	key := checked(Setting{
+		Name: hooksPrefix + secretSuffix, Default: "none", Values: "16 to 128 letters, digits, - and _",
+		Help: "The hook key, which LeanEngine gets as LEANCLOUD_APP_HOOK_KEY. It is never shown.",
+	}, &h.Key, checkHookKey)
+	patience := duration("", &h.Patience, bounds{"3s", 100 * time.Millisecond, 8 * time.Second}, "Timeout for a messaging hook.")
+	patience.Name = hooksPrefix + ".timeout"
+	return []setting{
+		names, key, patience,
+		webhook(settingPrefix+"services.webhook", &h.Services, "URL of the webhook that receives users' messages to service conversations. Its requests are signed with events.secret."),
+		choice(hooksPrefix+".down", &h.Down, []string{HookDownPass, HookDownRefuse}, "What happens to a request when its messaging hook gives no valid response in time."),
+		choice(hooksPrefix+".classes", &h.Classes, []string{ClassHooksOn, ClassHooksOff}, "Whether nodes call the class and account hooks that the app's LeanEngine lists. They need leancloud.hooks.secret. When off, writes never depend on the engine."),
+	}
+}
+
+func checkHooks(text string) error {
+	for name := range strings.FieldsSeq(text) {
+		if !slices.Contains(HookNames(), name) {
+			return fmt.Errorf("unknown hook %q: the hooks are %s", name, strings.Join(HookNames(), ", "))
+		}
+	}
+	return nil
+}
+
+func checkHookKey(text string) error {
+	const letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_"
+	if len(text) < 16 || len(text) > 128 || strings.Trim(text, letters) != "" {
+		return fmt.Errorf("must be 16 to 128 letters, digits, - and _, such as: openssl rand -hex 20")
+	}
+	return nil
+}

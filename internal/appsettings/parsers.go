@@ -1,0 +1,136 @@
+package appsettings
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/node/auth"
+)
+
+func toggle(name string, at *bool, help string) setting {
+	return setting{Setting{settingPrefix + name, "off", "on, off", help}, func(text string) error {
+		switch {
+		case auth.IsOn(text):
+			*at = true
+		case text == "off", text == "false", text == "0":
+			*at = false
+		default:
+			return fmt.Errorf("is %q, expected on or off", text)
+		}
+		return nil
+	}}
+}
+
+func number(name string, at *int, l limits, help string) setting {
+	values := fmt.Sprintf("%d to %d", l.least, l.most)
+	return setting{Setting{settingPrefix + name, strconv.Itoa(l.usual), values, help}, func(text string) error {
+		n, err := strconv.Atoi(text)
+		if err != nil || n < l.least || n > l.most {
+			return fmt.Errorf("is %q, expected a number from %s", text, values)
+		}
+		*at = n
+		return nil
+	}}
+}
+
+type bounds struct {
+	usual       string
+	least, most time.Duration
+}
+
+// shortly writes a time without the zeros that Go's has: 24h, not 24h0m0s.
+func shortly(d time.Duration) string {
+	text := d.String()
+	if rest, ok := strings.CutSuffix(text, "m0s"); ok {
+		text = rest + "m"
+	}
+	if rest, ok := strings.CutSuffix(text, "h0m"); ok {
+		text = rest + "h"
+	}
+	return text
+}
+
+func duration(name string, at *time.Duration, b bounds, help string) setting {
+	values := shortly(b.least) + " to " + shortly(b.most)
+	return setting{Setting{settingPrefix + name, b.usual, values, help}, func(text string) error {
+		d, err := time.ParseDuration(text)
+		if err != nil || d < b.least || d > b.most {
+			return fmt.Errorf("is %q, expected a duration such as 90s or 24h, from %s", text, values)
+		}
+		*at = d
+		return nil
+	}}
+}
+
+func count(name string, at *int64, help string) setting {
+	values := "0 to " + strconv.Itoa(maxCount)
+	return setting{Setting{name, "0", values, help}, func(text string) error {
+		n, err := strconv.ParseInt(text, 10, 64)
+		if err != nil || n < 0 || n > maxCount {
+			return fmt.Errorf("is %q, expected a number from %s", text, values)
+		}
+		*at = n
+		return nil
+	}}
+}
+
+func size(name string, at *int64, help string) setting {
+	const values = "bytes, or a size such as 500MB or 10GiB"
+	return setting{Setting{name, "0", values, help}, func(text string) error {
+		digits := strings.TrimRight(text, "kKMGTiB")
+		n, err := strconv.ParseInt(digits, 10, 64)
+		unit := map[string]int64{"": 1, "kB": 1e3, "KB": 1e3, "MB": 1e6, "GB": 1e9, "TB": 1e12, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "TiB": 1 << 40}[text[len(digits):]]
+		if err != nil || unit == 0 || n < 0 || n > maxBytes/unit {
+			return fmt.Errorf("is %q, expected %s, up to 1024TiB", text, values)
+		}
+		*at = n * unit
+		return nil
+	}}
+}
+
+// numbered is a choice that is kept as the number of its value; the first is its default.
+func numbered(name string, choose func(int), help string, values ...string) setting {
+	all := strings.Join(values, ", ")
+	return setting{Setting{name, values[0], all, help}, func(text string) error {
+		i := slices.Index(values, text)
+		if i < 0 {
+			return fmt.Errorf("is %q, expected one of %s", text, all)
+		}
+		choose(i)
+		return nil
+	}}
+}
+
+// checked is a setting that is empty at its default, and else what a function lets pass.
+func checked(s Setting, at *string, check func(string) error) setting {
+	return setting{s, func(text string) error {
+		if text == s.Default {
+			*at = ""
+			return nil
+		}
+		if err := check(text); err != nil {
+			return err
+		}
+		*at = text
+		return nil
+	}}
+}
+
+const anyText = "any text"
+
+func acceptAny(string) error { return nil }
+
+// choice is a setting with one of some values, of which the first is the usual one.
+func choice(name string, at *string, values []string, help string) setting {
+	list := strings.Join(values, ", ")
+	return setting{Setting{name, values[0], list, help}, func(text string) error {
+		if !slices.Contains(values, text) {
+			return fmt.Errorf("is %q, expected one of %s", text, list)
+		}
+		*at = text
+		return nil
+	}}
+}

@@ -1,0 +1,106 @@
+package appsettings
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// PushSettings say what the devices of members show who are away.
+type PushSettings struct {
+	Notice   string // a JSON object; empty: only messages that bring their own push data are shown
+	Withdraw bool   // notices are taken back when their messages are read
+	Clients  bool   // may send pushes without a message
+
+	PerUser      bool   // a session in the foreground silences all of its user's devices
+	Placeholders string // a JSON object of texts, by the kind of element
+
+	VerifiedSender bool // the title of a notification whose content a user has set is their name
+}
+
+const (
+	pushNotice         = "push.notice"
+	pushVerifiedSender = "push.verified_sender"
+
+	// pushServices says for which services an app has credentials, and of which version they
+	// are. It is set with them, and by nobody else.
+	pushServices = "push.services"
+	versionMark  = "@"
+
+	maxNotice = 2 << 10
+)
+
+func (s *Settings) push() []setting {
+	withdraw := toggle("", &s.Push.Withdraw, "Push notifications are withdrawn when their messages are no longer unread: read on another device, recalled, deleted or expired. Apps on iOS and Android get a silent push for that.")
+	withdraw.Name = "push.withdraw"
+	clients := toggle("", &s.Push.Clients, "Anyone with the app key can send push notifications to any of the app's devices (POST /1.1/push). When off, that needs the master key.")
+	clients.Name = "push.clients"
+	perUser := toggle("", &s.Push.PerUser, "A session in the foreground silences all of its user's devices. When off, it silences only its own device.")
+	perUser.Name = "push.per_user"
+	verified := toggle("", &s.Push.VerifiedSender, "If a user sets the content of a message's or a call's push notification, its title is the name in their profile, and the keys of push.notice win over theirs. When off, they can choose any title.")
+	verified.Name = pushVerifiedSender
+	placeholders := checked(Setting{
+		Name: "push.placeholders", Default: "none", Values: `a JSON object, such as {"image":"[Photo]","custom":"[Sticker]"}`,
+		Help: "What ${text} and ${preview} show for an image, audio, video, file, location or custom element. The default is the kind in brackets, and nothing for custom elements.",
+	}, &s.Push.Placeholders, checkPlaceholders)
+	return []setting{withdraw, clients, perUser, verified, placeholders, checked(Setting{
+		Name: pushNotice, Default: "none", Values: `a JSON object, such as {"alert":"You have a new message","badge":"Increment"}`,
+		Help: "The default push notification for offline members, used when a message has no push data of its own. ${convId}, ${fromClientId}, ${timestamp}, ${senderName}, ${groupName}, ${text} and ${preview} are replaced with the message's values, which the push services then see.",
+	}, &s.Push.Notice, checkNotice)}
+}
+
+func checkNotice(text string) error {
+	if len(text) > maxNotice {
+		return fmt.Errorf("has %d bytes, expected at most %d", len(text), maxNotice)
+	}
+	var object map[string]json.RawMessage
+	if json.Unmarshal([]byte(text), &object) != nil || object == nil {
+		return errors.New("is not a JSON object")
+	}
+	return nil
+}
+
+func checkPlaceholders(text string) error {
+	if err := checkNotice(text); err != nil {
+		return err
+	}
+	var texts map[string]string
+	if json.Unmarshal([]byte(text), &texts) != nil {
+		return errors.New("has a value that is not a string")
+	}
+	kinds := []string{"image", "audio", "video", "file", "location", "merged", "custom"}
+	for _, kind := range slices.Sorted(maps.Keys(texts)) {
+		if !slices.Contains(kinds, kind) {
+			return fmt.Errorf("has the key %.40q, expected one of %s", kind, strings.Join(kinds, ", "))
+		}
+	}
+	return nil
+}
+
+// PushServices returns the push services of an app, by its settings, and the version of their
+// credentials.
+func PushServices(texts map[string]string) (kinds []string, version uint64) {
+	kinds = strings.Fields(texts[pushServices])
+	if len(kinds) == 0 {
+		return nil, 0
+	}
+	last := len(kinds) - 1
+	text, ok := strings.CutPrefix(kinds[last], versionMark)
+	version, err := strconv.ParseUint(text, 10, 64)
+	if !ok || err != nil {
+		return nil, 0
+	}
+	return kinds[:last], version
+}
+
+// WithPushServices returns the settings that say which push services an app has.
+func WithPushServices(kinds []string, version uint64) map[string]string {
+	if len(kinds) == 0 {
+		return map[string]string{pushServices: ""}
+	}
+	return map[string]string{pushServices: strings.Join(kinds, " ") + " " + versionMark + strconv.FormatUint(version, 10)}
+}

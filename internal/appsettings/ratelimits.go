@@ -1,0 +1,70 @@
+package appsettings
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/ratelimit"
+)
+
+// RateLimit is an hourly limit by client address and by app. The half that an app has not set has
+// its default if the app's key is public, and is off otherwise.
+type RateLimit struct {
+	ratelimit.Limit
+
+	AddressSet, AppSet bool
+}
+
+const (
+	rateLimitAuto = "auto"
+	maxRateLimit  = 1 << 42
+)
+
+// settings returns the limit's two settings. Address and app are the defaults.
+func (l *RateLimit) settings(name string, address, app int64, what string) []setting {
+	l.Name = name
+	return []setting{
+		hourly(name+".address", &l.Address, &l.AddressSet, address, "Rate limit: "+what+" per hour from one client address."),
+		hourly(name+".app", &l.App, &l.AppSet, app, "Rate limit: "+what+" per hour for the whole app."),
+	}
+}
+
+func hourly(name string, at *int64, set *bool, usual int64, help string) setting {
+	values := rateLimitAuto + ", or 0 to " + strconv.FormatInt(maxRateLimit, 10)
+	help += " 0: no limit. auto: " + strconv.FormatInt(usual, 10) + " if the app key is public, otherwise no limit."
+	return setting{Setting{name, rateLimitAuto, values, help}, func(text string) error {
+		if text == rateLimitAuto {
+			*at, *set = usual, false
+			return nil
+		}
+		n, err := strconv.ParseInt(text, 10, 64)
+		if err != nil || n < 0 || n > maxRateLimit {
+			return fmt.Errorf("is %q, expected %s", text, values)
+		}
+		*at, *set = n, true
+		return nil
+	}}
+}
+
+// resolveRateLimits applies the defaults that depend on other settings.
+func (s *Settings) resolveRateLimits(texts map[string]string) {
+	// A default never rules out a file that files.size allows.
+	s.Files.Bytes.mapDefaults(func(n int64) int64 { return max(n, int64(s.Files.MaxBytes)) })
+	if auth.KeyIsPublic(texts) {
+		return
+	}
+	for _, l := range []*RateLimit{&s.Files.Uploads, &s.Files.Bytes, &s.Users.SignUps, &s.Users.Codes} {
+		l.mapDefaults(func(int64) int64 { return 0 })
+	}
+}
+
+// mapDefaults replaces the values that the app has not set.
+func (l *RateLimit) mapDefaults(f func(int64) int64) {
+	if !l.AddressSet {
+		l.Address = f(l.Address)
+	}
+	if !l.AppSet {
+		l.App = f(l.App)
+	}
+}

@@ -1,0 +1,58 @@
+package appsettings
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/shard/state"
+)
+
+// SettingRetention says for how long an app's conversations keep their messages.
+const SettingRetention = "messages.retention"
+
+// SettingRetentionGrace says for how long a shorter retention can be undone.
+const SettingRetentionGrace = SettingRetention + "-grace"
+
+// SettingIdle says after how long without activity an app's conversations are deleted.
+const SettingIdle = settingPrefix + "idle"
+
+// PendingSuffix follows the name of one of those settings in the hidden setting that records its grace period.
+const PendingSuffix = ".pending"
+
+func retentionGrace(at *time.Duration) setting {
+	s := duration("", at, bounds{"24h", 0, 30 * 24 * time.Hour}, "A shorter retention, of the app or of a conversation, and a shorter leanmessage.idle take effect after this time, and can be undone until then. 0: at once. The request set_policy waits only if this is set.")
+	s.Name = SettingRetentionGrace
+	return s
+}
+
+// ParseRetention reads a time such as 90d or 12h, or "forever", which is 0.
+func ParseRetention(text string) (time.Duration, error) {
+	const day, most = 24 * time.Hour, state.MaxRetentionMillis * time.Millisecond
+	keep, err := time.ParseDuration(text)
+	if number, ok := strings.CutSuffix(text, "d"); ok {
+		var days uint64
+		days, err = strconv.ParseUint(number, 10, 16)
+		keep = time.Duration(days) * day
+	}
+	if text != "forever" && (err != nil || keep < time.Second || keep > most) {
+		return 0, fmt.Errorf("is %q, expected a duration such as 90d or 12h, or forever", text)
+	}
+	return keep, nil
+}
+
+func retention(at *time.Duration) setting {
+	const usual = "unchanged"
+	help := "Messages older than this are deleted, in all conversations without a retention of their own. unchanged: each conversation keeps its current retention, which is initially 180d, or forever if it was created through LeanMessage."
+	return setting{Setting{SettingRetention, usual, "a duration such as 90d or 12h, forever, unchanged", help}, func(text string) error {
+		keep, err := ParseRetention(text)
+		switch {
+		case text == usual:
+			*at, err = -1, nil
+		case err == nil:
+			*at = keep
+		}
+		return err
+	}}
+}

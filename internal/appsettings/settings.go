@@ -1,0 +1,333 @@
+package appsettings
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// Settings are an app's switches and bounds. Make them
+// with [Parse]; [List] says what each is called and means.
+type Settings struct {
+	Invited   bool // nobody joins new basic conversations by himself
+	KeyPublic bool // this setting alone; [auth.KeyIsPublic] also counts those that imply it
+
+	RetentionGrace time.Duration // for which a shorter retention or idle limit can be undone
+
+	Defaults [state.TemplatePair]string // changes to each preset, in JSON
+
+	Sign  SignSettings
+	Allow AllowSettings
+	Limit LimitSettings
+	Time  TimeSettings
+	Rate  RateSettings
+	REST  RESTSettings
+	Users UserSettings
+	Files FileSettings
+	Words WordSettings
+
+	Events  EventSettings
+	Abuse   AbuseSettings
+	Chats   ChatSettings
+	Devices DeviceSettings
+	Hooks   HookSettings
+	LiveKit LiveKitSettings
+	Push    PushSettings
+}
+
+// SignSettings say which actions want a signature.
+type SignSettings struct {
+	Login, Conversation, History, Blacklist bool
+	Loose                                   bool // a start may be signed without its members
+}
+
+// AllowSettings are features.
+type AllowSettings struct {
+	Roles, Blacklist, Edit, Recall bool
+	StrictIDs                      bool   // of users: letters, digits, _ and -, not beginning with a digit
+	Enabled                        bool   // SDKs of LeanMessage open sessions
+	PrivateQueries                 bool   // conversation queries find what one is in, chat rooms and services
+	Origins                        string // of web pages, separated by spaces; empty: any
+}
+
+// Origin tells whether a web page of an origin may connect. Who names none is no
+// page.
+func (a *AllowSettings) Origin(origin string) bool {
+	return a.Origins == "" || origin == "" || slices.Contains(strings.Fields(a.Origins), origin)
+}
+
+// LimitSettings bound numbers and sizes.
+type LimitSettings struct {
+	MessageBytes        int
+	Work                int // of one request, in percent of [budget.MaxWork]
+	Managers            int
+	OnlineQuery         int // ids that one question for who is online may have
+	Recipients          int // ids of a message to some users of a service, and of mentions over REST
+	UnreadConversations int // told at login
+	UnreadMessages      int // told of one conversation
+	Replay              int // messages of one conversation replayed to a client of the old mode
+	ConversationPage    int
+	RoomSample          int // ids of users in a chat room
+	SubscriberPage      int
+	KickReason          int // characters
+}
+
+// TimeSettings bound times.
+type TimeSettings struct {
+	RoomRejoin   time.Duration // a client that comes back is in its chat room again
+	MuteLife     time.Duration // of a temporary mute
+	SessionToken time.Duration // a session token is good for
+	Idle         time.Duration // a conversation or chat room in which nothing happens lives; 0: for ever
+	Retention    time.Duration // a message is kept; 0: for ever; below: as its conversation says
+}
+
+// RateSettings are a client's commands in a minute; 0: any number.
+type RateSettings struct {
+	Send, History, Other int
+}
+
+// RESTSettings are of the REST door.
+type RESTSettings struct {
+	SignAge     time.Duration // of a digest of the master key; 0: any
+	Open        bool          // the app's key is enough to change conversations
+	Upstream    string        // base URL of the app's own server, for cloud functions and what is not built; empty: none
+	Wrapped     bool          // sends of version 1.1 answer within "result"
+	PerMinute   int           // messages sent, edited and recalled; 0: any number
+	Subscribers int           // the same, to all subscribers of services
+	Broadcasts  int           // and to all users
+}
+
+// Setting describes one setting.
+type Setting struct {
+	Name    string `json:"name"`
+	Default string `json:"default"`
+	Values  string `json:"values"` // the allowed values, in prose
+	Help    string `json:"help"`   // full sentences; docs/reference/settings.md is generated from them
+}
+
+// settingPrefix begins the names of what concerns the LeanMessage doors alone.
+const settingPrefix = "leanmessage."
+
+// The setting that says who comes into new basic conversations, through every door.
+const (
+	settingJoin = "conversation.join"
+	joinAnyone  = "anyone"
+	joinInvited = "invited"
+)
+
+// ByInvitation tells whether the settings of an app keep users from joining new
+// basic conversations by themselves, without reading all settings.
+func ByInvitation(texts map[string]string) bool { return texts[settingJoin] == joinInvited }
+
+// setting is one of them, with the way from its text to its place.
+type setting struct {
+	Setting
+
+	parse func(text string) error
+}
+
+// List lists all settings, by name.
+func List() []Setting {
+	var list []Setting
+	for _, o := range new(Settings).all() {
+		list = append(list, o.Setting)
+	}
+	return list
+}
+
+// secretSuffix ends the names of settings whose values are shown to nobody.
+const secretSuffix = ".secret"
+
+// Redact returns the settings of an app without the values of secrets.
+func Redact(texts map[string]string) map[string]string {
+	shown := maps.Clone(texts)
+	for name := range shown {
+		if strings.HasSuffix(name, secretSuffix) {
+			shown[name] = "(set)"
+		}
+		if strings.HasSuffix(name, PendingSuffix) {
+			delete(shown, name)
+		}
+	}
+	if kinds, _ := PushServices(texts); kinds != nil {
+		shown[pushServices] = strings.Join(kinds, " ")
+	}
+	return shown
+}
+
+// Parse reads the settings of an app. What is wrong has its default: a
+// door must open, also with settings that a newer node has let in. They are
+// checked when they are set, see [Check]. Each version is parsed once, so a request may call it.
+func Parse(texts map[string]string) Settings { return parsedSettings.of(texts).all }
+
+func parseSettings(texts map[string]string) Settings {
+	var s Settings
+	for _, o := range s.all() {
+		_ = o.parse(o.Default) // a test parses all
+		if text, ok := texts[o.Name]; ok {
+			_ = o.parse(text) // it sets nothing if it fails
+		}
+	}
+	s.resolveRateLimits(texts)
+	return s
+}
+
+// Check says everything that is wrong with settings that somebody wants
+// to change. An empty value removes a setting, and is right for every name.
+func Check(texts map[string]string) error {
+	known := map[string]setting{}
+	for _, o := range new(Settings).all() {
+		known[o.Name] = o
+	}
+	var errs []error
+	for _, name := range slices.Sorted(maps.Keys(texts)) {
+		text := texts[name]
+		o, ok := known[name]
+		switch {
+		case text == "" && !strings.HasSuffix(name, PendingSuffix):
+		case !ok:
+			errs = append(errs, fmt.Errorf("unknown setting %q%s", name, similar(name, known)))
+		case strings.HasPrefix(name, SettingWords) && text != o.Default:
+			errs = append(errs, fmt.Errorf("setting %s: %w", name, errWords))
+		default:
+			if err := o.parse(text); err != nil {
+				errs = append(errs, fmt.Errorf("setting %s: %w", name, err))
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// similar suggests the setting that somebody may have meant.
+func similar(name string, known map[string]setting) string {
+	if _, ok := known[settingPrefix+name]; ok {
+		return fmt.Sprintf(": did you mean %q?", settingPrefix+name)
+	}
+	return `: "quorate app show" lists all settings`
+}
+
+// all lists the settings, sorted by name, each with its place in s.
+func (s *Settings) all() []setting {
+	list := slices.Concat(s.signatures(), s.features(), s.limits(), s.times(), s.rates(), s.users(), s.files(), s.events(), s.hooks(), s.words(), s.push(), s.Chats.all(), s.groupDefaults(), s.Abuse.all(), s.Devices.all(), s.LiveKit.all(), []setting{joining(&s.Invited), keyPublic(&s.KeyPublic), upstream(&s.REST.Upstream), searchIndex()})
+	slices.SortFunc(list, func(a, b setting) int { return strings.Compare(a.Name, b.Name) })
+	return list
+}
+
+func (s *Settings) signatures() []setting {
+	return []setting{
+		toggle("sign.login", &s.Sign.Login, "Signing in needs a signature from the app's server (error 4102 without one). When off, anyone who knows the app id can sign in as any user."),
+		toggle("sign.conversation", &s.Sign.Conversation, "Creating or joining a conversation, and adding or removing members, need a signature (error 4302 without one)."),
+		toggle("sign.history", &s.Sign.History, "Reading history over REST with the app key needs a signature. When off, only the master key can read it."),
+		toggle("sign.blacklist", &s.Sign.Blacklist, "Blocking and unblocking need a signature (error 4546 without one)."),
+		toggle("sign.loose", &s.Sign.Loose, "A signature for creating a conversation may omit the members. It is then equivalent to a sign-in signature."),
+		duration("rest.sign-age", &s.REST.SignAge, bounds{"10m", 0, 24 * time.Hour}, "Maximum age of a master key digest in X-LC-Sign. 0: no limit."),
+	}
+}
+
+func (s *Settings) features() []setting {
+	return []setting{
+		toggle("roles", &s.Allow.Roles, "New conversations have roles: owner, managers and members. When off, role commands get error 4325."),
+		toggle("blacklist", &s.Allow.Blacklist, "Conversations can block users, and users can block conversations. When off, these commands get error 4544."),
+		toggle("edit", &s.Allow.Edit, "Senders can edit their messages. When off, they get error 4406."),
+		toggle("recall", &s.Allow.Recall, "Senders can recall their messages. When off, they get error 4407."),
+		toggle("enabled", &s.Allow.Enabled, "LeanMessage SDKs can sign in; when off, they get error 4100. They send no key, so turn on leanmessage.sign.login too if you can. REST is not affected. It is on in the app of \"quorate dev\"."),
+		toggle("strict-ids", &s.Allow.StrictIDs, "User ids may contain only letters, digits, _ and -, and may not begin with a digit."),
+		toggle("private-queries", &s.Allow.PrivateQueries, "Users' queries find only their own conversations, chat rooms and services, and only members can list the members."),
+		origins("origins", &s.Allow.Origins, "Origins of the web pages that may open a WebSocket. Others get error 4110."),
+		toggle("rest.open", &s.REST.Open, "Anyone with the app key can read, create, change and delete conversations over REST, except native ones, and can search files. When off, that needs the master key, and clients get status 403."),
+		toggle("rest.wrapped", &s.REST.Wrapped, `Sends through REST version 1.1 wrap their response in {"result":{…}}.`),
+	}
+}
+
+func (s *Settings) limits() []setting {
+	return []setting{
+		number("limit.message", &s.Limit.MessageBytes, limits{5 << 10, 1, 32 << 10}, "Maximum size of a message in bytes, including everything that is sent with it. Larger messages get error 4109. Values above 5120 count as 5120."),
+		number("limit.work", &s.Limit.Work, limits{100, 10, 1000}, "Work limit of one request, in percent of about one second of CPU time."),
+		number("limit.managers", &s.Limit.Managers, limits{50, 1, 500}, "Maximum number of managers in a conversation."),
+		number("limit.online", &s.Limit.OnlineQuery, limits{20, 1, 500}, "Maximum number of ids in one query for online users."),
+		number("limit.recipients", &s.Limit.Recipients, limits{20, 1, 500}, "Maximum number of named recipients of a service message, and of mentions in a message sent over REST."),
+		number("limit.unread-conversations", &s.Limit.UnreadConversations, limits{50, 1, 500}, "Maximum number of conversations with unread messages that are reported to a client when it signs in."),
+		number("limit.unread", &s.Limit.UnreadMessages, limits{100, 1, 10_000}, "Maximum unread count of one conversation."),
+		number("limit.replay", &s.Limit.Replay, limits{20, 0, 100}, "Maximum number of missed messages per conversation that a client in the old offline mode receives when it signs in."),
+		number("limit.conversations", &s.Limit.ConversationPage, limits{1000, 1, 1000}, "Maximum number of conversations in one page of a query."),
+		number("limit.room-sample", &s.Limit.RoomSample, limits{50, 1, 500}, "Maximum number of users in the member list of a chat room."),
+		number("limit.subscribers", &s.Limit.SubscriberPage, limits{50, 1, 1000}, "Maximum number of subscribers or subscriptions in one page."),
+		number("limit.kick-reason", &s.Limit.KickReason, limits{20, 0, 200}, "Maximum length of the reason for a forced logout, in characters."),
+	}
+}
+
+func (s *Settings) times() []setting {
+	return []setting{
+		duration("room-rejoin", &s.Time.RoomRejoin, bounds{"30m", 0, 24 * time.Hour}, "A client that reconnects within this time is back in its chat room."),
+		duration("limit.mute", &s.Time.MuteLife, bounds{"24h", time.Second, 365 * 24 * time.Hour}, "Maximum duration of a temporary mute."),
+		retention(&s.Time.Retention),
+		retentionGrace(&s.RetentionGrace),
+		duration("idle", &s.Time.Idle, bounds{"0s", 0, 10 * 365 * 24 * time.Hour}, "Conversations and chat rooms without a message or change for this long are deleted with their messages, and then give error 4401. Reading does not count as activity. LeanCloud uses 4320h. 0: never."),
+		duration("session-token", &s.Time.SessionToken, bounds{"24h", time.Minute, 24 * time.Hour}, "Lifetime of a session token, with which a client reconnects without a new signature."),
+	}
+}
+
+func (s *Settings) rates() []setting {
+	const most = 1_000_000
+	return []setting{
+		number("rate.send", &s.Rate.Send, limits{60, 0, most}, "Rate limit: messages per user per minute. Above it, error 4116. 0: no limit."),
+		number("rate.history", &s.Rate.History, limits{120, 0, most}, "Rate limit: history queries per user per minute. Above it, error 4116. 0: no limit."),
+		number("rate.other", &s.Rate.Other, limits{30, 0, most}, "Rate limit: other commands per user per minute. Above it, error 4116. Reconnects may reach four times this rate, and queries that name only conversation ids forty times. 0: no limit."),
+		number("rest.rate", &s.REST.PerMinute, limits{0, 0, most}, "Rate limit: messages sent, edited and recalled over REST per minute. LeanCloud allows 1800. 0: no limit."),
+		number("rest.rate-subscribers", &s.REST.Subscribers, limits{0, 0, most}, "Rate limit: messages to all subscribers of a service over REST per minute. LeanCloud allows 30. 0: no limit."),
+		number("rest.rate-broadcasts", &s.REST.Broadcasts, limits{0, 0, most}, "Rate limit: broadcasts to all users over REST per minute. LeanCloud allows 10. 0: no limit."),
+	}
+}
+
+func joining(invited *bool) setting {
+	const help = "Who can join new and imported basic conversations: anyone who knows the id, or only users whom a member adds. A client of the native protocol can override it when it creates a conversation. Imported conversations follow the current value until set_policy changes them."
+	return setting{Setting{settingJoin, joinAnyone, joinAnyone + ", " + joinInvited, help}, func(text string) error {
+		if text != joinAnyone && text != joinInvited {
+			return fmt.Errorf("is %q, expected %s or %s", text, joinAnyone, joinInvited)
+		}
+		*invited = text == joinInvited
+		return nil
+	}}
+}
+
+func keyPublic(at *bool) setting {
+	s := toggle("", at, "The app key is embedded in the app's clients, as at LeanCloud. It then cannot sign access tokens, and uploads, sign-ups and verification codes are rate limited. Any leanmessage.sign setting implies it.")
+	s.Name = auth.SettingKeyPublic
+	return s
+}
+
+const settingUpstream = "leancloud.upstream"
+
+func upstream(at *string) setting {
+	return base(settingUpstream, at, "https://engine.example.com",
+		"Base URL of the app's own server, such as its LeanEngine. Nodes call it for cloud functions and hooks, and forward the LeanCloud API calls that Quorate does not implement.")
+}
+
+const anyOrigin = "any"
+
+func origins(name string, at *string, help string) setting {
+	const values = "any, or origins such as https://example.com, separated by spaces"
+	return setting{Setting{settingPrefix + name, anyOrigin, values, help}, func(text string) error {
+		list := strings.Fields(text)
+		if slices.Equal(list, []string{anyOrigin}) {
+			*at = ""
+			return nil
+		}
+		for _, o := range list {
+			if u, err := url.Parse(o); err != nil || u.Host == "" || u.Scheme+"://"+u.Host != o {
+				return fmt.Errorf("has %q, expected %s", o, values)
+			}
+		}
+		*at = strings.Join(list, " ")
+		return nil
+	}}
+}
+
+type limits struct{ usual, least, most int }

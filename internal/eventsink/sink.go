@@ -1,0 +1,39 @@
+// Package eventsink is the contract between event delivery and the sinks that receive an app's events, such
+// as its webhook and its push services. It also names the types of events that an app can choose from.
+package eventsink
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Sink receives the entries that are appended to an app's conversations. Its methods may be called from
+// any goroutine. Sinks are compared with ==, and delivery restarts when a sink is replaced by an unequal one.
+type Sink interface {
+	// Name identifies the sink's stored cursor, so it must never change.
+	Name() string
+	// Tell delivers entries of one conversation in order, and returns how many the receiver accepted.
+	// The same entries may be delivered again.
+	Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error)
+}
+
+// ErrRefused, wrapped in an error of [Sink.Tell], means that the receiver rejects this particular entry.
+// After a few attempts the entry becomes a dead letter, and delivery continues with the next one.
+var ErrRefused = errors.New("refused")
+
+// Filter is a sink that has no use for most conversations. The logs of those are not read.
+type Filter interface {
+	// Sift returns the conversations that the sink wants, out of those that had entries up to a time, in
+	// milliseconds since 1970. In doubt it must include a conversation. It may delay its result, so that
+	// more entries share the next round. The sink may still receive conversations that it left out.
+	Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool
+}
+
+// Pausing is a sink with a backoff of its own.
+type Pausing interface {
+	// Hurry ends that backoff, because an operator has asked to retry everything now.
+	Hurry()
+}

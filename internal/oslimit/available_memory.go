@@ -1,0 +1,28 @@
+package oslimit
+
+import (
+	"os"
+	"runtime/debug"
+)
+
+// AvailableMemory returns how many bytes the process may use: the least of the machine's memory, the
+// limits of its control groups, and GOMEMLIMIT. It returns 0 if the machine's memory is unknown.
+func AvailableMemory() uint64 {
+	return min(machineMemory(), cgroupLimit(os.DirFS("/")), uint64(debug.SetMemoryLimit(-1)))
+}
+
+const (
+	minCacheBytes = 24 << 20
+	maxCacheBytes = 512 << 20
+)
+
+// BlockCacheBytes returns the size of the stores' block cache: 1/64 of the memory, within bounds.
+// If the cache cannot hold the tables' filters, every lookup of a missing key reads a file.
+// A node that shares its machine starts with the least, and takes the rest as its state grows.
+func BlockCacheBytes(memory uint64, sharedMachine bool) (initial, growth int64) {
+	size := int64(min(max(memory/64, minCacheBytes), maxCacheBytes))
+	if sharedMachine {
+		return minCacheBytes, size - minCacheBytes
+	}
+	return size, 0
+}

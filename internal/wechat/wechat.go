@@ -1,0 +1,195 @@
+// Package wechat asks WeChat's API who a user is.
+//
+// WeChat takes secrets and tokens in the URL. No error of this package contains one.
+package wechat
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/quorate/quorate/internal/tokencache"
+	"github.com/quorate/quorate/outbound"
+)
+
+// DefaultAPI is the address of WeChat's API.
+const DefaultAPI = "https://api.weixin.qq.com"
+
+const (
+	timeout     = 5 * time.Second // of one login, waiting included
+	maxAnswer   = 64 << 10
+	maxIdle     = 16
+	maxInFlight = 256 // logins of all apps; further ones wait
+)
+
+// App is a mini program, a mobile app or a website, as it is registered with WeChat.
+type App struct {
+	API         string // base URL
+	ID, Secret  string
+	MiniProgram bool
+}
+
+// Proof is what a client offers: a code, or an openid with an access token or a session key.
+type Proof struct {
+	Code, OpenID, AccessToken, SessionKey string
+}
+
+// Identity is what WeChat has confirmed.
+type Identity struct {
+	OpenID  string
+	UnionID string // empty if WeChat does not tell it
+
+	// Credentials are what a code was exchanged for, under WeChat's names, such as session_key.
+	Credentials map[string]json.RawMessage
+}
+
+// Client calls the API. Its methods may be called from any goroutine.
+type Client struct {
+	http     *outbound.Asker
+	inFlight chan struct{}
+	tokens   *tokencache.Cache[App] // of mini programs; WeChat issues them under a daily quota
+}
+
+// New returns a client that connects through the dialer. Millis is the time in milliseconds.
+func New(dialer *outbound.Dialer, millis func() int64) *Client {
+	c := &Client{http: outbound.NewAsker(dialer, maxAnswer, maxIdle), inFlight: make(chan struct{}, maxInFlight)}
+	c.tokens = tokencache.New(c.fetchToken, tokencache.Options{MaxTokens: maxTokens, Now: func() time.Time { return time.UnixMilli(millis()) }})
+	return c
+}
+
+// Identify returns the user whom a proof is of. Each error matches [ErrRejected], [ErrRateLimited],
+// [ErrMisconfigured] or [ErrUnavailable]. It never retries a code, which WeChat accepts only once.
+func (c *Client) Identify(ctx context.Context, app App, proof Proof) (*Identity, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	select {
+	case c.inFlight <- struct{}{}:
+		defer func() { <-c.inFlight }()
+	case <-ctx.Done():
+		return nil, fmt.Errorf("%w: too many logins are waiting for it", ErrUnavailable)
+	}
+	switch {
+	case app.MiniProgram && proof.Code != "":
+		return c.exchange(ctx, app, "/sns/jscode2session", url.Values{"js_code": {proof.Code}})
+	case app.MiniProgram && proof.OpenID != "" && proof.SessionKey != "":
+		return c.checkSessionKey(ctx, app, proof)
+	case app.MiniProgram:
+		return nil, fmt.Errorf("%w: send the code of wx.login, or openid and session_key", ErrRejected)
+	case proof.OpenID != "" && proof.AccessToken != "": // a code beside them has been used already
+		return c.checkAccessToken(ctx, app, proof)
+	case proof.Code != "":
+		return c.exchange(ctx, app, "/sns/oauth2/access_token", url.Values{"code": {proof.Code}})
+	default:
+		return nil, fmt.Errorf("%w: send openid and access_token, or a code", ErrRejected)
+	}
+}
+
+func (c *Client) exchange(ctx context.Context, app App, path string, query url.Values) (*Identity, error) {
+	if app.Secret == "" {
+		return nil, errNoSecret
+	}
+	query.Set("appid", app.ID)
+	query.Set("secret", app.Secret)
+	query.Set("grant_type", "authorization_code")
+	a, err := c.get(ctx, app, path, query)
+	if err != nil {
+		return nil, err
+	}
+	who := &Identity{OpenID: a.text("openid"), UnionID: a.text("unionid"), Credentials: map[string]json.RawMessage{}}
+	if who.OpenID == "" {
+		return nil, fmt.Errorf("%w: its answer has no openid", ErrUnavailable)
+	}
+	for _, name := range []string{"session_key", "access_token", "refresh_token", "expires_in", "scope"} {
+		if a[name] != nil {
+			who.Credentials[name] = a[name]
+		}
+	}
+	return who, nil
+}
+
+// checkAccessToken asks for the profile first, because only that has the unionid. The profile is
+// that of the token's user, whichever openid the request names.
+func (c *Client) checkAccessToken(ctx context.Context, app App, proof Proof) (*Identity, error) {
+	query := url.Values{"access_token": {proof.AccessToken}, "openid": {proof.OpenID}}
+	a, err := c.get(ctx, app, "/sns/userinfo", query)
+	if codeOf(err) == codeUnauthorizedAPI { // the scope is snsapi_base
+		if a, err = c.get(ctx, app, "/sns/auth", query); err != nil {
+			return nil, err
+		}
+		return a.confirms(proof.OpenID)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if a.text("openid") != proof.OpenID {
+		return nil, fmt.Errorf("%w: the access_token is not of this openid", ErrRejected)
+	}
+	return &Identity{OpenID: proof.OpenID, UnionID: a.text("unionid")}, nil
+}
+
+func (c *Client) checkSessionKey(ctx context.Context, app App, proof Proof) (*Identity, error) {
+	signature := hex.EncodeToString(hmac.New(sha256.New, []byte(proof.SessionKey)).Sum(nil))
+	query := url.Values{"openid": {proof.OpenID}, "signature": {signature}, "sig_method": {"hmac_sha256"}}
+	for range 2 { // the app's own server can revoke the cached token
+		access, err := c.tokens.Get(ctx, app)
+		if err != nil {
+			return nil, err
+		}
+		query.Set("access_token", access)
+		a, err := c.get(ctx, app, "/wxa/checksession", query)
+		if err == nil {
+			return a.confirms(proof.OpenID)
+		}
+		if !isStaleToken(err) {
+			return nil, err
+		}
+		c.tokens.Refused(app, access)
+	}
+	return nil, fmt.Errorf("%w: it refuses the access token that it has just issued", ErrUnavailable)
+}
+
+// answer is a JSON object of the API.
+type answer map[string]json.RawMessage
+
+func (a answer) text(name string) string {
+	var text string
+	_ = json.Unmarshal(a[name], &text) // anything else counts as missing
+	return text
+}
+
+// confirms reads the answer to a check. Only an explicit errcode of 0 passes it.
+func (a answer) confirms(openID string) (*Identity, error) {
+	if code := string(a["errcode"]); code != "0" && code != `"0"` {
+		return nil, fmt.Errorf("%w: its answer has no errcode", ErrUnavailable)
+	}
+	return &Identity{OpenID: openID}, nil
+}
+
+func (c *Client) get(ctx context.Context, app App, path string, query url.Values) (answer, error) {
+	status, body, err := c.http.Get(ctx, app.API+path+"?"+query.Encode(), http.Header{})
+	a, err := readAnswer(status, body, err)
+	return a, redact(err, app.Secret, query.Get("access_token"), query.Get("js_code"), query.Get("code"))
+}
+
+// readAnswer ignores the content type, which is often text/plain. Errors come with status 200.
+func readAnswer(status int, body []byte, err error) (answer, error) {
+	var a answer
+	switch {
+	case errors.Is(err, outbound.ErrPrivate):
+		return nil, fmt.Errorf("%w: users.wechat.api: %w", ErrMisconfigured, err)
+	case err != nil:
+		return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
+	case status != http.StatusOK:
+		return nil, fmt.Errorf("%w: it answered with status %d", ErrUnavailable, status)
+	case json.Unmarshal(body, &a) != nil:
+		return nil, fmt.Errorf("%w: its answer is no JSON object", ErrUnavailable)
+	}
+	return a, a.failure()
+}

@@ -1,0 +1,26 @@
+package adminapi
+
+// Retention is how long one conversation keeps its messages.
+type Retention struct {
+	Keep string `json:"keep"`          // in the format of appsettings.ParseRetention
+	Now  bool   `json:"now,omitempty"` // skips the grace period
+
+	// Shortened is set in the response if the retention gets shorter.
+	Shortened *Shortening `json:"shortened,omitempty"`
+}
+
+// Shortening describes a change that deletes data sooner.
+type Shortening struct {
+	Setting   string   `json:"setting"`
+	Previous  string   `json:"previous"`             // the value that undoes it
+	UndoUntil string   `json:"undo_until,omitempty"` // RFC 3339; empty: it takes effect at once
+	Deletes   *Deletes `json:"deletes,omitempty"`    // only in the response to a change or a preview
+	Summary   string   `json:"summary"`              // all of it, for a person
+}
+
+// Deletes is how much of the data that is stored now goes when a [Shortening] takes effect.
+type Deletes struct {
+	Messages      uint64 `json:"messages"`
+	Conversations uint64 `json:"conversations"`
+	AtLeast       bool   `json:"at_least,omitempty"` // not all shards were counted to their end
+}

@@ -1,0 +1,184 @@
+package adminapi
+
+import (
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/shard"
+	"github.com/quorate/quorate/wire"
+)
+
+// Status is the state of a cluster, as one node sees it.
+type Status struct {
+	Cluster string `json:"cluster"`
+	Healthy bool   `json:"healthy"`
+	// Warnings describe what makes the cluster unhealthy, or soon will.
+	Warnings []string `json:"warnings,omitempty"`
+	// Summary has the warnings and the unhealthy nodes and shards, grouped by cause and zone. It is for people.
+	Summary []string `json:"summary,omitempty"`
+
+	Nodes  []ProcessStatus `json:"nodes"`
+	Shards []ShardStatus   `json:"shards"`
+	Meta   MetaStatus      `json:"meta"`
+
+	// Edges are not among Nodes, and one that is down does not make the cluster unhealthy.
+	Edges []ProcessStatus `json:"edges,omitempty"`
+
+	// FormatLevel is the level that the cluster writes. It does not rise while UpgradeHeld is true.
+	FormatLevel uint32 `json:"format_level,omitempty"`
+	UpgradeHeld bool   `json:"upgrade_held,omitempty"`
+
+	// SeenFrom is the node that collected the status. The nodes that it cannot reach appear as down.
+	SeenFrom wire.NodeID `json:"seen_from,omitempty"`
+}
+
+// Large reports whether the cluster has too many nodes or shards to show each of them unasked.
+func (s *Status) Large() bool { return len(s.Nodes)+len(s.Edges) > 12 || len(s.Shards) > 64 }
+
+// ProcessStatus is the status that one node reports. If the node does not
+// respond, Up is false and Error gives the reason.
+type ProcessStatus struct {
+	ID          wire.NodeID `json:"id"`
+	Up          bool        `json:"up"`
+	State       string      `json:"state,omitempty"` // only within a Status: up, down, joining, draining or lost
+	Zone        string      `json:"zone,omitempty"`
+	Error       string      `json:"error,omitempty"`
+	HTTP        string      `json:"http"`
+	URL         string      `json:"url,omitempty"` // HTTP with its scheme
+	QUIC        string      `json:"quic,omitempty"`
+	Sessions    int         `json:"sessions"`
+	TunnelsLeft int         `json:"tunnels_left,omitempty"`
+	Leads       int         `json:"leads"` // number of shards that it leads
+	StorageFull bool        `json:"storage_full"`
+	DiskFree    uint64      `json:"disk_free_bytes"`
+	DiskSize    uint64      `json:"disk_size_bytes"`
+	DiskReserve uint64      `json:"disk_reserve_bytes,omitempty"`
+	UptimeMS    int64       `json:"uptime_ms"`
+	// LacksFiles is true while uploaded files still have to be copied to its disk.
+	LacksFiles bool         `json:"lacks_files,omitempty"`
+	Files      files.Health `json:"files"`
+
+	// DiskReclaimable estimates the space that deleted data still uses. DiskHeld is further Raft log
+	// that is freed after the next backup.
+	DiskReclaimable uint64 `json:"disk_reclaimable_bytes,omitempty"`
+	DiskHeld        uint64 `json:"disk_held_for_backup_bytes,omitempty"`
+
+	// Certificates are the node's own. For a node that does not respond, they are
+	// the last ones that it presented.
+	Certificates []certs.Certificate `json:"certificates,omitempty"`
+
+	// SyncLatency is the recent median duration of a log sync. It is 0 on an idle node.
+	SyncLatency time.Duration `json:"sync_latency_ns,omitempty"`
+	// SlowDisk and ClockSkewed are reasons why the node hands over its leaderships.
+	SlowDisk    bool `json:"slow_disk,omitempty"`
+	ClockSkewed bool `json:"clock_skewed,omitempty"`
+
+	LinkFaults []LinkFault `json:"link_faults,omitempty"`
+	// Shedding has the apps whose requests it has refused or delayed in the last minute, those with the most first.
+	Shedding []admission.Shed `json:"shedding,omitempty"`
+
+	// Replicas and Meta are empty within a Status, which groups replicas by shard.
+	Replicas []ReplicaStatus `json:"replicas,omitempty"`
+	Meta     *MetaStatus     `json:"meta,omitempty"`
+}
+
+// Disk returns the space on the node's disk.
+func (s *ProcessStatus) Disk() cluster.DiskSpace {
+	return cluster.DiskSpace{Free: s.DiskFree, Size: s.DiskSize, Reserve: s.DiskReserve}
+}
+
+// MetaStatus is the state of the meta group, as one node sees it.
+type MetaStatus struct {
+	Leader  wire.NodeID   `json:"leader,omitempty"`
+	Term    uint64        `json:"term"`
+	Applied uint64        `json:"applied"`
+	Digest  string        `json:"digest"`
+	Index   uint64        `json:"index,omitempty"` // of the table that Digest covers
+	Voters  []wire.NodeID `json:"voters,omitempty"`
+	NoVote  bool          `json:"no_vote,omitempty"`
+}
+
+// ReplicaStatus is the state of one replica of a shard.
+type ReplicaStatus struct {
+	Shard       wire.ShardID       `json:"shard"`
+	Node        wire.NodeID        `json:"node"`
+	Role        string             `json:"role"`
+	Leader      wire.NodeID        `json:"leader,omitempty"`
+	Ready       bool               `json:"ready,omitempty"` // it leads, and serves requests
+	Term        uint64             `json:"term"`
+	LastIndex   uint64             `json:"last_index"`
+	CommitIndex uint64             `json:"commit_index"`
+	Applied     uint64             `json:"applied"`
+	Chain       string             `json:"chain"`
+	Lag         uint64             `json:"lag"` // entries behind the most advanced replica
+	Checkpoints []shard.Checkpoint `json:"checkpoints,omitempty"`
+
+	// Differs is set if the replica has diverged and is not clearly the correct one.
+	// It says from which replicas, and from which entry on.
+	Differs *shard.Difference `json:"differs,omitempty"`
+	// OutOfService means that it is quarantined for that: it does not vote, lead or answer.
+	OutOfService bool `json:"out_of_service,omitempty"`
+	// NoVote means that it is new and still catching up, or about to be removed.
+	NoVote bool `json:"no_vote,omitempty"`
+	// Trusted means that an operator declared it correct after it was quarantined.
+	Trusted bool `json:"trusted,omitempty"`
+
+	Since      uint64 `json:"since,omitempty"`      // see cluster.Life
+	Generation uint32 `json:"generation,omitempty"` // see raftnet.Server; older versions omit it
+	Follows    uint64 `json:"follows,omitempty"`    // see cluster.ShardView
+	Load       Load   `json:"load,omitzero"`        // only on the leader
+	FileBytes  uint64 `json:"file_bytes,omitempty"` // of uploaded files, as of the last hourly scan
+}
+
+// Life returns the incarnation of the shard that the replica belongs to.
+func (r *ReplicaStatus) Life() cluster.Life { return cluster.Life{Shard: r.Shard, Since: r.Since} }
+
+// Is reports whether the replica is the given Raft server. A replica that
+// reports no generation matches any.
+func (r *ReplicaStatus) Is(s raftnet.Server) bool {
+	return r.Node == s.Node && (r.Generation == 0 || r.Generation == s.Generation)
+}
+
+// ShardStatus is the state of a shard and its replicas.
+type ShardStatus struct {
+	ID       wire.ShardID    `json:"id"`
+	First    wire.Slot       `json:"first_slot"`
+	Last     wire.Slot       `json:"last_slot"`
+	Leader   wire.NodeID     `json:"leader,omitempty"`
+	Term     uint64          `json:"term"`
+	Healthy  bool            `json:"healthy"`
+	Chains   string          `json:"chains"`             // "agree", "behind" (not comparable right now) or "forked"
+	AgreeAt  uint64          `json:"agree_at,omitempty"` // the newest entry at which all replicas are known to agree
+	Forked   uint64          `json:"forked_at,omitempty"`
+	Replicas []ReplicaStatus `json:"replicas"`
+
+	Since  uint64        `json:"since,omitempty"` // see cluster.Life
+	Voters []wire.NodeID `json:"voters"`
+	Target []wire.NodeID `json:"target,omitempty"` // the nodes that it is moving to
+	Load   Load          `json:"load"`
+}
+
+// Missing returns the nodes that should vote in the shard, but do not.
+func (s *ShardStatus) Missing() []wire.NodeID {
+	return slices.DeleteFunc(slices.Clone(s.Voters), func(id wire.NodeID) bool {
+		return slices.ContainsFunc(s.Replicas, func(r ReplicaStatus) bool { return r.Node == id && !r.NoVote && !r.OutOfService })
+	})
+}
+
+// Load is the load that a shard puts on its leader.
+type Load struct {
+	Bytes    uint64  `json:"bytes"`    // on disk, without what is still in memory
+	Commands float64 `json:"commands"` // per second, over the last full minute
+	Busy     float64 `json:"busy"`     // the fraction of that minute spent in apply
+}
+
+// BackupStatus is the state of a node's scheduled backups.
+type BackupStatus struct {
+	Last  time.Time `json:"last"`            // when the newest backup began; zero if there is none
+	Error string    `json:"error,omitempty"` // of the last attempt
+}

@@ -1,0 +1,67 @@
+package backups
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/wire"
+)
+
+// SettingSchedule is the cluster setting that holds an [adminapi.BackupSchedule] as JSON.
+const SettingSchedule = backup.SettingSchedule
+
+// defaultWriters is how many nodes follow a schedule that names none. Each reads all data if the
+// location is on its own disk, so the number does not grow with the cluster.
+const defaultWriters = 3
+
+// StoredSchedule returns the cluster's schedule, or nil.
+func StoredSchedule(table *cluster.Table) *adminapi.BackupSchedule {
+	var s adminapi.BackupSchedule
+	if json.Unmarshal([]byte(table.Setting(SettingSchedule)), &s) != nil {
+		return nil
+	}
+	return &s
+}
+
+// StoreSchedule validates a schedule, and returns the command that stores it.
+func StoreSchedule(table *cluster.Table, s *adminapi.BackupSchedule) (command cluster.PutSetting, _ error) {
+	switch every, err := time.ParseDuration(s.Every); {
+	case !filepath.IsAbs(s.To) && !strings.HasPrefix(s.To, "s3://"):
+		return command, fmt.Errorf("the location is %q, expected an absolute directory or s3://bucket/prefix", s.To)
+	case err != nil || every < time.Second:
+		return command, fmt.Errorf("every is %q, expected a duration such as 6h, of at least 1s", s.Every)
+	case s.Keep < 1:
+		return command, fmt.Errorf("keep is %d, expected 1 or more", s.Keep)
+	case s.PassphraseFile != "" && !filepath.IsAbs(s.PassphraseFile):
+		return command, errors.New("the passphrase file must be an absolute path on the nodes")
+	}
+	for i, id := range s.Nodes {
+		if n, ok := table.Node(id); !ok || n.State == cluster.NodeRemoved || slices.Contains(s.Nodes[:i], id) {
+			return command, fmt.Errorf("%q is not a storage node, or is named twice", id)
+		}
+	}
+	text, err := json.Marshal(s)
+	return cluster.PutSetting{Key: SettingSchedule, Value: string(text)}, err
+}
+
+// Writers returns the nodes that follow a schedule.
+func Writers(table *cluster.Table, s *adminapi.BackupSchedule) (ids []wire.NodeID) {
+	if len(s.Nodes) > 0 {
+		return s.Nodes
+	}
+	for _, n := range table.Nodes() {
+		if n.State == cluster.NodeJoined {
+			ids = append(ids, n.ID)
+		}
+	}
+	slices.Sort(ids)
+	return ids[:min(len(ids), defaultWriters)]
+}

@@ -1,0 +1,203 @@
+package backups
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// snapshotTimeout bounds how long outboxes are paused while a backup opens its views of all shards.
+const snapshotTimeout = 5 * time.Second
+
+// An outbox row is written at its target and then deleted at its source, so views of the two shards
+// from different moments could both lack it. A snapshot therefore takes three rounds, and all
+// leaders finish one before any begins the next.
+const (
+	roundPause   = iota // they have stopped delivering their outboxes
+	roundView           // they open their views
+	roundConfirm        // they confirm that they still lead, and resume delivery
+	rounds
+)
+
+// Poller asks all nodes for their status.
+type Poller interface {
+	// World returns the table, with the leader of each shard.
+	World(ctx context.Context) cluster.World
+	Statuses(ctx context.Context) []adminapi.ProcessStatus
+}
+
+// LogKeeper keeps the log entries that the next backup needs.
+type LogKeeper interface {
+	BackupBegun(ctx context.Context, catalog *backup.Catalog)
+	BackupStored(ctx context.Context, at, previous time.Time)
+}
+
+// Source implements [backup.Source] for the running cluster.
+//
+// It streams rows and not store files, so a backup can be restored into any number of shards. Package
+// backup cuts the rows into chunks at boundaries that depend on their keys, so backups share unchanged
+// chunks. A restore is a series of commands. It skips 2³² offsets in each log, so that no client
+// mistakes new entries for those that it had.
+type Source struct {
+	Meta  *cluster.Meta
+	Nodes Poller
+	Mux   *mux.Mux
+	Files *files.Cluster
+	Wall  clock.Wall
+	Logs  LogKeeper
+}
+
+var _ backup.Finisher = (*Source)(nil)
+
+// Finish implements [backup.Finisher].
+func (s *Source) Finish(ctx context.Context, at, previous time.Time) {
+	s.Logs.BackupStored(ctx, at, previous)
+}
+
+// Catalog implements [Cluster].
+func (s *Source) Catalog() backup.Catalog { return backup.CatalogOf(s.Meta.Table()) }
+
+// Copy implements [backup.Source].
+func (s *Source) Copy(ctx context.Context, after []backup.Shard) (io.ReadCloser, error) {
+	snap := &snapshot{}
+	if err := s.open(ctx, snap, after); err != nil {
+		return nil, errors.Join(err, snap.Close())
+	}
+	snap.stop = context.AfterFunc(ctx, snap.closeStreams)
+	return snap, nil
+}
+
+// open makes the leaders of all shards open views that are consistent with each other.
+func (s *Source) open(ctx context.Context, snap *snapshot, after []backup.Shard) error {
+	ctx, cancel := context.WithTimeout(ctx, snapshotTimeout)
+	defer cancel()
+	if err := s.Meta.Refresh(ctx); err != nil {
+		return err
+	}
+	world := s.Nodes.World(ctx)
+	catalog := backup.CatalogOf(world.Table)
+	for _, sh := range world.Table.Shards() {
+		request := backup.Shard{Life: sh.Life(), First: sh.First, Last: sh.Last}
+		if i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Life == request.Life }); i >= 0 {
+			request.Index = after[i].Index
+		}
+		stream, err := peer.OpenStream(ctx, s.Mux, world.Shards[sh.ID].Leader, route.MethodCopy, request)
+		if err != nil {
+			return fmt.Errorf("shard %d: %w", sh.ID, err)
+		}
+		snap.streams, catalog.Shards = append(snap.streams, stream), append(catalog.Shards, request)
+	}
+	defer context.AfterFunc(ctx, snap.closeStreams)()
+	for range rounds {
+		if err := snap.round(catalog.Shards); err != nil {
+			return err
+		}
+	}
+	if err := s.Meta.Refresh(ctx); err != nil { // the level may have risen before the views were opened
+		return err
+	}
+	catalog.Level = max(catalog.Level, cluster.ReachedLevel(s.Meta.Table()))
+	catalog.Time = s.Wall().UTC()
+	if err := s.addChanges(&catalog, after); err != nil {
+		return err
+	}
+	s.Logs.BackupBegun(ctx, &catalog)
+	text, err := json.Marshal(catalog)
+	return errors.Join(err, backup.WriteFrame(&snap.unread, append([]byte{backup.FrameCatalog}, text...)))
+}
+
+// addChanges adds the changes of apps and settings since the previous backup, if the meta group's
+// log has them and they fit into the catalog's frame.
+func (s *Source) addChanges(catalog *backup.Catalog, after []backup.Shard) error {
+	i := slices.IndexFunc(after, func(a backup.Shard) bool { return a.Shard == wire.MetaShard })
+	if i < 0 {
+		return nil
+	}
+	text, err := json.Marshal(catalog)
+	if err != nil {
+		return err
+	}
+	const spare = 1 << 10
+	changes, complete, err := s.Meta.AppChanges(after[i].Index, catalog.Meta.Index, backup.MaxFrameBytes-len(text)-spare)
+	if complete {
+		catalog.Changes, catalog.ChangesAfter = changes, after[i].Index
+	}
+	return err
+}
+
+// File implements [backup.Source]. A file counts as absent only while all nodes are up.
+func (s *Source) File(ctx context.Context, f backup.File) (io.ReadCloser, error) {
+	r, err := s.Files.Open(ctx, files.Place{App: f.App, ID: f.ID}, files.Content{Sum: files.Sum(f.Sum), Size: f.Size})
+	if errors.Is(err, files.ErrAbsent) && slices.ContainsFunc(s.Nodes.Statuses(ctx), func(n adminapi.ProcessStatus) bool { return !n.Up }) {
+		return nil, errors.New("only a node that is down may have it")
+	}
+	return r, err
+}
+
+// snapshot reads as the catalog, followed by the frames of one shard after another.
+type snapshot struct {
+	streams []*mux.Stream // to the leader of each shard
+	current int           // the index of the stream that is being read
+	unread  bytes.Buffer
+	stop    func() bool
+}
+
+// round makes all leaders take their next step. Each responds with the index of its view, or 0
+// before it has one.
+func (s *snapshot) round(shards []backup.Shard) error {
+	for _, stream := range s.streams {
+		_ = stream.Send([]byte{1}) // a failure shows in the response
+	}
+	for i, stream := range s.streams {
+		var err error
+		if shards[i].Index, err = peer.Receive[uint64](stream); err != nil {
+			return fmt.Errorf("shard %d: %w", shards[i].Shard, err)
+		}
+	}
+	return nil
+}
+
+// Read implements [io.Reader].
+func (s *snapshot) Read(p []byte) (int, error) {
+	if s.unread.Len() == 0 && s.current < len(s.streams) {
+		frame, err := s.streams[s.current].Recv()
+		if err != nil || len(frame) == 0 {
+			frame, s.current = fmt.Appendf([]byte{backup.FrameError}, "its leader stopped sending: %v", err), len(s.streams)
+		}
+		if frame[0] == backup.FrameEnd {
+			s.current++
+		}
+		_ = backup.WriteFrame(&s.unread, frame) // writing to a buffer never fails
+	}
+	return s.unread.Read(p)
+}
+
+func (s *snapshot) closeStreams() {
+	for _, stream := range s.streams {
+		_ = stream.Close()
+	}
+}
+
+// Close implements [io.Closer].
+func (s *snapshot) Close() error {
+	if s.stop != nil {
+		s.stop()
+	}
+	s.closeStreams()
+	return nil
+}

@@ -1,0 +1,125 @@
+package backups
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/wire"
+)
+
+// checkTimeout bounds the check of a location. It is shorter than the RPC's, so that the cause arrives.
+const checkTimeout = 6 * time.Second
+
+// Request asks a node for its jobs, after at most one action.
+type Request struct {
+	Check *adminapi.BackupSchedule `json:"check,omitempty"` // try this schedule's location
+	Start bool                     `json:"start,omitempty"` // begin a backup
+}
+
+// Response is the answer to a [Request].
+type Response struct {
+	Jobs  []adminapi.BackupJob `json:"jobs,omitempty"`
+	Error string               `json:"error,omitempty"` // of the check
+}
+
+// Jobs holds the schedulers of a node: that of its configuration, and that of the cluster's schedule.
+type Jobs struct {
+	Self wire.NodeID
+	Meta *cluster.Meta
+	// Configured is nil if the node's configuration has no schedule. The node runs it.
+	Configured *Scheduler
+	// New returns a scheduler that does not run yet.
+	New func(*adminapi.BackupSchedule) *Scheduler
+
+	following atomic.Pointer[Scheduler]
+}
+
+// Run follows the cluster's schedule until ctx is done. A change cancels a backup in progress.
+func (j *Jobs) Run(ctx context.Context) error {
+	for {
+		table := j.Meta.Table()
+		assigned := j.assignment(table)
+		current, cancel := context.WithCancel(ctx)
+		var running sync.WaitGroup
+		if assigned != "" {
+			s := j.New(StoredSchedule(table))
+			j.following.Store(s)
+			running.Go(func() { _ = s.Run(current) }) // it reports failures in its status
+		}
+		err := j.Meta.WaitFor(ctx, func(t *cluster.Table) bool { return j.assignment(t) != assigned })
+		cancel()
+		running.Wait()
+		j.following.Store(nil)
+		if ctx.Err() != nil {
+			return nil //nolint:nilerr // the node stops
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// assignment returns the stored schedule if this node has to follow it, and otherwise "".
+func (j *Jobs) assignment(table *cluster.Table) string {
+	if s := StoredSchedule(table); s == nil || !slices.Contains(Writers(table, s), j.Self) {
+		return ""
+	}
+	return table.Setting(SettingSchedule)
+}
+
+func (j *Jobs) schedulers() []*Scheduler {
+	return slices.DeleteFunc([]*Scheduler{j.Configured, j.following.Load()}, func(s *Scheduler) bool { return s == nil })
+}
+
+// Status returns the outcome of the last attempt and its schedule's interval, or nil before the
+// first. Of two schedules, one that fails is reported.
+func (j *Jobs) Status() (status *adminapi.BackupStatus, interval time.Duration) {
+	for _, s := range j.schedulers() {
+		if last := s.Status(); last != nil && (status == nil || last.Error != "") {
+			status, interval = last, s.schedule.Interval
+		}
+	}
+	return status, interval
+}
+
+// Scheduled reports whether this node has a schedule.
+func (j *Jobs) Scheduled() bool { return len(j.schedulers()) > 0 }
+
+// Serve answers a request of the admin API's node.
+func (j *Jobs) Serve(ctx context.Context, request Request) (response Response) {
+	if request.Check != nil {
+		if err := j.check(ctx, j.New(request.Check)); err != nil {
+			response.Error = err.Error()
+		}
+	}
+	for _, s := range j.schedulers() {
+		if request.Start {
+			s.startNow()
+		}
+		job := s.describe()
+		job.Node, job.FromConfig = j.Self, s == j.Configured
+		response.Jobs = append(response.Jobs, job)
+	}
+	return response
+}
+
+// check opens or creates the archive of a new schedule.
+func (j *Jobs) check(ctx context.Context, s *Scheduler) error {
+	if j.Configured != nil && filepath.Clean(j.Configured.schedule.Destination) == filepath.Clean(s.schedule.Destination) {
+		return errors.New("[backup] in its configuration already writes there, and each schedule would delete the other's backups")
+	}
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	archive, err := s.open(ctx)
+	if err != nil {
+		return err
+	}
+	return archive.CheckWritable(ctx)
+}

@@ -1,0 +1,181 @@
+package backups
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/backup"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+)
+
+// Schedule says where and how often backups are made.
+type Schedule struct {
+	// Destination names the archive in logs, and Open opens it.
+	Destination string
+	Open        func(context.Context, backup.Options) (*backup.Archive, error)
+	Interval    time.Duration
+	// Keep is the number of backups that pruning leaves.
+	Keep int
+}
+
+// Cluster is what a scheduler backs up.
+type Cluster interface {
+	backup.Source
+	// Catalog identifies the cluster among those in a location.
+	Catalog() backup.Catalog
+}
+
+// Scheduler makes backups at intervals. The cluster's newest backup in the archive determines when the next
+// is due, so several nodes may share an archive.
+type Scheduler struct {
+	schedule Schedule
+	source   Cluster
+	clock    clock.Trusted
+	logger   *slog.Logger
+
+	started time.Time
+	cache   backup.Cache
+	orphans map[string]time.Time // since when each chunk has had no manifest
+
+	status    atomic.Pointer[adminapi.BackupStatus]
+	listed    atomic.Pointer[[]adminapi.BackupInfo]
+	running   atomic.Bool
+	requested chan struct{} // holds a request for a backup that is not due
+}
+
+// NewScheduler returns a scheduler that backs up source.
+func NewScheduler(schedule Schedule, source Cluster, trusted clock.Trusted, logger *slog.Logger) *Scheduler {
+	return &Scheduler{schedule: schedule, source: source, clock: trusted, logger: logger, started: time.Now(), requested: make(chan struct{}, 1)}
+}
+
+// wall returns the cluster's time. Backups continue while it is in doubt.
+func (s *Scheduler) wall() time.Time {
+	now, _ := s.clock()
+	return now
+}
+
+// Status returns the outcome of the last attempt, or nil before the first.
+func (s *Scheduler) Status() *adminapi.BackupStatus { return s.status.Load() }
+
+// Run makes backups until ctx is done. It retries a failed one after about a minute, or after the
+// interval if that is shorter.
+func (s *Scheduler) Run(ctx context.Context) error {
+	interval := s.schedule.Interval
+	retry := min(interval, time.Minute)
+	var status adminapi.BackupStatus
+	for wait := retry / 10; ; {
+		minAge := interval
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-s.requested:
+			minAge = 0
+		case <-time.After(wait + rand.N(retry/10)):
+		}
+		status.Error = ""
+		if err := s.backUpIfDue(ctx, minAge, &status); err != nil && ctx.Err() == nil {
+			s.logger.Error("backup failed", "to", s.schedule.Destination, "error", err)
+			status.Error = err.Error()
+		}
+		s.status.Store(new(status))
+		wait = max(retry, min(interval, status.Last.Add(interval).Sub(s.wall())))
+	}
+}
+
+// backUpIfDue makes a backup and prunes old ones, unless the newest is recent or another is being
+// written. It updates status.Last.
+func (s *Scheduler) backUpIfDue(ctx context.Context, minAge time.Duration, status *adminapi.BackupStatus) error {
+	archive, err := s.open(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.list(ctx, archive)
+	inventory, err := archive.Inventory(ctx)
+	if err != nil {
+		return err
+	}
+	status.Last = s.lastBackup(inventory)
+	if s.wall().Sub(status.Last).Abs() < minAge || archive.Writes(ctx) {
+		return nil
+	}
+	s.running.Store(true)
+	defer s.running.Store(false)
+	m, err := archive.Create(ctx, s.source)
+	if err != nil {
+		return err
+	}
+	status.Last = backup.TimeOf(m.ID)
+	s.logger.Info("backup created", "id", m.ID, "bytes", m.Bytes, "added", m.Added)
+	return s.prune(ctx, archive, m.ID)
+}
+
+// lastBackup returns the time of the cluster's last backup that is not dated in the future, or zero.
+func (s *Scheduler) lastBackup(inventory *backup.Inventory) time.Time {
+	for _, m := range slices.Backward(inventory.Of(new(s.source.Catalog())).Backups) {
+		if !backup.InFuture(m.ID, s.wall()) {
+			return backup.TimeOf(m.ID)
+		}
+	}
+	return time.Time{}
+}
+
+func (s *Scheduler) open(ctx context.Context) (*backup.Archive, error) {
+	return s.schedule.Open(ctx, backup.Options{Wall: s.wall, Make: true, KeepFor: s.schedule.span(), Cache: &s.cache, Say: func(format string, args ...any) {
+		s.logger.Info("backup progress", "text", fmt.Sprintf(format, args...))
+	}})
+}
+
+// startNow requests a backup, even if none is due.
+func (s *Scheduler) startNow() {
+	select {
+	case s.requested <- struct{}{}:
+	default:
+	}
+}
+
+// maxListed is how many backups a scheduler describes.
+const maxListed = 100
+
+// list records the cluster's newest backups, followed by those whose place in the order is in doubt.
+func (s *Scheduler) list(ctx context.Context, archive *backup.Archive) {
+	inventory, err := archive.Inventory(ctx)
+	if err != nil {
+		return // the last list stays
+	}
+	var all, doubtful []adminapi.BackupInfo
+	for _, m := range slices.Backward(inventory.Of(new(s.source.Catalog())).Backups) {
+		info := adminapi.BackupInfo{ID: m.ID, Time: backup.TimeOf(m.ID), Bytes: m.Bytes, Added: m.Added}
+		if len(m.Missing) > 0 {
+			info.Error = fmt.Sprint("it lacks shards ", m.MissingIDs())
+		}
+		if backup.InFuture(m.ID, s.wall()) {
+			info.Error = "it is dated in the future"
+			doubtful = append(doubtful, info)
+		} else {
+			all = append(all, info)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(inventory.Unreadable)) {
+		doubtful = append(doubtful, adminapi.BackupInfo{ID: id, Time: backup.TimeOf(id), Error: inventory.Unreadable[id].Error()})
+	}
+	all = append(all, doubtful...)
+	s.listed.Store(new(all[:min(len(all), maxListed)]))
+}
+
+func (s *Scheduler) describe() adminapi.BackupJob {
+	job := adminapi.BackupJob{To: s.schedule.Destination, EverySeconds: int64(s.schedule.Interval.Seconds()), Keep: s.schedule.Keep, Running: s.running.Load()}
+	if status := s.Status(); status != nil {
+		job.Error = status.Error
+	}
+	if listed := s.listed.Load(); listed != nil {
+		job.Backups = *listed
+	}
+	return job
+}

@@ -1,0 +1,59 @@
+package doctor
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/meta/clustertime"
+	"github.com/quorate/quorate/wire"
+)
+
+// maxSkew is how far clocks may differ before users notice it in the timestamps of messages.
+const maxSkew = 500 * time.Millisecond
+
+// checkClock reports a node whose clock is wrong.
+func (e *examination) checkClock(node wire.NodeID, v *Vitals) {
+	const ntp = "run NTP on all nodes"
+	switch skew := v.Clock.Skew(); {
+	case !v.Clock.Known && !v.Clock.System.IsZero():
+		e.problem("clocks", node, "it has not learned the cluster's time, so its shards accept no commands", "it must reach other storage nodes")
+	case skew.Abs() > clustertime.MaxSkew:
+		e.problem("clocks", node, fmt.Sprintf("its system clock is %s: it uses the cluster's time instead, and gives up its leaderships", offset(skew, "ahead", "behind")), ntp)
+	case v.skew > maxSkew:
+		e.warn("clocks", node, fmt.Sprintf("its clock differs by %v from that of node %s: messages keep their order, but get wrong timestamps",
+			v.skew.Round(time.Millisecond), e.self), ntp)
+	case skew.Abs() > maxSkew:
+		e.warn("clocks", node, "its system clock is "+offset(skew, "ahead", "behind"), ntp)
+	}
+}
+
+// checkConfirmed reports, once for the cluster, that retention waits for a confirmation of the time.
+func (e *examination) checkConfirmed() {
+	for _, v := range e.vitals[:len(e.status.Nodes)] {
+		if v == nil || !v.Clock.Known || v.Clock.Confirmed() {
+			continue
+		}
+		text := fmt.Sprintf("the cluster's time has jumped %s, so retention and the pruning of backups wait until %s",
+			offset(v.Clock.Jump, "forward", "back"), minute(v.Clock.Now.Add(v.Clock.Wait)))
+		if v.Clock.Disputed {
+			text = "no majority of the clocks agrees, so retention and the pruning of backups wait"
+		}
+		e.warn("clocks", "", text, fmt.Sprintf(`if it really is %s now, run "quorate cluster confirm-time"; otherwise correct the clocks`, minute(v.Clock.Now)))
+		return
+	}
+}
+
+func minute(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }
+
+// offset describes a signed duration, such as "365 days ahead".
+func offset(d time.Duration, positive, negative string) string {
+	const day = 24 * time.Hour
+	direction := positive
+	if d < 0 {
+		direction = negative
+	}
+	if d.Abs() >= 2*day {
+		return fmt.Sprintf("%d days %s", d.Abs().Round(day)/day, direction)
+	}
+	return fmt.Sprintf("%v %s", d.Abs().Round(100*time.Millisecond), direction)
+}

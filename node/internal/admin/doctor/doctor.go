@@ -1,0 +1,80 @@
+// Package doctor runs the checks of "quorate doctor": it looks for what is wrong
+// with a cluster, or soon will be, and says what to do about it.
+//
+// Every check appears in the result, as "ok" if it found nothing. The doctor
+// changes nothing unless it is asked to fix, and then only the permissions of data
+// directories.
+package doctor
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/acme"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// Doctor examines a cluster from one of its nodes.
+type Doctor struct {
+	// Survey is nil in a simulation, which has no sockets.
+	Survey *Survey
+	// Shards must be set before Examine.
+	Shards query.Client
+
+	self   wire.NodeID
+	status func(context.Context) adminapi.Status
+	table  func() *cluster.Table
+	peers  *mux.Mux
+	wall   clock.Wall
+}
+
+// New returns a doctor. status collects the status of the cluster.
+func New(self wire.NodeID, status func(context.Context) adminapi.Status, table func() *cluster.Table, peers *mux.Mux, wall clock.Wall) *Doctor {
+	return &Doctor{self: self, status: status, table: table, peers: peers, wall: wall}
+}
+
+// Examine runs all checks. With fix, each node first repairs what is safe to repair.
+func (d *Doctor) Examine(ctx context.Context, fix bool) adminapi.Examination {
+	nodes := peer.MembersAndEdges(d.table())
+	responders := d.Survey.start(ctx, nodes)
+	imports := make(chan []adminapi.Finding, 1)
+	go func(ctx context.Context) { imports <- d.importFindings(ctx, d.table().Apps()) }(ctx)
+	statusCtx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	e := examination{self: d.self, status: d.status(statusCtx), now: d.wall(), found: keyFindings(d.table().Apps())}
+	e.found = append(e.found, openFindings(d.table().Apps())...)
+	e.checkRetention(d.table().Apps())
+	e.checkEdges(d.table())
+	e.checkACME(acme.Status(d.table()).Domains)
+	policy, _ := cluster.PolicyOf(d.table())
+	e.replicas = policy.Replicas
+	ctx, cancel = context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	e.vitals = make([]*Vitals, len(e.nodes()))
+	// A node that does not respond is down or runs an older version. The checks report both.
+	_ = tasks.All(e.nodes(), func(i int, node adminapi.ProcessStatus) error {
+		if !node.Up {
+			return nil // it would only hold the others up again
+		}
+		before := d.wall()
+		v, err := peer.CallStream[Vitals](ctx, d.peers, node.ID, route.MethodVitals, fix)
+		if err == nil {
+			v.skew = max(0, before.Sub(v.Now), v.Now.Sub(d.wall()))
+			e.vitals[i] = &v
+		}
+		return err
+	})
+	e.checkResponders(nodes, responders())
+	e.checkShardTimes(cluster.KnowsSafeguards(d.table()))
+	e.checkIDURLs(d.table().Apps())
+	e.checkImportedJoins(d.table().Apps())
+	e.found = append(e.found, <-imports...)
+	return e.report()
+}

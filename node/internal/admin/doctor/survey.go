@@ -1,0 +1,213 @@
+package doctor
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/alpn"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// surveyTimeout lets a witness send its vitals in time.
+	surveyTimeout = peer.StatusTimeout * 2 / 3
+	// httpSamples is how often another node must answer in a row before a load balancer is ruled out.
+	httpSamples = 6
+	// maxResponse bounds what is read of an HTTP response, with its header.
+	maxResponse = 16 << 10
+	// witnesses is how many nodes try the examining node's addresses. One of them may be down.
+	witnesses = 2
+)
+
+// Responder is who answers at an address. The zero value means that nothing is known.
+type Responder struct {
+	Cluster string      `json:"cluster,omitempty"`
+	Node    wire.NodeID `json:"node,omitempty"`
+	Other   bool        `json:"other,omitempty"` // a program that is not a node
+
+	// Only for HTTP.
+	Remote   string `json:"remote,omitempty"`   // the IP address and port
+	Balanced bool   `json:"balanced,omitempty"` // several nodes answered, or the samples are incomplete
+
+	// Only for QUIC, which names no node before a sign-in.
+	Silent      bool              `json:"silent,omitempty"`
+	Certificate certs.Certificate `json:"certificate,omitzero"`
+}
+
+// Responders are who answers at the addresses of one node.
+type Responders struct {
+	Peer Responder `json:"peer,omitzero"`
+	HTTP Responder `json:"http,omitzero"`
+	QUIC Responder `json:"quic,omitzero"`
+}
+
+// Survey finds out who answers at advertised addresses. It needs nothing from the nodes that own them,
+// which may be cut off or run an earlier version.
+//
+// It verifies no certificate, because it must also name strangers. So it sends no credentials and
+// follows no redirect, and its results are only shown to the operator.
+type Survey struct {
+	// BaseURL adds the scheme to an HTTP address.
+	BaseURL func(address string) string
+}
+
+// Witnessed returns the examining node if self is to try its addresses. A node's packets to itself
+// pass no firewall.
+func Witnessed(table *cluster.Table, self, examiner wire.NodeID) []cluster.Node {
+	others := slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return n.ID == examiner })
+	i := slices.IndexFunc(others, func(n cluster.Node) bool { return n.ID == self })
+	if node, ok := table.NodeOrEdge(examiner); ok && i >= 0 && i < witnesses {
+		return []cluster.Node{node}
+	}
+	return nil
+}
+
+// start tries each address of the nodes once, and returns a function that waits for the results.
+// A nil Survey has none.
+func (s *Survey) start(ctx context.Context, nodes []cluster.Node) (wait func() map[wire.NodeID]*Responders) {
+	if s == nil {
+		nodes = nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
+	var running sync.WaitGroup
+	probes := map[string]func() Responder{}
+	try := func(into *Responder, key string, probe func() Responder) {
+		if probes[key] == nil {
+			probes[key] = sync.OnceValue(probe)
+		}
+		once := probes[key]
+		running.Go(func() { *into = once() })
+	}
+	found := map[wire.NodeID]*Responders{}
+	for _, n := range nodes {
+		r, a := new(Responders), n.Addresses
+		found[n.ID] = r
+		if a.Peer != "" {
+			try(&r.Peer, "peer "+a.Peer, func() Responder { return probePeer(ctx, a.Peer) })
+		}
+		if testable(a.HTTP, a.Peer) {
+			try(&r.HTTP, "http "+a.HTTP, func() Responder { return sampleHTTP(ctx, s.BaseURL(a.HTTP), n.ID) })
+		}
+		if testable(a.QUIC, a.Peer) {
+			try(&r.QUIC, "quic "+a.QUIC, func() Responder { return probeQUIC(ctx, a.QUIC) })
+		}
+	}
+	return func() map[wire.NodeID]*Responders {
+		defer cancel()
+		running.Wait()
+		return found
+	}
+}
+
+// testable reports whether a client address means the same to other nodes as to clients. A container's
+// port that is published on its host's loopback does not.
+func testable(client, peerAddress string) bool {
+	loopback := func(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+	return client != "" && (!loopback(hostOf(client)) || loopback(hostOf(peerAddress)))
+}
+
+// hostOf returns the host of a URL or of host:port.
+func hostOf(address string) string {
+	return (&url.URL{Host: address[strings.LastIndex(address, "/")+1:]}).Hostname()
+}
+
+// readCertificate returns a configuration that ends one handshake once the server has shown its certificate.
+func readCertificate() (*tls.Config, <-chan *x509.Certificate) {
+	shown := make(chan *x509.Certificate, 1)
+	return &tls.Config{
+		InsecureSkipVerify: true,
+		VerifyConnection: func(state tls.ConnectionState) error {
+			shown <- state.PeerCertificates[0]
+			return errors.New("only the certificate was wanted")
+		},
+	}, shown
+}
+
+func probePeer(ctx context.Context, address string) Responder {
+	conf, shown := readCertificate()
+	conf.NextProtos = []string{alpn.Probe, alpn.Node}
+	_, err := (&tls.Dialer{Config: conf}).DialContext(ctx, "tcp", address)
+	if len(shown) == 0 { // every node shows its certificate before it refuses anything
+		return Responder{Other: errors.As(err, new(tls.RecordHeaderError)) || transport.Distrust(err)}
+	}
+	subject := (<-shown).Subject
+	roles := subject.OrganizationalUnit
+	if len(subject.Organization) != 1 || !slices.Contains(roles, transport.RoleNode) && !slices.Contains(roles, transport.RoleEdge) {
+		return Responder{Other: true}
+	}
+	return Responder{Cluster: subject.Organization[0], Node: wire.NodeID(subject.CommonName)}
+}
+
+func probeQUIC(ctx context.Context, address string) Responder {
+	conf, shown := readCertificate()
+	dialer, err := transport.NewQUICDialer(conf)
+	if err != nil {
+		return Responder{}
+	}
+	defer func() { _ = dialer.Close() }()
+	if _, err = dialer.Dial(ctx, address); len(shown) == 0 {
+		return Responder{Silent: errors.Is(err, context.DeadlineExceeded)}
+	}
+	leaf := <-shown
+	r := Responder{Certificate: certs.Certificate{Subject: leaf.Subject.String(), Issuer: leaf.Issuer.String(), Ends: leaf.NotAfter}}
+	if name, ok := strings.CutPrefix(leaf.Issuer.CommonName, "quorate "); ok { // a cluster's own CA
+		r.Cluster = name
+	}
+	return r
+}
+
+// sampleHTTP asks again, on new connections, if a node other than the owner answers.
+func sampleHTTP(ctx context.Context, base string, owner wire.NodeID) Responder {
+	r := probeHTTP(ctx, base)
+	for i := 1; i < httpSamples && r.Node != "" && r.Node != owner && !r.Balanced; i++ {
+		r.Balanced = probeHTTP(ctx, base).Node != r.Node
+	}
+	return r
+}
+
+func probeHTTP(ctx context.Context, base string) Responder {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, base+"/", http.NoBody)
+	if err != nil {
+		return Responder{}
+	}
+	raw, err := new(net.Dialer).DialContext(ctx, "tcp", net.JoinHostPort(req.URL.Hostname(), cmp.Or(req.URL.Port(), req.URL.Scheme)))
+	if err != nil {
+		return Responder{}
+	}
+	defer func() { _ = raw.Close() }()
+	defer context.AfterFunc(ctx, func() { _ = raw.Close() })()
+	conn := raw
+	if req.URL.Scheme == "https" {
+		conn = tls.Client(raw, &tls.Config{ServerName: req.URL.Hostname(), InsecureSkipVerify: true})
+	}
+	if req.Write(conn) != nil {
+		return Responder{}
+	}
+	resp, err := http.ReadResponse(bufio.NewReader(io.LimitReader(conn, maxResponse)), req)
+	if err != nil {
+		return Responder{}
+	}
+	defer func() { _ = resp.Body.Close() }()
+	var said struct{ Service, Cluster, Node string }
+	if json.NewDecoder(resp.Body).Decode(&said) != nil || said.Service != "quorate" {
+		// Other statuses also come from a node that starts, is overloaded, or expects TLS.
+		return Responder{Other: ctx.Err() == nil && (resp.StatusCode < http.StatusBadRequest || resp.StatusCode == http.StatusNotFound)}
+	}
+	return Responder{Cluster: said.Cluster, Node: wire.NodeID(said.Node), Remote: raw.RemoteAddr().String()}
+}

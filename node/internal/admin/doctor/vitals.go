@@ -1,0 +1,111 @@
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"os"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/histogram"
+	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/meta/clustertime"
+	"github.com/quorate/quorate/wire"
+)
+
+// minSyncs is how many syncs it takes to report a 99th percentile.
+const minSyncs = 100
+
+// Vitals are what a node reports to the doctor besides its status.
+type Vitals struct {
+	Now       time.Time              `json:"now"`
+	Version   string                 `json:"version"`
+	SyncP99   time.Duration          `json:"sync_p99"`   // since it started; 0 if there were too few syncs
+	UDPBuffer int                    `json:"udp_buffer"` // 0 if it has no sockets
+	OpenFiles uint64                 `json:"open_files"`
+	Exposed   string                 `json:"exposed,omitempty"` // its directory, if other users can access it
+	Aside     []string               `json:"aside,omitempty"`   // quarantined directories, each with the reason
+	Alone     bool                   `json:"alone,omitempty"`   // without its disk it would create a new cluster
+	Backup    *adminapi.BackupStatus `json:"backup,omitempty"`
+	Scheduled bool                   `json:"scheduled,omitempty"` // it has a backup schedule, even if that has not run yet
+	Fixed     []string               `json:"fixed,omitempty"`
+
+	Clock clustertime.Reading `json:"clock,omitzero"`
+
+	Unreachable []Address `json:"unreachable,omitempty"` // its advertised addresses that it cannot connect to
+
+	Witnessed map[wire.NodeID]*Responders `json:"witnessed,omitempty"` // who answers at the examining node's addresses
+
+	ShardsAhead map[wire.ShardID]time.Duration `json:"shards_ahead,omitempty"` // its replicas that are dated in the future
+
+	IDURLs          []wire.AppID `json:"id_urls,omitempty"`           // apps in which an id downloads one of its files
+	IDURLsUnchecked []wire.AppID `json:"id_urls_unchecked,omitempty"` // apps whose files it could not all read in time
+
+	ClosesImported bool `json:"closes_imported,omitempty"` // it applies conversation.join to imported conversations; from release 0.6.0
+
+	skew time.Duration // a lower bound of its clock's offset from the examining node's
+}
+
+// Probe measures the vitals of this node.
+type Probe struct {
+	Version string
+	Wall    clock.Wall
+	Clock   clustertime.Reading
+	FS      vfs.FS
+	Dir     string
+	// Syncs are the sync latencies of the Raft logs.
+	Syncs *histogram.Histogram
+	// Backup is nil unless the node has attempted a scheduled backup.
+	Backup    *adminapi.BackupStatus
+	Scheduled bool
+	// UDP is the socket for QUIC. It is nil in a simulation, which has no machine to check.
+	UDP net.PacketConn
+	// ShardsAhead is reported as [Vitals.ShardsAhead].
+	ShardsAhead map[wire.ShardID]time.Duration
+	// Alone is reported as [Vitals.Alone].
+	Alone bool
+	// Addresses are tried for [Vitals.Unreachable].
+	Addresses []Address
+	// Survey tries the addresses of Witnessed, for [Vitals.Witnessed].
+	Survey    *Survey
+	Witnessed []cluster.Node
+	// Apps are searched with HasLegacyFiles, for [Vitals.IDURLs]. An edge has none.
+	Apps           []cluster.App
+	HasLegacyFiles func(context.Context, wire.AppID) (bool, error)
+}
+
+// Measure returns the vitals. With fix, it first closes the data directory to other users.
+func (p *Probe) Measure(ctx context.Context, fix bool) (Vitals, error) {
+	v := Vitals{Now: p.Wall(), Clock: p.Clock, Version: p.Version, Backup: p.Backup, Scheduled: p.Scheduled, ClosesImported: true}
+	if syncs := p.Syncs.Counts(); syncs.Total() >= minSyncs {
+		v.SyncP99 = syncs.At(0.99)
+	}
+	for _, dir := range identity.Aside(p.FS, p.Dir) {
+		v.Aside = append(v.Aside, fmt.Sprintf("%s (%s)", dir, cmp.Or(identity.Damage(p.FS, dir), "its disk was declared lost")))
+	}
+	v.ShardsAhead = p.ShardsAhead
+	witnessed := p.Survey.start(ctx, p.Witnessed)
+	p.findIDURLs(ctx, &v)
+	v.Unreachable = unreachable(ctx, new(net.Dialer).DialContext, p.Addresses)
+	v.Witnessed = witnessed()
+	if p.UDP == nil {
+		return v, nil
+	}
+	receive, send := oslimit.UDPBuffers(p.UDP)
+	v.UDPBuffer, v.OpenFiles, v.Alone = min(receive, send), oslimit.OpenFiles(), p.Alone
+	if info, err := os.Stat(p.Dir); err == nil && info.Mode().Perm()&0o007 != 0 {
+		if fix && os.Chmod(p.Dir, info.Mode().Perm()&^0o007) == nil {
+			v.Fixed = append(v.Fixed, p.Dir+" is closed to other users")
+		} else {
+			v.Exposed = p.Dir
+		}
+	}
+	return v, nil
+}

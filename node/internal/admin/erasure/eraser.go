@@ -1,0 +1,157 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// maxSweeps bounds the rounds of an erasure, which would never end for a user who keeps writing.
+	maxSweeps = 30
+	// jobQueue names the proposal queue of erasures.
+	jobQueue = "erase"
+)
+
+// Eraser coordinates erasures.
+//
+// It ends a user's sessions before the sweeps, and fails if new rows still appear after 30 of them.
+// shard/state/row_table.go says what a sweep does to each kind of row, and which copies, such as
+// quotes, it scrubs once their source is gone. TestErasureLeavesNoMarker checks the whole: it writes a
+// marker into every text field of every operation, erases the user, and searches all rows, files and
+// responses.
+type Eraser struct {
+	table   func() *cluster.Table
+	world   func(context.Context) cluster.World
+	router  *route.Router
+	mux     *mux.Mux
+	objects data.Store
+}
+
+// NewEraser returns an eraser. world finds the leaders of all shards.
+func NewEraser(table func() *cluster.Table, world func(context.Context) cluster.World, router *route.Router, peers *mux.Mux, objects data.Store) *Eraser {
+	return &Eraser{table: table, world: world, router: router, mux: peers, objects: objects}
+}
+
+// Erase erases a user, whose sessions it ends first, or a conversation.
+func (e *Eraser) Erase(ctx context.Context, target state.Erasure) (adminapi.Erased, error) {
+	proof := adminapi.Erased{Erasure: target}
+	ownRows := 0 // rows that may exist only because of this erasure
+	if target.User != "" {
+		kicked, err := propose.As(ctx, e.router, kernel.Header{App: target.App}, jobQueue, &state.Kick{User: target.User})
+		if err != nil {
+			return proof, err
+		}
+		if kicked.Count == 0 { // no session held a tag
+			ownRows = state.KickRows
+		}
+	}
+	request := Sweep{Erasure: target, Thorough: cluster.KnowsRules(e.table())}
+	proof.OldNodes = !request.Thorough
+	for more := true; more; {
+		sweeps, err := e.sweepUntilClean(ctx, request, &proof)
+		if err != nil {
+			return proof, err
+		}
+		proof.NothingFound = proof.Rows <= ownRows
+		if more, err = e.purge(ctx, request, sweeps, &proof); err != nil {
+			return proof, err
+		}
+	}
+	return proof, nil
+}
+
+// sweepUntilClean repeats the sweep until it finds nothing, and returns the last one.
+//
+// Other users can cause new copies without a source at any time, so a sweep need not be free of
+// those. The first sweep that finds nothing scrubs all that this erasure has caused. If there were
+// any, one more sweep gives the purge an index behind them.
+func (e *Eraser) sweepUntilClean(ctx context.Context, request Sweep, proof *adminapi.Erased) ([]Sweep, error) {
+	wasClean := false
+	for range maxSweeps {
+		if err := clock.Sleep(ctx, propose.RetryDelay/2); err != nil { // for sessions to end and outboxes to be delivered
+			return nil, err
+		}
+		sweeps, err := e.sweepAll(ctx, request)
+		if err != nil {
+			return nil, err
+		}
+		found, scrubbed := 0, 0
+		proof.Checked = 0
+		for _, s := range sweeps {
+			found, scrubbed, proof.Checked = found+s.Found, scrubbed+s.Scrubbed, proof.Checked+s.Read
+		}
+		if proof.Rows += found; found == 0 && (scrubbed == 0 || wasClean) {
+			return sweeps, nil
+		}
+		wasClean = found == 0
+	}
+	return nil, adminapi.Conflict("new rows keep coming: have the app stop writing for them, and erase again")
+}
+
+// purge cleans the disks of all nodes after a clean sweep. It reports whether more files may await a purge.
+func (e *Eraser) purge(ctx context.Context, request Sweep, sweeps []Sweep, proof *adminapi.Erased) (more bool, err error) {
+	swept := time.Now()
+	if request.Files, more = tombstonesIn(sweeps); len(request.Files) > 0 {
+		if err := clock.Sleep(ctx, namingDelay); err != nil { // each copy from before swept now has its object
+			return false, err
+		}
+		if sweeps, err = e.sweepUntilClean(ctx, request, proof); err != nil {
+			return false, err
+		}
+		sweeps[0].Files = unshared(request.Files, sweeps)
+	}
+	if proof.Purged, err = e.purgeAll(ctx, sweeps, swept); err != nil {
+		return false, err
+	}
+	return more, deleteTombstones(ctx, e.objects, request.App, request.Files)
+}
+
+// sweepAll sweeps all shards concurrently.
+func (e *Eraser) sweepAll(ctx context.Context, request Sweep) ([]Sweep, error) {
+	world := e.world(ctx)
+	sweeps := make([]Sweep, len(world.Table.Shards()))
+	return sweeps, tasks.All(world.Table.Shards(), func(i int, sh cluster.Shard) (err error) {
+		one := request
+		one.Life = sh.Life()
+		if sweeps[i], err = peer.CallStream[Sweep](ctx, e.mux, world.Shards[sh.ID].Leader, route.MethodErase, one); err != nil {
+			return fmt.Errorf("shard %d: %w", sh.ID, err)
+		}
+		return nil
+	})
+}
+
+// purgeAll purges the nodes one at a time, because a purge takes much of a disk's bandwidth. It
+// returns those that succeeded. Files that were stored after swept stay.
+func (e *Eraser) purgeAll(ctx context.Context, sweeps []Sweep, swept time.Time) (purged []wire.NodeID, _ error) {
+	for i := range sweeps {
+		sweeps[i].Shared, sweeps[i].Tombstones = nil, nil
+	}
+	var errs []error
+	for _, n := range peer.Members(e.table()) {
+		sweeps[0].FilesMinAge = time.Since(swept)
+		if _, err := peer.CallStream[bool](ctx, e.mux, n.ID, route.MethodPurge, sweeps); err != nil {
+			errs = append(errs, err)
+		} else {
+			purged = append(purged, n.ID)
+		}
+	}
+	if len(errs) > 0 {
+		return purged, adminapi.Conflict("nobody can read it any more, but it is still on a disk; erase it again when this is fixed: %w", errors.Join(errs...))
+	}
+	return purged, nil
+}

@@ -1,0 +1,68 @@
+package erasure
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+)
+
+// catchUpPolls is how many times a purge waits [propose.RetryDelay] for a replica to catch up.
+const catchUpPolls = 10
+
+// Stores are the node's Raft log store and state store.
+type Stores interface {
+	// Purge rewrites their files without the deleted data.
+	Purge(ctx context.Context) error
+}
+
+// Purger removes deleted data from the files of this node.
+type Purger struct {
+	replicas    *replicas.Set
+	stores      Stores
+	files       *files.Steward
+	quarantined func() []string
+}
+
+// NewPurger returns a purger. quarantined lists the paths of old data that was set aside, which a
+// purge cannot clean.
+func NewPurger(set *replicas.Set, stores Stores, steward *files.Steward, quarantined func() []string) *Purger {
+	return &Purger{replicas: set, stores: stores, files: steward, quarantined: quarantined}
+}
+
+// Purge removes erased uploads, drops the Raft logs up to the given sweeps and rewrites the stores.
+// After it has succeeded, no file of the node holds anything that was deleted before those sweeps.
+func (p *Purger) Purge(ctx context.Context, sweeps []Sweep) (bool, error) {
+	if err := purgeFiles(p.files, sweeps); err != nil {
+		return false, err
+	}
+	if err := tasks.All(p.replicas.All(), func(_ int, r *replicas.Replica) error {
+		i := slices.IndexFunc(sweeps, func(s Sweep) bool { return s.Life == r.Life })
+		if i < 0 {
+			return replicas.ErrReshaped
+		}
+		// The first wait also lets the shard's other replicas catch up. They cannot do so from this log afterwards.
+		for range catchUpPolls {
+			if clock.Sleep(ctx, propose.RetryDelay) == nil && r.Raft.Applied() >= sweeps[i].Index {
+				return errors.Join(r.ClearWorkingSet(), r.Raft.Forget(ctx, sweeps[i].Index))
+			}
+		}
+		return fmt.Errorf("its replica of shard %d is behind", r.ID)
+	}); err != nil {
+		return false, err
+	}
+	if err := p.stores.Purge(ctx); err != nil {
+		return false, err
+	}
+	if paths := p.quarantined(); len(paths) > 0 {
+		return false, fmt.Errorf("it has old data in %s: delete that", strings.Join(paths, " and "))
+	}
+	return true, nil
+}

@@ -1,0 +1,180 @@
+package export
+
+import (
+	"bytes"
+	"context"
+	_ "embed" // for the readme
+	"fmt"
+	"hash/crc32"
+	"time"
+
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+const (
+	// A page ends once it has pageBytes, and grows by at most pieceBytes at a time. So it fits into a frame.
+	pageBytes  = 256 << 10
+	pieceBytes = 512 << 10
+	// pageTime ends a page that finds little, well before the request's timeout.
+	pageTime = 2 * time.Second
+
+	// A query returns about as many items as a page takes, because the next page reads the rest again.
+	recordsPerQuery = 1000
+	filesPerQuery   = 8
+
+	filesSection = "files"
+)
+
+//go:embed readme.txt
+var readme []byte
+
+// Exporter serves the pages of exports.
+//
+// An export is a sequence of pieces, each to be appended to a path. Each section of [state.ExportSections] is one
+// scan of its tables through all shards, in the order of the keys, and becomes one list in JSON. So the pieces of
+// a path are adjacent, and a caller can stream them into an archive. One scan for all sections would have to
+// spool them.
+//
+// It is no snapshot: each row is read once, at some time during the export.
+type Exporter struct {
+	Queries query.Client
+	Files   files.Store
+}
+
+// Page returns the page of a user's export that follows a cursor, or the first.
+func (x *Exporter) Page(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error) {
+	at, err := parseCursor(user, after)
+	if err != nil {
+		return nil, err
+	}
+	p, sections := &page{Exporter: x, app: app, at: at, out: new(pb.UserExport)}, state.ExportSections()
+	if after == "" {
+		p.write("README.txt", readme)
+	}
+	for began := time.Now(); p.at.Section < len(sections); {
+		if p.full() || time.Since(began) > pageTime {
+			p.out.Next = p.at.encode()
+			break
+		}
+		if err := p.fill(ctx, sections[p.at.Section]); err != nil {
+			return nil, err
+		}
+	}
+	return p.out, nil
+}
+
+// page is one response while it is built.
+type page struct {
+	*Exporter
+
+	app  wire.AppID
+	at   cursor
+	out  *pb.UserExport
+	size int
+}
+
+func (p *page) full() bool { return p.size >= pageBytes }
+
+func (p *page) write(path string, data []byte) {
+	n := len(p.out.Pieces)
+	if n == 0 || p.out.Pieces[n-1].Path != path {
+		p.out.Pieces, p.size, n = append(p.out.Pieces, &pb.ExportPiece{Path: path}), p.size+len(path), n+1
+	}
+	p.out.Pieces[n-1].Data = append(p.out.Pieces[n-1].Data, data...)
+	p.size += len(data)
+}
+
+// fill adds what one query finds, as far as it fits.
+func (p *page) fill(ctx context.Context, section string) error {
+	q := Request{User: p.at.User, Section: section, From: p.at.From, Limit: recordsPerQuery}
+	if p.at.midway() {
+		q.Limit = 1
+	} else if section == filesSection {
+		q.Limit = filesPerQuery
+	}
+	found, err := query.One(ctx, p.Queries, Query, query.Header{Slot: kernel.KeySlot(q.From), App: p.app}, q)
+	if err != nil {
+		return err
+	}
+	if p.at.midway() && (len(found.Items) == 0 || !bytes.Equal(found.Items[0].Key, q.From)) {
+		if !p.at.InContent {
+			return errChanged
+		}
+		p.noteMissing("it was deleted during the export")
+		p.at.moveTo(q.From)
+	}
+	for i := range found.Items {
+		if !p.at.midway() {
+			p.at.moveTo(found.Items[i].Key)
+		}
+		if done, err := p.add(ctx, section, &found.Items[i]); !done {
+			return err
+		}
+		p.at.moveTo(append(bytes.Clone(p.at.From), 0))
+	}
+	if p.at.moveTo(found.Next); found.Next == nil {
+		p.endSection(section)
+	}
+	return nil
+}
+
+var errChanged = wire.Errorf(wire.CodeConflict, "", "a large object has changed while it was exported: start the export again")
+
+// add writes an item from the cursor on, and reports whether it has reached its end.
+func (p *page) add(ctx context.Context, section string, item *Item) (done bool, err error) {
+	if p.full() {
+		return false, nil
+	}
+	if !p.at.InContent {
+		if done, err = p.addRecord(section, item.JSON); !done || len(item.Blobs) == 0 {
+			return done, err
+		}
+		if p.at.InContent, p.at.Offset = true, 0; p.full() {
+			return false, nil
+		}
+	}
+	return p.addContent(ctx, item)
+}
+
+func (p *page) addRecord(section string, text []byte) (done bool, _ error) {
+	digest, separator := crc32.ChecksumIEEE(text), ""
+	switch {
+	case p.at.Offset > 0 && (digest != p.at.Digest || p.at.Offset >= int64(len(text))):
+		return false, errChanged
+	case p.at.Offset > 0:
+	case p.at.Count == 0:
+		separator = "[\n  "
+	default:
+		separator = ",\n  "
+	}
+	if p.at.Offset == 0 {
+		p.at.Count++
+		p.out.Records++
+	}
+	path := section + ".json"
+	if section == filesSection { // their contents come between the records
+		path, separator = fmt.Sprintf("files/%d.json", p.at.Count), ""
+	}
+	rest := text[p.at.Offset:]
+	piece := rest[:min(len(rest), pieceBytes)]
+	p.write(path, []byte(separator))
+	p.write(path, piece)
+	p.at.Offset, p.at.Digest = p.at.Offset+int64(len(piece)), digest
+	return len(piece) == len(rest), nil
+}
+
+func (p *page) endSection(section string) {
+	switch {
+	case section == filesSection:
+	case p.at.Count == 0:
+		p.write(section+".json", []byte("[]\n"))
+	default:
+		p.write(section+".json", []byte("\n]\n"))
+	}
+	p.at = cursor{User: p.at.User, Section: p.at.Section + 1, From: firstKey()}
+}

@@ -1,0 +1,157 @@
+package export
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/record"
+	"github.com/quorate/quorate/node/classes"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/admin/erasure"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
+	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/node/people"
+	"github.com/quorate/quorate/node/push/announcement"
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// classRecords describes an object of each of [erasure.Classes].
+//
+//nolint:gochecknoglobals // a lookup table
+var classRecords = map[string]func(d *document.Document, user wire.UserID) record.Record{
+	people.Class:              accountRecord,
+	classes.InstallationClass: deviceRecord,
+	classes.ChannelClass:      func(*document.Document, wire.UserID) record.Record { return record.Of("push_channel") },
+	moderation.ReportClass:    reportRecord,
+	files.Class:               fileRecord,
+	announcement.Class:        pushRecord,
+}
+
+// describeObject is describeRow for objects, their undo records and their hook events. The section of files
+// has the files, and the other one the rest.
+func describeObject(user *state.Erasure, wantFiles bool, row state.Row) (item Item, r record.Record, _ error) {
+	at, isObject := document.KeyOfRow(row.Key)
+	if about, event := document.EventInRow(row.Key, row.Value); event != nil && erasure.Concerns(user, row.Key, row.Value) {
+		return item, eventRecord(about, event, user.User), nil
+	}
+	if !isObject || !erasure.Concerns(user, row.Key, row.Value) {
+		return item, nil, nil
+	}
+	class := at.Class
+	former, d := undo.InRow(user.App, row.Key, row.Value)
+	if former != nil {
+		class = former.Class
+	} else {
+		_, d = document.InRow(row.Key, row.Value, class)
+	}
+	switch describe := classRecords[class]; {
+	case (class == files.Class) != wantFiles:
+		return item, nil, nil
+	case describe != nil:
+		r = describe(d, user.User)
+	case former != nil: // of the app's own classes, whose columns may be anybody's
+		r = record.Of("object_that_points_to_you", "class", class, "id", d.ID)
+	default:
+		return item, nil, fmt.Errorf("bug: objects of %s are erased, but not exported", class)
+	}
+	if wantFiles {
+		item = fileItem(user.App, d, former)
+	}
+	return item, r.With("created", record.Time(d.Created), "updated", record.Time(d.Updated), "before_an_import", former != nil), nil
+}
+
+func fileItem(app wire.AppID, d *document.Document, former *undo.Record) (item Item) {
+	content, ok := files.ContentOf(d.Column(files.ColumnContent))
+	if former != nil {
+		content, ok = former.Content()
+	}
+	if _ = json.Unmarshal(d.Column("name"), &item.Name); ok { // a name is optional
+		item.Blobs = []Blob{{files.Place{App: app, ID: d.ID}, content}}
+	}
+	return item
+}
+
+// columnsExcept returns the columns of an object. Its ACL, which may name other users, is always left out.
+func columnsExcept(d *document.Document, omit func(name string) bool) (r record.Record) {
+	for _, c := range d.Columns {
+		if c.Name != "ACL" && !omit(c.Name) {
+			r = r.With(c.Name, json.RawMessage(c.Value))
+		}
+	}
+	return r
+}
+
+// accountRecord has the user's ids at other platforms, but no token or password hash.
+func accountRecord(d *document.Document, _ wire.UserID) record.Record {
+	var logins record.Record
+	for _, secret := range d.Secrets {
+		platform, ok := strings.CutPrefix(secret.Name, "authData.")
+		var ids map[string]json.RawMessage
+		if !ok || json.Unmarshal(secret.Value, &ids) != nil {
+			continue
+		}
+		maps.DeleteFunc(ids, func(name string, _ json.RawMessage) bool {
+			return platform == "anonymous" || !slices.Contains([]string{"uid", "openid", "unionid"}, name) // an anonymous id is a password
+		})
+		logins = logins.With(platform, record.Record{"linked", true, "ids", ids})
+	}
+	hidden := func(name string) bool { return people.IsHidden(name) && name != data.ColumnRoles }
+	return record.Of("account", "id", d.ID, "columns", columnsExcept(d, hidden), "other_logins", logins)
+}
+
+// deviceRecord leaves out what would let somebody push to the device, and the channels of its other users.
+func deviceRecord(d *document.Document, _ wire.UserID) record.Record {
+	return record.Of("push_device", "columns", columnsExcept(d, func(name string) bool {
+		return strings.Contains(strings.ToLower(name), "token") ||
+			slices.Contains([]string{"channels", "installationId", "registrationId", "endpoint", "p256dh", "auth"}, name)
+	}))
+}
+
+// fileRecord leaves out the file's address, which needs no key.
+func fileRecord(d *document.Document, _ wire.UserID) record.Record {
+	stored := d.Column(files.ColumnContent) != nil
+	return record.Of("file", "id", d.ID, "columns", columnsExcept(d, func(name string) bool {
+		return name == files.ColumnContent || name == files.ColumnKey || name == "url" && stored
+	}))
+}
+
+// reportRecord shows a reporter their own words, and a reported user theirs.
+func reportRecord(d *document.Document, user wire.UserID) record.Record {
+	var report moderation.Report
+	_ = json.Unmarshal(d.Column(moderation.ColumnReport), &report) // erasure has matched it by this column
+	m := &report.Message
+	which := record.Record{"time", record.Time(report.At), "conversation", report.Conversation, "message", m.ID}
+	if report.By == user {
+		return record.Of("report_by_you", which...).With("user", m.From, "reason", report.Reason)
+	}
+	r := record.Of("report_about_you")
+	if report.By == "" || !state.IsPair(report.Conversation) { // in a direct chat, the message would identify the reporter
+		if r = r.With(which...); m.From == user {
+			r = r.With("text", m.Text, "body", record.Bytes(m.Bytes), "profile", report.User)
+		}
+	}
+	if report.Decision != nil {
+		r = r.With("verdict", report.Decision.Verdict, "decided", record.Time(report.Decision.At))
+	}
+	return r
+}
+
+// pushRecord leaves out the other recipients.
+func pushRecord(d *document.Document, _ wire.UserID) record.Record {
+	order := announcement.OrderOf(d)
+	return record.Of("push_notification", "data", order.Data, "scheduled", record.Time(order.At))
+}
+
+func eventRecord(about document.Key, e *document.Event, user wire.UserID) record.Record {
+	r := record.Of("pending_hook_event", "hook", e.Hook, "class", about.Class, "id", about.ID, "time", record.Time(e.Since))
+	if e.User == user {
+		r = r.With("ip_address", e.Address)
+	}
+	return r
+}

@@ -1,0 +1,200 @@
+package health
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// Collector gathers the status of a cluster from its nodes.
+type Collector struct {
+	cluster string
+	local   *Local
+	visit   peer.Transport // also reaches nodes that have not been admitted yet
+	linked  func(wire.NodeID) bool
+	baseURL func(address string) string
+}
+
+// NewCollector returns a collector. baseURL adds the scheme to a node's HTTP address.
+func NewCollector(clusterName string, local *Local, peers *mux.Mux, baseURL func(address string) string) *Collector {
+	return &Collector{cluster: clusterName, local: local, visit: peers.Visit, linked: peers.Linked, baseURL: baseURL}
+}
+
+// Node returns the status of one node.
+func (c *Collector) Node(ctx context.Context, id wire.NodeID) adminapi.ProcessStatus {
+	return c.node(ctx, id, nil)
+}
+
+// briefStatus is the request for a status without certificates. Earlier versions ignore it.
+const briefStatus = "brief"
+
+// node sends a request that is nil or briefStatus.
+func (c *Collector) node(ctx context.Context, id wire.NodeID, request any) adminapi.ProcessStatus {
+	if id == c.local.ID {
+		return c.local.Status()
+	}
+	s, err := peer.Call[adminapi.ProcessStatus](ctx, c.visit, id, route.MethodStatus, request)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = fmt.Errorf("node %s has not responded in time", id)
+	}
+	if err != nil {
+		known, _ := c.local.Table().NodeOrEdge(id)
+		return adminapi.ProcessStatus{
+			ID: id, HTTP: known.Addresses.HTTP, QUIC: known.Addresses.QUIC, Certificates: c.local.Certs.LastSeen(id), Error: DownReason(err),
+		}
+	}
+	return s
+}
+
+// DownReason explains a failed status request, in the node's own words if it gave any.
+func DownReason(err error) string {
+	if refusal, ok := errors.AsType[*wire.Error](err); ok && refusal.Text != "" {
+		return refusal.Text
+	}
+	return err.Error()
+}
+
+// Nodes queries all storage nodes concurrently.
+func (c *Collector) Nodes(ctx context.Context) []adminapi.ProcessStatus {
+	return c.ask(ctx, peer.Members(c.local.Table()), nil)
+}
+
+// Neighbours queries this node and those that share a Raft group with it. Jobs that run on every node
+// use it, because their traffic must not grow with the cluster.
+func (c *Collector) Neighbours(ctx context.Context) []adminapi.ProcessStatus {
+	return c.query(ctx, neighbours(c.local.Table(), c.local.ID))
+}
+
+// neighbours returns a node and those with which it has, or is about to have, a shard or a vote in the
+// meta group. The relation is symmetric.
+func neighbours(table *cluster.Table, self wire.NodeID) []cluster.Node {
+	near := map[wire.NodeID]bool{self: true}
+	add := func(group []wire.NodeID) {
+		if slices.Contains(group, self) {
+			for _, id := range group {
+				near[id] = true
+			}
+		}
+	}
+	add(table.MetaVoters())
+	for _, sh := range table.Shards() {
+		add(slices.Concat(sh.Placement.Voters, sh.Placement.Nonvoters, sh.Placement.Target))
+	}
+	return slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !near[n.ID] })
+}
+
+// query returns the statuses of some nodes for a periodic job. They may lack the certificates.
+func (c *Collector) query(ctx context.Context, members []cluster.Node) []adminapi.ProcessStatus {
+	return c.ask(ctx, members, briefStatus)
+}
+
+func (c *Collector) ask(ctx context.Context, members []cluster.Node, request any) []adminapi.ProcessStatus {
+	nodes := make([]adminapi.ProcessStatus, len(members))
+	var all sync.WaitGroup
+	for i := range members {
+		all.Go(func() { nodes[i] = c.node(ctx, members[i].ID, request) })
+	}
+	all.Wait()
+	return nodes
+}
+
+// A shard is briefly without a leader whenever its leadership is transferred. That is no outage, so
+// the status looks again every transferPoll, for up to transferWait.
+const transferPoll, transferWait = 100 * time.Millisecond, time.Second
+
+// settledNodes is Nodes, after the leader transfers that are under way.
+func (c *Collector) settledNodes(ctx context.Context) []adminapi.ProcessStatus {
+	nodes := c.Nodes(ctx)
+	ctx, cancel := context.WithTimeout(ctx, transferWait)
+	defer cancel()
+	for mayBeTransferring(c.local.Table(), nodes) && clock.Sleep(ctx, transferPoll) == nil {
+		if again := c.Nodes(ctx); ctx.Err() == nil { // otherwise it shows slow nodes as down
+			nodes = again
+		}
+	}
+	return nodes
+}
+
+// mayBeTransferring reports whether a shard has all its voters, and yet no leader.
+func mayBeTransferring(table *cluster.Table, nodes []adminapi.ProcessStatus) bool {
+	return slices.ContainsFunc(ShardStatuses(table, nodes), func(s adminapi.ShardStatus) bool { return s.Leader == "" && len(s.Missing()) == 0 })
+}
+
+// Cluster queries all nodes, and combines their responses.
+func (c *Collector) Cluster(ctx context.Context) adminapi.Status { return c.ClusterFor(ctx, "") }
+
+// ClusterFor is Cluster for a tenant, which must not learn of other apps and their users. Empty means the operator.
+func (c *Collector) ClusterFor(ctx context.Context, tenant wire.AppID) adminapi.Status {
+	edges := make(chan []adminapi.ProcessStatus, 1)
+	go func() { edges <- c.edges(ctx) }()
+	s := adminapi.Status{Cluster: c.cluster, SeenFrom: c.local.ID, Healthy: true, Nodes: c.settledNodes(ctx)}
+	table := c.local.Table() // before waiting for edges, so that it matches the nodes' answers
+	s.Edges = <-edges
+	if tenant != "" {
+		hideOtherApps(s.Nodes, tenant)
+		hideOtherApps(s.Edges, tenant)
+	}
+	s.FormatLevel, s.UpgradeHeld = table.Level(), cluster.UpgradeHeld(table)
+	s.Shards = ShardStatuses(table, s.Nodes)
+	for i := range s.Nodes {
+		node := &s.Nodes[i]
+		if m := node.Meta; m != nil && (s.Meta.Leader == "" || m.Applied > s.Meta.Applied) {
+			s.Meta = *m
+		}
+		s.Healthy = s.Healthy && node.Up && !node.StorageFull
+		if node.Error != "" {
+			s.Warnings = append(s.Warnings, node.Error)
+		}
+		warnOfFiles(&s, node)
+		warnOfUnfitLeader(&s, node)
+		warnOfShedding(&s, node)
+		warnOfNoVote(&s, node, table)
+		c.describe(node, table)
+		node.Replicas, node.Meta = nil, nil
+	}
+	for i := range s.Shards {
+		s.Healthy = s.Healthy && s.Shards[i].Healthy
+	}
+	warnOfCertificates(&s, c.local.Wall())
+	warnOfCutLinks(&s)
+	warnOfEdges(&s, c.local.Wall())
+	warnOfDivergence(&s)
+	warnOfNoOperator(&s, table)
+	s.Summary = Summarize(&s)
+	return s
+}
+
+func hideOtherApps(nodes []adminapi.ProcessStatus, tenant wire.AppID) {
+	for i := range nodes {
+		nodes[i].Shedding = slices.DeleteFunc(nodes[i].Shedding, func(s admission.Shed) bool { return s.App != tenant })
+	}
+}
+
+// describe adds what the table knows about a node.
+func (c *Collector) describe(node *adminapi.ProcessStatus, table *cluster.Table) {
+	if node.HTTP != "" {
+		node.URL = c.baseURL(node.HTTP)
+	}
+	known, _ := table.NodeOrEdge(node.ID)
+	node.Zone = known.Zone
+	switch {
+	case known.State != cluster.NodeJoined:
+		node.State = string(known.State)
+	case node.Up:
+		node.State = "up"
+	default:
+		node.State = "down"
+	}
+}

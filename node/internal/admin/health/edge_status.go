@@ -1,0 +1,58 @@
+package health
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/wire"
+)
+
+// edges queries all edge nodes concurrently. It takes from a response only what an edge knows best.
+func (c *Collector) edges(ctx context.Context) []adminapi.ProcessStatus {
+	table := c.local.Table()
+	if len(table.Edges()) == 0 {
+		return nil
+	}
+	all := make([]adminapi.ProcessStatus, len(table.Edges()))
+	_ = tasks.All(table.Edges(), func(i int, e cluster.Edge) error {
+		ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+		defer cancel()
+		said := adminapi.ProcessStatus{Error: "it has no connection to node " + string(c.local.ID), Certificates: c.local.Certs.LastSeen(e.ID)}
+		if c.linked(e.ID) { // an edge connects by itself, and a firewall may drop a dial to it
+			said = c.Node(ctx, e.ID)
+		}
+		all[i] = adminapi.ProcessStatus{
+			ID: e.ID, HTTP: e.Addresses.HTTP, QUIC: e.Addresses.QUIC, Up: said.Up, Error: said.Error,
+			Sessions: said.Sessions, UptimeMS: said.UptimeMS, Certificates: said.Certificates, LinkFaults: said.LinkFaults, Shedding: said.Shedding,
+		}
+		c.describe(&all[i], table)
+		return nil
+	})
+	return all
+}
+
+func edgeDownWarning(id wire.NodeID) string { return "edge " + string(id) + " is not serving" }
+
+// warnOfEdges adds warnings, and never makes the cluster unhealthy.
+func warnOfEdges(s *adminapi.Status, now time.Time) {
+	for i := range s.Edges {
+		e := &s.Edges[i]
+		if !e.Up {
+			warn(s, "%s", edgeDownWarning(e.ID))
+		}
+		warnOfShedding(s, e)
+		for _, c := range e.Certificates {
+			if warning := c.Warning(e.ID, now); warning != "" {
+				warn(s, "%s", warning)
+			}
+		}
+	}
+	if s.EdgesRefuseClients() {
+		warn(s, "%s", adminapi.NoEdgeWarning)
+	}
+	s.Warnings = append(s.Warnings, s.CutEdgeLinks()...)
+}

@@ -1,0 +1,206 @@
+package health
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// checkTTL is how long a result is cached. However many load balancers
+	// probe, the peers are queried only once in that time.
+	checkTTL = time.Second
+	// checkTimeout bounds the queries to peers. A leader that takes longer is of
+	// no use to clients either.
+	checkTimeout = time.Second
+
+	notServing = "the node is starting or stopping"
+)
+
+// obstacles say why a command could not be committed. Both are empty if it could.
+type obstacles struct{ leaderless, full string }
+
+// WriteCheck answers /healthz: whether a command could be committed through this
+// node now. It queries the leaders, and writes nothing.
+type WriteCheck struct {
+	local   *Local
+	peers   peer.Caller
+	serving func() bool
+
+	mu struct {
+		sync.Mutex
+		checked  time.Time // when found was determined
+		found    obstacles
+		checking chan struct{} // closed when the running check ends; nil if none runs
+	}
+}
+
+// NewWriteCheck returns the probe. serving is false while the node starts or stops.
+func NewWriteCheck(local *Local, peers peer.Caller, serving func() bool) *WriteCheck {
+	return &WriteCheck{local: local, peers: peers, serving: serving}
+}
+
+// ServeHTTP implements http.Handler.
+func (r *WriteCheck) ServeHTTP(rw http.ResponseWriter, request *http.Request) {
+	found := r.result(request.Context())
+	respond(rw, r.local, cmp.Or(found.full, found.leaderless))
+}
+
+// respond answers a probe, which passes if problem is empty.
+func respond(rw http.ResponseWriter, local *Local, problem string) {
+	if problem != "" {
+		httpjson.Write(rw, http.StatusServiceUnavailable, map[string]string{"status": problem})
+		return
+	}
+	body := map[string]string{"status": "ok"}
+	if shards := local.Replicas.Quarantined(); len(shards) > 0 {
+		body["warning"] = fmt.Sprintf("this node's replicas of shards %v are out of service: they differ from the others", shards)
+	}
+	httpjson.Write(rw, http.StatusOK, body)
+}
+
+// result returns the result of a recent check. Concurrent callers share one check.
+func (r *WriteCheck) result(ctx context.Context) obstacles {
+	if !r.serving() {
+		return obstacles{leaderless: notServing}
+	}
+	for {
+		r.mu.Lock()
+		if time.Since(r.mu.checked) < checkTTL {
+			defer r.mu.Unlock()
+			return r.mu.found
+		}
+		checking := r.mu.checking
+		if checking == nil {
+			r.mu.checking = make(chan struct{})
+			r.mu.Unlock()
+			return r.refresh()
+		}
+		r.mu.Unlock()
+		select {
+		case <-checking:
+		case <-ctx.Done():
+			return obstacles{leaderless: "readiness is not known yet"}
+		}
+	}
+}
+
+// refresh runs a check, caches the result and wakes the callers that wait for it.
+func (r *WriteCheck) refresh() obstacles {
+	found := r.check()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.mu.checked, r.mu.found = time.Now(), found
+	close(r.mu.checking)
+	r.mu.checking = nil
+	return found
+}
+
+// check asks every node what it leads, until each shard and the meta group have a
+// leader that responds.
+func (r *WriteCheck) check() obstacles {
+	self, table := r.local.ID, r.local.Table()
+	type response struct {
+		node wire.NodeID
+		led  Leaderships
+		err  error
+	}
+	search := newLeaderSearch(table)
+	search.record(self, r.local.Leaderships())
+	members := peer.Members(table)
+	responses := make(chan response, len(members)) // a late response must not block
+	silent := map[string]bool{}
+	for i := range members {
+		id := members[i].ID
+		if id == self {
+			continue
+		}
+		silent[string(id)] = true
+		r.peers.CallAsync(id, route.MethodReady, nil, func(body []byte, err error) {
+			one := response{node: id, err: err}
+			if err == nil {
+				one.err = json.Unmarshal(body, &one.led)
+			}
+			responses <- one
+		})
+	}
+	timeout := time.NewTimer(checkTimeout)
+	defer timeout.Stop()
+	for pending := len(silent); pending > 0 && !search.done(); pending-- {
+		select {
+		case one := <-responses:
+			if one.err == nil {
+				delete(silent, string(one.node))
+				search.record(one.node, one.led)
+			}
+		case <-timeout.C:
+			pending = 0
+		}
+	}
+	found := obstacles{leaderless: search.problem(silent)}
+	if r.local.diskFull() {
+		found.full = fmt.Sprintf("the disk of node %s is full, so it accepts no commands", self)
+	} else if search.full != "" && found.leaderless == "" {
+		found.full = fmt.Sprintf("the disk of node %s, which leads shards, is full, or those of its followers are", search.full)
+	}
+	return found
+}
+
+// leaderSearch tracks the Raft groups whose leader has not been found yet.
+type leaderSearch struct {
+	shards map[wire.ShardID]bool
+	meta   bool
+	full   wire.NodeID // a leader whose disk is full
+}
+
+func newLeaderSearch(table *cluster.Table) *leaderSearch {
+	s := &leaderSearch{shards: map[wire.ShardID]bool{}, meta: true}
+	for _, sh := range table.Shards() {
+		s.shards[sh.ID] = true
+	}
+	return s
+}
+
+func (s *leaderSearch) record(node wire.NodeID, led Leaderships) {
+	for _, id := range led.Shards {
+		delete(s.shards, id)
+	}
+	s.meta = s.meta && !led.Meta
+	if led.Full && len(led.Shards) > 0 {
+		s.full = node
+	}
+}
+
+func (s *leaderSearch) done() bool { return len(s.shards) == 0 && !s.meta }
+
+// problem describes what is missing. silent are the nodes that have not responded.
+func (s *leaderSearch) problem(silent map[string]bool) string {
+	var groups []string
+	if len(s.shards) > 0 {
+		groups = append(groups, fmt.Sprintf("%d shards", len(s.shards)))
+	}
+	if s.meta {
+		groups = append(groups, "the meta group")
+	}
+	if len(groups) == 0 {
+		return ""
+	}
+	text := "no leader is reached for " + strings.Join(groups, " and ")
+	if len(silent) > 0 {
+		text += ": no answer from " + strings.Join(slices.Sorted(maps.Keys(silent)), ", ")
+	}
+	return text
+}

@@ -1,0 +1,158 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/api"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// What exceeds these bounds is left out. The reported message's parts come first.
+const (
+	neighbours = 5   // messages on each side
+	maxCopies  = 600 // in all merged messages
+	maxMerged  = 20
+	maxFiles   = 300
+
+	linksAtOnce = 100 // the limit of get_file_links
+)
+
+// EvidenceReader runs queries of the native protocol as an app.
+type EvidenceReader interface {
+	Read(ctx context.Context, app wire.AppID, req *pb.Request) (*pb.Response, error)
+}
+
+// collectEvidence returns a report's evidence, without the parts that were deleted.
+//
+// It reads as the app, but the report alone decides what is read. Giving moderators the server API's
+// history and get_file_links instead would open every conversation to them.
+func collectEvidence(ctx context.Context, reader EvidenceReader, app wire.AppID, report *moderation.Report, withContext bool) (*adminapi.Evidence, error) {
+	out := &adminapi.Evidence{Report: report}
+	if report.User != nil {
+		return out, nil
+	}
+	c := &collector{reader: reader, app: app, conversation: string(report.Conversation), merged: map[string]json.RawMessage{}}
+	out.Conversation = c.name(ctx)
+	out.Reported = c.page(ctx, []*pb.Message{copyOf(&report.Message)})
+	if withContext {
+		out.Context = c.page(ctx, c.around(ctx, report))
+	}
+	out.Merged, out.Files = c.merged, c.links(ctx)
+	return out, c.err
+}
+
+func copyOf(m *moderation.Reported) *pb.Message {
+	body := []byte(cmp.Or(string(m.Typed), string(m.Bytes), m.Text))
+	return protocol.Message(&state.Message{ID: m.ID, From: m.From, Timestamp: m.Timestamp, ContentType: protocol.StoredType(m.ContentType), Body: body})
+}
+
+// collector reads from one conversation. After an error it reads nothing more.
+type collector struct {
+	reader       EvidenceReader
+	app          wire.AppID
+	conversation string
+
+	merged map[string]json.RawMessage
+	copies int
+	files  []string
+	err    error
+}
+
+// read returns nil for what is gone.
+func (c *collector) read(ctx context.Context, req *pb.Request) *pb.Response {
+	if c.err != nil {
+		return nil
+	}
+	resp, err := c.reader.Read(ctx, c.app, req)
+	if code := wire.CodeOf(err); code != wire.CodeNotFound && code != wire.CodeGone {
+		c.err = err
+	}
+	return resp
+}
+
+// encode returns a response as an operation of the server API does.
+func (c *collector) encode(operation string, resp *pb.Response) json.RawMessage {
+	all := api.Operations()
+	encoded, err := all[slices.IndexFunc(all, func(op api.Operation) bool { return op.Name == operation })].Encode(resp)
+	c.err = cmp.Or(c.err, err)
+	return encoded
+}
+
+// name returns the conversation's name, or the members that stand for it.
+func (c *collector) name(ctx context.Context) json.RawMessage {
+	get := &pb.GetConversation{Conversation: c.conversation, Members: 2}
+	whole := c.read(ctx, &pb.Request{Op: &pb.Request_GetConversation{GetConversation: get}}).GetConversation()
+	if whole == nil {
+		return nil
+	}
+	shown := &pb.Conversation{Name: whole.GetName(), Unique: whole.GetUnique(), MemberCount: whole.GetMemberCount()}
+	if whole.GetMemberCount() <= get.GetMembers() {
+		shown.Members = whole.GetMembers()
+	}
+	return c.encode("get_conversation", &pb.Response{Result: &pb.Response_Conversation{Conversation: shown}})
+}
+
+// around returns the reported message and its neighbours, in its thread if it is a reply. It leaves
+// out messages that were targeted at others than the reporter.
+func (c *collector) around(ctx context.Context, report *moderation.Report) (all []*pb.Message) {
+	id, reporter := string(report.Message.ID), string(report.By)
+	get := &pb.GetMessages{Conversation: c.conversation, Ids: []string{id}}
+	found := c.read(ctx, &pb.Request{Op: &pb.Request_GetMessages{GetMessages: get}}).GetMessages().GetMessages()
+	for _, forward := range []bool{false, true} {
+		h := &pb.History{Conversation: c.conversation, OldestFirst: forward, FromMillis: report.Message.Timestamp, Limit: neighbours}
+		if len(found) > 0 {
+			h.FromMillis, h.FromSeq, h.Thread, h.Limit = 0, found[0].GetSeq(), found[0].GetThread(), neighbours+1
+		}
+		all = append(all, c.read(ctx, &pb.Request{Op: &pb.Request_History{History: h}}).GetMessages().GetMessages()...)
+	}
+	slices.SortFunc(all, func(a, b *pb.Message) int { return cmp.Compare(a.GetSeq(), b.GetSeq()) })
+	all = slices.CompactFunc(all, func(a, b *pb.Message) bool { return a.GetSeq() == b.GetSeq() })
+	return slices.DeleteFunc(all, func(m *pb.Message) bool {
+		forReporter := reporter != "" && (m.GetFrom() == reporter || slices.Contains(m.GetTargets(), reporter))
+		return len(m.GetTargets()) > 0 && m.GetId() != id && !forReporter
+	})
+}
+
+// page encodes messages, notes their files, and reads the copies that they merge. A message from an SDK
+// or an import may name any id.
+func (c *collector) page(ctx context.Context, messages []*pb.Message) json.RawMessage {
+	for _, m := range messages {
+		for _, e := range m.GetElements() {
+			if id := protocol.MediaOf(e).GetFileId(); wire.ValidID(id) == nil && len(c.files) < maxFiles && !slices.Contains(c.files, id) {
+				c.files = append(c.files, id)
+			}
+			if id := e.GetMerged().GetFileId(); wire.ValidID(id) == nil {
+				c.expand(ctx, id)
+			}
+		}
+	}
+	return c.encode("history", &pb.Response{Result: &pb.Response_Messages{Messages: &pb.MessagePage{Messages: messages}}})
+}
+
+func (c *collector) expand(ctx context.Context, id string) {
+	if _, seen := c.merged[id]; seen || len(c.merged) >= maxMerged || c.copies >= maxCopies {
+		return
+	}
+	get := &pb.GetMerged{Conversation: c.conversation, FileId: id, Limit: uint32(maxCopies - c.copies)}
+	copies := c.read(ctx, &pb.Request{Op: &pb.Request_GetMerged{GetMerged: get}}).GetMessages().GetMessages()
+	c.copies += len(copies)
+	c.merged[id] = nil // it counts while those inside it are read
+	c.merged[id] = c.page(ctx, copies)
+}
+
+func (c *collector) links(ctx context.Context) json.RawMessage {
+	all := &pb.FileLinks{}
+	for ids := range slices.Chunk(c.files, linksAtOnce) {
+		get := &pb.GetFileLinks{Conversation: c.conversation, FileIds: ids}
+		all.Links = append(all.Links, c.read(ctx, &pb.Request{Op: &pb.Request_GetFileLinks{GetFileLinks: get}}).GetFileLinks().GetLinks()...)
+	}
+	return c.encode("get_file_links", &pb.Response{Result: &pb.Response_FileLinks{FileLinks: all}})
+}

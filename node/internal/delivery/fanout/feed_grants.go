@@ -1,0 +1,62 @@
+package fanout
+
+import (
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// GrantedListLevel is the format level from which hubs know [tail.Request.WithList].
+const GrantedListLevel = 20
+
+// maxGrantedRows bounds the rows that a grant carries. A list with more unsettled chats is queried.
+const maxGrantedRows = 32
+
+// GrantedList is the codec of [tail.Started.List]: the response to a query for no page.
+var GrantedList = query.Binary[state.ChatRows]() //nolint:gochecknoglobals // a codec
+
+// FeedGrants implements [tail.FeedGrants].
+func (s *Shard) FeedGrants(logs []state.LogKey) ([]tail.Grant, error) {
+	grants := make([]tail.Grant, len(logs))
+	var profiles []state.LogKey
+	var indexes []int
+	for i, log := range logs {
+		if log.Pulse == state.FeedProfile {
+			profiles, indexes = append(profiles, log), append(indexes, i)
+			continue
+		}
+		var err error
+		if grants[i], err = s.listGrant(log.App, log.User); err != nil {
+			return nil, err
+		}
+	}
+	if len(profiles) == 0 {
+		return grants, nil
+	}
+	ends, err := s.people.ProfileFeeds(profiles)
+	for i := range ends {
+		grants[indexes[i]] = tail.Grant{Last: ends[i].Last, Floor: ends[i].Last, Notices: true, Face: &ends[i].Face}
+	}
+	return grants, err
+}
+
+// listGrant does not wait, so a new leader that still asks for unstored changes sends no list.
+func (s *Shard) listGrant(app wire.AppID, user wire.UserID) (tail.Grant, error) {
+	var pending map[wire.ConversationID]uint64
+	if t := s.currentTerm(); t != nil {
+		select {
+		case <-t.recovered:
+			pending = t.recent.of(member{app, user})
+		default:
+		}
+	}
+	rows, err := s.chats.List(app, user, &state.ChatListQuery{}, pending)
+	grant := tail.Grant{Last: rows.Version.Offset, Floor: rows.Version.Offset, Notices: true}
+	if err != nil || pending == nil || !rows.Ready || len(rows.Warm)+len(rows.Pending) > maxGrantedRows {
+		return grant, err
+	}
+	encoded, err := GrantedList.Append(nil, rows)
+	grant.List = string(encoded)
+	return grant, err
+}

@@ -1,0 +1,120 @@
+package fanout
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/shard/state"
+)
+
+const (
+	// chatsPerRound is how many chats one view of the state serves.
+	chatsPerRound = 128
+	// sendBytes is how much a round encodes before it sends.
+	sendBytes = 64 << 10
+	// rescanDelay follows a scan during which marks were dropped again. While a shard is down, each
+	// scan publishes the same chats in vain.
+	rescanDelay = 10 * time.Second
+)
+
+// publisher computes and sends the updates of one leader's dirty chats.
+type publisher struct {
+	chats   state.Chats
+	backlog *backlog
+	send    func([]record) // keeps no update's bytes
+	logger  *slog.Logger
+
+	scanFrom   []byte // nil: no scan is under way
+	scanLosses uint64
+	nextScan   time.Time // none begins earlier
+
+	records []record
+	encoded []byte // their updates
+}
+
+// run publishes until ctx is done. It calls scanned whenever no scan is under way.
+func (p *publisher) run(ctx context.Context, scanned func()) {
+	batch := make([]state.DirtyChat, 0, chatsPerRound)
+	for ctx.Err() == nil {
+		err := p.scan()
+		dirty, waiting := p.backlog.take(batch)
+		if err == nil && len(dirty) > 0 {
+			err = p.chats.Updates(dirty, p.publish)
+			p.flush()
+		}
+		if err != nil {
+			p.logger.Warn("cannot read chat updates", "error", err)
+			p.backlog.lose()
+			_ = clock.Sleep(ctx, propose.RetryDelay) // the loop ends with ctx
+			continue
+		}
+		if p.scanFrom == nil {
+			scanned()
+		}
+		if len(dirty) < chatsPerRound {
+			p.wait(ctx, waiting)
+		}
+	}
+}
+
+func (p *publisher) wait(ctx context.Context, poll bool) {
+	var again <-chan time.Time
+	if poll {
+		again = time.After(publishInterval)
+	}
+	select {
+	case <-p.backlog.changed:
+	case <-again:
+	case <-ctx.Done():
+	}
+}
+
+// scan reads the next page of marks, if the backlog may lack some.
+func (p *publisher) scan() error {
+	if time.Now().Before(p.nextScan) {
+		return nil
+	}
+	losses, needed := p.backlog.needsScan()
+	if !needed {
+		return nil
+	}
+	if p.scanFrom == nil {
+		p.scanLosses = losses
+	}
+	marks, next, err := p.chats.DirtyMarks(p.scanFrom, chatsPerRound)
+	if err != nil {
+		return err
+	}
+	if mutant.On(mutant.MarksNotScanned) { // a planted bug, see package mutant
+		marks = nil
+	}
+	if p.scanFrom = next; next == nil {
+		if p.backlog.addScanned(marks, p.scanLosses); losses != p.scanLosses {
+			p.nextScan = time.Now().Add(rescanDelay)
+		}
+	} else {
+		p.backlog.addScanned(marks, 0)
+	}
+	return nil
+}
+
+func (p *publisher) publish(mark state.DirtyMark, updates []state.ChatUpdate) {
+	p.backlog.published(mark, updates) // first, so that a new leader of a member either gets the update or recovers it
+	for i := range updates {
+		u, begin := &updates[i], len(p.encoded)
+		p.encoded = state.AppendPeerValue(p.encoded, u)
+		ref := state.ChatRef{App: mark.App, User: u.User, Conversation: mark.Conversation, Peer: u.Preview.Peer}
+		if p.records = append(p.records, record{ChatRef: ref, revision: u.Preview.Revision(), update: p.encoded[begin:]}); len(p.encoded) > sendBytes {
+			p.flush()
+		}
+	}
+}
+
+func (p *publisher) flush() {
+	p.send(p.records)
+	p.records, p.encoded = p.records[:0], p.encoded[:0]
+}

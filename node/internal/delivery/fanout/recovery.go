@@ -1,0 +1,78 @@
+package fanout
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// recoveryTimeout is how long reads of lists wait for a node that does not answer. Its shards get new
+// leaders, which send their updates again.
+const recoveryTimeout = 300 * time.Millisecond
+
+// recoverRecent asks all nodes which updates for a new leader's users are not stored yet. The request is
+//
+//	| version, 1 | first slot | last slot |
+func (s *Service) recoverRecent(ctx context.Context, slots wire.SlotRange, t *term) {
+	defer close(t.recovered)
+	if mutant.On(mutant.UpdatesNotRecovered) { // a planted bug, see package mutant
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout)
+	defer cancel()
+	request := bin.AppendUvarint(bin.AppendUvarint([]byte{frameVersion}, uint64(slots.First)), uint64(slots.Last))
+	s.logLoss(tasks.All(s.cluster.Publishers(), func(_ int, node wire.NodeID) (err error) {
+		var frame []byte
+		if node == s.self { // it may not serve RPCs yet
+			frame, err = s.ServeRecovery(ctx, node, request)
+		} else {
+			frame, err = s.cluster.Call(ctx, node, route.MethodChatRecovery, request)
+		}
+		if err != nil {
+			return err
+		}
+		records, err := decodeFrame(frame)
+		t.recent.add(records)
+		return err
+	}))
+}
+
+// ServeRecovery answers a new leader with a frame of the unstored updates for its slots, without their content.
+// It also publishes them again, because the previous leader may not have passed them on.
+func (s *Service) ServeRecovery(ctx context.Context, leader wire.NodeID, request []byte) (frame []byte, _ error) {
+	in := bin.NewReader(request)
+	kernel.CheckVersion(in, frameVersion)
+	slots := wire.SlotRange{First: kernel.ReadSlot(in), Last: kernel.ReadSlot(in)}
+	if err := in.Close(); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a request for chat updates: %v", err)
+	}
+	s.cluster.Elected(slots.First, leader) // first, so that each update either goes there or is found below
+	ctx, cancel := context.WithTimeout(ctx, recoveryTimeout/2)
+	defer cancel()
+	for _, sh := range s.cluster.AllLocal() {
+		t := sh.currentTerm()
+		if t == nil {
+			continue
+		}
+		t.await(ctx, t.scanned) // what a longer scan finds is sent as usual
+		for _, c := range t.backlog.copies(func(*unstored) bool { return true }) {
+			for _, n := range c.notes {
+				r := record{ChatRef: state.ChatRef{App: c.mark.App, User: n.User, Conversation: c.mark.Conversation}, revision: n.Revision}
+				if !slots.Contains(r.slot()) {
+					continue
+				}
+				if t.backlog.repeat(keyOf(c.mark)); len(frame) < maxFrameBytes {
+					frame = r.appendTo(frame)
+				}
+			}
+		}
+	}
+	return frame, nil
+}

@@ -1,0 +1,134 @@
+package fanout
+
+import (
+	"context"
+	"sync"
+
+	"golang.org/x/sync/semaphore"
+
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Shard is the fan-out's part of one replica.
+type Shard struct {
+	chats   state.Chats
+	people  state.People
+	hub     *tail.Hub
+	elected chan struct{}       // capacity 1
+	storing *semaphore.Weighted // each job holds a permit while it stores members' rows
+
+	mu   sync.Mutex
+	term *term // nil: the replica does not lead
+}
+
+// term is the soft state of one leadership.
+type term struct {
+	backlog *backlog // as the leader of conversations
+	recent  recent   // as the leader of users
+
+	scanned   chan struct{} // closed when the marks of earlier leaders are published
+	recovered chan struct{} // closed when recent has what was sent to earlier leaders
+	ended     chan struct{}
+}
+
+// NewShard returns the part of a replica that does not lead yet.
+func NewShard(st *state.State, hub *tail.Hub) *Shard {
+	return &Shard{chats: st.Chats, people: st.People, hub: hub, elected: make(chan struct{}, 1), storing: semaphore.NewWeighted(storeJobs)}
+}
+
+// Lead reports a change of leadership.
+func (s *Shard) Lead(leads bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.term != nil {
+		close(s.term.ended)
+	}
+	if s.term = nil; leads {
+		s.term = &term{backlog: newBacklog(), scanned: make(chan struct{}), recovered: make(chan struct{}), ended: make(chan struct{})}
+		tasks.Signal(s.elected)
+	}
+}
+
+func (s *Shard) currentTerm() *term {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.term
+}
+
+// Applied takes the dirty chats of an entry. It does not block.
+func (s *Shard) Applied(dirty []state.DirtyChat) {
+	if len(dirty) == 0 {
+		return
+	}
+	if t := s.currentTerm(); t != nil {
+		t.backlog.add(dirty)
+	}
+}
+
+// List reads a user's chats, and says which of them have an update that is not stored yet.
+func (s *Shard) List(ctx context.Context, app wire.AppID, user wire.UserID, q *state.ChatListQuery) (state.ChatRows, error) {
+	t := s.currentTerm()
+	if t == nil || !t.await(ctx, t.recovered) {
+		return state.ChatRows{}, wire.Errorf(wire.CodeUnavailable, "", "the shard's leader is changing")
+	}
+	if q.InboxOnly {
+		return s.chats.List(app, user, q, nil)
+	}
+	return s.chats.List(app, user, q, t.recent.of(member{app, user}))
+}
+
+// await reports whether an event has happened during the term.
+func (t *term) await(ctx context.Context, event <-chan struct{}) bool {
+	select {
+	case <-event:
+		return true
+	case <-t.ended:
+	case <-ctx.Done():
+	}
+	return false
+}
+
+// Pause waits until no members' rows are being stored, and stores none until Resume.
+func (s *Shard) Pause(ctx context.Context) error { return s.storing.Acquire(ctx, storeJobs) }
+
+// Resume undoes a successful Pause.
+func (s *Shard) Resume() { s.storing.Release(storeJobs) }
+
+// Backlog returns how many conversations have a change that this leader has yet to store.
+func (s *Shard) Backlog() int {
+	if t := s.currentTerm(); t != nil {
+		return t.backlog.len()
+	}
+	return 0
+}
+
+// deliver passes updates for the shard's users to their sessions.
+func (s *Shard) deliver(d *delivery) error {
+	t := s.currentTerm()
+	if t == nil {
+		return nil // the next leader asks for them
+	}
+	t.recent.add(d.records) // first, so that a new watch either gets an update or reads its chat
+	keeps := s.hub.KeepsChatUpdates()
+	for i := range d.records {
+		r := &d.records[i]
+		if log := (state.LogKey{App: r.App, User: r.User, Pulse: state.FeedChats}); keeps || s.hub.HasSubscribers(log) {
+			d.refs, d.updates = append(d.refs, r.ChatRef), append(d.updates, tail.EncodedChatUpdate{Log: log, Update: r.update})
+		}
+	}
+	if len(d.refs) == 0 {
+		return nil
+	}
+	stored, err := s.chats.Stored(d.refs)
+	if err != nil {
+		return err
+	}
+	for i := range d.updates {
+		d.updates[i].Stored = &stored[i]
+	}
+	s.hub.SendChatUpdates(d.updates)
+	return nil
+}

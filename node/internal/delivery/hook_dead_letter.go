@@ -1,0 +1,35 @@
+package delivery
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/shard/document"
+)
+
+// An event becomes a dead letter when it was refused maxRefusals times, or fails at the age of maxAge.
+const maxRefusals, maxAge = 5, 24 * time.Hour
+
+// failed counts a failure of an event, and reports whether it has become a dead letter by that.
+func (c *hookCaller) failed(ctx context.Context, o *object, e *document.Event, cause error) bool {
+	c.opts.Counts.Failed.Add(1)
+	if o.head != e.Number {
+		o.head, o.tries, o.refusals = e.Number, 0, 0
+	}
+	if o.tries++; errors.Is(cause, eventsink.ErrRefused) {
+		o.refusals++
+	}
+	if o.refusals < maxRefusals && c.opts.Millis()-e.Since < maxAge.Milliseconds() {
+		return false
+	}
+	reason := reasonOf(cause)
+	if c.settle(ctx, o, &document.Settle{Outcome: document.Failed, Tries: o.tries, Reason: reason}, []*document.Event{e}) != nil {
+		return false
+	}
+	if c.opts.Counts.Letters.Add(1)%100 == 1 {
+		c.opts.Logger.Warn("events for an app's hooks have become dead letters: see quorate app letters list", "app", c.app, "class", e.Class, "hook", e.Hook, "reason", reason)
+	}
+	return true
+}

@@ -1,0 +1,79 @@
+package delivery
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/truncate"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// pageBytes is how much of an object's events is read at a time, plus one event.
+	pageBytes = 256 << 10
+	// turn is how long an object's events are delivered before they are acknowledged and others go first.
+	turn = time.Second
+	// maxHookReason bounds the reason of a failure.
+	maxHookReason = 200
+)
+
+// hookCaller delivers the events of one app's objects.
+type hookCaller struct {
+	app  wire.AppID
+	rows hookRows
+	opts hookOptions
+}
+
+// hookResult is what has come of an object's turn.
+type hookResult struct {
+	more        bool // it may have further events
+	retry       bool // after a backoff
+	reached     bool // the app's server has answered
+	unreachable bool
+	reason      string // why its event has failed and is retried
+}
+
+// deliver delivers the oldest events of an object, and acknowledges them.
+func (c *hookCaller) deliver(ctx context.Context, o *object) hookResult {
+	events, err := c.rows.Events(o.key, pageBytes)
+	if err != nil || len(events) == 0 {
+		return hookResult{retry: err != nil}
+	}
+	if mutant.On(mutant.EarlyHookAck) { // a planted bug, see package mutant
+		_ = c.settle(ctx, o, &document.Settle{Outcome: document.Delivered}, events)
+	}
+	delivered := 0
+	for began := time.Now(); err == nil && delivered < len(events) && time.Since(began) < turn; {
+		if err = c.opts.Deliver(ctx, c.app, events[delivered]); err == nil {
+			c.opts.Counts.Delivered.Add(1)
+			delivered++
+		}
+	}
+	r := hookResult{more: true, reached: delivered > 0}
+	if delivered > 0 && c.settle(ctx, o, &document.Settle{Outcome: document.Delivered}, events[:delivered]) != nil || ctx.Err() != nil {
+		r.retry = true
+	} else if err != nil {
+		r.unreachable = !errors.Is(err, eventsink.ErrRefused)
+		r.reached = r.reached || !r.unreachable
+		if r.retry = !c.failed(ctx, o, events[delivered], err); r.retry {
+			r.reason = reasonOf(err)
+		}
+	}
+	return r
+}
+
+func reasonOf(cause error) string {
+	return truncate.UTF8(cause.Error(), maxHookReason)
+}
+
+func (c *hookCaller) settle(ctx context.Context, o *object, s *document.Settle, events []*document.Event) error {
+	s.Class, s.ID = o.key.Class, o.key.ID
+	for _, e := range events {
+		s.Numbers = append(s.Numbers, e.Number)
+	}
+	return c.opts.Settle(ctx, c.app, s)
+}

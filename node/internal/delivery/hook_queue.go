@@ -1,0 +1,139 @@
+package delivery
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// hookRows reads the events of a shard: see [document.Queries].
+type hookRows interface {
+	Queues(app wire.AppID, f func(document.Key) bool) error
+	Events(key document.Key, mostBytes int) ([]*document.Event, error)
+}
+
+// hookOptions are what a [HookQueue] needs.
+type hookOptions struct {
+	// Deliver calls an event's hook. A [eventsink.ErrRefused] says that the fault lies with this event;
+	// any other error, that the app's server is unreachable.
+	Deliver func(ctx context.Context, app wire.AppID, e *document.Event) error
+	// SettleHookEvents proposes a command to the shard.
+	Settle func(ctx context.Context, app wire.AppID, c *document.Settle) error
+	Millis func() int64 // the wall clock
+	Logger *slog.Logger
+	Counts *HookCounts
+}
+
+// HookCounts are a node's metrics of deliveries.
+type HookCounts struct {
+	Delivered, Failed, Letters atomic.Uint64
+	Waiting                    atomic.Int64 // objects with events, in the shards that the node leads
+}
+
+// HookQueue delivers the events that one shard has queued for the after-hooks of objects, while its replica
+// leads. Its methods may be called from any goroutine, and only Close blocks.
+//
+// Unlike conversations, objects have no log to read later. So a write with an after-hook queues its event
+// under the object's slot, in the same command. A write without one stores nothing extra.
+//
+//   - An event is deleted only after it was delivered.
+//   - The events of one object are delivered one at a time, in the order of its changes.
+//   - An object whose events fail holds up no other. An event that is refused five times, or still fails
+//     after a day, becomes a dead letter, and the object's next event follows.
+//   - While an app's server is unreachable, a shard probes it with one event of each class at a time.
+//   - A class whose hooks hang or fail delays no other class.
+//   - Nothing runs for an app that has no server.
+type HookQueue struct {
+	rows hookRows
+	opts hookOptions
+
+	mu          sync.Mutex
+	apps        []wire.AppID
+	leads       bool
+	begun       bool
+	dispatchers map[wire.AppID]*hookDispatcher
+	running     sync.WaitGroup
+}
+
+// newHookQueue returns the delivery of a shard's replica, which does nothing before [HookQueue.Begin].
+func newHookQueue(rows hookRows, opts hookOptions) *HookQueue {
+	return &HookQueue{rows: rows, opts: opts, dispatchers: map[wire.AppID]*hookDispatcher{}}
+}
+
+// Want sets the apps that have a server. The events of others stay where they are.
+func (r *HookQueue) Want(apps []wire.AppID) { r.change(func() { r.apps = apps }) }
+
+// Lead says whether the replica leads, and is ready.
+func (r *HookQueue) Lead(leads bool) { r.change(func() { r.leads = leads }) }
+
+// Begin allows deliveries.
+func (r *HookQueue) Begin() { r.change(func() { r.begun = true }) }
+
+// Close ends all deliveries, and waits for them.
+func (r *HookQueue) Close() {
+	r.change(func() { r.begun = false })
+	r.running.Wait()
+}
+
+// change applies a change, and has one dispatcher run for each app that needs one.
+func (r *HookQueue) change(apply func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	apply()
+	var wanted []wire.AppID
+	if r.leads && r.begun {
+		wanted = r.apps
+	}
+	for app, d := range r.dispatchers {
+		if !slices.Contains(wanted, app) {
+			d.stop()
+			delete(r.dispatchers, app)
+		}
+	}
+	for _, app := range wanted {
+		if r.dispatchers[app] == nil {
+			ctx, stop := context.WithCancel(context.Background())
+			d := newHookDispatcher(app, r.rows, r.opts, stop)
+			r.dispatchers[app] = d
+			r.running.Go(func() { d.run(ctx) })
+		}
+	}
+}
+
+// Reason returns why an app's events wait. It is empty if this replica knows of no failure.
+func (r *HookQueue) Reason(app wire.AppID) string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if d := r.dispatchers[app]; d != nil {
+		return d.lastFailure()
+	}
+	if !slices.Contains(r.apps, app) {
+		return "the app has no engine or no hook key: see leancloud.upstream and leancloud.hooks.*"
+	}
+	return ""
+}
+
+// Applied takes note of the events that an entry has queued.
+func (r *HookQueue) Applied(a *state.Applied) {
+	if len(a.Events)+len(a.Hurried) == 0 {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, key := range a.Events {
+		if d := r.dispatchers[key.App]; d != nil {
+			d.queued(key)
+		}
+	}
+	for _, app := range a.Hurried {
+		if d := r.dispatchers[app]; d != nil {
+			d.hurry()
+		}
+	}
+}

@@ -1,0 +1,34 @@
+package pushes
+
+import (
+	"errors"
+
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/push"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// ring starts the pushes of a call, if the entry is its first.
+func (h *Host) ring(app *push.App, appended *state.Appended) {
+	if e := appended.Entry; e != nil && e.Kind == state.EntryCallStarted {
+		id, _ := e.CallStep()
+		log := appended.Log
+		app.Ring(e.Stamp, func() (push.Ringing, error) {
+			return h.ringing(log.App, state.CallRef{Conversation: log.Conversation, ID: id})
+		})
+	}
+}
+
+func (h *Host) ringing(app wire.AppID, ref state.CallRef) (push.Ringing, error) {
+	r := h.replicaOf(app, string(ref.Conversation))
+	if r == nil {
+		return push.Ringing{}, replicas.NotLeader(nil)
+	}
+	call, users, err := r.State.Calls.ToPush(app, ref)
+	if _, gone := errors.AsType[*kernel.RefusedError](err); gone {
+		err = nil
+	}
+	return push.Ringing{Call: call, Users: users, Leads: r.Leads()}, err
+}

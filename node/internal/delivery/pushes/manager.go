@@ -1,0 +1,170 @@
+package pushes
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/push"
+	"github.com/quorate/quorate/node/push/announcement"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Manager holds the push notifications of all apps. It is safe for concurrent use.
+type Manager struct {
+	host     *Host
+	services func() *push.Options
+	logger   *slog.Logger
+
+	added chan struct{} // signalled when an app may need to be started or stopped
+
+	mu   sync.RWMutex
+	apps map[wire.AppID]*push.App
+}
+
+// NewManager returns a manager without apps. services says where the push services are; it is
+// called once for each app.
+func NewManager(host *Host, services func() *push.Options, logger *slog.Logger) *Manager {
+	return &Manager{host: host, services: services, logger: logger, added: make(chan struct{}, 1), apps: map[wire.AppID]*push.App{}}
+}
+
+// get returns nil if the app has never had push notifications.
+func (m *Manager) get(id wire.AppID) *push.App {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return m.apps[id]
+}
+
+// All returns the apps that have, or have had, push notifications.
+func (m *Manager) All() []*push.App {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return slices.Collect(maps.Values(m.apps))
+}
+
+// Run runs every app, including those added later, until ctx is done.
+func (m *Manager) Run(ctx context.Context) error {
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	running := map[*push.App]context.CancelFunc{}
+	for {
+		select {
+		case <-m.added:
+		case <-ctx.Done():
+			return nil
+		}
+		previous := running
+		running = map[*push.App]context.CancelFunc{}
+		for _, app := range m.All() {
+			if running[app] = previous[app]; running[app] == nil {
+				appCtx, stop := context.WithCancel(ctx)
+				running[app] = stop
+				wg.Go(func() { app.Run(appCtx) })
+			}
+			delete(previous, app)
+		}
+		for _, stop := range previous {
+			stop()
+		}
+	}
+}
+
+// Forget stops the apps that are gone, so that a later app of the same id does not get their credentials.
+func (m *Manager) Forget(gone func(wire.AppID) bool) {
+	m.mu.RLock()
+	apps := maps.Clone(m.apps)
+	m.mu.RUnlock()
+	for id, app := range apps {
+		if gone(id) {
+			m.mu.Lock()
+			delete(m.apps, id)
+			m.mu.Unlock()
+			app.Close()
+			tasks.Signal(m.added)
+		}
+	}
+}
+
+// Applied implements replicas.Observer.
+func (m *Manager) Applied(a state.Applied, leads bool) {
+	for _, k := range a.Changed {
+		if app := m.get(k.App); app != nil {
+			app.Changed(k.Conversation)
+		}
+	}
+	for i := range a.Appended {
+		if one := &a.Appended[i]; one.Log.Conversation != "" && (one.Entry == nil || one.Entry.Kind != state.EntryMessage) {
+			if app := m.get(one.Log.App); app != nil {
+				app.MessagesChanged(one.Log.Conversation)
+				m.host.ring(app, one)
+			}
+		}
+	}
+	m.revoked(a.Revoked)
+	for i := range a.Cursors {
+		c := &a.Cursors[i]
+		if app := m.get(c.App); app != nil {
+			app.Read(c.Conversation, c.User, c.Read)
+		}
+	}
+	for _, k := range a.Documents {
+		if app := m.get(k.App); app != nil && leads && k.Class == announcement.Class {
+			app.Announced(k.ID)
+		}
+	}
+}
+
+// BecameLeader implements replicas.Observer.
+func (m *Manager) BecameLeader() {
+	for _, app := range m.All() {
+		app.Lead()
+	}
+}
+
+// Sinks applies an app's settings, given both raw and parsed, and returns the sinks that send its
+// push notifications. offlineHook may be nil.
+func (m *Manager) Sinks(id wire.AppID, raw map[string]string, s appsettings.PushSettings, offlineHook hooks.Away) []eventsink.Sink {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	kinds, version := appsettings.PushServices(raw)
+	app := m.apps[id]
+	if app == nil && len(kinds) == 0 && offlineHook == nil {
+		return nil
+	}
+	if app == nil {
+		app = push.NewApp(id, m.host, m.services(), m.logger)
+		m.apps[id] = app
+		tasks.Signal(m.added)
+	}
+	var placeholders map[string]string
+	_ = json.Unmarshal([]byte(s.Placeholders), &placeholders) // it is empty, or was checked when it was set
+	return app.Outlets(&push.Settings{
+		Notice: s.Notice, Kinds: kinds, Version: version, Withdraw: s.Withdraw, Hook: offlineHook, PerUser: s.PerUser, Placeholders: placeholders,
+		VerifiedSender: s.VerifiedSender,
+	})
+}
+
+// Close closes the connections to all push services. It never fails.
+func (m *Manager) Close() error {
+	for _, app := range m.All() {
+		app.Close()
+	}
+	return nil
+}
+
+// revoked has the notifications of topics withdrawn from those who have left their communities.
+func (m *Manager) revoked(all []state.Revocation) {
+	for _, r := range all {
+		if app := m.get(r.Log.App); app != nil {
+			app.MessagesChanged(r.Log.Conversation)
+		}
+	}
+}

@@ -1,0 +1,175 @@
+package webhook
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/outbound"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	maxSaid     = 512 << 10 // of an answer: a message of the largest size, as JSON
+	askedAtOnce = 128       // questions to an app's server on their way from this node
+)
+
+// hookTypes has the acts that the server is asked about, each with a summary.
+//
+//nolint:gochecknoglobals // a table
+var hookTypes = map[gate.Kind]string{
+	gate.Send:   "A user is about to send a message",
+	gate.Edit:   "A user is about to edit a message",
+	gate.Recall: "A user is about to recall a message",
+	gate.Start:  "A user is about to create a conversation",
+	gate.Add:    "A user is about to join, or to add members",
+	gate.Remove: "A user is about to leave, or to remove or ban members",
+	gate.Update: "A user is about to update a conversation",
+}
+
+// Before asks an app's server before messages are stored or changed, and before conversations
+// are. It is a [gate.Gate].
+type Before struct {
+	settings appsettings.EventSettings
+	signer   outbound.Signer
+	asker    *outbound.Asker
+	turns    chan struct{}
+	wall     clock.Wall
+	down     atomic.Bool // the last question has failed
+	logger   *slog.Logger
+}
+
+// NewBefore returns the server that an app has asked. The dialer says where it may be.
+func NewBefore(s appsettings.EventSettings, dialer *outbound.Dialer, wall clock.Wall, logger *slog.Logger) *Before {
+	signer, _ := outbound.NewSigner(s.Secret) // it was checked when it was set
+	return &Before{
+		settings: s, signer: signer, asker: outbound.NewAsker(dialer, maxSaid, askedAtOnce/4), turns: make(chan struct{}, askedAtOnce), wall: wall, logger: logger,
+	}
+}
+
+// said is what the server may answer. Nothing, or an empty object, lets the request through.
+type said struct {
+	Refuse bool            `json:"refuse,omitempty" help:"refuses the request"`
+	Code   int32           `json:"code,omitempty" help:"your own code for the refusal or change, which the sender gets"`
+	Detail string          `json:"detail,omitempty" help:"an explanation, which the sender gets"`
+	Text   *string         `json:"text,omitempty" help:"replaces the message's text"`
+	Typed  json.RawMessage `json:"typed,omitempty" help:"replaces the whole message, in the JSON of LeanCloud's SDKs"`
+}
+
+// Waits implements [gate.Gate].
+func (*Before) Waits() bool { return true }
+
+// Pass implements [gate.Gate].
+func (b *Before) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
+	if a.By == "" || hookTypes[a.Kind] == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, b.settings.Before.Patience)
+	defer cancel()
+	answer, err := b.ask(ctx, a)
+	if err == nil && !answer.Refuse {
+		err = answer.apply(a)
+	}
+	if was := b.down.Swap(err != nil); err != nil && !was {
+		b.logger.Warn("an app's server (events.before) does not answer", "app", a.App, "error", err)
+	}
+	switch {
+	case answer != nil && answer.Refuse: // whatever else is wrong with it
+		return &gate.Refusal{Code: answer.Code, Detail: answer.Detail}
+	case err != nil && b.settings.Before.Down == "refuse":
+		return &gate.Refusal{Detail: "the app's server does not answer", Later: true}
+	default:
+		return nil
+	}
+}
+
+func (b *Before) ask(ctx context.Context, a *gate.Act) (*said, error) {
+	select {
+	case b.turns <- struct{}{}:
+		defer func() { <-b.turns }()
+	case <-ctx.Done():
+		return nil, fmt.Errorf("%d questions are waited for: %w", askedAtOnce, ctx.Err())
+	}
+	now := b.wall.Millis()
+	d := eventData{App: a.App, Conversation: a.Conversation, By: a.By, Users: a.Users, Changed: a.Attributes}
+	if a.Kind == gate.Send || a.Kind == gate.Edit || a.Kind == gate.Recall {
+		d.Message = messageOf(&state.Message{
+			ID: a.Message.ID, From: a.Message.From, Timestamp: now, Body: a.Message.Body, ContentType: a.Message.ContentType,
+			Mentions: a.Message.Mentions, MentionAll: a.Message.MentionAll, Targets: a.Message.Targets,
+		})
+		d.Message.Streaming = a.Message.Stream != nil && a.Message.Stream.Open
+	}
+	body, err := json.Marshal(event{Type: a.Kind.String(), Timestamp: time.UnixMilli(now).UTC(), Data: d})
+	if err != nil {
+		return nil, fmt.Errorf("write a question: %w", err)
+	}
+	header := http.Header{}
+	b.signer.Sign(header, "req_"+rand.Text(), now/1000, body)
+	status, text, err := b.asker.Post(ctx, b.settings.Before.URL, header, body)
+	if err != nil {
+		return nil, err
+	}
+	answer := &said{}
+	if status < 200 || status > 299 {
+		return nil, fmt.Errorf("it has answered with status %d", status)
+	}
+	if len(text) == 0 {
+		return answer, nil
+	}
+	return answer, json.Unmarshal(text, answer)
+}
+
+var errSaid = errors.New("its answer has no message that could be sent")
+
+// apply changes a message as the server has said.
+func (s *said) apply(a *gate.Act) error {
+	body, contentType := a.Message.Body, a.Message.ContentType
+	switch {
+	case a.Kind != gate.Send && a.Kind != gate.Edit:
+		return nil
+	case len(s.Typed) > 0 && string(s.Typed) != "null":
+		body, contentType = s.Typed, ""
+		if _, ok := wire.ParseTyped(body); !ok {
+			return errSaid
+		}
+	case s.Text == nil:
+		return nil
+	default:
+		body = withText(body, *s.Text)
+		if !wire.IsPlain(contentType) {
+			contentType = ""
+		}
+	}
+	if len(body) > a.Message.MaxBodyBytes() {
+		return errSaid
+	}
+	a.Replace(body, gate.Change{Code: max(s.Code, 1), Reason: s.Detail})
+	a.Message.ContentType = contentType
+	return nil
+}
+
+// withText is a message's body with another text. What an SDK of LeanMessage has sent keeps
+// its other fields.
+func withText(body []byte, text string) []byte {
+	if _, ok := wire.ParseTyped(body); !ok {
+		return []byte(text)
+	}
+	var all map[string]json.RawMessage
+	_ = json.Unmarshal(body, &all)                                                                              // it is an object
+	maps.DeleteFunc(all, func(key string, _ json.RawMessage) bool { return strings.EqualFold(key, "_lctext") }) // decoders take any case
+	all["_lctext"], _ = json.Marshal(text)
+	changed, _ := json.Marshal(all)
+	return changed
+}

@@ -1,0 +1,69 @@
+package webhook
+
+import (
+	"encoding/json"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/outbound"
+)
+
+// TestBefore has each answer of an app's server, and what becomes of the message.
+func TestBefore(t *testing.T) {
+	const typed = `{"_lctype":-1,"_lctext":"tea?","_lcattrs":{"cups":2}}`
+	for name, c := range map[string]struct {
+		sent, answer string
+		status       int
+		down         string
+		want         string // of the message; "!" and why: it is refused
+	}{
+		"nothing":     {"tea?", ``, 204, "refuse", "tea?"},
+		"fine":        {"tea?", `{}`, 200, "refuse", "tea?"},
+		"refused":     {"tea?", `{"refuse":true,"code":7,"detail":"not here"}`, 200, "pass", "!not here"},
+		"another":     {"tea?", `{"text":"coffee?"}`, 200, "pass", "coffee?"},
+		"typed":       {typed, `{"text":"coffee?"}`, 200, "pass", `{"_lcattrs":{"cups":2},"_lctext":"coffee?","_lctype":-1}`},
+		"all of it":   {typed, `{"typed":{"_lctype":-1,"_lctext":"no"}}`, 200, "pass", `{"_lctype":-1,"_lctext":"no"}`},
+		"nonsense":    {"tea?", `{"typed":{"x":1}}`, 200, "pass", "tea?"},
+		"garbage":     {"tea?", `<html>`, 200, "refuse", "!the app's server does not answer"},
+		"out of tea":  {"tea?", `{}`, 500, "pass", "tea?"},
+		"out of milk": {"tea?", `{}`, 302, "refuse", "!the app's server does not answer"},
+		"10 MB":       {"tea?", strings.Repeat(" ", 10<<20), 200, "refuse", "!the app's server does not answer"},
+	} {
+		var got struct {
+			Type string `json:"type"`
+			Data struct {
+				By      string `json:"by"`
+				Message struct {
+					Text string `json:"text"`
+				} `json:"message"`
+			} `json:"data"`
+		}
+		server := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+			if err := json.NewDecoder(r.Body).Decode(&got); err != nil || r.Header.Get("Webhook-Signature") == "" {
+				t.Errorf("%s: asked with %v, %v", name, r.Header, err)
+			}
+			rw.WriteHeader(c.status)
+			_, _ = io.WriteString(rw, c.answer)
+		}))
+		b := NewBefore(appsettings.EventSettings{Secret: "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3", Before: appsettings.BeforeHookSettings{URL: server.URL, Patience: 5 * time.Second, Down: c.down}},
+			outbound.New("127.0.0.1"), clock.System, slog.New(slog.DiscardHandler))
+		a := &gate.Act{Kind: gate.Send, App: "app", By: "tom", Conversation: "c", Message: gate.Message{From: "tom", Body: []byte(c.sent)}}
+		refusal := b.Pass(t.Context(), a)
+		server.Close()
+		result := string(a.Message.Body)
+		if refusal != nil {
+			result = "!" + refusal.Detail
+		}
+		if result != c.want || got.Type != "message.send" || got.Data.By != "tom" || got.Data.Message.Text != "tea?" {
+			t.Errorf("%s: %s after %+v, want %s", name, result, got, c.want)
+		}
+	}
+}

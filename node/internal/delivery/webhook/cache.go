@@ -1,0 +1,72 @@
+package webhook
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/outbound"
+	"github.com/quorate/quorate/wire"
+)
+
+// Cache holds the webhooks of all apps. A webhook stays the same object while its settings are unchanged,
+// so its delivery is not restarted and it keeps its connections. A Cache is not safe for concurrent use:
+// the delivery manager lists the sinks one pass at a time.
+type Cache struct {
+	Dialer *outbound.Dialer // connects to the apps' servers
+	Wall   clock.Wall
+	Logger *slog.Logger
+	// Report reads a moderation report. It returns nil for one that was erased.
+	Report func(ctx context.Context, app wire.AppID, id string) (*Report, error)
+
+	previous, current map[cacheKey]*Webhook // the webhooks of the last pass, and of this one
+}
+
+// cacheKey identifies a webhook of an app by all of its settings.
+type cacheKey struct {
+	app      wire.AppID
+	settings appsettings.EventSettings
+}
+
+// Get returns the webhook for some settings, or nil if they have no URL or are invalid.
+func (c *Cache) Get(app wire.AppID, s appsettings.EventSettings) *Webhook {
+	if s.URL == "" {
+		return nil
+	}
+	key := cacheKey{app, s}
+	w := cmp.Or(c.current[key], c.previous[key])
+	if w == nil {
+		var err error
+		if w, err = New(s, c.Dialer, c.Wall); err != nil {
+			c.Logger.Error("webhook settings are invalid, events are not delivered", "app", app, "error", err)
+			return nil
+		}
+	}
+	if c.current == nil {
+		c.current = map[cacheKey]*Webhook{}
+	}
+	c.current[key] = w
+	return w
+}
+
+// Sinks returns the sinks of an app's webhook: one for conversations, and one for events about people if
+// the app has turned some on.
+func (c *Cache) Sinks(table *cluster.Table, app wire.AppID, s appsettings.EventSettings) []eventsink.Sink {
+	w := c.Get(app, s)
+	if w == nil {
+		return nil
+	}
+	chosen := peopleevent.Select(s.Types) & peopleevent.Recorded
+	if chosen == 0 || !cluster.Knows(table, peopleevent.Level) {
+		return []eventsink.Sink{w}
+	}
+	return []eventsink.Sink{w, peopleSink{w, c, chosen}}
+}
+
+// EndPass drops the webhooks that nobody has asked for since the previous call.
+func (c *Cache) EndPass() { c.previous, c.current = c.current, nil }

@@ -1,0 +1,10 @@
+// Package webhook calls an app's own server, following Standard Webhooks: one signed event per request, with
+// an id that stays the same on redelivery. A [Webhook] is a sink, for which package delivery does the ordering
+// and the retries. [Before] is the hook that runs before a request.
+//
+// What always holds:
+//
+//   - The events of a conversation are sent in order.
+//   - An event's id depends only on its position in the log, so the receiver can deduplicate.
+//   - No error contains a secret or a URL.
+package webhook

@@ -1,0 +1,139 @@
+package webhook
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"time"
+
+	"github.com/quorate/quorate/internal/peopleevent"
+	"github.com/quorate/quorate/node/internal/delivery/webhookdoc"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// peopleSink posts the events of package peopleevent to an app's webhook. Equal values are the same sink.
+type peopleSink struct {
+	webhook *Webhook
+	cache   *Cache // reads reports
+	chosen  peopleevent.Set
+}
+
+var _ peopleevent.Sink = peopleSink{}
+
+// Name implements eventsink.Sink.
+func (peopleSink) Name() string { return peopleevent.SinkName }
+
+// Types implements [peopleevent.Sink].
+func (s peopleSink) Types() peopleevent.Set { return s.chosen }
+
+// Tell implements eventsink.Sink. It skips the types that were turned off after they were recorded.
+func (s peopleSink) Tell(ctx context.Context, app wire.AppID, log wire.ConversationID, entries []*state.Entry) (int, error) {
+	for i, entry := range entries {
+		body, err := s.encode(ctx, app, entry)
+		if err == nil && body != nil {
+			// Offsets begin anew in a restored cluster, so the id also has the time. No conversation has this name.
+			err = s.webhook.Post(ctx, ID(app, wire.ConversationID(fmt.Sprint(log, "\n", entry.Stamp)), entry.Offset), body)
+		}
+		if err != nil {
+			return i, err
+		}
+	}
+	return len(entries), nil
+}
+
+type request struct {
+	Type      string    `json:"type"`
+	Timestamp time.Time `json:"timestamp"`
+	Data      payload   `json:"data"`
+}
+
+type payload struct {
+	App          wire.AppID          `json:"app" help:"the app's id"`
+	User         wire.UserID         `json:"user,omitempty" help:"the user whom it is about: who has asked, blocked, read or was reported, or whose friends have changed"`
+	Other        wire.UserID         `json:"other,omitempty" help:"the other user of a friendship, a friend request or a block"`
+	By           wire.UserID         `json:"by,omitempty" help:"the user who acted, or the reporter; absent for the app, the cluster, presence and reads"`
+	Conversation wire.ConversationID `json:"conversation,omitempty" help:"the conversation of a join request, a read or a reported message"`
+	Seq          wire.Seq            `json:"seq,omitempty" help:"the position of the last message that the user has read"`
+	Device       string              `json:"device,omitempty" help:"the device that was signed out; absent: all, except kept_device"`
+	KeptDevice   string              `json:"kept_device,omitempty" help:"the device that stays signed in"`
+	Reason       string              `json:"reason,omitempty" help:"why devices were signed out: kicked, signed_out, device_limit or tag_taken"`
+	Text         string              `json:"text,omitempty" help:"the status, the text of a request, or the reason for the decision about a join request"`
+	Profile      *profile            `json:"profile,omitempty" schema:"WebhookProfile" help:"the profile as it is at delivery"`
+	Report       *ReportDetails      `json:"report,omitempty" schema:"WebhookReport" help:"the report as it is at delivery"`
+}
+
+type profile struct {
+	Name       string          `json:"name" help:"the display name"`
+	Avatar     string          `json:"avatar" help:"the avatar's URL"`
+	Properties json.RawMessage `json:"properties" help:"all properties"`
+}
+
+// Report is a moderation report that an event names.
+type Report struct {
+	Reported, Reporter wire.UserID
+	Conversation       wire.ConversationID
+	Details            ReportDetails
+}
+
+// ReportDetails is the field "report" of an event.
+type ReportDetails struct {
+	ID        string         `json:"id" help:"the report's id"`
+	Reason    string         `json:"reason,omitempty" help:"what the reporter has said"`
+	Words     []string       `json:"words,omitempty" help:"the listed words, if a word list has reported the message"`
+	Message   wire.MessageID `json:"message_id,omitempty" help:"the reported message; absent if a user was reported"`
+	Text      string         `json:"text,omitempty" help:"its text at the time of the report"`
+	Verdict   string         `json:"verdict,omitempty" help:"keep or remove; absent until it is decided"`
+	Moderator string         `json:"moderator,omitempty" help:"who has decided"`
+}
+
+//nolint:gochecknoglobals // a lookup table
+var reasons = map[wire.EndReason]string{
+	wire.EndKicked: "kicked", wire.EndSignedOut: "signed_out", wire.EndDeviceLimit: "device_limit", wire.EndTagTaken: "tag_taken",
+}
+
+// encode returns the body of an event's request, or nil if it has none.
+func (s peopleSink) encode(ctx context.Context, app wire.AppID, entry *state.Entry) ([]byte, error) {
+	e, err := peopleevent.Decode(entry.Changed)
+	if err != nil || !s.chosen.Has(e.Type) {
+		return nil, err
+	}
+	d := payload{
+		App: app, User: e.User, Other: e.Other, By: e.By, Conversation: e.Conversation, Seq: e.Seq,
+		Device: e.Device, KeptDevice: e.KeptDevice, Reason: reasons[e.Ended], Text: e.Text,
+	}
+	if e.Type == peopleevent.UserUpdated {
+		d.Profile = &profile{e.Name, e.Avatar, e.Properties}
+	}
+	if e.Report != "" {
+		r, err := s.cache.Report(ctx, app, e.Report)
+		if err != nil {
+			return nil, fmt.Errorf("read a report: %w", err)
+		}
+		if r == nil {
+			return nil, nil
+		}
+		d.User, d.By, d.Conversation, d.Report = r.Reported, r.Reporter, r.Conversation, &r.Details
+	}
+	var body bytes.Buffer
+	encoder := json.NewEncoder(&body)
+	encoder.SetEscapeHTML(false)
+	err = encoder.Encode(request{Type: e.Type.String(), Timestamp: time.UnixMilli(entry.Stamp).UTC(), Data: d})
+	return bytes.TrimSuffix(body.Bytes(), []byte("\n")), err
+}
+
+// DescribePeople returns the documentation of these events.
+func DescribePeople() webhookdoc.Webhook {
+	w := webhookdoc.Webhook{
+		Title: "Events about people", Schema: "PeopleEvent", Types: map[string]string{},
+		Data: webhookdoc.Object{Schema: "PeopleEventData", Description: "What an event about people is about.", Type: reflect.TypeFor[payload]()},
+		Description: "Sent to the URL in the app setting `events.webhook`, if `events.types` names the type or `people`. They arrive at least once, " +
+			"and in order for each user, pair of users, conversation or report. Answer with 2xx within 15 seconds, or it is retried with the same `Webhook-Id`.",
+	}
+	for t := range peopleevent.Recorded.Types() {
+		w.Types[t.String()] = t.Summary()
+	}
+	return w
+}

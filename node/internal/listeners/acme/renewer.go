@@ -1,0 +1,183 @@
+package acme
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/router/propose"
+)
+
+const (
+	checkInterval = 500 * time.Millisecond
+	orderTimeout  = 3 * time.Minute
+	// spreadDelay is the time for a committed challenge to reach the other nodes. One that lags more
+	// makes the CA wait; see [Server.challenge].
+	spreadDelay = time.Second
+	// clockSlack allows for the difference between the clocks of two leaders.
+	clockSlack = 5 * time.Minute
+)
+
+// retryDelay is the wait after an attempt, counted from 1. It keeps a failing name below Let's
+// Encrypt's five failed validations an hour, and ends at the one attempt a day that they ask for.
+func retryDelay(attempt int) time.Duration {
+	delays := [...]time.Duration{15 * time.Second, 5 * time.Minute, 20 * time.Minute, time.Hour, 3 * time.Hour, 6 * time.Hour, 12 * time.Hour, 24 * time.Hour}
+	return delays[min(attempt, len(delays))-1]
+}
+
+// Renewer orders the certificates that are due, one at a time, while its node leads the meta group.
+type Renewer struct {
+	Table    func() *cluster.Table
+	IsLeader func() bool
+	// Propose returns when Table has the command's effect. A refusal is an error.
+	Propose func(context.Context, cluster.Command) error
+	// Latest returns a domain with all committed changes, or nil if it was removed.
+	Latest func(ctx context.Context, name string) (*cluster.Domain, error)
+	// Wall is the cluster's time.
+	Wall clock.Wall
+	// Skewed reports whether the machine's clock is far from that. The CA is not contacted then.
+	Skewed func() bool
+	Logger *slog.Logger
+
+	reviews map[cluster.Secret]time.Time // when to fetch each certificate's renewal information again
+}
+
+// Run works until ctx is done.
+func (r *Renewer) Run(ctx context.Context) error {
+	for clock.Sleep(ctx, checkInterval) == nil {
+		table := r.Table()
+		r.step(ctx, table.ACMEAccount(), table.Domains())
+	}
+	return nil
+}
+
+// step makes one attempt for the domain that has waited longest, or else reviews one renewal time.
+func (r *Renewer) step(ctx context.Context, account cluster.ACMEAccount, domains []cluster.Domain) {
+	if !r.IsLeader() || r.Skewed() && !mutant.On(mutant.SkewedNodeOrders) {
+		return
+	}
+	if due := firstDue(domains, r.Wall()); due != nil {
+		if err := r.attempt(ctx, account, due); err != nil && ctx.Err() == nil {
+			r.Logger.Warn("the progress of a certificate order was not stored", "domain", due.Name, "error", err)
+		}
+	} else if err := r.reviewIfDue(ctx, account, domains); err != nil && ctx.Err() == nil {
+		r.Logger.Warn("a certificate's renewal time was not stored", "error", err)
+	}
+}
+
+// longestBackoff returns the longest wait that the last attempt of an order can have set.
+func longestBackoff(o *cluster.DomainOrder) time.Duration {
+	if o.RateLimited {
+		return maxRetryAfter
+	}
+	return retryDelay(o.Attempts)
+}
+
+// firstDue returns nil if no order is due.
+func firstDue(domains []cluster.Domain, now time.Time) (due *cluster.Domain) {
+	for i := range domains {
+		d := &domains[i]
+		wait := time.UnixMilli(d.Order.Next).Sub(now)
+		// No backoff is this long. A leader whose clock was ahead has set it, and it may outlast the certificate.
+		skewed := d.Order.Attempts > 0 && wait > longestBackoff(&d.Order)+clockSlack
+		if (wait <= 0 || skewed) && (due == nil || d.Order.Next < due.Order.Next) {
+			due = d
+		}
+	}
+	return due
+}
+
+// attempt orders a certificate, and stores the outcome.
+func (r *Renewer) attempt(ctx context.Context, account cluster.ACMEAccount, d *cluster.Domain) error {
+	attempts := d.Order.Attempts + 1
+	progress := cluster.RecordOrder{Directory: account.Directory, Domain: cluster.Domain{Name: d.Name, Version: d.Version}}
+	progress.Order = cluster.DomainOrder{Attempts: attempts, Error: d.Order.Error, Next: r.Wall().Add(retryDelay(attempts)).UnixMilli()}
+	if err := r.store(ctx, &progress); err != nil {
+		return err
+	}
+	ordering, cancel := context.WithTimeout(ctx, orderTimeout)
+	defer cancel()
+	pair, err := obtain(ordering, account, d, r.Wall, func(ctx context.Context, token string, response cluster.Secret) error {
+		progress.Order.Token, progress.Order.Response = token, response
+		if err := r.store(ctx, &progress); err != nil {
+			return err
+		}
+		return clock.Sleep(ctx, spreadDelay)
+	})
+	if err == nil {
+		err = accept(&progress.Domain, pair, r.Wall())
+	}
+	switch {
+	case err == nil:
+		r.Logger.Info("a public certificate was issued", "domain", d.Name, "until", timeOf(progress.Certificate.Ends))
+	case ctx.Err() != nil:
+		return ctx.Err()
+	default:
+		asked := retryAfter(err, r.Wall())
+		next := r.Wall().Add(max(asked, retryDelay(attempts)))
+		progress.Order = cluster.DomainOrder{Attempts: attempts, Error: explain(err, account.Challenge), Next: next.UnixMilli()}
+		progress.Order.RateLimited = asked >= retryDelay(attempts)
+		r.Logger.Error("a certificate order failed", "domain", d.Name, "error", progress.Order.Error, "next", next.UTC())
+	}
+	return r.store(ctx, &progress)
+}
+
+// store proposes the progress until it is applied or refused, so that an election loses no certificate.
+func (r *Renewer) store(ctx context.Context, progress *cluster.RecordOrder) error {
+	for {
+		try, cancel := context.WithTimeout(ctx, propose.Timeout)
+		err := r.proposeOnce(try, progress)
+		cancel()
+		if err == nil {
+			progress.Version++
+		}
+		if err == nil || errors.As(err, new(*cluster.RefusedError)) || clock.Sleep(ctx, propose.RetryDelay) != nil {
+			return err
+		}
+	}
+}
+
+// proposeOnce succeeds also if the progress is refused because an earlier proposal of it, which timed out, was applied.
+func (r *Renewer) proposeOnce(ctx context.Context, progress *cluster.RecordOrder) error {
+	err := r.Propose(ctx, *progress)
+	if !errors.As(err, new(*cluster.RefusedError)) {
+		return err
+	}
+	d, unread := r.Latest(ctx, progress.Name)
+	if unread != nil {
+		return unread
+	}
+	if d != nil && d.Version == progress.Version+1 && d.Order == progress.Order {
+		return nil
+	}
+	return err
+}
+
+// accept checks a new certificate, and puts it into d.
+func accept(d *cluster.Domain, pair cluster.Secret, now time.Time) error {
+	leaf, err := leafOf(pair)
+	if err == nil {
+		err = leaf.VerifyHostname(d.Name)
+	}
+	if err != nil {
+		return fmt.Errorf("check the new certificate: %w", err)
+	}
+	if !now.Before(leaf.NotAfter) {
+		return fmt.Errorf("the new certificate expired on %s: check this node's clock", leaf.NotAfter.Format(time.DateOnly))
+	}
+	d.Certificate = cluster.DomainCertificate{Pair: pair, Issuer: leaf.Issuer.String(), Ends: leaf.NotAfter.UnixMilli()}
+	d.Order = cluster.DomainOrder{Next: defaultRenewal(leaf, now).UnixMilli()}
+	return nil
+}
+
+// defaultRenewal is after two thirds of a certificate's lifetime, but never at once, so that a wrong
+// clock does not cause order after order.
+func defaultRenewal(leaf *x509.Certificate, now time.Time) time.Time {
+	return leaf.NotAfter.Add(-min(leaf.NotAfter.Sub(leaf.NotBefore)/3, leaf.NotAfter.Sub(now)/2))
+}

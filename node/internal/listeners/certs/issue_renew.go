@@ -1,0 +1,98 @@
+package certs
+
+import (
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+	"github.com/quorate/quorate/transport"
+)
+
+// CA returns the cluster's CA. It is nil if the node does not have the CA's key,
+// or if the Manager is nil.
+func (m *Manager) CA() *transport.CA {
+	if m == nil {
+		return nil
+	}
+	return m.ca
+}
+
+func (m *Manager) openCA() error {
+	path := m.opts.Files.Authority
+	if path == "" {
+		return nil
+	}
+	pair, err := transport.LoadKeyPair(path)
+	if errors.Is(err, fs.ErrNotExist) { // the node can serve with its own certificates alone
+		m.logger.Warn("tls.authority is missing: this node cannot renew certificates or let nodes join", "file", path)
+		return nil
+	}
+	if err == nil {
+		m.ca, err = transport.OpenCA(pair, m.opts.Wall)
+	}
+	if err != nil {
+		return startup.SetupErrorf("tls.authority, the certificate and key of the cluster's CA: %w", err)
+	}
+	return m.issue()
+}
+
+// issue creates the node's certificates if they are missing, and renews them after
+// two thirds of their lifetime. It leaves a certificate alone if another CA signed
+// it, or if its key is in a separate file.
+func (m *Manager) issue() error {
+	if m.ca == nil {
+		return nil
+	}
+	if _, err := os.Stat(m.opts.Files.Authority); errors.Is(err, fs.ErrNotExist) {
+		return nil // as after a restart: no key is written into a directory that was wiped
+	}
+	root := m.ca.Pair().Leaf
+	return errors.Join(
+		m.renew(m.opts.Files.Node, root, func([]string) (*transport.KeyPair, error) { return m.ca.IssueNode(m.opts.Node, nil, 0) }, nil),
+		m.renew(m.opts.Files.Client, root, func(hosts []string) (*transport.KeyPair, error) { return m.ca.IssueServer(hosts, 0) }, slices.Clone(m.opts.Hosts)))
+}
+
+// renew replaces the certificate in a file if root has signed it and it is due. The new one is valid for
+// hosts, and for the hosts of the old one.
+func (m *Manager) renew(path string, root *x509.Certificate, issue func(hosts []string) (*transport.KeyPair, error), hosts []string) error {
+	if old, err := transport.LoadKeyPair(path); !errors.Is(err, fs.ErrNotExist) {
+		if err != nil || !signedBy(old.Leaf, root) || m.isFresh(old.Leaf, hosts) {
+			return nil //nolint:nilerr // load reports what is wrong with the file
+		}
+		if m.now().Before(root.NotBefore) {
+			return nil // peers accept the old certificate, but none that is older than its CA
+		}
+		hosts = append(hosts, old.Leaf.DNSNames...)
+		for _, ip := range old.Leaf.IPAddresses {
+			hosts = append(hosts, ip.String())
+		}
+	}
+	pair, err := issue(slices.Compact(slices.Sorted(slices.Values(hosts))))
+	if err == nil {
+		err = pair.Store(path)
+	}
+	if err != nil {
+		return fmt.Errorf("renew the certificate in %s: %w", path, err)
+	}
+	m.logger.Info("a certificate was issued", "file", path, "until", pair.Leaf.NotAfter.Format(time.DateOnly))
+	return nil
+}
+
+// isFresh reports whether a certificate covers all hosts and needs no renewal yet.
+// Renewal is due one day before the first expiry warning would be, and for a
+// certificate that a wrong clock has dated in the future.
+func (m *Manager) isFresh(leaf *x509.Certificate, hosts []string) bool {
+	known := m.knowsTime() || mutant.On(mutant.CertificateByOwnClock)
+	now, trusted := m.trusted()
+	old := known && leaf.NotAfter.Sub(now) <= leaf.NotAfter.Sub(leaf.NotBefore)/3+day
+	future := trusted && now.Before(leaf.NotBefore) && !mutant.On(mutant.FutureCertificateKept)
+	return !old && !future && !slices.ContainsFunc(hosts, func(host string) bool { return leaf.VerifyHostname(host) != nil })
+}
+
+func signedBy(leaf, root *x509.Certificate) bool { return leaf.CheckSignatureFrom(root) == nil }

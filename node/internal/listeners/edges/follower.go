@@ -1,0 +1,195 @@
+package edges
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	retryDelay = 100 * time.Millisecond
+	// freshTimeout is how long a starting edge insists on a current table. Without a quorum it then
+	// takes what a storage node has, as that node itself does.
+	freshTimeout = 5 * time.Second
+	// announceInterval is how often an edge tries to correct its entry in the table.
+	announceInterval = 5 * time.Second
+)
+
+// ErrRemoved ends an edge that is no longer a member.
+var ErrRemoved = errors.New(identity.WasRemoved + " from the cluster: delete its directory, and join again under a new name")
+
+// FollowerOptions are the dependencies of a [Follower].
+type FollowerOptions struct {
+	Self   cluster.Node
+	Mirror *cluster.Mirror
+	Mux    *mux.Mux
+	// Storage lists the storage nodes, also before there is a table.
+	Storage func() []wire.NodeID
+	Wait    *startup.Wait
+	Logger  *slog.Logger
+	// Certs explain a refused connection. They may be nil.
+	Certs *certs.Manager
+}
+
+// Follower keeps an edge's table current. It asks the storage nodes in turn.
+type Follower struct {
+	*cluster.Mirror
+
+	opts FollowerOptions
+	turn atomic.Uint32
+}
+
+// NewFollower returns a follower without a table.
+func NewFollower(opts FollowerOptions) *Follower { return &Follower{Mirror: opts.Mirror, opts: opts} }
+
+// Start announces the edge and fetches its first table. It retries until the cluster answers or refuses.
+func (f *Follower) Start(ctx context.Context) (Secrets, error) {
+	defer f.opts.Wait.Clear()
+	for logged := time.Now(); ; {
+		secrets, err := f.tryStart(ctx)
+		switch {
+		case wire.CodeOf(err) == wire.CodeGone:
+			return secrets, ErrRemoved
+		case err == nil, wire.CodeOf(err) == wire.CodeForbidden, clock.Sleep(ctx, retryDelay) != nil:
+			return secrets, err
+		case time.Since(logged) >= startup.LogInterval:
+			logged = time.Now()
+			reason := fmt.Sprintf("an edge needs one of the storage nodes %v to start: %v", f.opts.Storage(), err)
+			if expired := f.opts.Certs.EdgeExpired(); expired != nil {
+				reason = fmt.Sprintf("%v (%v)", expired, err)
+			}
+			f.opts.Wait.Set(reason)
+			f.opts.Wait.Report(f.opts.Logger, reason)
+		}
+	}
+}
+
+func (f *Follower) tryStart(ctx context.Context) (Secrets, error) {
+	to := f.next()
+	secrets, err := f.hello(ctx, to)
+	if err != nil {
+		return secrets, err
+	}
+	if f.fetch(ctx, to, tableRequest{Fresh: true}) == nil && f.Table().Ready() {
+		return secrets, nil
+	}
+	fresh, cancel := context.WithTimeout(ctx, freshTimeout)
+	defer cancel()
+	if stale := f.Refresh(fresh); stale != nil {
+		if err = f.fetch(ctx, to, tableRequest{}); err == nil {
+			f.opts.Logger.Warn("node starts without the meta group's leader, so its apps and settings may be outdated", "error", stale)
+		}
+	}
+	if err == nil && !f.Table().Ready() {
+		err = errors.New("no table was sent")
+	}
+	return secrets, err
+}
+
+// Secrets asks again for what Start returned, which may have been withheld.
+func (f *Follower) Secrets(ctx context.Context) (Secrets, error) { return f.hello(ctx, f.next()) }
+
+func (f *Follower) hello(ctx context.Context, to wire.NodeID) (Secrets, error) {
+	self := &f.opts.Self
+	return peer.Call[Secrets](ctx, f.call, to, route.MethodEdgeHello, hello{self.Addresses, self.Zone, cluster.FormatLevel})
+}
+
+// Run follows the table until ctx is done. It returns an error when the edge was removed.
+func (f *Follower) Run(ctx context.Context) error {
+	logged, announced := rate.Sometimes{Interval: time.Minute}, rate.Sometimes{Interval: announceInterval}
+	for ctx.Err() == nil {
+		to := f.next()
+		linked := f.opts.Mux.Linked(to) // a call without a link holds one of the few slots for new connections
+		err := f.fetch(ctx, to, tableRequest{Wait: linked})
+		switch code := wire.CodeOf(err); {
+		case code == wire.CodeGone:
+			return ErrRemoved
+		case err != nil && code != wire.CodeUnavailable && ctx.Err() == nil: // package connectivity reports lost links
+			logged.Do(func() { f.opts.Logger.Warn("the edge's apps and settings were not updated", "peer", to, "error", err) })
+		}
+		if err == nil && f.misannounced() {
+			announced.Do(func() { _, _ = f.hello(ctx, to) }) // a later round retries
+		}
+		if err != nil || !linked {
+			_ = clock.Sleep(ctx, retryDelay)
+		}
+	}
+	return nil
+}
+
+// misannounced reports whether a copy of this edge has announced other addresses, or an older version, before it was turned away.
+func (f *Follower) misannounced() bool {
+	e, ok := f.Table().Edge(f.opts.Self.ID)
+	return ok && (e.Addresses != f.opts.Self.Addresses || e.Zone != f.opts.Self.Zone || e.FormatMax < cluster.FormatLevel)
+}
+
+// Refresh is as [cluster.Meta.Refresh].
+func (f *Follower) Refresh(ctx context.Context) error {
+	for {
+		if err := f.fetch(ctx, f.next(), tableRequest{Fresh: true}); err == nil || clock.Sleep(ctx, retryDelay) != nil {
+			return err
+		}
+	}
+}
+
+// Certificates has a storage node issue new certificates.
+func (f *Follower) Certificates(ctx context.Context) (issued certs.EdgeCertificates, err error) {
+	for _, to := range f.opts.Storage() {
+		if issued, err = peer.Call[certs.EdgeCertificates](ctx, f.call, to, route.MethodEdgeCerts, nil); err == nil {
+			break
+		}
+	}
+	return issued, err
+}
+
+func (f *Follower) fetch(ctx context.Context, to wire.NodeID, r tableRequest) error {
+	r.After = f.Table().Index()
+	body, _ := json.Marshal(r) // numbers always encode
+	encoded, err := f.call(ctx, to, route.MethodEdgeTable, body)
+	if err != nil || len(encoded) == 0 {
+		return err
+	}
+	return f.Install(encoded)
+}
+
+// call also works without a link, which a removed edge does not get.
+func (f *Follower) call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
+	timeout := propose.Timeout
+	if !f.opts.Mux.Linked(to) {
+		timeout = 2 * longPoll
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return f.opts.Mux.Visit(ctx, to, method, body)
+}
+
+// next returns the next storage node with a link, or the next of all if none has one.
+func (f *Follower) next() wire.NodeID {
+	all := f.opts.Storage()
+	if linked := slices.DeleteFunc(slices.Clone(all), func(id wire.NodeID) bool { return !f.opts.Mux.Connect(id).Connected }); len(linked) > 0 {
+		all = linked
+	}
+	if mutant.On(mutant.EdgeAsksOneNode) {
+		return all[0]
+	}
+	return all[f.turn.Add(1)%uint32(len(all))]
+}

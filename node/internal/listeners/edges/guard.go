@@ -1,0 +1,114 @@
+package edges
+
+import (
+	"context"
+	"sync"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// ErrKeyless refuses what only an edge with keys may do. It is not final, because the edge may not know of
+// the switch yet, and its clients should retry.
+var ErrKeyless = wire.Errorf(wire.CodeUnavailable, "", "the edge has no keys, and must tunnel its clients to a storage node")
+
+// Guard decides which RPCs of edge nodes are served.
+type Guard struct {
+	// Methods also has the RPCs that this node does not serve, so that all nodes refuse the same ones.
+	Methods peer.Table
+	Table   func() *cluster.Table
+	Changed func() <-chan struct{} // as [cluster.Meta.Changed]
+	// IsEdge must not rely on the table alone, which may be older than the caller.
+	IsEdge func(wire.NodeID) bool
+	// ForbidsQuery reports whether only storage nodes may send the queries with a number.
+	ForbidsQuery func(number byte) bool
+}
+
+// Authorize returns why an RPC is refused, or nil. It does not block.
+func (g Guard) Authorize(from wire.NodeID, method uint8, body []byte) error {
+	if !g.IsEdge(from) {
+		return nil
+	}
+	app, forbidden := g.inspect(method, body)
+	table := g.Table()
+	switch _, member := table.Edge(from); {
+	case table.EdgeRemoved(from) && mutant.On(mutant.RemovedEdgeServed):
+	case table.EdgeRemoved(from):
+		return wire.Errorf(wire.CodeGone, "", "edge %s was removed", from)
+	case forbidden && !mutant.On(mutant.EdgeMayAdminister):
+		return wire.Errorf(wire.CodeForbidden, "", "edge %s may not make this request (method %d)", from, method)
+	case !member:
+		return wire.Errorf(wire.CodeUnavailable, "", "edge %s is not known here yet", from)
+	case table.Keyless(from) && g.Methods[method].Callers != peer.AllNodes:
+		return ErrKeyless
+	case method == route.MethodPropose:
+		return checkAppOpen(table, app)
+	}
+	return nil
+}
+
+// inspect returns the app of a proposal, and whether a request is forbidden to all edges.
+func (g Guard) inspect(method uint8, body []byte) (app wire.AppID, forbidden bool) {
+	switch {
+	case g.Methods[method].Callers == peer.StorageNodes:
+		return "", true
+	case method == route.MethodPropose:
+		return route.InspectProposal(body)
+	default:
+		return "", method == route.MethodQuery && g.ForbidsQuery(route.QueryKind(body))
+	}
+}
+
+// Watch wraps the handler of a method's streams. It ends those of an edge that loses its keys while they are open.
+func (g Guard) Watch(method uint8, serve peer.StreamHandler) peer.StreamHandler {
+	if g.Methods[method].Callers == peer.AllNodes {
+		return serve
+	}
+	return func(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+		if !g.IsEdge(from) {
+			serve(ctx, from, body, stream)
+			return
+		}
+		var watching sync.WaitGroup
+		defer watching.Wait()
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		watching.Go(func() {
+			for changed := g.Changed(); !g.Table().Keyless(from); changed = g.Changed() {
+				select {
+				case <-changed:
+				case <-ctx.Done():
+					return
+				}
+			}
+			_ = stream.Close()
+		})
+		serve(ctx, from, body, stream)
+	}
+}
+
+// checkAppOpen refuses commands for an app that is closed or gone. Deletions and restores wait until
+// all storage nodes know that it is closed, but not for edges, which may be paused or cut off.
+func checkAppOpen(table *cluster.Table, app wire.AppID) error {
+	switch _, open := table.App(app); {
+	case open, app == "":
+		return nil
+	case table.Deleting(app):
+		return wire.Errorf(wire.CodeForbidden, "", "app %s is being deleted", app)
+	default: // the edge's table may be the newer one
+		return wire.Errorf(wire.CodeUnavailable, "", "app %s is closed, or not known here yet", app)
+	}
+}
+
+// DisconnectRemoved closes the links of removed edges, and with them the streams that they have open.
+func DisconnectRemoved(table *cluster.Table, peers *mux.Mux) {
+	for _, p := range peers.Peers() {
+		if table.EdgeRemoved(p.Node) {
+			peers.Shun(p.Node)
+		}
+	}
+}

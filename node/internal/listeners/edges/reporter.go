@@ -1,0 +1,66 @@
+package edges
+
+import (
+	"encoding/json"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	reportInterval = time.Second
+	// peersPerReport is for how many nodes the interval of unchanged reports grows by reportInterval.
+	peersPerReport = 10
+	// A number of clients has changed when it differs by a twentieth, and by at least minChange.
+	minChange = 10
+)
+
+// reporter sends an edge's reports. A change goes to all nodes within a second. In a large cluster the
+// same report is repeated less often, and nodes learn from their links that the edge has died.
+type reporter struct {
+	directory *Directory
+	peers     peer.Caller
+
+	mu   sync.Mutex
+	sent map[wire.NodeID]received
+}
+
+// report sends r to the nodes for which it is due. It does not block.
+func (p *reporter) report(r Report) {
+	d := p.directory
+	nodes := peer.MembersAndEdges(d.table())
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	before := p.sent
+	p.sent = make(map[wire.NodeID]received, len(nodes))
+	for i := range nodes {
+		id := nodes[i].ID
+		link, next := d.link(id), received{r, time.Now()}
+		if slow := len(nodes) / peersPerReport; slow > 1 && link.CanIdle() {
+			next.Interval = time.Duration(slow) * reportInterval
+		}
+		if last := before[id]; !next.isDueAfter(last) && (next.Interval == 0 || last.at.After(link.Since)) {
+			p.sent[id] = last
+			continue
+		}
+		if p.sent[id] = next; id == d.self {
+			d.record(id, next.Report)
+			continue
+		}
+		body, _ := json.Marshal(next.Report) // numbers always encode
+		p.peers.CallAsync(id, route.MethodEdgeLoad, body, func([]byte, error) {})
+	}
+}
+
+func (r received) isDueAfter(last received) bool {
+	change := max(r.Clients-last.Clients, last.Clients-r.Clients)
+	switch age := r.at.Sub(last.at); {
+	case r.Accepting != last.Accepting, r.Interval != last.Interval, age >= r.interval():
+		return true
+	default:
+		return age >= reportInterval && (r.Drained != last.Drained || change >= max(minChange, last.Clients/20))
+	}
+}

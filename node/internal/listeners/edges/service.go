@@ -1,0 +1,103 @@
+package edges
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/listeners/certs"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/wire"
+)
+
+// longPoll is how long a storage node holds a request for a newer table. The edge then asks the next
+// one, so a node that is cut off from the meta group delays a change by no more than this.
+const longPoll = time.Second
+
+// hello is the request of [route.MethodEdgeHello].
+type hello struct {
+	Addresses cluster.Addresses `json:"addresses"`
+	Zone      string            `json:"zone,omitempty"`
+	Level     uint32            `json:"level"`
+}
+
+// Secrets is the response to a hello: the configuration that an edge must not have on its disk.
+type Secrets struct {
+	Bucket files.S3Options `json:"bucket"`
+	// Withheld says that the edge is keyless, and has got nothing.
+	Withheld bool `json:"withheld,omitempty"`
+}
+
+// tableRequest is the request of [route.MethodEdgeTable]. The response is empty, or the encoded table.
+type tableRequest struct {
+	After uint64 `json:"after"`           // the index of the edge's table
+	Fresh bool   `json:"fresh,omitempty"` // catch up with the meta group's leader first
+	Wait  bool   `json:"wait,omitempty"`  // wait for a change, for up to longPoll
+}
+
+// Service answers edges on a storage node. A [Guard] has checked the caller.
+type Service struct {
+	Meta    *cluster.Meta
+	CA      *transport.CA // nil if this node does not have its key
+	Secrets Secrets
+}
+
+// Hello records an edge's addresses and format level. It needs a quorum only if they have changed.
+func (s *Service) Hello(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	var h hello
+	if err := json.Unmarshal(body, &h); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode an edge's hello: %v", err)
+	}
+	if e, _ := s.Meta.Table().Edge(from); e.State == cluster.NodeJoining || h != (hello{e.Addresses, e.Zone, e.FormatMax}) {
+		c := cluster.AnnounceEdge{Node: from, Addresses: h.Addresses, Zone: h.Zone, FormatMax: h.Level}
+		if dryRun := cluster.Try(s.Meta.Table(), c); dryRun.Refusal != "" {
+			return nil, wire.Errorf(wire.CodeForbidden, "", "%s", dryRun.Text)
+		}
+		if err := propose.Meta(ctx, s.Meta, c); err != nil {
+			return nil, wire.Errorf(wire.CodeUnavailable, "", "%v", err)
+		}
+	}
+	if table := s.Meta.Table(); table.Keyless(from) || table.EdgeRemoved(from) {
+		return json.Marshal(Secrets{Withheld: true})
+	}
+	return json.Marshal(s.Secrets)
+}
+
+// Table returns the table if it is newer than the edge's.
+func (s *Service) Table(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error) {
+	var r tableRequest
+	if err := json.Unmarshal(body, &r); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a request for the table: %v", err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, longPoll)
+	defer cancel()
+	if r.Fresh {
+		if err := s.Meta.Refresh(ctx); err != nil {
+			return nil, wire.Errorf(wire.CodeUnavailable, "", "%v", err)
+		}
+	}
+	if r.Wait {
+		_ = s.Meta.Wait(ctx, r.After+1) // then there is nothing new
+	}
+	table := s.Meta.Table()
+	if table.Index() <= r.After || table.EdgeRemoved(from) { // it may have been removed while it waited
+		return nil, nil
+	}
+	return table.EncodeFor(from)
+}
+
+// Certificates issues new certificates to an edge.
+func (s *Service) Certificates(_ context.Context, from wire.NodeID, _ []byte) ([]byte, error) {
+	e, ok := s.Meta.Table().Edge(from)
+	if s.CA == nil || !ok {
+		return nil, wire.Errorf(wire.CodeUnavailable, "", "the storage node does not have the key of the cluster's CA")
+	}
+	issued, err := certs.IssueEdge(s.CA, e.ID, e.Host)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(issued)
+}

@@ -1,0 +1,146 @@
+package httpfront
+
+import (
+	"encoding/json"
+	"errors"
+	"net/http"
+	"strings"
+
+	"github.com/quorate/quorate/internal/failfast"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/listeners/httpjson"
+	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/wire"
+)
+
+// LeanCloud's codes for errors that have none of their own.
+const leanOther, leanInternal = 1, 4200
+
+// IsNative reports whether a path belongs to Quorate's own APIs, whose error codes are names. All other
+// paths get numbers, as LeanCloud's SDKs expect: any of them may be a file under an app's domain.
+func IsNative(path string) bool {
+	switch path = strings.TrimLeft(path, "/"); path {
+	case "", "livez", "readyz", "healthz", "v1":
+		return true
+	case "v1/route": // LeanMessage's router
+		return false
+	default:
+		return strings.HasPrefix(path, "v1/")
+	}
+}
+
+// WriteError responds with an error in the form of the API that the request is for.
+func WriteError(rw http.ResponseWriter, r *http.Request, status int, text string) {
+	writeError(rw, r, status, map[string]any{"error": text})
+}
+
+// NotServing answers a request that the node has not begun, so that any node may be sent it again.
+// The field "status" is what probes read.
+func NotServing(rw http.ResponseWriter, r *http.Request, text string) {
+	if Preflight(rw, r) {
+		return
+	}
+	rw.Header().Set("Retry-After", "2")
+	rw.Header().Set(adminapi.HeaderDone, "no")
+	writeError(rw, r, http.StatusServiceUnavailable, map[string]any{"error": text, "status": text})
+}
+
+// Preflight answers a browser's CORS preflight, and reports whether the request was one. A node that
+// cannot serve must still pass it, or the page never sees the error of the request itself.
+func Preflight(rw http.ResponseWriter, r *http.Request) bool {
+	if r.Method != http.MethodOptions || r.Header.Get("Access-Control-Request-Method") == "" || !forWebPages(r.URL.Path) {
+		return false
+	}
+	AllowAnyOrigin(http.NotFoundHandler()).ServeHTTP(rw, r)
+	return true
+}
+
+// forWebPages reports whether pages of other origins may call a path.
+func forWebPages(path string) bool {
+	return !IsNative(path) || strings.HasPrefix(path, attachments.Path)
+}
+
+func writeError(rw http.ResponseWriter, r *http.Request, status int, body map[string]any) {
+	switch {
+	case IsNative(r.URL.Path):
+		body["code"] = httpjson.Code(status).String()
+	case status >= http.StatusInternalServerError:
+		body["code"] = leanInternal
+	default:
+		body["code"] = leanOther
+	}
+	if forWebPages(r.URL.Path) {
+		rw.Header().Set("Access-Control-Allow-Origin", "*")
+		rw.Header().Add("Access-Control-Expose-Headers", "Retry-After")
+	}
+	rw.Header().Set("Cache-Control", "no-store")
+	httpjson.Write(rw, status, body)
+}
+
+// ExplainErrors has requests fail fast while the node is isolated, and completes two kinds of error
+// that next cannot. A 503 of an isolated node gets that reason, whichever step has failed. The errors that
+// package http writes itself, such as for a range outside a file, get the form of their API.
+func ExplainErrors(quorums failfast.Quorums, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
+		next.ServeHTTP(&errorWriter{ResponseWriter: rw, request: r, quorums: quorums}, r.WithContext(failfast.With(r.Context(), quorums)))
+	})
+}
+
+// errorWriter buffers nothing, because the node's handlers write an error in one piece.
+type errorWriter struct {
+	http.ResponseWriter
+
+	request  *http.Request
+	quorums  failfast.Quorums
+	replaced bool   // the handler's body is discarded
+	reason   string // is added to the next write
+}
+
+// WriteHeader implements http.ResponseWriter.
+func (w *errorWriter) WriteHeader(status int) {
+	h := w.Header()
+	bare := status == http.StatusPreconditionFailed && h.Get("ETag") != "" // it has the headers of the file, and no body
+	if bare || status >= http.StatusBadRequest && strings.HasPrefix(h.Get("Content-Type"), "text/plain") {
+		w.replaced = true
+		h.Del("Content-Length")
+		h.Del("Content-Disposition")
+		WriteError(w.ResponseWriter, w.request, status, strings.ToLower(http.StatusText(status)))
+		return
+	}
+	if status == http.StatusServiceUnavailable {
+		if isolation, ok := errors.AsType[*wire.Error](w.quorums.Isolated()); ok {
+			w.reason = isolation.Text
+			h.Del("Content-Length")
+		}
+	}
+	w.ResponseWriter.WriteHeader(status)
+}
+
+// Write implements http.ResponseWriter.
+func (w *errorWriter) Write(body []byte) (int, error) {
+	switch {
+	case w.replaced:
+		return len(body), nil
+	case w.reason != "":
+		_, err := w.ResponseWriter.Write(withReason(body, w.reason))
+		w.reason = ""
+		return len(body), err
+	default:
+		return w.ResponseWriter.Write(body)
+	}
+}
+
+// Unwrap is for http.ResponseController.
+func (w *errorWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+
+// withReason adds a reason to the field "error" of a JSON object. It leaves any other body alone.
+func withReason(body []byte, reason string) []byte {
+	var fields map[string]json.RawMessage
+	var text string
+	if json.Unmarshal(body, &fields) != nil || json.Unmarshal(fields["error"], &text) != nil || strings.Contains(text, reason) {
+		return body
+	}
+	fields["error"], _ = json.Marshal(text + " (" + reason + ")") // strings always encode
+	body, _ = json.Marshal(fields)                                // they were decoded
+	return append(body, '\n')
+}

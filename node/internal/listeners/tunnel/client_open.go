@@ -1,0 +1,130 @@
+package tunnel
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// openTimeout is how long all storage nodes together have to accept a tunnel.
+	openTimeout = 5 * time.Second
+	// hedgeDelay is how long the edge waits for one storage node before it also asks the next. A hung
+	// node looks connected for seconds, and has the fewest sessions, so every new one would wait for it.
+	hedgeDelay = 200 * time.Millisecond
+	// maxHedged bounds the nodes that are asked at once, because all of them may be slow from overload.
+	maxHedged = 3
+	// slowFor is how long a node that has missed the hedgeDelay is tried after the others.
+	slowFor = 5 * time.Second
+)
+
+var errNoStorage = wire.Errorf(wire.CodeUnavailable, "", "this edge reaches no storage node that accepts clients")
+
+// attempt is the outcome of asking one storage node. Its stream is nil if the node has not accepted.
+type attempt struct {
+	node   wire.NodeID
+	stream *mux.Stream
+}
+
+// open returns a stream that a storage node has accepted.
+func (c *Client) open(ctx context.Context, o opening) (*mux.Stream, wire.NodeID, error) {
+	body, _ := json.Marshal(o) // strings always encode
+	ids := c.candidates(o.Protocol != protocolHTTP)
+	ctx, cancel := context.WithTimeout(ctx, openTimeout)
+	outcomes := make(chan attempt, maxHedged)
+	var asking sync.WaitGroup
+	defer func() {
+		cancel()
+		asking.Wait()
+		for len(outcomes) > 0 {
+			if late := <-outcomes; late.stream != nil {
+				_ = late.stream.Close()
+			}
+		}
+	}()
+	hedge := time.NewTimer(hedgeDelay)
+	defer hedge.Stop()
+	var newest wire.NodeID
+	for waiting := 0; waiting > 0 || len(ids) > 0; {
+		if len(ids) > 0 && waiting < maxHedged {
+			id := ids[0]
+			newest, ids, waiting = id, ids[1:], waiting+1
+			asking.Go(func() { outcomes <- attempt{id, c.ask(ctx, id, body)} })
+			hedge.Reset(hedgeDelay)
+		}
+		select {
+		case a := <-outcomes:
+			if waiting--; a.stream != nil {
+				return a.stream, a.node, nil
+			}
+		case <-hedge.C:
+			c.markSlow(newest)
+		}
+	}
+	return nil, "", errNoStorage
+}
+
+// ask opens a stream and waits for its first message. It returns nil unless that accepts the tunnel.
+func (c *Client) ask(ctx context.Context, id wire.NodeID, body []byte) *mux.Stream {
+	stream, err := c.opts.Mux.Open(ctx, id, route.MethodTunnel, body)
+	if err != nil {
+		return nil
+	}
+	inTime := context.AfterFunc(ctx, func() { _ = stream.Close() })
+	first, _ := stream.Recv()
+	if inTime() && len(first) > 0 && first[0] == kindAccepted {
+		return stream
+	}
+	_ = stream.Close()
+	return nil
+}
+
+func (c *Client) markSlow(id wire.NodeID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.slow[id] = time.Now().Add(slowFor)
+}
+
+// candidates returns the storage nodes, best first. Sessions stay, so they go where this edge has the
+// fewest, which also refills a node after its restart. Requests are spread at random.
+func (c *Client) candidates(lasting bool) []wire.NodeID {
+	const relayed, slow, leaving, unreachable = 1, 2, 3, 4
+	var ids []wire.NodeID
+	rank := map[wire.NodeID]int{}
+	for _, n := range peer.Members(c.opts.Table()) {
+		ids = append(ids, n.ID)
+		switch link := c.opts.Mux.Connect(n.ID); {
+		case !link.Connected:
+			rank[n.ID] = unreachable
+		case n.State != cluster.NodeJoined:
+			rank[n.ID] = leaving
+		case !link.Direct(): // its streams end when a direct link replaces it
+			rank[n.ID] = relayed
+		}
+	}
+	rand.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	maps.DeleteFunc(c.slow, func(_ wire.NodeID, until time.Time) bool { return time.Now().After(until) })
+	for id := range c.slow {
+		rank[id] = max(rank[id], slow)
+	}
+	slices.SortStableFunc(ids, func(a, b wire.NodeID) int {
+		if rank[a] == rank[b] && lasting {
+			return cmp.Compare(c.load[a], c.load[b])
+		}
+		return cmp.Compare(rank[a], rank[b])
+	})
+	return ids
+}

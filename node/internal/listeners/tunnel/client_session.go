@@ -1,0 +1,209 @@
+package tunnel
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/lean/leanmessage"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+const (
+	// writeTimeout is how long a write may wait for the other side to read.
+	writeTimeout = 10 * time.Second
+	// pingTimeout is longer than any storage node waits for a pong.
+	pingTimeout = 10 * time.Second
+	// The WebSocket statuses for "going away" and "try again later".
+	statusGoingAway, statusSlow = 1001, 1013
+)
+
+// socket is a client's connection in either protocol.
+type socket interface {
+	ReadFrame() ([]byte, error)
+	WriteFrames(frames [][]byte) error
+	SetWriteDeadline(t time.Time) error
+	SignedIn()
+}
+
+// leanSocket makes a LeanMessage connection a socket.
+type leanSocket struct{ leanmessage.Conn }
+
+// ReadFrame implements socket.
+func (s leanSocket) ReadFrame() ([]byte, error) { return s.ReadMessage() }
+
+// WriteFrames implements socket.
+func (s leanSocket) WriteFrames(frames [][]byte) error {
+	messages := make([]transport.LeanMessage, len(frames))
+	for i, frame := range frames {
+		messages[i].Head = frame
+	}
+	return s.WriteMessages(messages)
+}
+
+// session is the edge's end of the tunnel of one connection.
+type session struct {
+	socket
+
+	native transport.ClientConn // exactly one of the two is set
+	lean   leanmessage.Conn
+
+	id       uint64
+	node     wire.NodeID
+	opening  opening
+	stream   atomic.Pointer[mux.Stream] // a handover replaces it
+	wanted   chan struct{}              // the storage node waits for a frame
+	signedIn atomic.Bool
+	asked    time.Time // to move, by [Client.Shed]
+	helpers  sync.WaitGroup
+
+	sending  chan struct{} // full while a frame is being forwarded, and from kindPaused to kindState
+	next     chan attempt  // the next node's tunnel, during that pause
+	previous *mux.Stream   // from kindState to kindResumed; the delivering goroutine's own
+}
+
+// ServeNative tunnels a native connection until it ends.
+func (c *Client) ServeNative(conn transport.ClientConn) {
+	c.serve(&session{socket: conn, native: conn}, opening{Protocol: protocolNative, Remote: conn.RemoteAddr()})
+}
+
+// ServeLean tunnels a LeanMessage connection until it ends.
+func (c *Client) ServeLean(conn leanmessage.Conn) {
+	c.serve(&session{socket: leanSocket{conn}, lean: conn},
+		opening{Protocol: protocolLean, Remote: conn.RemoteAddr(), Subprotocol: conn.Subprotocol(), Origin: conn.Origin(), Handover: true})
+}
+
+func (c *Client) serve(s *session, o opening) {
+	ctx, cancel := context.WithCancel(c.opts.Tasks.Context())
+	defer cancel()
+	stream, node, err := c.open(ctx, o)
+	if err != nil {
+		s.close(transport.CloseGoingAway, statusGoingAway, errNoStorage.Text)
+		return
+	}
+	s.stream.Store(stream)
+	s.node, s.opening = node, o
+	s.wanted, s.sending, s.next = make(chan struct{}, 1), make(chan struct{}, 1), make(chan attempt, 1)
+	if c.add(s) {
+		s.helpers.Go(func() { c.forward(ctx, s) })
+		c.deliver(ctx, s)
+	}
+	c.remove(s)
+	cancel()
+	_ = s.stream.Load().Close()
+	s.close(transport.CloseGoingAway, statusGoingAway, "the session has lost its node: connect again") // unless it is closed already
+	s.helpers.Wait()
+	s.abandonHandover()
+}
+
+// close closes the connection with the code or the status, whichever its protocol has.
+func (s *session) close(code transport.CloseCode, status int, reason string) {
+	if s.lean != nil {
+		_ = s.lean.Close(status, reason)
+		return
+	}
+	_ = s.native.Close(code, reason)
+}
+
+// hint sends a message without a body, unless that would block.
+func (s *session) hint(kind byte) { _, _ = s.stream.Load().TrySend([]byte{kind}) }
+
+// forward passes the client's frames on. The storage node decides how to close a client that cannot be read.
+func (c *Client) forward(ctx context.Context, s *session) {
+	for {
+		if !s.signedIn.Load() {
+			select {
+			case <-s.wanted:
+			case <-ctx.Done():
+				return
+			}
+		}
+		frame, err := s.ReadFrame()
+		select {
+		case s.sending <- struct{}{}:
+		case <-ctx.Done():
+			return
+		}
+		switch stream := s.stream.Load(); {
+		case err == nil:
+			err = stream.Send(append([]byte{kindFrame}, frame...))
+		case c.isStopping():
+			_ = stream.Close()
+		default:
+			_ = stream.Send(encodeEnded(err)) // if it fails, so does deliver
+		}
+		<-s.sending
+		if err != nil {
+			return
+		}
+	}
+}
+
+// deliver does what the storage node says, until the tunnel or the connection ends.
+func (c *Client) deliver(ctx context.Context, s *session) {
+	for {
+		message, err := s.stream.Load().Recv()
+		if err != nil || len(message) == 0 {
+			return
+		}
+		switch kind, body := message[0], message[1:]; {
+		case kind == kindFrames:
+			if s.write(body) != nil {
+				s.close(transport.CloseSlow, statusSlow, "too much waited to be read")
+				_, _ = s.stream.Load().TrySend(encodeEnded(transport.ErrLost)) // otherwise the session gets the grace of a lost edge
+				return
+			}
+		case kind == kindRead:
+			tasks.Signal(s.wanted)
+		case kind == kindSignedIn:
+			if s.previous == nil {
+				s.SignedIn()
+			}
+			s.confirmHandover()
+			c.markSignedIn(s)
+			tasks.Signal(s.wanted)
+		case kind == kindClose:
+			code, reason := decodeClose(body)
+			s.close(transport.CloseCode(code), code, reason)
+			return
+		case kind == kindPause:
+			s.helpers.Go(func() { c.pause(ctx, s) })
+		case kind == kindState:
+			c.switchNode(s, message)
+		case s.lean != nil:
+			s.keepAlive(ctx, kind, body)
+		}
+	}
+}
+
+func (s *session) write(body []byte) error {
+	frames, err := decodeFrames(body)
+	if err != nil {
+		return err
+	}
+	if err := s.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil {
+		return err
+	}
+	return s.WriteFrames(frames)
+}
+
+// keepAlive handles what LeanMessage does with the pings of WebSocket, which only the edge sees.
+func (s *session) keepAlive(ctx context.Context, kind byte, body []byte) {
+	switch kind {
+	case kindSilence:
+		_ = s.lean.SetSilence(time.Duration(bin.NewReader(body).Uvarint()) * time.Millisecond) // then the read fails too
+	case kindPing:
+		s.helpers.Go(func() {
+			ctx, cancel := context.WithTimeout(ctx, pingTimeout)
+			defer cancel()
+			if s.lean.Ping(ctx) {
+				s.hint(kindPong)
+			}
+		})
+	}
+}

@@ -1,0 +1,356 @@
+package tunnel
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/listeners/handover"
+	"github.com/quorate/quorate/transport"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// conn is a storage node's end of one tunnel. It has what the connections of both protocols share.
+type conn struct {
+	stream   *mux.Stream
+	edge     wire.NodeID
+	opening  opening
+	opened   time.Time
+	table    func() *cluster.Table
+	onSignIn func() // set before the tunnel is accepted
+
+	app      atomic.Pointer[wire.AppID] // the last one that the client has named
+	signedIn atomic.Bool
+	limit    atomic.Int64 // of a frame, in bytes
+	writeBy  atomic.Int64 // Unix nanoseconds; 0: no deadline
+	readBy   *time.Timer
+	incoming chan []byte                   // from receive to the reader
+	heard    atomic.Pointer[chan struct{}] // not nil: closed when the client next shows that it is there
+
+	closeOnce, abortOnce sync.Once
+	closing, aborted     chan struct{}
+
+	// The reading goroutine calls these. They may be nil.
+	onMove, onAdvertise func()
+
+	// These are for [conn.move], which calls the functions only after the sign-in.
+	idle, otherEdge func() bool // otherEdge may be nil
+	moving          atomic.Bool
+	noNode          atomic.Bool // the edge has sent kindNoNode
+	ended           atomic.Bool // the stream has, although the session may be in its grace
+}
+
+func newConn(stream *mux.Stream, edge wire.NodeID, o opening, table func() *cluster.Table) *conn {
+	c := &conn{
+		stream: stream, edge: edge, opening: o, opened: time.Now(), table: table, readBy: time.NewTimer(time.Hour),
+		incoming: make(chan []byte), closing: make(chan struct{}), aborted: make(chan struct{}),
+	}
+	c.readBy.Stop()
+	return c
+}
+
+// Serves reports whether the edge serves an app, which it takes for the client's.
+func (c *conn) Serves(app wire.AppID) bool {
+	c.app.Store(&app)
+	return c.table().EdgeServes(c.edge, app)
+}
+
+// OnMove sets what asks the client to move to another edge. Call it before the first read.
+func (c *conn) OnMove(f func()) { c.onMove = f }
+
+// RemoteAddr returns the client's address, as the edge has named it.
+func (c *conn) RemoteAddr() string { return c.opening.Remote }
+
+// SetReadDeadline bounds the present and later reads.
+func (c *conn) SetReadDeadline(t time.Time) error {
+	if t.IsZero() {
+		c.readBy.Stop()
+	} else {
+		c.readBy.Reset(time.Until(t))
+	}
+	return nil
+}
+
+// SetWriteDeadline bounds later writes.
+func (c *conn) SetWriteDeadline(t time.Time) error {
+	if t.IsZero() {
+		c.writeBy.Store(0)
+	} else {
+		c.writeBy.Store(t.UnixNano())
+	}
+	return nil
+}
+
+// receive passes the edge's messages to the reader, until the tunnel ends.
+func (c *conn) receive(grace time.Duration) {
+	defer c.abort()
+	for {
+		message, err := c.stream.Recv()
+		if err != nil || len(message) == 0 {
+			break
+		}
+		if (message[0] == kindFrame || message[0] == kindPong) && c.heard.Load() != nil {
+			close(*c.heard.Swap(nil))
+		}
+		select {
+		case c.incoming <- message:
+		case <-c.closing:
+		case <-c.aborted:
+			return
+		}
+	}
+	c.ended.Store(true)
+	if c.signedIn.Load() && !isClosed(c.closing) {
+		select {
+		case <-time.After(grace):
+		case <-c.aborted:
+		}
+	}
+}
+
+// read returns the client's next frame.
+func (c *conn) read() ([]byte, error) {
+	if !c.signedIn.Load() {
+		c.control([]byte{kindRead})
+	}
+	for {
+		message, err := c.next()
+		if err != nil {
+			return nil, err
+		}
+		switch kind, body := message[0], message[1:]; {
+		case kind == kindFrame && int64(len(body)) > c.limit.Load():
+			return nil, fmt.Errorf("%w: %d bytes, expected at most %d", transport.ErrFrameTooLarge, len(body), c.limit.Load())
+		case kind == kindFrame:
+			return body, nil
+		case kind == kindEnded:
+			return nil, decodeEnded(body)
+		case !c.signedIn.Load():
+		case kind == kindPaused && c.moving.Load():
+			return nil, handover.ErrPaused
+		default:
+			c.takeHint(kind)
+		}
+	}
+}
+
+// takeHint handles a message without a body.
+func (c *conn) takeHint(kind byte) {
+	switch {
+	case kind == kindMove && c.onMove != nil:
+		c.onMove()
+	case kind == kindAdvertise && c.onAdvertise != nil:
+		c.onAdvertise()
+	case kind == kindNoNode:
+		c.noNode.Store(true)
+	}
+}
+
+func (c *conn) next() ([]byte, error) {
+	select {
+	case message := <-c.incoming:
+		return message, nil
+	case <-c.closing:
+		return nil, transport.ErrClosed
+	case <-c.readBy.C:
+		return nil, os.ErrDeadlineExceeded
+	case <-c.aborted:
+		return nil, transport.ErrClosed
+	}
+}
+
+// write sends a message within the write deadline.
+func (c *conn) write(message []byte) error {
+	if by := c.writeBy.Load(); by != 0 {
+		return c.send(message, time.Until(time.Unix(0, by)))
+	}
+	return c.send(message, writeTimeout)
+}
+
+// control sends a message of the tunnel itself. If that fails, so does the next read.
+func (c *conn) control(message []byte) { _ = c.send(message, writeTimeout) }
+
+// send ends the tunnel if the edge does not take a message in time. While a lost tunnel's grace lasts, it
+// drops the message, as a socket does that has not yet noticed the loss of its peer.
+func (c *conn) send(message []byte, within time.Duration) error {
+	if sent, err := c.stream.TrySend(message); !sent && err == nil {
+		defer time.AfterFunc(within, c.abort).Stop()
+		_ = c.stream.Send(message)
+	}
+	if isClosed(c.aborted) {
+		return transport.ErrClosed
+	}
+	return nil
+}
+
+func isClosed(signal <-chan struct{}) bool {
+	select {
+	case <-signal:
+		return true
+	default:
+		return false
+	}
+}
+
+// signIn lifts the limits on strangers, here and on the edge. It reports whether this was the first call.
+func (c *conn) signIn(limit int) bool {
+	if c.signedIn.Swap(true) {
+		return false
+	}
+	c.onSignIn()
+	c.limit.Store(int64(limit))
+	c.control([]byte{kindSignedIn})
+	return true
+}
+
+// close has the edge close the client's connection, and lingers until it has, as a socket does. So a
+// dead connection's session is not reported lost while the sign-in that has replaced it is still under way.
+func (c *conn) close(code int, reason string) {
+	c.closeOnce.Do(func() {
+		close(c.closing)
+		defer time.AfterFunc(transport.CloseLinger, c.abort).Stop()
+		_ = c.stream.Send(encodeClose(code, reason)) // the tunnel may be lost
+		<-c.aborted
+	})
+}
+
+// abort ends the tunnel behind what was sent. Without a close before it, the edge tells the client to connect again.
+func (c *conn) abort() {
+	c.abortOnce.Do(func() { close(c.aborted) })
+	_ = c.stream.Close()
+}
+
+// NativeConn is the [transport.ClientConn] of a native client of an edge.
+type NativeConn struct {
+	*conn
+
+	sessions *atomic.Int64 // counts it while it is signed in
+	follower func()        // the serving goroutine's own
+}
+
+func newNativeConn(c *conn, sessions *atomic.Int64) *NativeConn {
+	c.limit.Store(wire.MaxHelloBytes)
+	return &NativeConn{conn: c, sessions: sessions}
+}
+
+// run serves the connection in a goroutine, and in those that [NativeConn.Continue] asks for.
+func (c *NativeConn) run(all *sync.WaitGroup, serve func()) {
+	all.Go(func() {
+		serve()
+		if next := c.follower; next != nil {
+			c.follower = nil
+			c.run(all, next)
+			return
+		}
+		c.abort()
+		if c.signedIn.Load() {
+			c.sessions.Add(-1)
+		}
+	})
+}
+
+// Edge returns the edge that the client is connected to.
+func (c *NativeConn) Edge() wire.NodeID { return c.edge }
+
+// OnAdvertise sets what sends the client the list of edges. Call it before the first read.
+func (c *NativeConn) OnAdvertise(f func()) { c.onAdvertise = f }
+
+// Continue implements [transport.ClientConn].
+func (c *NativeConn) Continue(f func()) { c.follower = f }
+
+// Kind implements [transport.ClientConn].
+func (*NativeConn) Kind() string { return "tunnel" }
+
+// SignedIn implements [transport.ClientConn].
+func (c *NativeConn) SignedIn() {
+	if c.signIn(wire.MaxFrameBytes) {
+		c.readBy.Stop()
+		c.sessions.Add(1)
+	}
+}
+
+// SetReadLimit implements [transport.Conn].
+func (c *NativeConn) SetReadLimit(bytes int) { c.limit.Store(int64(bytes)) }
+
+// ReadFrame implements [transport.Conn].
+func (c *NativeConn) ReadFrame() ([]byte, error) {
+	frame, err := c.read()
+	if err == nil && len(frame) == 0 {
+		return nil, fmt.Errorf("%w: empty", transport.ErrMalformed)
+	}
+	return frame, err
+}
+
+// WriteFrames implements [transport.Conn].
+func (c *NativeConn) WriteFrames(frames [][]byte) error {
+	return sendFrames(len(frames), func(i int) (_, _ []byte) { return frames[i], nil }, c.write)
+}
+
+// Close implements [transport.Conn].
+func (c *NativeConn) Close(code transport.CloseCode, reason string) error {
+	c.close(int(code), reason)
+	return nil
+}
+
+// leanConn is the [leanmessage.Tunnel] of a LeanMessage client of an edge.
+type leanConn struct {
+	*conn
+
+	leaving func() bool
+}
+
+func newLeanConn(c *conn, leaving func() bool) leanConn {
+	c.limit.Store(transport.LeanHelloBytes)
+	return leanConn{c, leaving}
+}
+
+// Subprotocol implements [leanmessage.Conn].
+func (c leanConn) Subprotocol() string { return c.opening.Subprotocol }
+
+// Origin implements [leanmessage.Conn].
+func (c leanConn) Origin() string { return c.opening.Origin }
+
+// SignedIn implements [leanmessage.Conn].
+func (c leanConn) SignedIn() { c.signIn(transport.LeanCommandBytes) }
+
+// ReadMessage implements [leanmessage.Conn].
+func (c leanConn) ReadMessage() ([]byte, error) { return c.read() }
+
+// WriteMessages implements [leanmessage.Conn].
+func (c leanConn) WriteMessages(messages []transport.LeanMessage) error {
+	return sendFrames(len(messages), func(i int) (_, _ []byte) { return messages[i].Head, messages[i].Body }, c.write)
+}
+
+// SetSilence implements [leanmessage.Conn]. The edge enforces it.
+func (c leanConn) SetSilence(d time.Duration) error {
+	c.readBy.Stop()
+	c.control(bin.AppendUvarint([]byte{kindSilence}, uint64(d.Milliseconds())))
+	return nil
+}
+
+// Ping implements [leanmessage.Conn].
+func (c leanConn) Ping(ctx context.Context) bool {
+	heard := c.heard.Load()
+	for ; heard == nil; heard = c.heard.Load() {
+		c.heard.CompareAndSwap(nil, new(make(chan struct{})))
+	}
+	_, _ = c.stream.TrySend([]byte{kindPing}) // a client that does not read would not answer it
+	select {
+	case <-*heard:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// Close implements [leanmessage.Conn].
+func (c leanConn) Close(status int, reason string) error {
+	c.close(status, reason)
+	return nil
+}

@@ -1,0 +1,82 @@
+// Package apps looks up apps and their keys in this node's copy of the meta
+// group's table.
+//
+// A new app or key works on every node at once: before a node refuses one that
+// it does not know, it catches up with the meta group. That is rate limited, so
+// wrong keys cannot overload the meta group.
+package apps
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/listeners/edgescope"
+	"github.com/quorate/quorate/wire"
+)
+
+// Directory looks apps up. It implements [frontend.Apps].
+type Directory struct {
+	table        func() *cluster.Table
+	refresher    *refresher
+	interceptors func(wire.AppID) *gate.Line
+}
+
+// New returns a directory. Refresh makes table current with the meta group, and interceptors
+// returns an app's chain or nil.
+func New(table func() *cluster.Table, refresh func(context.Context) error, interceptors func(wire.AppID) *gate.Line) *Directory {
+	return &Directory{table: table, refresher: newRefresher(refresh), interceptors: interceptors}
+}
+
+// App implements [frontend.Apps]. An app that does not exist has no keys, so it signs nobody in.
+// The same goes for one that the caller's edge does not serve.
+func (d *Directory) App(ctx context.Context, id wire.AppID) (cluster.App, bool, error) {
+	if !edgescope.Allows(ctx, id) {
+		return cluster.App{}, false, nil
+	}
+	if app, ok := d.table().App(id); ok {
+		return app, true, nil
+	}
+	if wire.ValidID(string(id)) != nil {
+		return cluster.App{}, false, nil //nolint:nilerr // no such app can exist
+	}
+	if err := d.refresher.await(ctx, id, ""); err != nil {
+		return cluster.App{}, false, &wire.Error{Code: wire.CodeUnavailable, Op: "session.open", Text: "the apps are not known yet", Err: err}
+	}
+	app, ok := d.table().App(id)
+	return app, ok, nil
+}
+
+// Newer implements [frontend.Apps].
+func (d *Directory) Newer(ctx context.Context, known cluster.App, credential string) (cluster.App, bool, error) {
+	if !edgescope.Allows(ctx, known.ID) {
+		return known, false, nil
+	}
+	if err := d.refresher.await(ctx, known.ID, credential); err != nil {
+		return known, false, &wire.Error{Code: wire.CodeUnavailable, Text: "it is not known yet whether the key is valid", Err: err}
+	}
+	newer, ok := d.table().App(known.ID)
+	return newer, ok && !auth.SameKeys(&newer, &known), nil
+}
+
+// Gates implements [frontend.Apps].
+func (d *Directory) Gates(id wire.AppID) *gate.Line { return d.interceptors(id) }
+
+// FileDomain returns the app whose files were served under a host name before they were
+// imported, or "" if there is none.
+func (d *Directory) FileDomain(name string) wire.AppID {
+	for _, app := range d.table().Apps() {
+		if appsettings.IsFileDomain(app.Settings, name) {
+			return app.ID
+		}
+	}
+	return ""
+}
+
+// ChatSettings returns an app's settings for chats. An unknown app has the defaults.
+func ChatSettings(t *cluster.Table, id wire.AppID) appsettings.ChatSettings {
+	app, _ := t.App(id)
+	return appsettings.ParseChatSettings(app.Settings)
+}

@@ -1,0 +1,41 @@
+package clustertime
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/wire"
+)
+
+// spotPeers is how many nodes a spot check asks. It misses a majority with another time once in 256 checks at most.
+const spotPeers = 8
+
+// passesSpotCheck reports whether a node of a large cluster can skip a round, because nothing is in doubt
+// and some random nodes have its time. It never changes the time: only a majority does.
+func (m *Monitor) passesSpotCheck(ctx context.Context, peers []wire.NodeID) bool {
+	if own := m.clock.Read(); len(peers) <= 2*spotPeers || !own.Confirmed() || own.Skew().Abs() > tolerance/4 {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, roundTimeout/4)
+	defer cancel()
+	peers = slices.Clone(peers)
+	rand.Shuffle(len(peers), func(i, k int) { peers[i], peers[k] = peers[k], peers[i] })
+	var agree, differ atomic.Int32
+	_ = tasks.All(peers[:spotPeers], func(_ int, id wire.NodeID) error { // a node that is down has no say
+		began := time.Now()
+		theirs, err := m.opts.Read(ctx, id)
+		switch own := m.clock.Read(); {
+		case err != nil:
+		case theirs.System.Sub(own.System).Abs() <= tolerance+time.Since(began):
+			agree.Add(1)
+		default:
+			differ.Add(1)
+		}
+		return err
+	})
+	return differ.Load() == 0 && agree.Load() > spotPeers/2
+}

@@ -1,0 +1,80 @@
+package membership
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/router/propose"
+)
+
+// Announcer keeps this node's addresses, zone and format level current in the meta group.
+type Announcer struct {
+	Meta *cluster.Meta
+	Self cluster.Node
+	// Hold turns on [cluster.SettingUpgradeHold] before the first announcement, unless the cluster
+	// has reached this build's level.
+	Hold   bool
+	Logger *slog.Logger
+}
+
+// Run announces the node, and again whenever an upgrade is held or released. It retries until that
+// succeeds, and returns when ctx is done.
+func (a *Announcer) Run(ctx context.Context) error {
+	for ctx.Err() == nil {
+		held, err := a.announce(ctx)
+		if err == nil {
+			err = a.Meta.WaitFor(ctx, func(t *cluster.Table) bool { return cluster.UpgradeHeld(t) != held })
+		}
+		if err != nil {
+			_ = clock.Sleep(ctx, propose.RetryDelay)
+		}
+	}
+	return nil
+}
+
+// announce also reports whether its announcement was for a held upgrade.
+func (a *Announcer) announce(ctx context.Context) (held bool, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	if err := a.Meta.Refresh(ctx); err != nil {
+		return false, err
+	}
+	if err := a.startHold(ctx); err != nil {
+		return false, err
+	}
+	table := a.Meta.Table()
+	known, _ := table.Node(a.Self.ID)
+	own := known
+	own.Addresses, own.Zone, own.FormatMax = a.Self.Addresses, a.Self.Zone, cluster.FormatLevel
+	if held = cluster.UpgradeHeld(table); held {
+		own.FormatMax = cluster.ReachedLevel(table)
+	}
+	if own == known {
+		return held, nil
+	}
+	var c cluster.Command = cluster.PutNode{Node: own}
+	if cluster.KnowsLife(table) {
+		c = cluster.Announce{Node: own.ID, Addresses: own.Addresses, Zone: own.Zone, FormatMax: own.FormatMax}
+	}
+	err := propose.Meta(ctx, a.Meta, c)
+	if err == nil {
+		a.Logger.Info("this node announced its addresses", "peer", own.Addresses.Peer, "http", own.Addresses.HTTP, "format_level", own.FormatMax)
+	}
+	return held, err
+}
+
+// startHold acts on Hold once, so that an operator can release the hold without a restart.
+func (a *Announcer) startHold(ctx context.Context) error {
+	t := a.Meta.Table()
+	if a.Hold && t.Level() < cluster.FormatLevel && !cluster.UpgradeHeld(t) && !mutant.On(mutant.NodeHoldIgnored) {
+		if err := propose.Meta(ctx, a.Meta, cluster.PutSetting{Key: cluster.SettingUpgradeHold, Value: "on"}); err != nil {
+			return err
+		}
+		a.Logger.Info("this node turned on upgrade.hold", "format_level", a.Meta.Table().Level())
+	}
+	a.Hold = false
+	return nil
+}

@@ -1,0 +1,51 @@
+package membership
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/wire"
+)
+
+// Admit is [Joins.Redeem] for a machine that has proved to know the join secret of a role. It
+// needs no token: one is made for it, and used at once.
+func (s *Joins) Admit(ctx context.Context, r *JoinRequest, edge bool) (wire.NodeID, error) {
+	if err := s.meta.Refresh(ctx); err != nil {
+		return "", err
+	}
+	admitted := *r
+	admitted.Node.ID = currentName(s.meta.Table(), r.Node.ID)
+	if isRetry(s.meta.Table(), &admitted, edge) {
+		return admitted.Node.ID, nil
+	}
+	token, err := s.create(ctx, time.Minute, cluster.Ticket{Edge: edge})
+	if err != nil {
+		return "", err
+	}
+	admitted.Secret = token.Secret[:]
+	return s.Redeem(ctx, &admitted)
+}
+
+// currentName returns the first of NAME, NAME.2, NAME.3 … that was not removed. A StatefulSet that
+// shrinks and grows uses its pods' names again, which a cluster never does.
+func currentName(t *cluster.Table, name wire.NodeID) wire.NodeID {
+	for id, next := name, 2; ; next++ {
+		if n, _ := t.Node(id); n.State != cluster.NodeRemoved && !t.EdgeRemoved(id) {
+			return id
+		}
+		id = wire.NodeID(fmt.Sprintf("%s.%d", name, next))
+	}
+}
+
+// isRetry reports whether the machine was admitted in this role already, and has not served yet.
+func isRetry(t *cluster.Table, r *JoinRequest, edge bool) bool {
+	if edge {
+		e, ok := t.Edge(r.Node.ID)
+		return ok && e.State == cluster.NodeJoining && e.JoinID == r.Store
+	}
+	n, ok := t.Node(r.Node.ID)
+	store, _ := t.Store(r.Node.ID)
+	return ok && n.State == cluster.NodeJoining && store.ID == r.Store
+}

@@ -1,0 +1,142 @@
+package attachments
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/requests/mediatype"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// download sends a file or one of its thumbnails.
+func (s *Service) download(rw http.ResponseWriter, r *http.Request, file state.FileRow, p purpose) error {
+	if wanted, ok := thumbnail.Parse(r.URL.RawQuery); ok && p == forAnyone { // from a LeanCloud SDK
+		if p = forLarge; wanted.Percent == 0 && max(wanted.Width, wanted.Height) <= smallSide {
+			p = forThumbnail
+		}
+	}
+	blobs, name, kind := file.Parts, file.Name, file.Type
+	if t := thumbnailFor(file.File, p); t != nil {
+		blobs, name, kind = []state.Blob{t.Blob}, "", t.Type
+	}
+	from, etag := s.open(r.Context(), file, blobs), "empty"
+	defer func() { _ = from.Close() }()
+	if len(blobs) > 0 {
+		if err := from.position(); err != nil { // while the status can still say so
+			return storeError(err)
+		}
+		etag = blobs[0].Name
+	}
+	kind, shown := mediatype.Harmless(kind)
+	if !shown {
+		rw.Header().Set("Content-Security-Policy", mediatype.Sandbox)
+	}
+	// A browser may keep a copy, but must ask again: the message may have been recalled.
+	mediatype.SetHeaders(rw.Header(), kind, mediatype.Disposition(shown, name), etag, "private, no-cache")
+	if isMultiRange(r) {
+		r.Header.Del("Range")
+	}
+	http.ServeContent(rw, r, "", time.Time{}, from)
+	return nil
+}
+
+// isMultiRange reports whether a request has several ranges. Each could open another blob, in a
+// goroutine that outlives the handler.
+func isMultiRange(r *http.Request) bool { return strings.Contains(r.Header.Get("Range"), ",") }
+
+// blobReader reads blobs as one file, and has one of them open at a time. All but the last have the same size.
+type blobReader struct {
+	open    func(state.Blob) (io.ReadSeekCloser, error)
+	blobs   []state.Blob
+	size    int64
+	offset  int64
+	failure error // of the store; decoders do not tell it from an invalid file
+
+	current io.ReadSeekCloser // nil: none is open
+	index   int64             // of current
+	next    int64             // the offset in the file that current reads next
+}
+
+func (s *Service) open(ctx context.Context, file state.FileRow, blobs []state.Blob) *blobReader {
+	r := &blobReader{blobs: blobs, open: func(b state.Blob) (io.ReadSeekCloser, error) {
+		at, content := files.Locate(file, b)
+		return s.Store.Open(ctx, at, content)
+	}}
+	for _, b := range blobs {
+		r.size += b.Size
+	}
+	return r
+}
+
+// position makes current read from the offset, which must be within the file.
+func (r *blobReader) position() error {
+	partSize := r.blobs[0].Size
+	if index := r.offset / partSize; r.current == nil || index != r.index {
+		_ = r.Close() // it was only read
+		opened, err := r.open(r.blobs[index])
+		if err != nil {
+			return err
+		}
+		r.current, r.index, r.next = opened, index, index*partSize
+	}
+	if r.next == r.offset {
+		return nil
+	}
+	r.next = r.offset
+	_, err := r.current.Seek(r.offset%partSize, io.SeekStart)
+	return err
+}
+
+// Read implements io.Reader.
+func (r *blobReader) Read(p []byte) (n int, _ error) {
+	switch {
+	case r.failure != nil:
+		return 0, r.failure
+	case r.offset >= r.size:
+		return 0, io.EOF
+	}
+	err := r.position()
+	if err == nil {
+		left := r.blobs[r.index].Size - r.offset%r.blobs[0].Size
+		n, err = io.ReadFull(r.current, p[:min(int64(len(p)), left)])
+		r.offset += int64(n)
+		r.next = r.offset
+	}
+	if errors.Is(err, io.EOF) {
+		err = io.ErrUnexpectedEOF
+	}
+	if err != nil {
+		r.failure = fmt.Errorf("read a file at offset %d: %w", r.offset, err)
+	}
+	return n, r.failure
+}
+
+// Seek implements io.Seeker.
+func (r *blobReader) Seek(offset int64, whence int) (int64, error) {
+	switch whence {
+	case io.SeekCurrent:
+		offset += r.offset
+	case io.SeekEnd:
+		offset += r.size
+	}
+	if offset < 0 {
+		return 0, errors.New("seek before the start of a file")
+	}
+	r.offset = offset
+	return offset, nil
+}
+
+// Close implements io.Closer.
+func (r *blobReader) Close() (err error) {
+	if r.current != nil {
+		err, r.current = r.current.Close(), nil
+	}
+	return err
+}

@@ -1,0 +1,32 @@
+package attachments
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// Drop freezes a file with the given step, calls remove for each of its blobs, and deletes its row.
+// After a failure the row is an orphan, so the work is found again.
+func Drop(ctx context.Context, router *route.Router, file state.FileRow, step state.DropStep, remove func(context.Context, files.Place, files.Content) error) error {
+	const queue = "drop files"
+	h := kernel.Header{App: file.App}
+	result, err := propose.As(ctx, router, h, queue, &state.DropFile{FileRef: file.FileRef, Step: step})
+	if err != nil || len(result.Data) == 0 {
+		return err
+	}
+	if file.File, err = state.DecodeFile(result.Data); err != nil {
+		return err
+	}
+	for at, content := range files.BlobsOf(file) {
+		if err := remove(ctx, at, content); err != nil {
+			return err
+		}
+	}
+	_, err = propose.As(ctx, router, h, queue, &state.DropFile{FileRef: file.FileRef, Step: state.DropRow})
+	return err
+}

@@ -1,0 +1,187 @@
+package attachments
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/files/playtime"
+	"github.com/quorate/quorate/node/files/thumbnail"
+	"github.com/quorate/quorate/node/internal/requests/mediatype"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+const (
+	// smallSide and largeSide are the shorter sides of an image's thumbnails.
+	smallSide, largeSide = 198, 720
+	// longestSide bounds the other side, for panoramas and long screenshots.
+	longestSide = 4096
+	jpegQuality = 85
+	// playtimeTimeout bounds the search for a duration. Each header may cost a request to another node.
+	playtimeTimeout = 3 * time.Second
+	// imageTimeout bounds the work on an image. It leaves a part of the request's time for its other steps.
+	imageTimeout = 7 * time.Second
+	// thumbnailBackoff is the time between attempts at a thumbnail.
+	thumbnailBackoff = 250 * time.Millisecond
+)
+
+// Finish measures a complete file, stores its thumbnails, and returns the element that sends it.
+func (s *Service) Finish(ctx context.Context, r state.Reader, id string) (*pb.Element, error) {
+	file, err := s.load(ctx, r, id)
+	switch {
+	case err != nil:
+		return nil, err
+	case file.Owner != r.User:
+		return nil, wire.Errorf(wire.CodeForbidden, "", "only the uploader can finish an upload")
+	case file.Received() < file.Size:
+		return nil, wire.Errorf(wire.CodeInvalid, "", "only %d of %d bytes have arrived: PUT the rest first", file.Received(), file.Size)
+	case file.Finished:
+		return s.element(file), nil
+	}
+	media, err := s.inspect(ctx, file)
+	blobs := (&state.File{FileMedia: media}).Blobs()
+	if err != nil {
+		s.discard(ctx, file, blobs...)
+		return nil, storeError(err)
+	}
+	result, err := s.record(ctx, file, &state.FinishUpload{FileRef: file.FileRef, Media: media}, blobs...)
+	if err != nil {
+		return nil, err
+	}
+	if file.File, err = state.DecodeFile(result.Data); err != nil {
+		return nil, err
+	}
+	if !slices.EqualFunc(file.Thumbnails, blobs, func(t state.Thumbnail, b state.Blob) bool { return t.Name == b.Name }) {
+		s.discard(ctx, file, blobs...) // a concurrent request was first
+	}
+	return s.element(file), nil
+}
+
+// family returns the first part of a file's type, which says how to measure it.
+func family(file *state.File) string {
+	name, _, _ := strings.Cut(file.Type, "/")
+	return name
+}
+
+// elementKind returns "image", "audio" or "video" for a file that an app can show or play: one
+// that has such a type, or whose content could be measured.
+func elementKind(file *state.File) string {
+	if file.Width > 0 || file.Millis > 0 {
+		return family(file)
+	}
+	return mediatype.Family(file.Type)
+}
+
+// inspect measures a file. With an error, it returns the thumbnails that it has stored.
+func (s *Service) inspect(ctx context.Context, file state.FileRow) (state.FileMedia, error) {
+	switch family(file.File) {
+	case "image":
+		return s.inspectImage(ctx, file)
+	case "audio", "video":
+		ctx, cancel := context.WithTimeout(ctx, playtimeTimeout)
+		defer cancel()
+		from := s.open(ctx, file, file.Parts)
+		defer func() { _ = from.Close() }()
+		media := state.FileMedia{Millis: playtime.Of(from).Milliseconds()}
+		if ctx.Err() != nil {
+			return state.FileMedia{}, nil // a retry would take as long, so the duration stays unknown
+		}
+		return media, from.failure
+	default:
+		return state.FileMedia{}, nil
+	}
+}
+
+// inspectImage returns what is ready within imageTimeout. An error would keep the image from being
+// sent for as long as the node is overloaded, because each retry would take as long.
+func (s *Service) inspectImage(request context.Context, file state.FileRow) (state.FileMedia, error) {
+	ctx, cancel := context.WithTimeout(request, imageTimeout)
+	defer cancel()
+	from := s.open(ctx, file, file.Parts)
+	picture, err := thumbnail.MeasureUpright(from)
+	if _ = from.Close(); ctx.Err() != nil {
+		return state.FileMedia{}, request.Err()
+	}
+	if err != nil {
+		return state.FileMedia{}, from.failure // nil for an unknown format, which has no thumbnails
+	}
+	media := state.FileMedia{Format: picture.Format, Width: uint32(picture.Width), Height: uint32(picture.Height)}
+	for _, side := range []int{smallSide, largeSide} {
+		wanted := thumbnail.Wanted{Width: side, Height: longestSide, Quality: jpegQuality, Compact: true}
+		if picture.Width > picture.Height {
+			wanted.Width, wanted.Height = longestSide, side
+		}
+		t, err := s.awaitThumbnail(ctx, file, wanted)
+		if errors.Is(err, thumbnail.ErrPicture) { // also if it would have more bytes than the original
+			break
+		}
+		if err != nil {
+			s.Logger.Debug("an image lacks a thumbnail", "app", file.App, "side", side, "error", err)
+			return media, request.Err()
+		}
+		if media.Thumbnails = append(media.Thumbnails, t); min(picture.Width, picture.Height) <= side {
+			break
+		}
+	}
+	return media, nil
+}
+
+// awaitThumbnail retries while the renderer is busy or the store fails, until ctx ends. A retry joins
+// the job that is still running. A job that has timed out would do so again.
+func (s *Service) awaitThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {
+	for {
+		t, err := s.storeThumbnail(ctx, file, wanted)
+		final := err == nil || errors.Is(err, thumbnail.ErrPicture) || errors.Is(err, files.ErrFull) || errors.Is(err, context.DeadlineExceeded)
+		if final || clock.Sleep(ctx, thumbnailBackoff) != nil {
+			return t, err
+		}
+	}
+}
+
+func (s *Service) storeThumbnail(ctx context.Context, file state.FileRow, wanted thumbnail.Wanted) (state.Thumbnail, error) {
+	data, release, err := s.Thumbnails.Get(ctx, thumbnail.Source{
+		Key:  file.Parts[0].Name,
+		Open: func(ctx context.Context) (io.ReadSeekCloser, error) { return s.open(ctx, file, file.Parts), nil },
+	}, wanted)
+	if err != nil {
+		return state.Thumbnail{}, err
+	}
+	defer release()
+	small, err := thumbnail.Measure(bytes.NewReader(data))
+	if err != nil {
+		return state.Thumbnail{}, err
+	}
+	blob, err := s.put(ctx, file, bytes.NewReader(data), int64(len(data)))
+	return state.Thumbnail{Blob: blob, Type: "image/" + small.Format, Width: uint32(small.Width), Height: uint32(small.Height)}, err
+}
+
+// element describes a finished file for a message.
+func (s *Service) element(file state.FileRow) *pb.Element {
+	m := &pb.Media{
+		FileId: file.ID, Name: file.Name, Size: uint64(file.Size), Width: file.Width, Height: file.Height, Seconds: float64(file.Millis) / 1000,
+		Format: cmp.Or(file.Format, strings.ToLower(strings.TrimPrefix(path.Ext(file.Name), "."))),
+	}
+	if base := s.settings(file.App).PermanentURL; base != "" {
+		m.Url = base + Path + link{Reader: state.Reader{App: file.App, Conversation: file.Conversation}, id: file.ID, purpose: forAnyone}.token(file.Secret)
+	}
+	switch elementKind(file.File) {
+	case "image":
+		return &pb.Element{What: &pb.Element_Image{Image: m}}
+	case "audio":
+		return &pb.Element{What: &pb.Element_Audio{Audio: m}}
+	case "video":
+		return &pb.Element{What: &pb.Element_Video{Video: m}}
+	default:
+		return &pb.Element{What: &pb.Element_File{File: m}}
+	}
+}

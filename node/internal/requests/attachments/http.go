@@ -1,0 +1,71 @@
+package attachments
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strings"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/auth"
+	"github.com/quorate/quorate/node/internal/listeners/edgescope"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Serve handles a request for a link. If it returns an error, it has written no response.
+func (s *Service) Serve(rw http.ResponseWriter, r *http.Request) error {
+	rw.Header().Set("Cache-Control", "no-store")
+	rw.Header().Set("Access-Control-Expose-Headers", "Content-Range, Content-Disposition, Retry-After")
+	l, file, err := s.authorize(r.Context(), strings.TrimPrefix(r.URL.Path, Path))
+	switch user := (appUser{l.App, l.User}); {
+	case err != nil:
+		return err
+	case l.purpose == forUpload && r.Method == http.MethodPut:
+		return s.uploads.run(user, maxUploadsPerUser, func() error { return s.receive(rw, r, file) })
+	case l.purpose != forUpload && (r.Method == http.MethodGet || r.Method == http.MethodHead):
+		return s.downloads.run(user, maxDownloadsPerUser, func() error { return s.download(rw, r, file, l.purpose) })
+	default:
+		return wire.Errorf(wire.CodeInvalid, "", "an upload link takes PUT, and a download link GET or HEAD")
+	}
+}
+
+// authorize returns the file of a valid link. Until the signature is checked, all refusals are
+// the same: otherwise a forged link would reveal who is a member.
+func (s *Service) authorize(ctx context.Context, token string) (l link, file state.FileRow, err error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	l, ok := parseLink(token)
+	if !ok || !s.offers(l) || !edgescope.Allows(ctx, l.App) {
+		return l, file, errNoFile()
+	}
+	if l.purpose != forAnyone && s.Shards.Millis() >= l.expires {
+		return l, file, wire.Errorf(wire.CodeUnauthenticated, "", "the link has expired: request a new one")
+	}
+	file, err = s.loadAs(ctx, l.Reader, l.id, l.purpose <= forOriginal) // a permanent link has no user either, but is not the app's
+	switch {
+	case err != nil && !isDenial(err):
+		return l, file, err
+	case err != nil, !auth.SameSecret(token, l.token(file.Secret)):
+		return l, file, errNoFile()
+	case l.User == "":
+		return l, file, nil
+	}
+	if err = s.Bans.Check(ctx, l.App, l.User); errors.Is(err, userban.ErrBanned) || errors.Is(err, userban.ErrErased) {
+		err = errNoFile()
+	}
+	return l, file, err
+}
+
+// offers reports whether the link's app exists, and has links of this kind.
+func (s *Service) offers(l link) bool {
+	_, exists := s.Table().App(l.App)
+	return exists && cluster.KnowsOperations(s.Table()) && (l.purpose != forAnyone || s.settings(l.App).PermanentURL != "")
+}
+
+func isDenial(err error) bool {
+	code := wire.CodeOf(err)
+	return code == wire.CodeNotFound || code == wire.CodeNotMember || code == wire.CodeForbidden || code == wire.CodeGone
+}

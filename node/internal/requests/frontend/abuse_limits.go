@@ -1,0 +1,61 @@
+package frontend
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/wire"
+)
+
+// Use is what one request needs of a user's rate limits and of the app's storage quota.
+type Use struct {
+	User   wire.UserID // empty: the app itself, which has no rate limits
+	Class  ratelimit.Class
+	Amount int64
+	// Key is the idempotency key of a request that runs once, with its conversation. A retry
+	// of an accepted request is free.
+	Key string
+	// Stores marks a request that is refused while the app is above its storage quota.
+	Stores bool
+}
+
+// SignIn returns the use of a user's new session. A frontend checks it first, but takes it only when
+// it knows that the credentials are not revoked: a stolen device must not lock its user out.
+func SignIn(user wire.UserID) Use { return Use{User: user, Class: ratelimit.SignIns, Amount: 1} }
+
+// AppLimits enforces one app's [appsettings.AbuseSettings]. Its errors are a [*wire.Error] with the code
+// "limit", and with RetryAfter if waiting helps.
+type AppLimits interface {
+	Settings() *appsettings.AbuseSettings
+	// Take counts a use, or refuses it. It may wait a moment for other nodes' counts.
+	Take(ctx context.Context, use Use) error
+	// Check returns the refusal that the amount of a use would get, and counts nothing.
+	Check(use Use) error
+	// Refund gives back what a use has taken.
+	Refund(use Use)
+	// Pace counts a use that must not be refused. Above the limit it waits, for up to a second.
+	Pace(ctx context.Context, use Use)
+	// Throttle counts a refusal. If the user keeps being refused, it waits for up to a second,
+	// and returns for how long. A frontend reads nothing from the connection meanwhile.
+	Throttle(ctx context.Context, user wire.UserID) time.Duration
+	// OpenSession refuses a user's session above the app's quota.
+	OpenSession() error
+}
+
+// LimitHost is a host that enforces limits against abuse.
+type LimitHost interface {
+	// Limits returns nil for an app that has none of these settings.
+	Limits(app wire.AppID) AppLimits
+	// CountSlowMode counts a message that slow mode has refused.
+	CountSlowMode(app wire.AppID)
+}
+
+// LimitsOf returns the limits of an app, or nil if it or the host has none.
+func LimitsOf(host any, app wire.AppID) AppLimits {
+	if h, ok := host.(LimitHost); ok {
+		return h.Limits(app)
+	}
+	return nil
+}

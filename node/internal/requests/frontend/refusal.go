@@ -1,0 +1,17 @@
+package frontend
+
+import (
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// RefusalOf turns the code of a host's error that stands for a refusal back into
+// it; false: it stands for none.
+func RefusalOf(c wire.Code) (kernel.Refusal, bool) {
+	r, ok := map[wire.Code]kernel.Refusal{
+		wire.CodeNotFound: kernel.NotFound, wire.CodeNotMember: kernel.NotMember, wire.CodeForbidden: kernel.Forbidden,
+		wire.CodeExists: kernel.Exists, wire.CodeGone: kernel.Gone, wire.CodeLimit: kernel.Limit, wire.CodeConflict: kernel.Conflict,
+		wire.CodeMuted: kernel.Muted, wire.CodeInvalid: kernel.Invalid, wire.CodeStartOver: kernel.StartOver,
+	}[c]
+	return r, ok
+}

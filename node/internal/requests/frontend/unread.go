@@ -1,0 +1,43 @@
+package frontend
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Unread counts the messages that a user has not read in some conversations; none: in all of theirs.
+// Of each conversation at most so many count. A service and the user's thread of it are one conversation.
+func Unread(ctx context.Context, log Log, by Caller, conversations []string, most uint64) (uint64, error) {
+	if len(conversations) == 0 {
+		all, err := Memberships(ctx, log, by.App, by.User, 0)
+		if err != nil {
+			return 0, err
+		}
+		for i := range all {
+			conversations = append(conversations, string(all[i].Conversation))
+		}
+	}
+	answers, err := AskEach(ctx, log, by, conversations, func(roots []string) *ask.Request {
+		return &ask.Request{Sync: &ask.Sync{Conversations: ConversationIDs(roots), Unread: &ask.SyncUnread{}}}
+	})
+	if err != nil {
+		return 0, err
+	}
+	var count uint64
+	counted := map[wire.ConversationID]uint64{}
+	for _, a := range answers {
+		for i := range a.Sync.Conversations {
+			id := a.Sync.Conversations[i].Conversation
+			if service, ok := state.ServiceOf(id); ok {
+				id = service
+			}
+			more := min(a.Sync.Conversations[i].Unread, most-counted[id])
+			counted[id] += more
+			count += more
+		}
+	}
+	return count, nil
+}

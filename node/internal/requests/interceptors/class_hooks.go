@@ -1,0 +1,74 @@
+package interceptors
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/shard/jsonop"
+	"github.com/quorate/quorate/wire"
+)
+
+// QueuesEvents reports whether all nodes can store the events of after-hooks. The first time that
+// they cannot, it logs a warning that names the app and the hook.
+func (r *Registry) QueuesEvents(app wire.AppID, h hooks.Hook) bool {
+	if cluster.KnowsObjectEvents(r.opts.Meta.Table()) {
+		return true
+	}
+	r.warnOldNodes.Do(func() {
+		r.opts.Logger.Warn("after-hooks of classes are not called until all nodes are upgraded", "app", app, "hook", h.String())
+	})
+	return false
+}
+
+// newClassHooks returns the class hooks for an app's settings, or nil if it has no LeanEngine.
+func (r *Registry) newClassHooks(app cluster.App, s *appsettings.Settings) *hooks.Classes {
+	lists := hookListStore{r.opts.Host.Objects, data.Place{App: app.ID, Class: hookListClass, ID: "engine"}, s.REST.Upstream}
+	return hooks.NewClasses(app, *s, hooks.ClassOptions{Host: r.opts.Host, Lists: lists, Dialer: r.opts.Dialer, Logger: r.opts.Logger})
+}
+
+// hookListClass has one object per app: the last known list of its engine's hooks. No route serves it.
+const hookListClass = "_HookList"
+
+// hookListStore implements [hooks.ListStore].
+type hookListStore struct {
+	objects  func() data.Store
+	at       data.Place
+	upstream string
+}
+
+// storedHookList is the column "list" of that object.
+type storedHookList struct {
+	Upstream string   `json:"upstream"`
+	Names    []string `json:"names"`
+}
+
+// Load implements [hooks.ListStore]. A list from another upstream does not count.
+func (l hookListStore) Load(ctx context.Context) ([]string, bool, error) {
+	o, err := l.objects().Get(ctx, l.at, data.Asker{Node: true})
+	if errors.Is(err, data.ErrNotFound) {
+		return nil, false, nil
+	}
+	var list storedHookList
+	if err == nil {
+		err = json.Unmarshal(o.Columns["list"], &list)
+	}
+	if err != nil {
+		return nil, false, fmt.Errorf("read the list of hooks: %w", err)
+	}
+	return list.Names, list.Upstream == l.upstream, nil
+}
+
+// Save implements [hooks.ListStore].
+func (l hookListStore) Save(ctx context.Context, names []string) error {
+	value, _ := json.Marshal(storedHookList{l.upstream, names}) // never fails
+	_, err := l.objects().Save(ctx, &data.Save{
+		Place: l.at, By: data.Asker{Node: true}, Mode: data.Upsert, Changes: []data.Change{{Path: "list", Op: jsonop.Set, Value: value}},
+	})
+	return err
+}

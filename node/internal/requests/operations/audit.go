@@ -1,0 +1,86 @@
+package operations
+
+import (
+	"strconv"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// targetFields lists the fields of requests that the audit log records, with their names there.
+//
+//nolint:gochecknoglobals // a lookup table
+var targetFields = []struct {
+	field protoreflect.Name
+	name  string
+}{
+	// These decide what a request does. They come first, so that a long list does not push them out.
+	{"lift", "lift"},
+	{"unmute", "unmute"},
+	{"unblock", "unblock"},
+	{"unpin", "unpin"},
+	{"accept", "accept"},
+	{"role", "role"},
+	{"conversation", "conversation"},
+	{"conversations", "conversation"},
+	{"account", "conversation"},
+	{"id", "id"},
+	{"user", "user"},
+	{"users", "user"},
+	{"log", ""},
+	{"positions", ""}, // messages that have such fields
+}
+
+// Describe returns what the audit log records of a known request, except for its origin.
+func Describe(actor audit.Actor, caller *protocol.Caller, req *pb.Request) audit.Request {
+	op := Of(req)
+	q := audit.Request{Actor: actor, App: caller.App, Effect: op.Effect, Action: op.Name, Repeated: op.Rate == Sends || op.Rate == Housekeeping}
+	if q.Effect == audit.Reads || actor.Kind != audit.Operator && (req.GetSendMessage() != nil || req.GetAppendMessage() != nil) {
+		return q // a back end's sends share one entry, so that they do not wait
+	}
+	if actor.Kind != audit.Operator && req.GetVote() != nil {
+		return q // the voter and the time, beside the poll's counts, would reveal an anonymous vote
+	}
+	m := req.ProtoReflect()
+	q.Target = withFields(q.Target.With("as", string(caller.User)), m.Get(m.Descriptor().Fields().ByName(protoreflect.Name(op.Name))).Message())
+	return q
+}
+
+func withFields(t audit.Target, m protoreflect.Message) audit.Target {
+	for _, f := range targetFields {
+		field := m.Descriptor().Fields().ByName(f.field)
+		if field == nil || !m.Has(field) {
+			continue
+		}
+		if !field.IsList() {
+			t = withValue(t, f.name, field, m.Get(field))
+			continue
+		}
+		list := m.Get(field).List()
+		for i := range list.Len() {
+			t = withValue(t, f.name, field, list.Get(i))
+		}
+	}
+	return t
+}
+
+func withValue(t audit.Target, name string, field protoreflect.FieldDescriptor, value protoreflect.Value) audit.Target {
+	switch value := value.Interface().(type) {
+	case string:
+		return t.With(name, value)
+	case bool:
+		return t.With(name, strconv.FormatBool(value))
+	case protoreflect.EnumNumber:
+		if known := field.Enum().Values().ByNumber(value); known != nil {
+			return t.With(name, string(known.Name()))
+		}
+		return t.With(name, strconv.Itoa(int(value)))
+	case protoreflect.Message:
+		return withFields(t, value)
+	default:
+		return t
+	}
+}

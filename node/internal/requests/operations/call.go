@@ -1,0 +1,114 @@
+package operations
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/failfast"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// call is one request on its way through a handler. Handlers validate fields with the embedded
+// Checker. Command and Query functions must not use the Dispatcher, which is nil on the shard's
+// side and in package native.
+type call struct {
+	protocol.Checker
+	*Dispatcher
+
+	op     *Operation
+	caller protocol.Caller
+	req    *pb.Request
+	to     Responder
+	limits frontend.AppLimits // nil: the app has none
+	permit *admission.Permit  // released with the response; may be nil
+	merged bool               // it is a read mark that joins a batch, and has no permit
+	stream *gate.Stream       // of a streaming send that interceptors have seen
+
+	shardTable *cluster.Table // replaces the Dispatcher's on the shard's side; may be nil
+}
+
+func (op *Operation) newCall(caller protocol.Caller, req *pb.Request) *call {
+	return &call{Checker: protocol.Checker{Op: op.Label}, op: op, caller: caller, req: req}
+}
+
+// session returns the session of a request whose row is SessionOnly.
+func (c *call) session() *session.Session { return c.to.(*session.Session) }
+
+// userOrCaller returns the user whom a request names, or the caller if it names nobody.
+func (c *call) userOrCaller(named string) wire.UserID {
+	if named != "" {
+		return c.User(named)
+	}
+	if c.caller.User == "" && c.Err == nil {
+		c.Err = protocol.NeedsUser(c.Op)
+	}
+	return c.caller.User
+}
+
+// header returns the header of a command that is harmless to repeat, and so needs no idempotency key.
+func (c *call) header() kernel.Header {
+	return kernel.Header{App: c.caller.App, Actor: c.caller.User, Origin: c.caller.Origin}
+}
+
+func (c *call) respond(resp *pb.Response) {
+	c.refundExisting(resp)
+	resp.Id = c.req.GetId()
+	c.permit.Release()
+	c.to.Answer(resp)
+}
+
+func (c *call) fail(err error) {
+	c.permit.Release()
+	c.to.Fail(c.req.GetId(), err)
+}
+
+// failFast keeps a call of the server API from waiting for a shard that an isolated node has lost.
+// A session's request waits, because its client would only repeat it at this node.
+func (c *call) failFast(ctx context.Context) context.Context {
+	if c.caller.Key == "" {
+		return ctx
+	}
+	return failfast.With(ctx, c.Quorums)
+}
+
+// spawn runs a part of the request in a goroutine that ends with the node.
+func (c *call) spawn(task func(context.Context)) {
+	c.Shards.Go(func(ctx context.Context) { task(c.failFast(ctx)) })
+}
+
+func done() *pb.Response { return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{}}} }
+
+// steps is a handler that waits for shards.
+type steps func(context.Context, *call) (*pb.Response, error)
+
+// inSteps runs a handler in a goroutine of its own, within the request timeout.
+func inSteps(handler steps) func(*call) {
+	return func(c *call) {
+		c.spawn(func(ctx context.Context) {
+			ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+			defer cancel()
+			resp, err := handler(ctx, c)
+			if err != nil {
+				c.fail(protocol.WithOp(c.Op, err))
+				return
+			}
+			c.respond(resp)
+		})
+	}
+}
+
+// viaChat runs a handler of package chat, whose requests span several shards.
+func viaChat(handler chat.Handler) func(*call) {
+	return inSteps(func(ctx context.Context, c *call) (*pb.Response, error) {
+		return c.Shards.Chat(c.caller).Run(ctx, handler, c.req)
+	})
+}

@@ -1,0 +1,157 @@
+package operations
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+const maxTTLSeconds = 30 * 24 * 60 * 60
+
+func handleCreateConversation(c *call) {
+	r := c.req.GetCreateConversation()
+	app, _ := c.Table().App(c.caller.App)
+	if defaults := appsettings.GroupDefaults(app.Settings, state.Template(r.GetPreset())); defaults != nil {
+		createWithDefaults(c, defaults, app.Settings)
+		return
+	}
+	applyDefaults(r, app.Settings)
+	if r.GetUnique() {
+		inSteps(createUnique)(c)
+		return
+	}
+	runScreened(c)
+}
+
+// createWithDefaults creates a group whose preset the app has changed.
+func createWithDefaults(c *call, defaults *state.PolicyChange, settings map[string]string) {
+	if !cluster.Knows(c.Table(), 22) { // without them the group could be more open than the app wants
+		c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "the app has defaults for this preset: %v", cluster.ErrOldNodes))
+		return
+	}
+	defaults.RecallMillis = cmp.Or(defaults.RecallMillis, appsettings.ParseChatSettings(settings).RecallMillis)
+	command := createConversation(c).(*state.CreateConversation)
+	if command.More != nil {
+		command.More.Defaults = defaults
+	}
+	c.submitScreened(command)
+}
+
+// applyDefaults fills in the app's join policy and recall window where the client gave none.
+// They travel in the command, because apply reads no settings.
+func applyDefaults(r *pb.CreateConversation, settings map[string]string) {
+	if r.GetPreset() != 0 && (r.Policy == nil || r.Policy.RecallSeconds == nil) {
+		if window := appsettings.ParseChatSettings(settings).RecallMillis; window != nil {
+			r.Policy = cmp.Or(r.Policy, &pb.Policy{})
+			r.Policy.RecallSeconds = new(uint32(*window / 1000))
+		}
+	}
+	basic := r.GetKind() == pb.Kind_KIND_BASIC || r.GetKind() == pb.Kind_KIND_UNSPECIFIED
+	if basic && r.GetPreset() == 0 && r.GetJoin() == pb.Join_JOIN_UNSPECIFIED && appsettings.ByInvitation(settings) {
+		r.Join = pb.Join_JOIN_INVITED
+	}
+}
+
+func createConversation(c *call) kernel.Command {
+	r := c.req.GetCreateConversation()
+	create := &state.CreateConversation{
+		ID: c.Conversation(r.GetId()), Members: c.Users(r.GetMembers(), wire.MaxMembersAdded), Name: c.Text("name", r.GetName(), protocol.MaxNameBytes),
+		Properties: c.Properties(r.GetProperties()), Preset: Preset(&c.Checker, r.GetKind()), Unique: r.GetUnique(), TTLMillis: int64(r.GetTtlSeconds()) * 1000,
+	}
+	if r.GetTtlSeconds() > maxTTLSeconds {
+		c.Fail(wire.CodeLimit, "ttl of %d s, but the limit is %d", r.GetTtlSeconds(), maxTTLSeconds)
+	}
+	create.Invited = inviteOnly(&c.Checker, r)
+	if r.Founds() {
+		addPolicy(&c.Checker, r, create)
+	}
+	return create
+}
+
+// Preset converts a kind of conversation.
+func Preset(k *protocol.Checker, kind pb.Kind) state.Preset {
+	switch kind {
+	case pb.Kind_KIND_UNSPECIFIED, pb.Kind_KIND_BASIC:
+		return state.PresetBasic
+	case pb.Kind_KIND_ROOM:
+		return state.PresetRoom
+	case pb.Kind_KIND_SYSTEM:
+		return state.PresetSystem
+	case pb.Kind_KIND_TEMPORARY:
+		return state.PresetTemporary
+	default:
+		k.Fail(wire.CodeInvalid, "no such kind of conversation: %d", kind)
+		return 0
+	}
+}
+
+// inviteOnly reports whether users cannot join the new conversation by themselves. It refuses a
+// join policy that the kind of conversation cannot have.
+func inviteOnly(k *protocol.Checker, r *pb.CreateConversation) bool {
+	switch r.GetJoin() {
+	case pb.Join_JOIN_UNSPECIFIED:
+	case pb.Join_JOIN_ANYONE:
+		if r.GetUnique() || r.GetKind() == pb.Kind_KIND_TEMPORARY {
+			k.Fail(wire.CodeInvalid, "unique and temporary conversations are by invitation only: leave out who may join")
+		}
+	case pb.Join_JOIN_INVITED:
+		if r.GetKind() == pb.Kind_KIND_ROOM {
+			k.Fail(wire.CodeInvalid, "a chat room is open to everybody: create a basic conversation to invite users")
+		}
+		return true
+	default:
+		k.Fail(wire.CodeInvalid, "join is %d, expected 1 (anyone) or 2 (by invitation only); other values belong in a policy", r.GetJoin())
+	}
+	return false
+}
+
+// addPolicy adds the preset, policy, owner and managers of a new conversation to its command.
+func addPolicy(k *protocol.Checker, r *pb.CreateConversation, c *state.CreateConversation) {
+	c.More = &state.Founding{
+		Template: state.Template(k.Enum("preset", r.GetPreset())), Change: k.PolicyChange(r.GetPolicy()), Managers: protocol.IDs[wire.UserID](k, "user", r.GetManagers(), 0),
+	}
+	if r.GetOwner() != "" {
+		c.More.Owner = k.User(r.GetOwner())
+	}
+	switch {
+	case r.GetPreset() == pb.Preset_PRESET_PAIR:
+		k.Fail(wire.CodeInvalid, "a direct chat is not created with a preset: use open_pair")
+	case r.GetPreset() != 0 && r.GetKind() != 0:
+		k.Fail(wire.CodeInvalid, "a conversation has a kind or a preset, not both")
+	case r.GetPreset() != 0:
+		if c.Preset = c.More.Template.Preset(); c.More.Change.Join == 0 {
+			c.More.Change.Join = state.Joining(r.GetJoin())
+		}
+	}
+}
+
+func createdConversation(req *pb.Request, r kernel.Result) *pb.Response {
+	asked := req.GetCreateConversation()
+	return &pb.Response{Result: &pb.Response_Conversation{Conversation: &pb.Conversation{
+		Id: string(r.Conversation), Name: asked.GetName(), Kind: asked.GetKind(), CreatedMillis: r.Timestamp,
+		UpdatedMillis: r.Timestamp, LastOffset: uint64(r.Offset), LastSeq: uint64(r.Seq), Existed: r.Existed, Unique: asked.GetUnique(),
+		Skipped: skipped("conversation.create", r.Users),
+	}}}
+}
+
+func describeCreate(act *gate.Act, req *pb.Request) {
+	r := req.GetCreateConversation()
+	users := slices.Concat(r.GetMembers(), r.GetManagers())
+	if r.GetOwner() != "" && !slices.Contains(users, r.GetOwner()) {
+		users = append(users, r.GetOwner())
+	}
+	act.Conversation, act.Users, act.Attributes = wire.ConversationID(r.GetId()), convertIDs[wire.UserID](users), attributes(r.GetName(), r.GetProperties(), nil)
+}
+
+func describeOpenPair(act *gate.Act, req *pb.Request) {
+	other := wire.UserID(req.GetOpenPair().GetUser())
+	act.Conversation, act.Users, act.Attributes = state.PairOf(act.By, other), []wire.UserID{other}, attributes("", nil, nil)
+}

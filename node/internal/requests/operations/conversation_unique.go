@@ -1,0 +1,66 @@
+package operations
+
+import (
+	"context"
+	"math/rand/v2"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// createUnique finds or creates the conversation of exactly these members.
+func createUnique(ctx context.Context, c *call) (*pb.Response, error) {
+	asked := c.req.GetCreateConversation()
+	resolve := ResolveUnique(&c.Checker, c.caller.User, asked)
+	if c.Err != nil {
+		return nil, c.Err
+	}
+	screened, err := c.Shards.SkipBlockers(ctx, c.caller.App, c.caller.User, &state.CreateConversation{Unique: true, Members: resolve.Members})
+	if err != nil {
+		return nil, err
+	}
+	if screened.Command == nil {
+		return c.op.ResponseTo(c.Op, c.req, screened.Result(kernel.Result{})), nil
+	}
+	result, err := shardclient.FindUnique(resolve,
+		func() (kernel.Result, error) { return c.Shards.Apply(ctx, c.Op, c.header(), resolve) },
+		func(id wire.ConversationID) (kernel.Result, error) {
+			create := proto.CloneOf(asked)
+			create.Id = string(id)
+			// No request number: the client has counted it for its user, not for this
+			// conversation, and finding the conversation again is harmless.
+			attempt := c.op.newCall(c.caller, &pb.Request{Op: &pb.Request_CreateConversation{CreateConversation: create}})
+			change, err := attempt.encodeCommand(c.applySettings)
+			if err != nil {
+				return kernel.Result{}, err
+			}
+			return c.Shards.Propose(ctx, c.caller.App, change)
+		})
+	if err != nil {
+		return nil, err
+	}
+	return c.op.ResponseTo(c.Op, c.req, result), nil
+}
+
+// ResolveUnique returns the command that looks up the conversations of a set of members. A user
+// who creates one is among the members; the app is not.
+func ResolveUnique(k *protocol.Checker, creator wire.UserID, r *pb.CreateConversation) *state.ResolveUnique {
+	if r.GetId() != "" {
+		k.Fail(wire.CodeInvalid, "a unique conversation is found by its members: give it no id")
+	}
+	inviteOnly(k, r)
+	members, preset := k.Users(r.GetMembers(), wire.MaxMembersAdded-1), Preset(k, r.GetKind())
+	if k.Err != nil {
+		return nil
+	}
+	if creator != "" {
+		members = append(members, creator)
+	}
+	return &state.ResolveUnique{Preset: preset, Members: members, Salt: rand.Uint64()}
+}

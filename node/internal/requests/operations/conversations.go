@@ -1,0 +1,148 @@
+package operations
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+func updateConversation(c *call) kernel.Command {
+	r := c.req.GetUpdateConversation()
+	return &state.UpdateConversation{
+		ID: c.Conversation(r.GetConversation()), SetName: r.Name != nil, Name: c.Text("name", r.GetName(), protocol.MaxNameBytes),
+		Set: c.Properties(r.GetSet()), Unset: c.PropertyNames(r.GetUnset()), Muted: switchOf(r.Muted),
+	}
+}
+
+func describeUpdate(act *gate.Act, req *pb.Request) {
+	r := req.GetUpdateConversation()
+	act.Conversation, act.Attributes = wire.ConversationID(r.GetConversation()), attributes(r.GetName(), r.GetSet(), r.GetUnset())
+}
+
+// attributes returns a conversation's name and properties as one JSON object, the form that
+// LeanCloud's hooks expect. A removed property is null.
+func attributes(name string, set map[string][]byte, unset []string) []byte {
+	all := map[string]json.RawMessage{}
+	for _, column := range unset {
+		all[column] = json.RawMessage("null")
+	}
+	for column, value := range set {
+		all[column] = value
+	}
+	if name != "" {
+		all["name"], _ = json.Marshal(name) // a string always encodes
+	}
+	text, err := json.Marshal(all)
+	if err != nil { // the handler refuses such a request
+		return nil
+	}
+	return text
+}
+
+func destroyConversation(c *call) kernel.Command {
+	return &state.DestroyConversation{ID: c.Conversation(c.req.GetDestroyConversation().GetConversation())}
+}
+
+func blockConversation(c *call) kernel.Command {
+	r := c.req.GetBlockConversation()
+	return &state.BlockConversation{User: c.caller.User, Conversation: c.Conversation(r.GetConversation()), Unblock: r.GetUnblock()}
+}
+
+func getConversation(c *call) query {
+	q := c.req.GetGetConversation()
+	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+		out, err := readConversation(c, st, r, min(int(q.GetMembers()), wire.MaxPageEntries))
+		return &pb.Response{Result: &pb.Response_Conversation{Conversation: out}}, err
+	})
+}
+
+// readConversation returns a conversation with its first members. Non-members see one only if it
+// is findable, and then without its members or activity.
+func readConversation(from *call, st *state.State, r state.Reader, members int) (*pb.Conversation, error) {
+	_, denied := st.CanRead(r.App, r.Conversation, r.User)
+	if refused, ok := errors.AsType[*kernel.RefusedError](denied); denied != nil && (!ok || refused.Refusal != kernel.NotMember) {
+		return nil, denied
+	}
+	c, err := st.Conversation(r.App, r.Conversation)
+	if err != nil {
+		return nil, err
+	}
+	if denied != nil {
+		if !c.Policy.Has(state.FeatureFindable | state.FeatureListed) {
+			return nil, denied
+		}
+		return preview(from.withJoinSetting(&c)), nil
+	}
+	out := conversation(from.withJoinSetting(&c))
+	if members > 0 {
+		page, err := st.Members(r.App, r.Conversation, "", members)
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range page.Members {
+			out.Members = append(out.Members, string(m.User))
+		}
+	}
+	return out, nil
+}
+
+// withJoinSetting gives an imported conversation the join rule that nodes enforce.
+func (c *call) withJoinSetting(conv *state.Conversation) *state.Conversation {
+	if c.shardTable != nil && importedchats.FollowsSetting(&conv.Info) && importedchats.ClosedIn(c.shardTable, c.caller.App) {
+		conv.Policy.Join = state.WhoApp
+	}
+	return conv
+}
+
+// preview converts a conversation for a non-member.
+func preview(c *state.Conversation) *pb.Conversation {
+	out := conversation(c)
+	out.LastSeq, out.LastOffset, out.LastMessageMillis = 0, 0, 0
+	return out
+}
+
+func conversation(c *state.Conversation) *pb.Conversation {
+	out := &pb.Conversation{
+		Id: string(c.ID), Name: c.Name, Kind: pb.Kind(c.Policy.Preset), Creator: string(c.Creator), Community: string(c.ID.Community()),
+		CreatedMillis: c.Created, UpdatedMillis: c.Updated, MemberCount: c.MemberCount,
+		DisappearSeconds: uint32(c.Policy.DisappearMillis / 1000),
+		LastSeq:          uint64(c.LastSeq), LastOffset: uint64(c.LastOffset), LastMessageMillis: c.LastMessage,
+		Unique: c.Unique, ExpiresMillis: c.Expires, Muted: c.Muted, Join: pb.Join_JOIN_INVITED, Policy: protocol.Policy(&c.Policy), Properties: protocol.Properties(c.Properties),
+	}
+	if c.Policy.Join == state.WhoAnyone {
+		out.Join = pb.Join_JOIN_ANYONE
+	}
+	return out
+}
+
+// listConversations pages through the caller's memberships. Its cursor is an offset of the user's
+// log in base 36, which clients treat as opaque.
+func listConversations(c *call) query {
+	q := c.req.GetListConversations()
+	before, err := strconv.ParseUint(cmp.Or(q.GetAfter(), "0"), 36, 64)
+	if err != nil {
+		c.Fail(wire.CodeInvalid, "%q is not a cursor of this list", q.GetAfter())
+	}
+	return query{answer: func(st *state.State, r state.Reader) (*pb.Response, error) {
+		page, more, err := st.UserConversations(r.App, r.User, wire.Offset(before), pageSize(q.GetLimit(), defaultPage))
+		out := &pb.ConversationPage{}
+		for _, m := range page {
+			out.Memberships = append(out.Memberships, &pb.Membership{
+				Conversation: string(m.Conversation), JoinedOffset: uint64(m.JoinedOffset), JoinedMillis: m.Joined,
+			})
+		}
+		if more && len(page) > 0 {
+			out.Next = strconv.FormatUint(uint64(page[len(page)-1].Entry), 36)
+		}
+		return &pb.Response{Result: &pb.Response_Conversations{Conversations: out}}, err
+	}}
+}

@@ -1,0 +1,152 @@
+package operations
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/failfast"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/cursors"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Responder receives the response to a request. It is a session, or a call of the server API.
+type Responder interface {
+	Answer(r *pb.Response)
+	AnswerFrame(frame []byte)
+	Fail(id uint64, err error)
+	// BeginPage and EndPage bound the pages of results that wait for one client.
+	BeginPage(ctx context.Context) bool
+	EndPage()
+}
+
+// Sessions is what handlers need from the owner of this node's sessions.
+type Sessions interface {
+	// Incarnation names this run of the node in what sessions leave behind.
+	Incarnation() string
+	// Watches returns the sessions' live chat lists and presence subscriptions.
+	Watches() *chat.Watches
+	// Refresh reloads what a session caches about its user.
+	Refresh(*session.Session)
+	// RefreshToken replaces a session's token.
+	RefreshToken(ctx context.Context, s *session.Session, token string) (*pb.Refreshed, error)
+	// ListDevices returns the devices on which a user is signed in, newest login first.
+	ListDevices(context.Context, wire.AppID, wire.UserID) ([]*pb.Device, error)
+}
+
+// Dispatcher runs requests. Set all fields before use.
+type Dispatcher struct {
+	Self     wire.NodeID
+	Table    func() *cluster.Table
+	Shards   *shardclient.Client
+	Tails    *tail.Edge
+	Cursors  *cursors.Batcher
+	Sessions Sessions
+	Limits   frontend.LimitHost
+	Files    *attachments.Service
+	Quorums  failfast.Quorums
+	// Context ends when the node stops.
+	Context context.Context //nolint:containedctx // requests arrive without one
+	// Interceptors returns an app's chain of hooks and word filters, or nil.
+	Interceptors func(wire.AppID) *gate.Line
+	// Export returns a page of all that is stored about a user.
+	Export func(ctx context.Context, app wire.AppID, user wire.UserID, after string) (*pb.UserExport, error)
+	// Admission delays and refuses requests while the node is overloaded.
+	Admission *admission.Controller
+	// MaySpeakLocally asks this node's replica. Only a planted bug does: apply decides.
+	MaySpeakLocally func(wire.AppID, wire.ConversationID, wire.UserID) bool
+
+	readingFiles tasks.Order[lane] // requests that wait for the files of a message
+}
+
+// Do implements [session.Backend].
+func (d *Dispatcher) Do(s *session.Session, req *pb.Request) {
+	caller := protocol.Caller{
+		App: s.Identity.App, User: s.Identity.User, Instance: s.Instance, Device: s.Identity.Device, Login: s.Identity.Login,
+		Origin: kernel.Origin{Node: string(d.Self), Session: s.ID, Request: req.GetId()},
+	}
+	caller.Operator = s.Audit != nil && s.Audit.Actor.Kind == audit.Operator
+	if face := s.Face.Load(); face != nil {
+		caller.Face = &face.Face
+	}
+	if s.Audit != nil && Of(req) != nil {
+		q := Describe(s.Audit.Actor, &caller, req)
+		if err := s.Audit.Begin(req.GetId(), &q); err != nil {
+			s.Fail(req.GetId(), err)
+			return
+		}
+	}
+	d.Dispatch(s, caller, req)
+}
+
+// Dispatch checks a request against its row of the table, passes it through the app's
+// interceptors, and starts its handler. The response goes to the responder. It blocks only to
+// slow down a user for a rate limit or an overload, and to look up the blocks of users who are to be added.
+func (d *Dispatcher) Dispatch(to Responder, caller protocol.Caller, req *pb.Request) {
+	op := Of(req)
+	if op == nil {
+		to.Fail(req.GetId(), errUnknown)
+		return
+	}
+	c := op.newCall(caller, req)
+	c.Dispatcher, c.to = d, to
+	if err := c.admit(); err != nil {
+		c.fail(err)
+		return
+	}
+	if !c.awaitFiles() {
+		c.pass()
+	}
+}
+
+// pass runs the handler, after the app's interceptors if it has any.
+func (c *call) pass() {
+	if chain := c.Interceptors(c.caller.App); chain != nil {
+		c.intercept(chain)
+		return
+	}
+	c.run()
+}
+
+// admit applies the rules of the row that need no shard.
+func (c *call) admit() error {
+	if _, ok := c.to.(*session.Session); c.op.SessionOnly && !ok {
+		return wire.Errorf(wire.CodeInvalid, c.Op, "this request needs a session")
+	}
+	if err := c.checkLimits(); err != nil {
+		return err
+	}
+	if c.op.Prepare != nil {
+		if c.op.Prepare(c); c.Err != nil {
+			return c.Err
+		}
+	}
+	if err := c.op.checkLevel(c.Table(), c.req); err != nil {
+		return err
+	}
+	return c.op.checkCaller(&c.caller)
+}
+
+// run starts the handler.
+func (c *call) run() {
+	switch {
+	case c.op.Handle != nil:
+		c.op.Handle(c)
+	case c.op.Command != nil:
+		c.runCommand()
+	default:
+		c.runQuery()
+	}
+}

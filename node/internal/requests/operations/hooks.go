@@ -1,0 +1,101 @@
+package operations
+
+import (
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Hook says how an app's interceptors (hooks and word filters) see a request.
+type Hook struct {
+	Kind gate.Kind
+	// describe fills in what the request is about. It sets Kind to 0 for a request that they need not see.
+	describe func(*gate.Act, *pb.Request)
+	// rewrite copies the interceptors' changes back. Nil: they can only refuse.
+	rewrite func(*gate.Act, *pb.Request)
+}
+
+func hook(kind gate.Kind, describe func(*gate.Act, *pb.Request)) *Hook {
+	return &Hook{Kind: kind, describe: describe}
+}
+
+// intercept runs the handler once the chain has accepted the request.
+func (c *call) intercept(chain *gate.Line) {
+	act := c.op.Act(c.caller, c.req)
+	if act == nil {
+		c.run()
+		return
+	}
+	chain.Pass(act, func(refusal *gate.Refusal) {
+		behind := c.isBehindRefusal(act, refusal)
+		if refusal != nil {
+			c.fail(protocol.RefusedByInterceptor(act.Kind.String(), refusal))
+			return
+		}
+		if behind {
+			c.fail(wire.Errorf(wire.CodeUnavailable, c.Op, "a hook has refused an earlier command for now: try both again, in order"))
+			return
+		}
+		c.op.Rewrite(act, c.req)
+		c.stream = act.Message.Stream
+		c.run()
+	})
+}
+
+// isBehindRefusal reports whether a session's command would overtake one that its client is going to retry.
+func (c *call) isBehindRefusal(act *gate.Act, refusal *gate.Refusal) bool {
+	s, ok := c.to.(*session.Session)
+	if !ok || c.req.GetN() == 0 {
+		return false
+	}
+	lane := string(act.Conversation) // for a send, this saves the reflection of laneOf
+	if act.Kind != gate.Send {
+		lane = laneOf(c.req)
+	}
+	return s.Hooks.Passed(lane, c.req.GetN(), refusal != nil && refusal.Later)
+}
+
+// Act describes a request for interceptors. It returns nil if they do not see the operation,
+// or if the request is invalid and its handler will refuse it anyway.
+func (op *Operation) Act(caller protocol.Caller, req *pb.Request) *gate.Act {
+	if op.Hook == nil && op.Names == nil || op.checkCaller(&caller) != nil {
+		return nil
+	}
+	// A unique conversation has no id yet, and a transient message is no command.
+	if op.Command != nil && !req.GetCreateConversation().GetUnique() && !req.GetSendMessage().GetTransient() {
+		check := op.newCall(caller, req)
+		if op.Command(check); check.Err != nil {
+			return nil
+		}
+	}
+	act := &gate.Act{App: caller.App, By: caller.User, Message: gate.Message{From: caller.User}, Names: op.namesIn(req)}
+	if op.Hook != nil {
+		act.Kind = op.Hook.Kind
+		op.Hook.describe(act, req)
+	}
+	if act.Kind == 0 && act.Names != nil {
+		act.Kind = gate.Name
+	}
+	if act.Kind == 0 {
+		return nil
+	}
+	return act
+}
+
+// Rewrite copies what interceptors have changed in an act into its request.
+func (op *Operation) Rewrite(act *gate.Act, req *pb.Request) {
+	op.setNames(req, act.Names)
+	if op.Hook != nil && op.Hook.rewrite != nil {
+		op.Hook.rewrite(act, req)
+	}
+}
+
+// convertIDs converts between ids and strings, without checking them.
+func convertIDs[To, From ~string](ids []From) (out []To) {
+	for _, id := range ids {
+		out = append(out, To(id))
+	}
+	return out
+}

@@ -1,0 +1,141 @@
+package operations
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// A link's code is its secret, followed by its conversation's id in base64url, which routes it.
+const secretLength = 26 // characters of base32
+
+func linkCode(conversation wire.ConversationID, secret string) string {
+	return secret + base64.RawURLEncoding.EncodeToString([]byte(conversation))
+}
+
+func parseLinkCode(k *protocol.Checker, code string) state.LinkRef {
+	if len(code) > secretLength {
+		if id, err := base64.RawURLEncoding.DecodeString(code[secretLength:]); err == nil && wire.ValidID(string(id)) == nil {
+			return state.LinkRef{Conversation: wire.ConversationID(id), Secret: code[:secretLength]}
+		}
+	}
+	k.Fail(wire.CodeInvalid, "this is not the code of an invite link: pass the whole code, without a URL around it")
+	return state.LinkRef{}
+}
+
+func createInviteLink(c *call) kernel.Command {
+	r := c.req.GetCreateInviteLink()
+	return &state.CreateInviteLink{
+		Conversation: c.Conversation(r.GetConversation()), Secret: rand.Text()[:secretLength], Millis: int64(r.GetTtlSeconds()) * 1000, MaxUses: r.GetMaxUses(),
+	}
+}
+
+func createdInviteLink(req *pb.Request, r kernel.Result) *pb.Response {
+	asked := req.GetCreateInviteLink()
+	link := &state.Invite{ID: string(r.Data), Created: r.Timestamp, MaxUses: asked.GetMaxUses()}
+	if asked.GetTtlSeconds() != 0 {
+		link.Expires = r.Timestamp + int64(asked.GetTtlSeconds())*1000
+	}
+	return &pb.Response{Result: &pb.Response_InviteLink{InviteLink: inviteLink(r.Conversation, link)}}
+}
+
+func inviteLink(conversation wire.ConversationID, l *state.Invite) *pb.InviteLink {
+	return &pb.InviteLink{
+		InviteCode: linkCode(conversation, l.ID), Conversation: string(conversation), By: string(l.By), CreatedMillis: l.Created, ExpiresMillis: l.Expires,
+		MaxUses: l.MaxUses, Uses: l.Uses, Suspended: l.Suspended,
+	}
+}
+
+func listInviteLinks(c *call) query {
+	q := c.req.GetListInviteLinks()
+	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+		page, more, err := st.Groups.InviteLinks(r, paging(q.GetAfter(), q.GetLimit()))
+		out := &pb.InviteLinkPage{}
+		out.Links, out.Next = pageOf(page, more, func(l *state.Invite) (*pb.InviteLink, string) { return inviteLink(r.Conversation, l), l.ID })
+		return &pb.Response{Result: &pb.Response_InviteLinks{InviteLinks: out}}, err
+	})
+}
+
+func revokeInviteLink(c *call) kernel.Command {
+	r := c.req.GetRevokeInviteLink()
+	conversation, link := c.Conversation(r.GetConversation()), parseLinkCode(&c.Checker, r.GetInviteCode())
+	if link.Conversation != conversation {
+		c.Fail(wire.CodeNotFound, "the link belongs to another conversation")
+	}
+	return &state.RevokeInviteLink{LinkRef: link}
+}
+
+func previewInviteLink(c *call) query {
+	link := parseLinkCode(&c.Checker, c.req.GetPreviewInviteLink().GetInviteCode())
+	return query{conversation: link.Conversation, answer: func(st *state.State, r state.Reader) (*pb.Response, error) {
+		p, err := st.Groups.PreviewLink(r, link.Secret)
+		if err != nil {
+			return nil, err
+		}
+		out := inviteLink(r.Conversation, &p.Invite)
+		out.Group, out.Member = preview(c.withJoinSetting(&p.Group)), p.Member
+		return &pb.Response{Result: &pb.Response_InviteLink{InviteLink: out}}, nil
+	}}
+}
+
+func handlePreviewInviteLink(ctx context.Context, c *call) (*pb.Response, error) {
+	resp, err := c.readLink(ctx, c.req.GetPreviewInviteLink().GetInviteCode())
+	if err != nil {
+		return nil, err
+	}
+	return resp, c.checkLinkCreator(ctx, resp.GetInviteLink())
+}
+
+// readLink returns the preview from the link's shard.
+func (c *call) readLink(ctx context.Context, code string) (*pb.Response, error) {
+	link := parseLinkCode(&c.Checker, code)
+	if c.Err != nil {
+		return nil, c.Err
+	}
+	req := &pb.Request{Op: &pb.Request_PreviewInviteLink{PreviewInviteLink: &pb.PreviewInviteLink{InviteCode: code}}}
+	return c.Shards.Query(ctx, c.caller, string(link.Conversation), req)
+}
+
+// checkLinkCreator refuses a caller whom a link's creator has blocked. Apply cannot, because blocks
+// are in other slots. The error is that of an unknown link, so that the block stays private.
+func (c *call) checkLinkCreator(ctx context.Context, link *pb.InviteLink) error {
+	if link.GetBy() == "" || link.GetMember() || c.caller.User == "" {
+		return nil
+	}
+	blockers, err := c.Shards.BlockersOf(ctx, c.caller.App, c.caller.User, []wire.UserID{wire.UserID(link.GetBy())})
+	if len(blockers) > 0 {
+		return protocol.FromRefusal(c.Op, state.ErrNoLink)
+	}
+	return err
+}
+
+func joinByLink(ctx context.Context, c *call) (*pb.Response, error) {
+	code := c.req.GetJoinByLink().GetInviteCode()
+	resp, unusable := c.readLink(ctx, code)
+	if refusal := wire.CodeOf(unusable); unusable != nil && refusal != wire.CodeNotFound && refusal != wire.CodeForbidden {
+		return nil, unusable
+	}
+	// After such a refusal apply refuses too, unless this is the retry of a join that has used the link up.
+	if err := c.checkLinkCreator(ctx, resp.GetInviteLink()); err != nil {
+		return nil, err
+	}
+	result, err := c.Shards.Apply(ctx, c.Op, protocol.ForeignHeader(c.caller, c.req), &state.JoinByLink{LinkRef: parseLinkCode(&c.Checker, code)})
+	if err == nil && result.Refusal != kernel.None {
+		err = protocol.Refused(c.Op, result.Refusal, result.Text)
+	}
+	return &pb.Response{Result: &pb.Response_JoinedByLink{JoinedByLink: &pb.JoinedByLink{Conversation: string(result.Conversation), Existed: result.Existed}}}, err
+}
+
+func describeJoinByLink(act *gate.Act, req *pb.Request) {
+	var k protocol.Checker
+	if act.Conversation, act.Users = parseLinkCode(&k, req.GetJoinByLink().GetInviteCode()).Conversation, []wire.UserID{act.By}; k.Err != nil {
+		act.Kind = 0
+	}
+}

@@ -1,0 +1,56 @@
+package operations
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+func hideMessages(c *call) kernel.Command {
+	r := c.req.GetHideMessages()
+	return &state.Hide{Conversation: c.Conversation(r.GetConversation()), IDs: protocol.IDs[wire.MessageID](&c.Checker, "message", r.GetIds(), 1)}
+}
+
+func clearHistory(c *call) kernel.Command {
+	r := c.req.GetClearHistory()
+	return &state.Clear{Conversation: c.Conversation(r.GetConversation()), Dismiss: r.GetDeleteChat()}
+}
+
+// handleClearHistory also resets the settings of a deleted chat, which are in the user's slot. It responds only
+// after that: an outbox row could arrive after the user's next draft, and remove it. A retry completes both steps.
+func handleClearHistory(c *call) {
+	r := c.req.GetClearHistory()
+	reset := &state.ResetChat{User: c.caller.User, Conversation: wire.ConversationID(r.GetConversation())}
+	if !r.GetDeleteChat() || !cluster.Knows(c.Table(), state.LevelOf(reset.Kind())) {
+		c.runCommand()
+		return
+	}
+	first, err := c.encodeCommand(c.applySettings)
+	if err != nil {
+		c.fail(err)
+		return
+	}
+	c.submitThen(first, func(result kernel.Result, err error) {
+		if err != nil || result.Refusal != kernel.None {
+			c.finish(result, err)
+			return
+		}
+		second, err := protocol.Encode(c.Op, string(reset.User), protocol.FollowUpHeader(c.caller, c.req, reset.Conversation), reset)
+		if err != nil {
+			c.fail(err)
+			return
+		}
+		c.spawn(func(context.Context) {
+			c.submitThen(second, func(again kernel.Result, err error) {
+				if again.Refusal != kernel.None {
+					result = again
+				}
+				c.finish(result, err)
+			})
+		})
+	})
+}

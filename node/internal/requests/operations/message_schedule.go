@@ -1,0 +1,88 @@
+package operations
+
+import (
+	"cmp"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// innerSend returns the message of a schedule_message as a request that shares it, for the stages of send_message.
+func innerSend(req *pb.Request) *pb.Request {
+	return &pb.Request{Op: &pb.Request_SendMessage{SendMessage: req.GetScheduleMessage().GetMessage()}}
+}
+
+func prepareSchedule(c *call) {
+	r := c.req.GetScheduleMessage()
+	if m := r.GetMessage(); m != nil {
+		m.Conversation = cmp.Or(m.GetConversation(), r.GetConversation())
+		inner := c.op.newCall(c.caller, innerSend(c.req))
+		prepareSend(inner)
+		c.Err = inner.Err
+	}
+}
+
+func scheduleMessage(c *call) kernel.Command {
+	r := c.req.GetScheduleMessage()
+	command := &state.Schedule{Conversation: c.Conversation(r.GetConversation()), ID: r.GetScheduledId(), At: r.GetSendMillis()}
+	if r.GetMessage().GetTransient() || r.GetMessage().GetStreaming() {
+		c.Fail(wire.CodeInvalid, "a transient or streaming message cannot be scheduled")
+	}
+	if r.GetMessage() != nil && c.Err == nil {
+		inner := c.op.newCall(c.caller, innerSend(c.req))
+		command.Send = sendMessage(inner).(*state.SendMessage)
+		c.Err = inner.Err
+	}
+	return command
+}
+
+func scheduledMessage(_ *pb.Request, r kernel.Result) *pb.Response {
+	return &pb.Response{Result: &pb.Response_Scheduled{Scheduled: &pb.Scheduled{ScheduledId: r.Count, SendMillis: r.Timestamp}}}
+}
+
+func describeSchedule(act *gate.Act, req *pb.Request) {
+	m := req.GetScheduleMessage().GetMessage()
+	if m == nil {
+		act.Kind = 0
+		return
+	}
+	act.Names = []string{m.GetQuote()}
+	describeSend(act, innerSend(req))
+}
+
+func rewriteSchedule(act *gate.Act, req *pb.Request) {
+	if len(act.Names) > 0 {
+		req.GetScheduleMessage().GetMessage().Quote = act.Names[0]
+	}
+	rewriteSend(act, innerSend(req))
+}
+
+func cancelScheduled(c *call) kernel.Command {
+	r := c.req.GetCancelScheduled()
+	return &state.CancelScheduled{Conversation: c.Conversation(r.GetConversation()), ID: r.GetScheduledId()}
+}
+
+func listScheduled(c *call) query {
+	q := c.req.GetListScheduled()
+	after, err := strconv.ParseUint(cmp.Or(q.GetAfter(), "0"), 10, 64)
+	if err != nil {
+		c.Fail(wire.CodeInvalid, "after must be the next of the previous page")
+	}
+	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+		page, more, err := st.Asides.Scheduled(r, after)
+		out := &pb.ScheduledPage{}
+		for _, s := range page {
+			one := protocol.Scheduled(s.ScheduleStatus)
+			one.Message = protocol.Message(s.Preview(r.User))
+			if out.Scheduled = append(out.Scheduled, one); more {
+				out.Next = strconv.FormatUint(s.ID, 10)
+			}
+		}
+		return &pb.Response{Result: &pb.Response_ScheduledPage{ScheduledPage: out}}, err
+	})
+}

@@ -1,0 +1,170 @@
+package operations
+
+import (
+	"cmp"
+	"reflect"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Operation declares one request of the native protocol.
+type Operation struct {
+	// Name is the request's field in pb.Request, such as "send_message".
+	Name string
+	// Label names the request in errors. The default is Name.
+	Label string
+	// Response is the field of pb.Response that a success sets. The default is "done".
+	Response string
+
+	// Level is the format level that every node must have reached. FieldLevel, if set,
+	// returns a higher one for a request that uses fields which were added later.
+	Level      uint32
+	FieldLevel func(*pb.Request) uint32
+
+	// Callers says who may make the request.
+	Callers Callers
+	// SessionOnly marks a request that concerns a connection. The server API does not offer it.
+	SessionOnly bool
+	// StoppedBy lists the restrictions under which the request is refused and has no effect.
+	// Write what users expect: TestRules in package node checks it in every protocol.
+	StoppedBy Restriction
+	// AllowsBanned marks the few requests that the server API still runs as a user who is banned
+	// from the app or erased: those with which a back end inspects the user or signs them out.
+	AllowsBanned bool
+	// Hook is what the app's hooks and word filters see before the request runs. Nil: nothing.
+	Hook *Hook
+	// Names lists the request's string fields that other users will see. Word lists filter them.
+	Names []protoreflect.Name
+	// Rate is the class of rate limit that the request belongs to.
+	Rate RateClass
+	// Effect says whether read-only operator keys may make the request, and whether the audit log
+	// records it. The default is a change.
+	Effect audit.Effect
+	// Order says how clients order and number the request. A Command defaults to ByConversation if it
+	// has the field "conversation", and else to ByUser. A read defaults to Unordered.
+	Order Order
+	// ClientInternal marks a request that client libraries send themselves, and do not offer to apps.
+	ClientInternal bool
+
+	// Prepare, if set, normalizes the request before hooks see it.
+	Prepare func(*call)
+	// Command converts a request that is one command. Result converts the command's result; the
+	// default is "done".
+	Command func(*call) kernel.Command
+	Result  func(*pb.Request, kernel.Result) *pb.Response
+	// Query converts a request that one shard answers.
+	Query func(*call) query
+	// Handle runs any other request. Beside Command or Query, it runs first, and may fall back to them.
+	Handle func(*call)
+}
+
+// Callers says who may make a request. The zero value is invalid, so that a row cannot omit it.
+type Callers uint8
+
+// The values of Callers.
+const (
+	Anyone    Callers = iota + 1 // users, and the app with its master key
+	UsersOnly                    // the request is about the caller, and the app is no user
+	AppOnly
+)
+
+// Restriction is a set of states in which a user may not do something.
+type Restriction uint8
+
+// The restrictions.
+const (
+	Ban      Restriction = 1 << iota // the caller is banned from the conversation
+	Mute                             // the caller is muted in the conversation, also after leaving and returning
+	Block                            // the other user, or the other member of the direct chat, has blocked the caller
+	Unfriend                         // the caller is no longer the other user's friend, and only friends may write to each other
+)
+
+// RateClass groups the requests that cost about the same, or are abused in the same way. The zero
+// value is invalid, so that a row cannot omit it.
+type RateClass uint8
+
+// The rate classes.
+const (
+	Housekeeping     RateClass = iota + 1 // what clients send by themselves: cursors, receipts, subscriptions
+	Reads                                 // queries
+	Sends                                 // what other members get as a message, or on one
+	NewConversations                      // of all kinds
+	FriendRequests                        // to other users
+	Writes                                // all other changes
+	Searches                              // queries that may read many rows
+)
+
+// checkCaller refuses a caller who may not make the request.
+func (op *Operation) checkCaller(caller *protocol.Caller) error {
+	switch {
+	case op.Callers == UsersOnly && caller.User == "":
+		return protocol.NeedsUser(op.Label)
+	case op.Callers == AppOnly && caller.User != "":
+		return wire.Errorf(wire.CodeForbidden, op.Label, "only the app may do this, with its master key")
+	default:
+		return nil
+	}
+}
+
+// checkLevel refuses a request while some node is too old for it.
+func (op *Operation) checkLevel(t *cluster.Table, req *pb.Request) error {
+	level := op.Level
+	if op.FieldLevel != nil {
+		level = max(level, op.FieldLevel(req))
+	}
+	if level > 1 && !cluster.Knows(t, level) {
+		return wire.Errorf(wire.CodeUnavailable, op.Label, "%v", cluster.ErrOldNodes)
+	}
+	return nil
+}
+
+// chatFields is the FieldLevel of the first release's requests that gained fields with level 8.
+func chatFields(req *pb.Request) uint32 {
+	if req.IsChat() {
+		return 8
+	}
+	return 1
+}
+
+// byType finds a row by the Go type of a request's oneof, which is faster than protobuf reflection.
+//
+//nolint:gochecknoglobals // a lookup table
+var byType = index(table)
+
+// index fills in the defaults of the rows and returns them by type.
+func index(rows []*Operation) map[reflect.Type]*Operation {
+	types := map[reflect.Type]*Operation{}
+	for _, op := range rows {
+		op.Label, op.Response = cmp.Or(op.Label, op.Name), cmp.Or(op.Response, "done")
+		types[reflect.TypeOf(op.NewRequest().GetOp())] = op
+	}
+	return types
+}
+
+// NewRequest returns an empty request of this operation.
+func (op *Operation) NewRequest() *pb.Request {
+	req := &pb.Request{}
+	m := req.ProtoReflect()
+	field := m.Descriptor().Fields().ByName(protoreflect.Name(op.Name))
+	if field == nil {
+		panic("operations: the schema has no request " + op.Name)
+	}
+	m.Mutable(field)
+	return req
+}
+
+// Of returns the operation of a request, or nil if this node does not know it.
+func Of(req *pb.Request) *Operation { return byType[reflect.TypeOf(req.GetOp())] }
+
+// All returns the rows of the table, which must not be changed.
+func All() []*Operation { return table }
+
+// errUnknown is the response to an empty request, or to one of a newer client.
+var errUnknown = wire.Errorf(wire.CodeInvalid, "request", "this node does not know the request")

@@ -1,0 +1,43 @@
+package operations
+
+import (
+	"cmp"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+func setPolicy(c *call) kernel.Command {
+	r := c.req.GetSetPolicy()
+	command := &state.SetPolicy{Conversation: c.Conversation(r.GetConversation()), Change: c.PolicyChange(r.GetPolicy())}
+	if command.Change.RetentionMillis == nil {
+		return command
+	}
+	// Released clients expect the change at once, so this request has a grace period only if the app sets one.
+	if app, ok := c.Table().App(c.caller.App); ok && app.Settings[appsettings.SettingRetentionGrace] != "" {
+		command.GraceMillis = shardclient.RetentionGrace(c.Table(), c.caller.App)
+	}
+	return command
+}
+
+// policyFields is the FieldLevel of the requests that carry a policy.
+func policyFields(req *pb.Request) uint32 {
+	switch p := policyIn(req); {
+	case p != nil && p.Listed != nil:
+		return 22
+	case p != nil && p.HideMemberChanges != nil:
+		return 13
+	case p != nil && p.SlowSeconds != nil:
+		return 11
+	default:
+		return chatFields(req)
+	}
+}
+
+// policyIn returns the policy that a request carries, or nil.
+func policyIn(req *pb.Request) *pb.Policy {
+	return cmp.Or(req.GetSetPolicy().GetPolicy(), req.GetCreateConversation().GetPolicy())
+}

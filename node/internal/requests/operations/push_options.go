@@ -1,0 +1,65 @@
+package operations
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/push"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// What the name of a sound consists of. Some services put it into a URI.
+const (
+	maxSoundBytes   = 64
+	soundCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
+)
+
+// sendFields is the FieldLevel of send_message.
+func sendFields(req *pb.Request) uint32 { return max(soundFields(req), contentFields(req)) }
+
+// soundFields is the FieldLevel of the requests that have push options. An older node would play another sound.
+func soundFields(req *pb.Request) uint32 {
+	o := cmp.Or(req.GetSendMessage().GetPushOptions(), req.GetScheduleMessage().GetMessage().GetPushOptions(), req.GetStartCall().GetPushOptions())
+	if o.GetSound() != "" {
+		return 22
+	}
+	return 1
+}
+
+func contentFields(req *pb.Request) uint32 {
+	if req.GetSendMessage().GetThread() != "" || req.GetSendMessage().GetStreaming() || req.GetSendMessage().GetPriority() != pb.Priority_PRIORITY_NORMAL {
+		return 13
+	}
+	if r := req.GetSendMessage(); r.GetPoll() != nil || r.GetDisappearSeconds() != 0 {
+		return 13
+	}
+	if r := req.GetSendMessage(); len(protocol.FileIDs(r.GetContentType(), r.GetBody())) > 0 {
+		return 12
+	}
+	if req.GetSendMessage().GetPushOptions() != nil {
+		return 11
+	}
+	return chatFields(req)
+}
+
+// pushData returns what a message stores about the content of its push notification.
+func pushData(c *call, r *pb.SendMessage) []byte {
+	o := r.GetPushOptions()
+	overrides := push.Overrides{Title: o.GetTitle(), Description: o.GetDescription(), Data: o.GetData(), Sound: o.GetSound()}
+	if overrides == (push.Overrides{}) {
+		return []byte(c.Text("push", r.GetPush(), wire.MaxBodyBytes))
+	}
+	if r.GetPush() != "" {
+		c.Fail(wire.CodeInvalid, "push replaces the whole notification: leave it out, or leave out the title, description, data and sound of push_options")
+	}
+	if len(overrides.Sound) > maxSoundBytes || strings.Trim(overrides.Sound, soundCharacters) != "" {
+		c.Fail(wire.CodeInvalid, "a sound is the name of a file in the app: up to %d letters, digits, dots, dashes and underscores", maxSoundBytes)
+	}
+	data, err := overrides.Encode()
+	if err != nil {
+		c.Fail(wire.CodeLimit, "%v", err)
+	}
+	return data
+}

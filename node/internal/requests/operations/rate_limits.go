@@ -1,0 +1,126 @@
+package operations
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// checkLimits applies the node's admission control and the app's rate limits and quotas, and refuses what the app
+// reserves for its back end. A user who is being slowed down holds no permit meanwhile.
+func (c *call) checkLimits() error {
+	c.limits = frontend.LimitsOf(c.Limits, c.caller.App)
+	s, ok := c.to.(*session.Session)
+	backEnd := !ok || c.caller.User == ""                                               // perhaps on behalf of a user
+	if c.limits != nil && !backEnd && (c.op.Rate == Housekeeping || c.op.SessionOnly) { // released clients do not retry all of these
+		c.pace(s)
+		return c.checkOverload()
+	}
+	if err := c.checkOverload(); err != nil || c.limits == nil {
+		return err
+	}
+	if backEnd {
+		return protocol.WithOp(c.Op, c.limits.Take(c.Context, c.use()))
+	}
+	if err := c.takeInOrder(&s.Holds); err != nil {
+		c.permit.Release()
+		if pause := c.limits.Throttle(c.Context, c.caller.User); pause > 0 {
+			s.ExtendHolds(pause)
+		}
+		return protocol.WithOp(c.Op, err)
+	}
+	return c.checkReserved(c.limits.Settings())
+}
+
+func (c *call) pace(s *session.Session) {
+	began := time.Now()
+	c.limits.Pace(c.Context, c.use())
+	s.ExtendHolds(time.Since(began))
+}
+
+// takeInOrder counts a session's request, unless an earlier command of its lane was refused.
+func (c *call) takeInOrder(holds *session.Holds) error {
+	n := c.req.GetN()
+	if n > 0 && !holds.Empty() {
+		if wait := holds.Behind(laneOf(c.req), n); wait > 0 {
+			wait = (wait + time.Millisecond - 1).Truncate(time.Millisecond)
+			return &wire.Error{Code: wire.CodeLimit, Text: fmt.Sprintf("a rate limit has refused an earlier command: try again in %v", wait), RetryAfter: wait}
+		}
+	}
+	err := c.limits.Take(c.Context, c.use())
+	if refusal, ok := errors.AsType[*wire.Error](err); ok && refusal.RetryAfter > 0 && n > 0 {
+		holds.Hold(laneOf(c.req), n, refusal.RetryAfter)
+	}
+	return err
+}
+
+// use returns what the request needs of the limits.
+func (c *call) use() frontend.Use {
+	use := frontend.Use{User: c.caller.User, Amount: 1, Class: [...]ratelimit.Class{
+		Housekeeping: ratelimit.Background, Reads: ratelimit.Reads, Sends: ratelimit.Sends,
+		NewConversations: ratelimit.Conversations, FriendRequests: ratelimit.FriendRequests, Writes: ratelimit.Writes, Searches: ratelimit.Searches,
+	}[c.op.Rate]}
+	if c.req.GetSendMessage().GetTransient() {
+		use.Class = ratelimit.Transients
+		return use
+	}
+	deletes := c.req.GetReact().GetRemove() || c.req.GetPinMessage().GetUnpin()
+	use.Stores = beginsFile(c.req) || !deletes && (c.op.Rate == Sends || c.op.Rate == NewConversations || c.op.Rate == FriendRequests)
+	if c.op.Command != nil && c.op.Rate != Housekeeping && !c.req.GetCreateConversation().GetUnique() {
+		if token := protocol.Header(&c.caller, c.req).Token; token.N > 0 || token.Random != "" {
+			use.Key = fmt.Sprintf("%x %d %x %s", token.Instance, token.N, token.Random, laneOf(c.req))
+		}
+	}
+	return use
+}
+
+// laneOf returns the conversation in which a client numbers a command, or "" for the user.
+func laneOf(req *pb.Request) string {
+	switch op := req.GetOp().(type) {
+	case *pb.Request_CreateConversation:
+		return op.CreateConversation.GetId()
+	case *pb.Request_BlockConversation, *pb.Request_EnterRoom, *pb.Request_LeaveRoom: // they name a conversation, and change the user
+		return ""
+	}
+	m := req.ProtoReflect()
+	op := m.Get(m.WhichOneof(m.Descriptor().Oneofs().Get(0))).Message().Interface()
+	if about, ok := op.(conversationRequest); ok {
+		return about.GetConversation()
+	}
+	return ""
+}
+
+// refundExisting gives back the charge for a conversation that was only found.
+func (c *call) refundExisting(resp *pb.Response) {
+	if c.limits != nil && c.op.Rate == NewConversations && resp.GetConversation().GetExisted() {
+		c.limits.Refund(c.use())
+	}
+}
+
+// checkReserved refuses a user's client what the app has reserved for its back end.
+func (c *call) checkReserved(s *appsettings.AbuseSettings) error {
+	id, profile := wire.ConversationID(c.req.GetCreateConversation().GetId()), c.req.GetSetProfile()
+	switch {
+	case s.AppChoosesIDs && id != "" && !id.Generated():
+		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can choose an id (the setting conversation.ids): let the client generate one")
+	case s.AppListsGroups && policyIn(c.req).GetListed():
+		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can list a group (the setting conversation.listers)")
+	case s.AppWritesProfiles && profile != nil && (profile.Name != nil || profile.Avatar != nil || len(profile.GetSet())+len(profile.GetUnset()) > 0):
+		return wire.Errorf(wire.CodeForbidden, c.Op, "only the app's back end can change a name, an avatar or properties (the setting profile.writers)")
+	default:
+		return nil
+	}
+}
+
+// conversationRequest is any request with a field "conversation".
+type conversationRequest interface{ GetConversation() string }
+
+var _ conversationRequest = (*pb.React)(nil)

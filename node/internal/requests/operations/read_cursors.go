@@ -1,0 +1,91 @@
+package operations
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// maxCursors is how many members' cursors one response lists.
+const maxCursors = 1000
+
+// moveCursor moves the caller's read and delivery cursors. Lazy moves are batched, and so are all during an overload.
+func moveCursor(c *call) {
+	r := c.req.GetMoveCursor()
+	move := state.CursorMove{
+		Conversation: c.Conversation(r.GetConversation()), User: c.caller.User, Read: wire.Seq(r.GetReadSeq()), Delivered: wire.Seq(r.GetDeliveredSeq()),
+	}
+	if c.Err != nil {
+		c.fail(c.Err)
+		return
+	}
+	if r.GetLazy() {
+		move.ReadAt = c.Shards.Millis() // a stream may end before the batch is stored
+		if err := c.Cursors.Add(c.caller.App, move); err != nil {
+			c.fail(&wire.Error{Code: wire.CodeLimit, Op: c.Op, Text: "too many cursors wait: send it again later", Err: err})
+			return
+		}
+		c.respond(done())
+		return
+	}
+	change, err := protocol.Encode(c.Op, r.GetConversation(), kernel.Header{App: c.caller.App, Origin: c.caller.Origin}, &state.MoveCursors{Moves: []state.CursorMove{move}})
+	if err != nil {
+		c.fail(err)
+		return
+	}
+	if !c.merged {
+		c.submit(change)
+		return
+	}
+	move.ReadAt = c.Shards.Millis()
+	c.Cursors.AddAndConfirm(c.caller.App, move, func(stored bool) {
+		if stored {
+			c.respond(done())
+		} else { // alone, it gets its own error
+			c.submit(change)
+		}
+	})
+}
+
+// markDelivered queues the caller's delivery receipts, and names the conversations that keep none.
+func markDelivered(c *call) {
+	seqs := c.req.GetMarkDelivered().GetSeqs()
+	ids := protocol.IDs[wire.ConversationID](&c.Checker, "conversation", slices.Sorted(maps.Keys(seqs)), 1)
+	if c.Err != nil {
+		c.fail(c.Err)
+		return
+	}
+	resp := done()
+	for _, id := range ids {
+		kept, err := c.Cursors.AddReceipt(c.caller.App, id, c.caller.User, wire.Seq(seqs[string(id)]))
+		if err != nil {
+			c.fail(&wire.Error{Code: wire.CodeLimit, Op: c.Op, Text: "too many receipts wait: send them again later", Err: err})
+			return
+		}
+		if d := resp.GetDone(); !kept {
+			d.Skipped = append(d.Skipped, &pb.Skipped{Subject: string(id), Error: refusalError(c.Op, kernel.Forbidden, "the conversation keeps no delivery receipts")})
+		}
+	}
+	c.respond(resp)
+}
+
+func getCursors(c *call) query {
+	q := c.req.GetGetCursors()
+	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+		all, next, err := st.CursorsAfter(state.CursorQuery{
+			App: r.App, Conversation: r.Conversation, Reader: r.User, After: wire.UserID(q.GetAfter()), Limit: maxCursors,
+		})
+		out := &pb.Cursors{Next: string(next)}
+		for _, one := range all {
+			out.Cursors = append(out.Cursors, &pb.Cursor{
+				User: string(one.User), ReadSeq: uint64(one.Read), DeliveredSeq: uint64(one.Delivered), ReadMillis: one.ReadStamp,
+			})
+		}
+		return &pb.Response{Result: &pb.Response_Cursors{Cursors: out}}, err
+	})
+}

@@ -1,0 +1,37 @@
+package operations
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/node/internal/requests/search"
+	shardquery "github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// viaSearch runs a handler of package search when it is the caller's turn.
+func viaSearch(handler func(search.Client, context.Context, *pb.Request) (*pb.Response, error)) func(*call) {
+	return inSteps(func(ctx context.Context, c *call) (*pb.Response, error) {
+		permits, by := c.Shards.TextSearches(), admission.Caller{App: c.caller.App, User: c.caller.User}
+		if err := permits.Acquire(ctx, by); err != nil {
+			return nil, err
+		}
+		defer permits.Release(by)
+		return handler(search.Client{Chat: c.Shards.Chat(c.caller), Queries: c.Shards.Queries()}, ctx, c.req)
+	})
+}
+
+// AnswerDirectory is the handler of [search.DirectoryQuery].
+func AnswerDirectory(ctx context.Context, st *state.State, h shardquery.Header, r *pb.SearchDirectory) (*pb.FoundGroups, error) {
+	return search.AnswerDirectory(ctx, st, h, r, preview)
+}
+
+// searchFields is the FieldLevel of search_messages.
+func searchFields(req *pb.Request) uint32 {
+	if r := req.GetSearchMessages(); r.GetCount() || slices.Contains(r.GetTypes(), pb.MessageType_MESSAGE_TYPE_MERGED) {
+		return 13
+	}
+	return 12
+}

@@ -1,0 +1,72 @@
+package operations
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// describeAppend leaves the interceptors to the handler, which must first read the text so far. A piece alone
+// would let any word through, one letter at a time.
+func describeAppend(act *gate.Act, _ *pb.Request) { act.Kind = 0 }
+
+func handleAppendMessage(c *call) {
+	r, chain := c.req.GetAppendMessage(), c.Interceptors(c.caller.App)
+	if chain == nil || r.GetText() == "" && !r.GetEnd() {
+		c.runCommand()
+		return
+	}
+	inSteps(func(ctx context.Context, c *call) (*pb.Response, error) {
+		var refused error
+		change, err := c.encodeCommand(func(command kernel.Command) {
+			c.applySettings(command)
+			refused = interceptAppend(ctx, c, chain, command.(*state.AppendMessage))
+		})
+		if err = cmp.Or(err, refused); err != nil {
+			return nil, err
+		}
+		result, err := c.Shards.Propose(ctx, c.caller.App, change)
+		return c.op.ResponseTo(c.Op, c.req, result), err
+	})(c)
+}
+
+// interceptAppend shows an append to the interceptors as an edit, and puts their result into the command.
+func interceptAppend(ctx context.Context, c *call, chain *gate.Line, command *state.AppendMessage) error {
+	read := &pb.GetStream{Conversation: string(command.Conversation), Id: string(command.ID)}
+	resp, err := c.Shards.Query(ctx, c.caller, read.GetConversation(), &pb.Request{Op: &pb.Request_GetStream{GetStream: read}})
+	if err != nil {
+		return err
+	}
+	written, m := resp.GetStream().GetLength(), resp.GetStream().GetMessage()
+	command.At = cmp.Or(command.At, &written) // the result holds only at this position
+	switch at := *command.At; {
+	case at < written || !m.GetStreaming(): // at best a retry, which changes nothing
+		return nil
+	case at > written:
+		r := state.RefusePosition(at, written)
+		return protocol.Refused(c.Op, r.Refusal, r.Text)
+	}
+	stream := &gate.Stream{Open: !command.End, Shown: len(m.GetBody()), Written: int(written) + len(command.Text)}
+	act := &gate.Act{Kind: gate.Edit, App: c.caller.App, By: c.caller.User, Conversation: command.Conversation, Message: gate.Message{
+		ID: command.ID, From: wire.UserID(m.GetFrom()), ContentType: protocol.StoredType(m.GetContentType()), Stream: stream,
+		Body: slices.Concat(m.GetBody(), []byte(resp.GetStream().GetWithheld()), command.Text),
+	}}
+	if refusal := chain.Wait(ctx, act); refusal != nil {
+		return protocol.RefusedByInterceptor(c.Op, refusal)
+	}
+	shown, ok := bytes.CutPrefix(act.Message.Body, m.GetBody())
+	if !ok || !utf8.Valid(shown) {
+		return protocol.RefusedByInterceptor(c.Op, &gate.Refusal{Detail: "a hook has changed text that readers already have"})
+	}
+	command.Filtered = &state.Filtered{Shown: shown, Withheld: stream.Withheld}
+	return nil
+}

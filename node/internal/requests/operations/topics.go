@@ -1,0 +1,89 @@
+package operations
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math/rand/v2"
+	"strconv"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/gate"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+func createTopic(c *call) kernel.Command {
+	r := c.req.GetCreateTopic()
+	create := &state.CreateTopic{
+		Community: c.Conversation(r.GetConversation()), Name: c.Text("name", r.GetName(), protocol.MaxNameBytes), Properties: c.Properties(r.GetProperties()),
+	}
+	// A retry draws another key, but its idempotency key finds the first result.
+	key := cmp.Or(c.OptionalID("key", r.GetKey()), strconv.FormatUint(rand.Uint64(), 36))
+	if create.ID = wire.TopicID(c.caller.App, create.Community, key); create.ID == "" {
+		c.Fail(wire.CodeInvalid, "only a group whose id has at most %d bytes can have topics", wire.MaxCommunityIDBytes)
+	}
+	return create
+}
+
+func createdTopic(req *pb.Request, r kernel.Result) *pb.Response {
+	asked := req.GetCreateTopic()
+	return &pb.Response{Result: &pb.Response_Conversation{Conversation: &pb.Conversation{
+		Id: string(r.Conversation), Community: asked.GetConversation(), Name: asked.GetName(), Kind: pb.Kind_KIND_BASIC,
+		CreatedMillis: r.Timestamp, UpdatedMillis: r.Timestamp, LastOffset: uint64(r.Offset),
+	}}}
+}
+
+// describeCreateTopic shows hooks a new conversation that has no id yet, with the attribute "community".
+func describeCreateTopic(act *gate.Act, req *pb.Request) {
+	r, properties := req.GetCreateTopic(), map[string][]byte{}
+	maps.Copy(properties, r.GetProperties())
+	properties["community"], _ = json.Marshal(r.GetConversation()) // a string always encodes
+	act.Attributes = attributes(r.GetName(), properties, nil)
+}
+
+func deleteTopics(c *call) kernel.Command {
+	r := c.req.GetDeleteTopics()
+	if r.GetAll() == (len(r.GetTopics()) > 0) {
+		c.Fail(wire.CodeInvalid, "either name the topics to delete, or set all")
+	}
+	return &state.DeleteTopics{Community: c.Conversation(r.GetConversation()), IDs: protocol.IDs[wire.ConversationID](&c.Checker, "topic", r.GetTopics(), 0), All: r.GetAll()}
+}
+
+func listTopics(c *call) query {
+	q := c.req.GetListTopics()
+	wanted := state.TopicQuery{
+		IDs: protocol.IDs[wire.ConversationID](&c.Checker, "topic", q.GetTopics(), 0), After: wire.ConversationID(c.OptionalID("cursor", q.GetAfter())), Limit: pageSize(q.GetLimit(), defaultPage),
+	}
+	return c.about(q.GetConversation(), func(st *state.State, r state.Reader) (*pb.Response, error) {
+		page, err := st.Groups.Topics(r, wanted)
+		out := &pb.TopicPage{}
+		out.Topics, out.Next = pageOf(page.Topics, page.More, listedTopic)
+		for _, id := range page.Missing {
+			out.Skipped = append(out.Skipped, &pb.Skipped{Subject: string(id), Error: refusalError(c.Op, kernel.NotFound, "")})
+		}
+		return &pb.Response{Result: &pb.Response_Topics{Topics: out}}, err
+	})
+}
+
+func listedTopic(t *state.Topic) (_ *pb.Topic, cursor string) {
+	g := &t.Glance
+	out := &pb.Topic{Conversation: conversation(&t.Conversation), Unread: g.Unread, Mentioned: len(g.Mentions) > 0, ReadSeq: uint64(g.Read)}
+	out.UnreadThreads, out.MentionedThreads = uint32(g.Nested.Threads), uint32(g.Nested.MentionedThreads)
+	out.Notify, out.QuietUntilMillis = protocol.NotifySetting(g)
+	if g.Last != nil {
+		out.Last = protocol.Message(g.Last)
+	}
+	return out, string(t.Conversation.ID)
+}
+
+// replicaOffset returns the offset from which any replica may answer a read. A topic's reads are
+// always linearizable, because its offsets do not show whether a replica knows of a join or a removal.
+func replicaOffset(id wire.ConversationID, asked uint64) wire.Offset {
+	if id.Community() != "" {
+		return 0
+	}
+	return wire.Offset(asked)
+}

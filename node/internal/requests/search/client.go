@@ -1,0 +1,89 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+const (
+	defaultLimit = 20
+
+	// A request returns what it has after the round of queries in which maxTime passes.
+	maxTime = time.Second
+
+	// maxConversations is how many a user can search at once. With more, they must name one.
+	maxConversations = 20_000
+
+	conversationsPerQuery = 500
+	concurrentQueries     = 4
+)
+
+// Client searches for one caller.
+type Client struct {
+	// Chat names the caller, and reads their lists.
+	Chat    chat.Client
+	Queries query.Client
+}
+
+func pageLimit(asked uint32) int { return int(min(cmp.Or(asked, defaultLimit), protocol.MaxIDs)) }
+
+// budget bounds the work of one request.
+type budget struct {
+	steps    int       // that are left
+	deadline time.Time // the first step sets it, so that a request always makes progress
+}
+
+// step reports whether the request may do another round of queries.
+func (b *budget) step() bool {
+	now := time.Now()
+	if b.deadline.IsZero() {
+		b.deadline = now.Add(maxTime)
+	}
+	b.steps--
+	return b.steps >= 0 && now.Before(b.deadline)
+}
+
+// conversations returns the named conversation or, if that is empty, all of the user's by id.
+func (c Client) conversations(ctx context.Context, named string) (all []wire.ConversationID, _ error) {
+	if named != "" {
+		return []wire.ConversationID{wire.ConversationID(named)}, nil
+	}
+	if c.Chat.User == "" {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "name a conversation, or search as a user: sign in as one, or name one in the header X-Quorate-User")
+	}
+	list := &pb.ListConversations{Limit: wire.MaxPageEntries}
+	for len(all) < maxConversations {
+		resp, err := c.Chat.Host.Query(ctx, c.Chat.Asker, string(c.Chat.User), &pb.Request{Op: &pb.Request_ListConversations{ListConversations: list}})
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range resp.GetConversations().GetMemberships() {
+			all = append(all, wire.ConversationID(m.GetConversation()))
+		}
+		if list.After = resp.GetConversations().GetNext(); list.GetAfter() == "" {
+			slices.Sort(all)
+			return all, nil
+		}
+	}
+	return nil, wire.Errorf(wire.CodeLimit, "", "the user has more than %d conversations: search in one at a time", maxConversations)
+}
+
+func (c Client) grouping() query.Grouping {
+	return query.Grouping{Shards: c.Chat.Host, App: c.Chat.App, Size: conversationsPerQuery, Parallel: concurrentQueries}
+}
+
+func (c Client) query(ctx context.Context, q shardQuery) (shardResult, error) {
+	result, err := query.One(ctx, c.Queries, ShardQuery, query.To(c.Chat.App, c.Chat.User, q.Conversations[0]), q)
+	if result.Moved {
+		err = wire.Errorf(wire.CodeStaleRoute, "", "a shard was split during the search")
+	}
+	return result, err
+}

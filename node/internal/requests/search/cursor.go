@@ -1,0 +1,70 @@
+package search
+
+import (
+	"cmp"
+	"encoding/base64"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+// maxMillis is later than any timestamp.
+const maxMillis = 1 << 48
+
+// position orders the messages of all conversations. A search goes from the newest to the zero position.
+type position struct {
+	Millis       int64
+	Conversation wire.ConversationID
+	Seq          wire.Seq
+}
+
+func (p position) newerThan(q position) bool {
+	if p.Millis != q.Millis {
+		return p.Millis > q.Millis
+	}
+	return cmp.Or(cmp.Compare(p.Conversation, q.Conversation), cmp.Compare(p.Seq, q.Seq)) > 0
+}
+
+// cursor says where a search continues. It names no shard, so it outlives splits and failovers.
+// The zero cursor is the empty string: the beginning in a request, and the end in a response.
+type cursor struct {
+	position
+	user wire.UserID
+}
+
+// cursorKind is the first byte of a cursor, so that one kind of search refuses those of another.
+type cursorKind byte
+
+const (
+	messagesCursor cursorKind = iota + 1
+	friendsCursor
+	groupsCursor
+	membersCursor
+	directoryByNameCursor
+	directoryBySizeCursor
+)
+
+func (c cursor) encode(kind cursorKind) string {
+	if c == (cursor{}) {
+		return ""
+	}
+	b := bin.AppendUvarint(bin.AppendVarint([]byte{byte(kind)}, c.Millis), uint64(c.Seq))
+	return base64.RawURLEncoding.EncodeToString(bin.AppendString(bin.AppendString(b, c.Conversation), c.user))
+}
+
+func parseCursor(k *protocol.Checker, kind cursorKind, text string) (c cursor) {
+	if text == "" {
+		return c
+	}
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	in := bin.NewReader(b)
+	got := cursorKind(in.Byte())
+	c.Millis, c.Seq, c.Conversation, c.user = in.Varint(), wire.Seq(in.Uvarint()), wire.ConversationID(in.String()), wire.UserID(in.String())
+	if err != nil || in.Close() != nil || got != kind || c.Millis < 0 || c.Millis > maxMillis {
+		k.Fail(wire.CodeInvalid, `"after" is not a cursor of this search: pass the "next" of the previous page`)
+	}
+	k.OptionalID("the cursor's conversation", string(c.Conversation))
+	k.OptionalID("the cursor's user", string(c.user))
+	return c
+}

@@ -1,0 +1,161 @@
+package search
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// sortedNameBytes is how much of a name decides the order. It bounds the cursor.
+const sortedNameBytes = 128
+
+// DirectoryQuery returns the first page of one shard's part of the directory.
+//
+//nolint:gochecknoglobals // a kind of query
+var DirectoryQuery = query.NewKind("directory", query.Directory, query.Proto[pb.SearchDirectory](), query.Proto[pb.FoundGroups]())
+
+// Directory answers search_directory. The first results of the cluster are among the first of each shard.
+func (c Client) Directory(ctx context.Context, req *pb.Request) (*pb.Response, error) {
+	s, err := newDirectorySearch(req.GetSearchDirectory())
+	if err != nil {
+		return nil, err
+	}
+	pages, err := query.All(ctx, c.Queries, func(ctx context.Context, slot wire.Slot) (*pb.FoundGroups, error) {
+		return query.One(ctx, c.Queries, DirectoryQuery, query.Header{Slot: slot, App: c.Chat.App, User: c.Chat.User}, req.GetSearchDirectory())
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, page := range pages {
+		s.more = s.more || page.GetNext() != ""
+		for _, group := range page.GetConversations() {
+			s.offer(s.sortKey(group.GetId(), group.GetName(), group.GetMemberCount()), func() *pb.Conversation { return group })
+		}
+	}
+	return &pb.Response{Result: &pb.Response_FoundGroups{FoundGroups: s.page()}}, nil
+}
+
+// AnswerDirectory answers a [DirectoryQuery]. Preview converts a conversation for a non-member.
+// Only its deadline bounds the scan: with a limit on rows, users could break it for everybody by listing groups.
+func AnswerDirectory(ctx context.Context, st *state.State, h query.Header, r *pb.SearchDirectory, preview func(*state.Conversation) *pb.Conversation) (*pb.FoundGroups, error) {
+	s, err := newDirectorySearch(r)
+	if err != nil {
+		return nil, err
+	}
+	err = st.Groups.EachListed(ctx, h.App, h.User, func(c *state.Conversation) {
+		if s.matches(c) {
+			s.offer(s.sortKey(string(c.ID), c.Name, c.MemberCount), func() *pb.Conversation { return preview(c) })
+		}
+	})
+	return s.page(), err
+}
+
+// directorySearch keeps the first matches after a cursor.
+type directorySearch struct {
+	terms      *terms
+	properties map[string]any
+	kind       cursorKind
+	after      string // a sort key
+	limit      int
+
+	found []listedGroup // in order
+	more  bool
+}
+
+type listedGroup struct {
+	key   string
+	group *pb.Conversation
+}
+
+func newDirectorySearch(r *pb.SearchDirectory) (*directorySearch, error) {
+	var k protocol.Checker
+	s := &directorySearch{terms: parseTerms(&k, r.GetQuery(), false), properties: map[string]any{}, kind: directoryByNameCursor, limit: pageLimit(r.GetLimit())}
+	if r.GetLargestFirst() {
+		s.kind = directoryBySizeCursor
+	}
+	if len(s.terms.folded) == 0 && strings.TrimSpace(r.GetQuery()) != "" {
+		k.Fail(wire.CodeInvalid, "the query has nothing to search for: leave it empty to get all groups")
+	}
+	for _, p := range k.Properties(r.GetProperties()) {
+		s.properties[p.Name] = decodeProperty(p.Value)
+	}
+	after, err := base64.RawURLEncoding.DecodeString(r.GetAfter())
+	if s.after = string(after); err != nil || len(after) > 0 && cursorKind(after[0]) != s.kind {
+		k.Fail(wire.CodeInvalid, `"after" is not a cursor of this search: pass the "next" of the previous page`)
+	}
+	return s, k.Err
+}
+
+// decodeProperty keeps the digits of numbers, which may be ids that a float64 cannot hold.
+func decodeProperty(text []byte) (value any) {
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	_ = d.Decode(&value) // properties are valid JSON
+	return value
+}
+
+func (s *directorySearch) matches(c *state.Conversation) bool {
+	if !s.terms.match(s.terms.fold(c.Name)) {
+		return false
+	}
+	matched := 0
+	for _, p := range c.Properties {
+		if wanted, ok := s.properties[p.Name]; ok {
+			value, isWanted := decodeProperty(p.Value), func(v any) bool { return reflect.DeepEqual(v, wanted) }
+			if elements, _ := value.([]any); isWanted(value) || slices.ContainsFunc(elements, isWanted) {
+				matched++
+			}
+		}
+	}
+	return matched == len(s.properties)
+}
+
+// sortKey returns a text that sorts as the results do. It is also the cursor.
+func (s *directorySearch) sortKey(id, name string, members uint32) string {
+	key := []byte{byte(s.kind)}
+	if s.kind == directoryBySizeCursor {
+		key = binary.BigEndian.AppendUint32(key, ^members)
+	}
+	folded := appendFolded(nil, name)
+	return string(append(key, folded[:min(len(folded), sortedNameBytes)]...)) + "\x00" + id
+}
+
+// offer keeps a match if it is among the first. After a merge, two shards may have returned the same one.
+func (s *directorySearch) offer(key string, group func() *pb.Conversation) {
+	i, known := slices.BinarySearchFunc(s.found, key, func(g listedGroup, key string) int { return strings.Compare(g.key, key) })
+	if key <= s.after || known {
+		return
+	}
+	if s.more = s.more || len(s.found) == s.limit; i < s.limit {
+		s.found = slices.Insert(s.found[:min(len(s.found), s.limit-1)], i, listedGroup{key, group()})
+	}
+}
+
+// page returns the matches that fit a response. A shard's page and the merged one end by the same
+// rule, so the merged one never goes past a match that a shard has left out.
+func (s *directorySearch) page() *pb.FoundGroups {
+	out, size := &pb.FoundGroups{}, 0
+	for _, g := range s.found {
+		if size >= pageBytes {
+			break
+		}
+		out.Conversations, size = append(out.Conversations, g.group), size+proto.Size(g.group)
+	}
+	if n := len(out.GetConversations()); n > 0 && (s.more || n < len(s.found)) {
+		out.Next = base64.RawURLEncoding.EncodeToString([]byte(s.found[n-1].key))
+	}
+	return out
+}

@@ -1,0 +1,95 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// shardQuery is about some conversations of one shard.
+type shardQuery struct {
+	Conversations []wire.ConversationID
+	// Strict fails the query for a conversation that the user may not read. Otherwise that one is
+	// left out: the user's list of memberships lags behind the conversations.
+	Strict bool
+	// Messages searches their messages. Without it, the query returns their names.
+	Messages *messageQuery
+}
+
+type shardResult struct {
+	Moved bool // the shard was split, and no longer has all of the conversations
+	Page  page
+	Names map[wire.ConversationID]string
+}
+
+// ShardQuery searches some conversations of one shard.
+var ShardQuery = query.NewKind("search", query.Search, query.JSON[shardQuery](), query.JSON[shardResult]()) //nolint:gochecknoglobals // a kind of query
+
+// Handler returns the handler of [ShardQuery], given where a replica has its state and its index.
+func Handler[R any](parts func(R) (*state.State, *Index)) func(context.Context, R, query.Header, shardQuery) (shardResult, error) {
+	return func(_ context.Context, replica R, h query.Header, q shardQuery) (shardResult, error) {
+		st, index := parts(replica)
+		return q.execute(st, index, h.App, h.User)
+	}
+}
+
+func (q *shardQuery) execute(st *state.State, index *Index, app wire.AppID, user wire.UserID) (shardResult, error) {
+	reloads := st.Reloads()
+	view, err := st.View()
+	if err != nil {
+		return shardResult{}, err
+	}
+	result, err := q.answer(source{state: st, view: view, index: index, reloads: reloads, app: app}, user)
+	failure := view.Close()
+	if errors.Is(failure, kernel.ErrNotHere) {
+		return shardResult{Moved: true}, nil
+	}
+	return result, cmp.Or(failure, err)
+}
+
+// source is what a query reads.
+type source struct {
+	state   *state.State
+	view    *kernel.View
+	index   *Index
+	reloads uint64
+	app     wire.AppID
+}
+
+func (q *shardQuery) answer(from source, user wire.UserID) (result shardResult, err error) {
+	var readable []*state.Searchable
+	began, prefetched := time.Now(), false
+	for i, id := range q.Conversations {
+		if !prefetched && i >= coldConversations && time.Since(began) > time.Duration(i)*slowOpen {
+			prefetched = true
+			from.prefetchAccess(q.Conversations[i:], user)
+		}
+		c, refusal := state.OpenSearchable(from.view, state.Reader{App: from.app, Conversation: id, User: user})
+		if refusal == kernel.None {
+			readable = append(readable, c)
+		} else if q.Strict {
+			return result, protocol.Refused("", refusal, "")
+		}
+	}
+	if q.Messages != nil {
+		for i, named := 0, len(readable); i < named && !q.Strict; i++ { // no list of memberships has topics
+			if readable = append(readable, readable[i].Topics()...); len(readable) > maxConversations {
+				return result, wire.Errorf(wire.CodeLimit, "", "the user has more than %d topics: search in one at a time", maxConversations)
+			}
+		}
+		result.Page, err = scanMessages(from, q.Messages, readable)
+		return result, err
+	}
+	result.Names = make(map[wire.ConversationID]string, len(readable))
+	for _, c := range readable {
+		result.Names[c.ID()] = c.Name()
+	}
+	return result, nil
+}

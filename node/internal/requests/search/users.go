@@ -1,0 +1,70 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// UserFilter selects a page of an app's users.
+type UserFilter struct {
+	Text   string // words that are all in the id, or all in the name
+	Banned bool   // only banned users
+	After  wire.UserID
+	Limit  int
+}
+
+// UsersQuery returns one shard's first users after the cursor, and one more if there is one.
+//
+//nolint:gochecknoglobals // a kind of query
+var UsersQuery = query.NewKind("users", query.Users, query.JSON[UserFilter](), query.JSON[[]state.UserSummary]())
+
+// Check returns what is wrong with the filter.
+func (f UserFilter) Check() error {
+	_, err := f.matcher()
+	return err
+}
+
+func (f UserFilter) matcher() (func(string) bool, error) {
+	var k protocol.Checker
+	if f.Limit < 1 {
+		k.Fail(wire.CodeInvalid, "the limit must be at least 1")
+	}
+	words := parseTerms(&k, f.Text, false)
+	if len(words.folded) == 0 { // an id may consist of characters that folding drops
+		return func(text string) bool { return strings.Contains(text, f.Text) }, k.Err
+	}
+	return func(text string) bool { return words.match(words.fold(text)) }, k.Err
+}
+
+// Users returns a page of an app's users in the order of their ids, and the next page's cursor if there is one.
+func Users(ctx context.Context, shards query.Client, app wire.AppID, f UserFilter) (users []state.UserSummary, next wire.UserID, _ error) {
+	pages, err := query.All(ctx, shards, func(ctx context.Context, slot wire.Slot) ([]state.UserSummary, error) {
+		return query.One(ctx, shards, UsersQuery, query.Header{Slot: slot, App: app}, f)
+	})
+	if err != nil {
+		return nil, "", err
+	}
+	users = slices.Concat(pages...)
+	slices.SortFunc(users, func(a, b state.UserSummary) int { return cmp.Compare(a.ID, b.ID) })
+	users = slices.CompactFunc(users, func(a, b state.UserSummary) bool { return a.ID == b.ID }) // shards may have merged
+	if len(users) > f.Limit {
+		users, next = users[:f.Limit], users[f.Limit-1].ID
+	}
+	return users, next, nil
+}
+
+// AnswerUsers answers a [UsersQuery]. Only its deadline bounds the scan.
+func AnswerUsers(ctx context.Context, st *state.State, h query.Header, f UserFilter) ([]state.UserSummary, error) {
+	matches, err := f.matcher()
+	if err != nil {
+		return nil, err
+	}
+	return st.People.Summaries(ctx, h.App, state.Paging{After: f.After, Limit: f.Limit + 1}, f.Banned, matches)
+}

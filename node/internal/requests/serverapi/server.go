@@ -1,0 +1,248 @@
+// Package serverapi serves the operations of the native protocol over HTTP, for
+// an app's back end: POST /v1/NAME with a JSON body. Package api has the JSON
+// mapping and the OpenAPI document.
+package serverapi
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/api"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/requests/operations"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/sessions/userban"
+	"github.com/quorate/quorate/node/session"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Server runs operations over HTTP.
+type Server struct {
+	Dispatcher *operations.Dispatcher
+	Bans       *userban.Checker
+	Audit      *audit.Recorder
+	// Face returns the name and avatar that a user's messages show, or nil.
+	Face func(context.Context, wire.AppID, wire.UserID) (*state.Face, error)
+}
+
+// Handler returns the handler of one operation. It trusts the header X-Quorate-App, so it must be
+// mounted behind the check of that app's master key.
+func (s *Server) Handler(op api.Operation) http.HandlerFunc {
+	return func(rw http.ResponseWriter, r *http.Request) {
+		body, err := s.call(op, rw, r)
+		if err == nil {
+			writeJSON(rw, http.StatusOK, body)
+			return
+		}
+		WriteError(rw, err)
+	}
+}
+
+// WriteError responds with the status, the code and the text of an error.
+func WriteError(rw http.ResponseWriter, err error) {
+	e := session.EncodeError(err)
+	code := wire.Code(e.GetCode())
+	body, _ := json.Marshal(map[string]string{"error": e.GetText(), "code": code.String()}) // strings always encode
+	status := api.Status(code)
+	if millis := int(e.GetRetryAfterMillis()); millis > 0 {
+		status = http.StatusTooManyRequests
+		rw.Header().Set("Retry-After", strconv.Itoa((millis+999)/1000))
+	}
+	writeJSON(rw, status, append(body, '\n'))
+}
+
+func writeJSON(rw http.ResponseWriter, status int, body []byte) {
+	rw.Header().Set("Content-Type", "application/json")
+	rw.Header().Set("X-Content-Type-Options", "nosniff")
+	rw.WriteHeader(status)
+	_, _ = rw.Write(body) // the client has gone if this fails
+}
+
+// call runs one request, and returns the response in JSON.
+func (s *Server) call(op api.Operation, rw http.ResponseWriter, r *http.Request) ([]byte, error) {
+	body, err := io.ReadAll(http.MaxBytesReader(rw, r.Body, api.MaxBodyBytes))
+	if err != nil {
+		return nil, wire.Errorf(wire.CodeLimit, op.Name, "read the body, of at most %d bytes: %v", api.MaxBodyBytes, err)
+	}
+	req, named, err := op.DecodeAs(body)
+	if err != nil {
+		return nil, err
+	}
+	user, err := userOf(op, r.Header, named)
+	if err != nil {
+		return nil, err
+	}
+	encode, err := encoderOf(op, r.URL.Query())
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), 2*shardclient.RequestTimeout)
+	defer cancel()
+	caller, err := s.caller(ctx, r, user, req)
+	if err != nil {
+		return nil, err
+	}
+	q := operations.Describe(audit.ActorOf(ctx), &caller, req)
+	q.Remote = r.RemoteAddr
+	entry := s.Audit.Begin(&q)
+	resp, err := s.dispatch(ctx, op.Name, caller, req)
+	if err == nil {
+		body, err = encode(resp)
+	}
+	s.Audit.End(entry, err)
+	return body, err
+}
+
+// encoderOf returns the encoding that a request asks for. Empty lists are not the default, since
+// a program may test whether a list such as "skipped" is present.
+func encoderOf(op api.Operation, query url.Values) (func(*pb.Response) ([]byte, error), error) {
+	value := cmp.Or(query.Get(api.EmptyListsParameter), "false")
+	switch include, err := strconv.ParseBool(value); {
+	case err != nil:
+		return nil, wire.Errorf(wire.CodeInvalid, op.Name, "%s is %q, but must be true or false", api.EmptyListsParameter, value)
+	case include:
+		return op.EncodeWithEmptyLists, nil
+	default:
+		return op.Encode, nil
+	}
+}
+
+// Effect returns the effect of an operation, which the caller of [Server.Handler] must check.
+func Effect(op api.Operation) audit.Effect {
+	for _, row := range operations.All() {
+		if row.Name == op.Name {
+			return row.Effect
+		}
+	}
+	return audit.Changes
+}
+
+// Read runs a query as the app, for a route that has authorized and recorded it. It needs only the Dispatcher.
+func (s *Server) Read(ctx context.Context, app wire.AppID, req *pb.Request) (*pb.Response, error) {
+	return s.dispatch(ctx, "", protocol.Caller{App: app, Operator: audit.ActorOf(ctx).Kind == audit.Operator}, req)
+}
+
+func (s *Server) dispatch(ctx context.Context, op string, caller protocol.Caller, req *pb.Request) (*pb.Response, error) {
+	hideVotes := audit.ActorOf(ctx).ReadOnly && caller.User != ""
+	if hideVotes && req.GetReadLog().GetLog().GetConversation() != "" {
+		return nil, errLogAsUser
+	}
+	c := make(responder, 1)
+	s.Dispatcher.Dispatch(c, caller, req)
+	select {
+	case resp := <-c:
+		if e := resp.GetError(); e != nil {
+			return nil, &wire.Error{Code: wire.Code(e.GetCode()), Text: e.GetText(), RetryAfter: time.Duration(e.GetRetryAfterMillis()) * time.Millisecond}
+		}
+		if hideVotes {
+			clearAnonymousVotes(resp)
+		}
+		return resp, nil
+	case <-ctx.Done():
+		return nil, wire.Errorf(wire.CodeUnavailable, op, "timed out: retry with the same Idempotency-Key")
+	}
+}
+
+// caller returns on whose behalf a request runs, and adds what a client library would have added.
+func (s *Server) caller(ctx context.Context, r *http.Request, user wire.UserID, req *pb.Request) (_ protocol.Caller, err error) {
+	key := rand.Text() // needed even without the header, since the node may propose twice
+	// The same key with a different body counts as a new request. Otherwise it would be acknowledged but not run.
+	encoded, _ := proto.MarshalOptions{Deterministic: true}.Marshal(req) // it was decoded, so it encodes
+	caller := protocol.Caller{
+		App: wire.AppID(r.Header.Get("X-Quorate-App")), User: user, // authenticated by the caller of Handler
+		Origin: kernel.Origin{Node: string(s.Dispatcher.Self)}, Key: fmt.Sprintf("%x %s", sha256.Sum256(encoded), cmp.Or(r.Header.Get("Idempotency-Key"), key)),
+	}
+	caller.Operator = audit.ActorOf(ctx).Kind == audit.Operator
+	if c := req.GetCreateConversation(); c != nil && c.GetId() == "" && !c.GetUnique() { // a retry gets the same id
+		sum := sha256.Sum256([]byte(string(caller.User) + "\x00" + caller.Key))
+		c.Id = string(wire.NewConversationID(int64(binary.BigEndian.Uint32(sum[8:])), binary.BigEndian.Uint64(sum[:])))
+	}
+	if err := s.checkUser(ctx, &caller, operations.Of(req)); err != nil {
+		return caller, err
+	}
+	if caller.User != "" && (req.GetSendMessage() != nil || req.GetScheduleMessage().GetMessage() != nil) {
+		caller.Face, err = s.Face(ctx, caller.App, caller.User)
+	}
+	return caller, err
+}
+
+// checkUser refuses to act as a user who could not sign in.
+func (s *Server) checkUser(ctx context.Context, caller *protocol.Caller, op *operations.Operation) error {
+	if caller.User == "" || op == nil || op.AllowsBanned {
+		return nil
+	}
+	switch err := s.Bans.Check(ctx, caller.App, caller.User); {
+	case errors.Is(err, userban.ErrBanned):
+		return wire.Errorf(wire.CodeForbidden, op.Label, "%v: lift the ban, or omit X-Quorate-User to act as the app", err)
+	case errors.Is(err, userban.ErrErased):
+		return wire.Errorf(wire.CodeForbidden, op.Label, "%v: to give the id to a new user, call set_profile for it as the app", err)
+	case err != nil:
+		return protocol.WithOp(op.Label, err)
+	default:
+		return nil
+	}
+}
+
+// userOf returns the user as whom the app acts. Only a request that names none is the app's own:
+// a back end that passes on an empty name must not get the app's rights for it.
+func userOf(op api.Operation, h http.Header, inBody wire.UserID) (wire.UserID, error) {
+	named := h.Values("X-Quorate-User")
+	if len(named) == 0 {
+		return inBody, nil
+	}
+	user, err := url.PathUnescape(named[0])
+	if err = cmp.Or(err, wire.ValidID(user)); err == nil && len(named) > 1 {
+		err = errors.New("is given twice")
+	}
+	if err != nil {
+		return "", wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User %v: give one id, percent-encoded, or omit the header to act as the app", err)
+	}
+	if inBody != "" && inBody != wire.UserID(user) {
+		return "", wire.Errorf(wire.CodeInvalid, op.Name, "X-Quorate-User and as_user name different users: give only one of them")
+	}
+	return wire.UserID(user), nil
+}
+
+// responder waits for the one response to a request.
+type responder chan *pb.Response
+
+// Answer implements [operations.Responder].
+func (c responder) Answer(r *pb.Response) { c <- r }
+
+// AnswerFrame implements [operations.Responder].
+func (c responder) AnswerFrame(frame []byte) {
+	f := &pb.ServerFrame{}
+	if err := proto.Unmarshal(frame, f); err != nil {
+		c.Fail(0, err)
+		return
+	}
+	c <- f.GetResponse()
+}
+
+// Fail implements [operations.Responder].
+func (c responder) Fail(_ uint64, err error) {
+	c <- &pb.Response{Result: &pb.Response_Error{Error: session.EncodeError(err)}}
+}
+
+// BeginPage implements [operations.Responder].
+func (responder) BeginPage(context.Context) bool { return true }
+
+// EndPage implements [operations.Responder].
+func (responder) EndPage() {}

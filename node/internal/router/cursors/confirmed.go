@@ -1,0 +1,86 @@
+package cursors
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// confirmInterval is how long moves that somebody waits for are gathered.
+const confirmInterval = 200 * time.Millisecond
+
+// confirmedMoves are moves whose clients wait for the outcome. The batcher's lock guards them.
+type confirmedMoves struct {
+	byApp map[wire.AppID][]*confirmedMove
+	count int
+	due   *time.Timer // runs while there are some
+}
+
+type confirmedMove struct {
+	state.CursorMove
+
+	done func(stored bool) // nil once it was called
+}
+
+// AddAndConfirm is Add for a client that waits. It calls done once, from any goroutine. If the move
+// is not known to be stored, the caller can propose it alone to learn why.
+func (c *Batcher) AddAndConfirm(app wire.AppID, m state.CursorMove, done func(stored bool)) {
+	c.mu.Lock()
+	all := &c.confirmed
+	if all.count >= maxPending {
+		c.mu.Unlock()
+		done(false)
+		return
+	}
+	if all.count++; all.count == 1 {
+		all.byApp = map[wire.AppID][]*confirmedMove{}
+		all.due.Reset(confirmInterval)
+	}
+	all.byApp[app] = append(all.byApp[app], &confirmedMove{m, done})
+	c.mu.Unlock()
+}
+
+func (c *Batcher) flushConfirmed(ctx context.Context, proposing *sync.WaitGroup) {
+	c.mu.Lock()
+	byApp := c.confirmed.byApp
+	c.confirmed.byApp, c.confirmed.count = nil, 0
+	c.mu.Unlock()
+	for app, moves := range byApp {
+		proposing.Go(func() { c.moveAndConfirm(ctx, app, moves) })
+	}
+}
+
+// moveAndConfirm confirms each shard's moves when that shard has answered.
+func (c *Batcher) moveAndConfirm(ctx context.Context, app wire.AppID, moves []*confirmedMove) {
+	root := func(m *confirmedMove) string { return string(m.Conversation) }
+	_ = query.EachOf(ctx, c.grouping(app, len(moves)), moves, root, func(ctx context.Context, group []*confirmedMove) error {
+		command := &state.MoveCursors{Moves: make([]state.CursorMove, len(group))}
+		for i, m := range group {
+			command.Moves[i] = m.CursorMove
+		}
+		result, err := query.Moved(c.propose(ctx, kernel.Header{App: app}, command))
+		if err != nil {
+			return err
+		}
+		for _, m := range group { // a result names the refused users, but not their conversations
+			m.confirm(result.Refusal == kernel.None && !slices.ContainsFunc(result.Users, func(u kernel.UserResult) bool { return u.User == m.User }))
+		}
+		return nil
+	})
+	for _, m := range moves {
+		m.confirm(false)
+	}
+}
+
+func (m *confirmedMove) confirm(stored bool) {
+	if done := m.done; done != nil {
+		m.done = nil
+		done(stored)
+	}
+}

@@ -1,0 +1,80 @@
+package peer
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// Handler answers one RPC. It may block until ctx is done.
+type Handler func(ctx context.Context, from wire.NodeID, body []byte) ([]byte, error)
+
+// StreamHandler serves one stream, which is closed when it returns.
+type StreamHandler func(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream)
+
+// Server answers the RPCs of other nodes. It implements [mux.Handler].
+type Server struct {
+	Self    wire.NodeID
+	Methods Table
+	// Refuse replies to a node that was removed from the cluster, and reports whether it did.
+	Refuse func(from wire.NodeID, method uint8, reply func([]byte, error)) bool
+	// Authorize returns why a node may not make a request, or nil. It must not block.
+	Authorize func(from wire.NodeID, method uint8, body []byte) error
+	// NotServing returns why the node does not serve yet, or any more. It is nil while it does.
+	NotServing func() error
+	Tasks      *tasks.Group
+	Timeout    time.Duration
+}
+
+// ErrNotServing is the error of a node that is starting or stopping.
+func ErrNotServing(node wire.NodeID) error {
+	return wire.Errorf(wire.CodeUnavailable, "", "node %s is starting or stopping", node)
+}
+
+// Call implements [mux.Handler]. It does not block.
+func (s *Server) Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error)) {
+	if s.Refuse(from, method, reply) {
+		return
+	}
+	if err := s.Authorize(from, method, body); err != nil {
+		reply(nil, err)
+		return
+	}
+	m := s.Methods[method]
+	if !m.WhileStarting {
+		if err := s.NotServing(); err != nil {
+			reply(nil, err)
+			return
+		}
+	}
+	switch {
+	case m.Inline != nil:
+		m.Inline(body, reply)
+	case m.Handle != nil:
+		s.start(m.Handle, from, body, reply)
+	default:
+		reply(nil, wire.Errorf(wire.CodeInvalid, "", "node %s does not know method %d", s.Self, method))
+	}
+}
+
+func (s *Server) start(handle Handler, from wire.NodeID, body []byte, reply func([]byte, error)) {
+	started := s.Tasks.GoPooled(func() {
+		ctx, cancel := context.WithTimeout(context.Background(), s.Timeout)
+		defer cancel()
+		reply(handle(ctx, from, body))
+	})
+	if !started {
+		reply(nil, ErrNotServing(s.Self))
+	}
+}
+
+// Stream implements [mux.Handler].
+func (s *Server) Stream(ctx context.Context, from wire.NodeID, method uint8, body []byte, stream *mux.Stream) {
+	defer func() { _ = stream.Close() }()
+	if serve := s.Methods[method].Stream; serve != nil && s.NotServing() == nil && s.Authorize(from, method, body) == nil {
+		serve(ctx, from, body, stream)
+	}
+}

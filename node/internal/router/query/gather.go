@@ -1,0 +1,222 @@
+package query
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/budget"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	defaultParallel = 8
+	// maxRegroups bounds how often the same ids are grouped again. With the backoff it allows this
+	// node about ten seconds to learn of a split.
+	maxRegroups = 50
+)
+
+// Divider groups the ids of conversations or users by their shards.
+type Divider interface {
+	Divide(app wire.AppID, roots []string) [][]string
+}
+
+// Host is a feature's host that runs typed queries, as a node does.
+type Host interface{ Queries() Client }
+
+// Divide implements [Divider]. It anticipates a split that is under way.
+func (c Client) Divide(app wire.AppID, roots []string) [][]string {
+	table := c.Table()
+	index := map[wire.Slot]int{}
+	var parts [][]string
+	for _, root := range roots {
+		r, _ := table.Route(wire.SlotOf(app, root)) // without a slot map, all go into one part
+		i, ok := index[r.Part]
+		if !ok {
+			i = len(parts)
+			index[r.Part], parts = i, append(parts, nil)
+		}
+		parts[i] = append(parts[i], root)
+	}
+	return parts
+}
+
+// Grouping says how [Each] divides its work.
+type Grouping struct {
+	Shards   Divider
+	App      wire.AppID
+	Size     int // the most items in a group; 0: any number
+	Parallel int // how many groups are worked on at once; 0: eight
+}
+
+// Each calls work concurrently for groups of ids, each of one shard, and joins the errors.
+//
+// Work must send its queries with the context that it is given. They then fail with
+// [wire.CodeStaleRoute] if a split has divided the group. When work returns that code, Each groups
+// those ids again and repeats it for the new groups. For commands, see [Moved].
+func Each[S ~string](ctx context.Context, g Grouping, ids []S, work func(ctx context.Context, group []S) error) error {
+	return EachOf(ctx, g, ids, asRoot[S], work)
+}
+
+// EachOf is [Each] for items that each belong to a conversation or user, their root.
+func EachOf[T any](ctx context.Context, g Grouping, items []T, root func(T) string, work func(ctx context.Context, group []T) error) error {
+	return scatter[T]{g, root, func(ctx context.Context, _ int, group []T) error { return work(ctx, group) }}.runAll(ctx, divide(g, items, root))
+}
+
+// Collect is [Each] for work that has results. It returns those of the calls that succeeded, group
+// by group, even if others failed.
+func Collect[S ~string, T any](ctx context.Context, g Grouping, ids []S, work func(ctx context.Context, group []S) ([]T, error)) ([]T, error) {
+	groups := Groups(g, ids)
+	results := make([][]T, len(groups))
+	err := EachGroup(ctx, g, groups, func(ctx context.Context, i int, group []S) error {
+		some, err := work(ctx, group)
+		if err == nil {
+			results[i] = append(results[i], some...)
+		}
+		return err
+	})
+	return slices.Concat(results...), err
+}
+
+// Groups is the first half of [Each], for a caller that keeps its groups over several rounds.
+func Groups[S ~string](g Grouping, ids []S) [][]S { return divide(g, ids, asRoot[S]) }
+
+// EachGroup is the second half of [Each]. Work gets groups[i] or, after a split, its parts in turn.
+func EachGroup[S ~string](ctx context.Context, g Grouping, groups [][]S, work func(ctx context.Context, i int, group []S) error) error {
+	return scatter[S]{g, asRoot[S], work}.runAll(ctx, groups)
+}
+
+func asRoot[S ~string](id S) string { return string(id) }
+
+// Moved passes on the outcome of a command for a group. If a split has divided the group, the shard
+// has refused the whole command, and Moved returns the error on which [Each] regroups.
+func Moved(result kernel.Result, err error) (kernel.Result, error) {
+	if result.Refusal == kernel.Moved {
+		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
+	}
+	return result, err
+}
+
+func divide[T any](g Grouping, items []T, root func(T) string) (groups [][]T) {
+	switch len(items) {
+	case 0:
+		return nil
+	case 1:
+		return [][]T{{items[0]}}
+	}
+	roots := make([]string, len(items))
+	for i, item := range items {
+		roots[i] = root(item)
+	}
+	parts, partOf := g.Shards.Divide(g.App, roots), make(map[string]int, len(roots))
+	shards := make([][]T, len(parts))
+	for i, part := range parts {
+		shards[i] = make([]T, 0, len(part))
+		for _, id := range part {
+			partOf[id] = i
+		}
+	}
+	for _, item := range items {
+		i := partOf[root(item)]
+		shards[i] = append(shards[i], item)
+	}
+	for _, shard := range shards {
+		groups = slices.AppendSeq(groups, slices.Chunk(shard, cmp.Or(g.Size, math.MaxInt)))
+	}
+	return groups
+}
+
+// scatter is one call of [EachOf] or [EachGroup].
+type scatter[T any] struct {
+	Grouping
+
+	root func(T) string
+	work func(context.Context, int, []T) error
+}
+
+func (s scatter[T]) runAll(ctx context.Context, groups [][]T) error {
+	switch len(groups) {
+	case 0:
+		return nil
+	case 1:
+		return s.run(ctx, 0, groups[0], 0)
+	}
+	parallel := min(len(groups), cmp.Or(s.Parallel, defaultParallel))
+	ctx = budget.Share(ctx, parallel)
+	errs, permits := make([]error, len(groups)), make(chan struct{}, parallel)
+	var running sync.WaitGroup
+	for i, group := range groups {
+		if permits <- struct{}{}; i == len(groups)-1 { // the caller would only wait
+			errs[i] = s.run(ctx, i, group, 0)
+			break
+		}
+		running.Go(func() {
+			tasks.GrowStack()
+			errs[i] = s.run(ctx, i, group, 0)
+			<-permits
+		})
+	}
+	running.Wait()
+	return errors.Join(errs...)
+}
+
+// run works on one group. What a split makes of it runs in turn, so that Parallel holds.
+func (s scatter[T]) run(ctx context.Context, i int, group []T, regroups int) error {
+	span := wire.SlotRange{First: wire.Slots - 1}
+	for _, item := range group {
+		slot := wire.SlotOf(s.App, s.root(item))
+		span.First, span.Last = min(span.First, slot), max(span.Last, slot)
+	}
+	err := s.work(context.WithValue(ctx, spanKey{}, span), i, group)
+	if wire.CodeOf(err) != wire.CodeStaleRoute {
+		return err
+	}
+	delay := backoff.Policy{First: time.Millisecond, Max: 250 * time.Millisecond}.Delay(regroups)
+	if regroups == maxRegroups || clock.Sleep(ctx, delay) != nil {
+		return &wire.Error{Code: wire.CodeUnavailable, Text: "a shard is being split: try again", Err: err}
+	}
+	var errs []error
+	for _, part := range divide(s.Grouping, group, s.root) {
+		errs = append(errs, s.run(ctx, i, part, regroups+1))
+	}
+	return errors.Join(errs...)
+}
+
+// spanKey is the context key of the slots from a group's lowest to its highest. They travel in the
+// context because released interfaces, such as frontend.Log, stand between [Each] and [One].
+type spanKey struct{}
+
+// spanOf returns the slots that must be in one shard for a query to slot.
+func spanOf(ctx context.Context, slot wire.Slot) wire.SlotRange {
+	if span, ok := ctx.Value(spanKey{}).(wire.SlotRange); ok && span.Contains(slot) {
+		return span
+	}
+	return wire.SlotRange{}
+}
+
+// All calls work concurrently with the first slot of every shard. It starts over if shards were split
+// or merged meanwhile, since slots would be missed or counted twice. With an error, it still returns
+// what each call has returned.
+func All[T any](ctx context.Context, c Client, work func(context.Context, wire.Slot) (T, error)) ([]T, error) {
+	for {
+		table := c.Table()
+		shards := table.Shards()
+		results, shared := make([]T, len(shards)), budget.Share(ctx, len(shards))
+		err := tasks.All(shards, func(i int, s cluster.Shard) (err error) {
+			results[i], err = work(shared, s.First)
+			return err
+		})
+		if c.Table().Epoch() == table.Epoch() {
+			return results, err
+		}
+	}
+}

@@ -1,0 +1,137 @@
+package shardclient
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// screenTimeout is below a client's silence timeout, because its session reads nothing meanwhile.
+	screenTimeout = 5 * time.Second
+
+	personsPerQuery, parallelContactQueries = 100, 32
+)
+
+// Screened is what [Client.Screen] leaves of a command.
+type Screened struct {
+	// Command is nil if nothing is left to do.
+	Command kernel.Command
+
+	skipped []kernel.UserResult
+	decided *kernel.Result // the result, if there is no Command
+}
+
+// Result adds the users who were left out to the result of Command, or to the zero value if that is nil.
+func (s *Screened) Result(r kernel.Result) kernel.Result {
+	if s.decided != nil {
+		return *s.decided
+	}
+	if r.Refusal == kernel.None && len(s.skipped) > 0 {
+		r.Users = slices.Concat(r.Users, s.skipped)
+	}
+	return r
+}
+
+// SkipBlockers applies the setting conversation.adders to a command, which it does not change. Whoever
+// has blocked the actor is treated like a user who has blocked the conversation: they are skipped, and
+// the command is refused if it adds only them or creates a unique conversation.
+//
+// Apply cannot check this, because blocks are in other slots. A block that was acknowledged before the call counts.
+func (c *Client) SkipBlockers(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
+	s, added := Screened{Command: command}, addedBy(command)
+	if len(added) == 0 || actor == "" || !apps.ChatSettings(c.opts.Table(), app).BlocksStopAdds || !cluster.KnowsChats(c.opts.Table()) {
+		return s, nil
+	}
+	others := slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(added))), func(u wire.UserID) bool { return u == actor })
+	blockers, err := c.BlockersOf(ctx, app, actor, others)
+	if err != nil || len(blockers) == 0 {
+		return s, err
+	}
+	for _, u := range blockers {
+		s.skipped = append(s.skipped, kernel.UserResult{User: u, Refusal: kernel.Blocked})
+	}
+	s.leaveOut(blockers)
+	return s, nil
+}
+
+// addedBy returns the users whom a user's command makes members. Others ask to join by themselves.
+func addedBy(command kernel.Command) []wire.UserID {
+	switch c := command.(type) {
+	case *state.AddMembers:
+		return c.Users
+	case *state.CreateConversation:
+		if c.More != nil {
+			return slices.Concat(c.Members, c.More.Managers)
+		}
+		return c.Members
+	default:
+		return nil
+	}
+}
+
+func (s *Screened) leaveOut(blockers []wire.UserID) {
+	rest := func(users []wire.UserID) []wire.UserID {
+		return slices.DeleteFunc(slices.Clone(users), func(u wire.UserID) bool { return slices.Contains(blockers, u) })
+	}
+	blocked := kernel.Refuse(kernel.Blocked, "a user does not want to be added")
+	switch c := s.Command.(type) {
+	case *state.AddMembers:
+		add := *c
+		if add.Users = rest(c.Users); len(add.Users) > 0 {
+			s.Command = &add
+		} else if s.Command = nil; len(blockers) == 1 {
+			s.decided = &blocked
+		}
+	case *state.CreateConversation:
+		if c.Unique {
+			s.Command, s.decided = nil, &blocked
+			return
+		}
+		create := *c
+		if create.Members = rest(c.Members); c.More != nil {
+			create.More = new(*c.More)
+			create.More.Managers = rest(c.More.Managers)
+		}
+		s.Command = &create
+	}
+}
+
+// BlockersOf returns those of some users who have blocked the actor. A block hides presence, so one
+// query for each shard rules out most of them. Only those who hide it are asked one by one.
+func (c *Client) BlockersOf(ctx context.Context, app wire.AppID, actor wire.UserID, users []wire.UserID) ([]wire.UserID, error) {
+	if len(users) == 0 {
+		return nil, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
+	defer cancel()
+	hidden, err := query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: personsPerQuery}, users,
+		func(ctx context.Context, group []wire.UserID) (hidden []wire.UserID, _ error) {
+			persons, err := query.One(ctx, c.Queries(), chat.PersonsQuery, query.To(app, actor, group[0]), chat.PersonRequest{Persons: group})
+			for i := range persons {
+				if persons[i].Private {
+					hidden = append(hidden, persons[i].User)
+				}
+			}
+			return hidden, err
+		})
+	if err != nil || len(hidden) == 0 {
+		return nil, err
+	}
+	return query.Collect(ctx, query.Grouping{Shards: c, App: app, Size: 1, Parallel: parallelContactQueries}, hidden,
+		func(ctx context.Context, one []wire.UserID) ([]wire.UserID, error) {
+			contacts, err := query.One(ctx, c.Queries(), chat.ContactsQuery, query.To(app, one[0], one[0]), state.ContactQuery{Named: []wire.UserID{actor}})
+			if err != nil || len(contacts.Named) == 0 || !contacts.Named[0].Blocks {
+				return nil, err
+			}
+			return one, nil
+		})
+}

@@ -1,0 +1,52 @@
+package shardclient
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/chat"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// Chat returns the client of package chat for a caller.
+func (c *Client) Chat(caller protocol.Caller) chat.Client {
+	return chat.Client{Host: chatHost{c}, Asker: caller}
+}
+
+// chatHost implements [chat.Host]. It bounds each command and query by [RequestTimeout]: a live
+// view has no client that retries, and would hang behind a lost query.
+type chatHost struct{ *Client }
+
+var (
+	_ query.Host          = chatHost{}
+	_ frontend.BanChecker = chatHost{}
+)
+
+func (h chatHost) Change(ctx context.Context, header kernel.Header, c kernel.Command) (kernel.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+	defer cancel()
+	return h.Client.Change(ctx, header, c)
+}
+
+// Queries lets package chat send typed queries.
+func (h chatHost) Queries() query.Client {
+	queries := h.Client.Queries()
+	queries.Timeout = RequestTimeout
+	return queries
+}
+
+func (h chatHost) Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, request []byte) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+	defer cancel()
+	return h.opts.Router.Query(ctx, route.Query{Slot: wire.SlotOf(app, root), App: app, User: user, Request: append([]byte{query.ChatJSON}, request...)})
+}
+
+func (h chatHost) Settings(app wire.AppID) appsettings.ChatSettings {
+	return apps.ChatSettings(h.opts.Table(), app)
+}

@@ -1,0 +1,127 @@
+// Package shardclient is how protocol frontends and jobs reach the shards: it
+// proposes commands, sends queries, and follows logs.
+//
+// What always holds:
+//
+//   - The app's settings are put into a command before it is encoded, since
+//     apply reads no settings.
+//   - Every Change and Ask is charged to the budget of its request, so that no
+//     route can forget to.
+//   - The pages in memory, and the queries that go to all shards, are bounded.
+package shardclient
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/budget"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/wire"
+)
+
+// RequestTimeout bounds one request of a client. After it the response is "unavailable", and the
+// client retries.
+const RequestTimeout = 10 * time.Second
+
+const (
+	// maxPages is how many pages of results a node builds or buffers at once, for all its clients.
+	// At half a MiB each, it bounds what clients who do not read can make the node hold.
+	maxPages = 512
+
+	// maxScans is how many queries go to all shards at once: each can take a second.
+	// maxScansWaiting is how many of one app can wait.
+	maxScans, maxScansWaiting = 2, 64
+	// The same for searches of objects. Nearly all of those use an index, and apps depend on them.
+	maxSearches, maxSearchesWaiting = 16, 1000
+	// The same for searches of messages and names.
+	maxTextSearches, maxTextSearchesWaiting = 16, 256
+)
+
+// Options are the dependencies of a [Client].
+type Options struct {
+	Table  func() *cluster.Table
+	Router *route.Router
+	Tails  *tail.Edge
+	// SendTransient delivers a message that is not stored.
+	SendTransient func(m frontend.Signal, done func(error))
+
+	Tasks  *tasks.Scope // of requests, which end with the node and not with their session
+	Wall   clock.Wall
+	Memory uint64 // of the node, in bytes; requests get a part of it
+}
+
+// Client sends commands and queries to shards.
+type Client struct {
+	opts     Options
+	pages    chan struct{} // one element for each page in memory
+	scans    *admission.Semaphore
+	searches *admission.Semaphore
+	memory   *budget.Pool
+
+	textSearches *admission.Semaphore
+	constraints  data.ConstraintCache
+}
+
+var _ frontend.ShardShares = (*Client)(nil)
+
+// New returns a client.
+func New(opts Options) *Client {
+	return &Client{
+		opts: opts, pages: make(chan struct{}, maxPages), memory: budget.NewPool(opts.Memory),
+		scans: admission.NewSemaphore(maxScans, maxScansWaiting), searches: admission.NewSemaphore(maxSearches, maxSearchesWaiting),
+		textSearches: admission.NewSemaphore(maxTextSearches, maxTextSearchesWaiting),
+	}
+}
+
+// Millis returns the node's wall time in milliseconds since 1970.
+func (c *Client) Millis() int64 { return c.opts.Wall.Millis() }
+
+// Go runs a task in a goroutine that the node cancels and waits for when it stops.
+func (c *Client) Go(task func(context.Context)) { c.opts.Tasks.GoPooled(task) }
+
+// Follow implements [frontend.Log].
+func (c *Client) Follow(r tail.Request) (*tail.Subscription, error) { return c.opts.Tails.Subscribe(r) }
+
+// Unfollow implements [frontend.Log].
+func (c *Client) Unfollow(s *tail.Subscription) { c.opts.Tails.Unsubscribe(s) }
+
+// Signal implements [frontend.Log].
+func (c *Client) Signal(m frontend.Signal, done func(error)) { c.opts.SendTransient(m, done) }
+
+// Objects returns the store of all apps' objects.
+func (c *Client) Objects() data.Store {
+	return data.New(c, c.Millis, func() bool { return cluster.KnowsDocuments(c.opts.Table()) }).
+		WithConstraints(&c.constraints, func() bool { return cluster.KnowsMerge(c.opts.Table()) }).
+		WithLargeObjects(func() bool { return cluster.KnowsLargeObjects(c.opts.Table()) })
+}
+
+// TextSearches returns the permits for searches of messages and names.
+func (c *Client) TextSearches() *admission.Semaphore { return c.textSearches }
+
+// AcquirePage waits until the node may hold one more page of results. It fails only if it had to wait.
+func (c *Client) AcquirePage(ctx context.Context) error {
+	select {
+	case c.pages <- struct{}{}:
+		return nil
+	default:
+	}
+	select {
+	case c.pages <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return &wire.Error{Code: wire.CodeUnavailable, Text: "too many queries are in flight: retry", Err: ctx.Err()}
+	}
+}
+
+// ReleasePage ends an [Client.AcquirePage].
+func (c *Client) ReleasePage() { <-c.pages }
+
+// Pages returns how many pages are being read, or wait to be written to a client.
+func (c *Client) Pages() int { return len(c.pages) }

@@ -1,0 +1,141 @@
+package shardclient
+
+import (
+	"context"
+	"math/rand/v2"
+	"time"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// maxUniqueAttempts is how often a set of members is looked up again after its candidates turned
+// out to be deleted or changed.
+const maxUniqueAttempts = 8
+
+// SubmitChange proposes an encoded command without waiting. Done gets the result within [RequestTimeout].
+func (c *Client) SubmitChange(app wire.AppID, change protocol.Change, done func(kernel.Result, error)) {
+	c.submit(shard.KeyOf(app, change.Root), change, done)
+}
+
+func (c *Client) submit(key uint64, change protocol.Change, done func(kernel.Result, error)) {
+	c.opts.Router.Submit(route.Command{
+		Slot: change.Slot, Key: key, Sender: change.Actor, Encoded: change.Encoded, Deadline: time.Now().Add(RequestTimeout), Done: done,
+	})
+}
+
+// Propose proposes an encoded command and waits. A refusal is in the result.
+func (c *Client) Propose(ctx context.Context, app wire.AppID, change protocol.Change) (kernel.Result, error) {
+	return c.opts.Router.Propose(ctx, change.Slot, shard.KeyOf(app, change.Root), change.Encoded)
+}
+
+// Apply proposes a command as it is, in the fair queue of the header's actor, and waits. A refusal
+// is an error for a client, which names op.
+func (c *Client) Apply(ctx context.Context, op string, h kernel.Header, command kernel.Command) (kernel.Result, error) {
+	change, err := protocol.Encode(op, string(h.Actor), h, command)
+	if err != nil {
+		return kernel.Result{}, err
+	}
+	result, err := c.Propose(ctx, h.App, change)
+	if err != nil {
+		return kernel.Result{}, protocol.WithOp(op, err)
+	}
+	if result.Refusal != kernel.None {
+		return kernel.Result{}, protocol.Refused(op, result.Refusal, result.Text)
+	}
+	return result, nil
+}
+
+// Submit implements [frontend.Log].
+func (c *Client) Submit(h kernel.Header, command kernel.Command, done func(kernel.Result, error)) {
+	change, err := c.encode(h, command)
+	if err != nil {
+		done(kernel.Result{}, err)
+		return
+	}
+	c.SubmitChange(h.App, change, done)
+}
+
+// SubmitBackground is Submit for a command that no user waits for: see [shard.BackgroundKey].
+func (c *Client) SubmitBackground(h kernel.Header, command kernel.Command, done func(kernel.Result, error)) {
+	change, err := c.encode(h, command)
+	if err != nil {
+		done(kernel.Result{}, err)
+		return
+	}
+	c.submit(shard.BackgroundKey(string(h.App)+"/"+change.Root), change, done)
+}
+
+// Change implements [frontend.Log].
+func (c *Client) Change(ctx context.Context, h kernel.Header, command kernel.Command) (kernel.Result, error) {
+	screened, err := c.Screen(ctx, h.App, h.Actor, command)
+	if err != nil || screened.Command == nil {
+		return screened.Result(kernel.Result{}), err
+	}
+	change, err := c.encode(h, screened.Command)
+	if err != nil {
+		return kernel.Result{}, err
+	}
+	result, err := c.Propose(ctx, h.App, change)
+	chargeCommand(ctx, screened.Command, change.Encoded, result.Data)
+	if err == nil && result.Refusal == kernel.None {
+		err = c.noteAnnouncement(ctx, h.App, command)
+	}
+	return screened.Result(result), err
+}
+
+func (c *Client) encode(h kernel.Header, command kernel.Command) (protocol.Change, error) {
+	table := c.opts.Table()
+	ApplySettings(table, h.App, command)
+	applyJoinDefault(table, h.App, command)
+	return protocol.Encode("", command.Subject().Root, h, command)
+}
+
+// Unique implements [frontend.Log]. Neither step has an idempotency key, since both are harmless to repeat.
+func (c *Client) Unique(ctx context.Context, h kernel.Header, create *state.CreateConversation) (kernel.Result, error) {
+	h.Token = kernel.Token{}
+	resolve := &state.ResolveUnique{Preset: create.Preset, Members: create.Members, Salt: rand.Uint64()}
+	if h.Actor != "" {
+		resolve.Members = append([]wire.UserID{h.Actor}, create.Members...)
+	}
+	return FindUnique(resolve,
+		func() (kernel.Result, error) { return c.Change(ctx, h, resolve) },
+		func(id wire.ConversationID) (kernel.Result, error) {
+			try := *create
+			try.ID, try.Unique = id, true
+			result, err := c.Change(ctx, h, &try)
+			if len(result.Conversations) == 0 {
+				result.Conversations = []wire.ConversationID{id}
+			}
+			return result, err
+		})
+}
+
+// FindUnique looks up the candidates for a set of members and tries to create each, until one is the
+// conversation of exactly these members. Any other refusal becomes the result.
+func FindUnique(resolve *state.ResolveUnique, lookUp func() (kernel.Result, error), create func(wire.ConversationID) (kernel.Result, error)) (kernel.Result, error) {
+	for range maxUniqueAttempts {
+		entry, err := lookUp()
+		if err != nil || entry.Refusal != kernel.None {
+			return entry, err
+		}
+		resolve.Drop = nil
+		for _, id := range entry.Conversations {
+			result, err := create(id)
+			if err != nil {
+				return kernel.Result{}, err
+			}
+			switch result.Refusal {
+			case kernel.Gone, kernel.Exists: // deleted, or its members have changed
+				resolve.Drop = append(resolve.Drop, id)
+			default:
+				return result, nil
+			}
+		}
+	}
+	return kernel.Result{}, wire.Errorf(wire.CodeUnavailable, "conversation.create", "the conversation of these members keeps changing: retry")
+}

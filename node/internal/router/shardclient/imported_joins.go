@@ -1,0 +1,107 @@
+package shardclient
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"unicode/utf8"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// Screen applies the settings that need a query to a command, which it does not change:
+// conversation.join for imported conversations, and conversation.adders.
+func (c *Client) Screen(ctx context.Context, app wire.AppID, actor wire.UserID, command kernel.Command) (Screened, error) {
+	if usesStoredJoinRule(actor, command) && importedchats.ClosedIn(c.opts.Table(), app) {
+		return c.keepImportedClosed(ctx, kernel.Header{App: app, Actor: actor}, command)
+	}
+	return c.SkipBlockers(ctx, app, actor, command)
+}
+
+// usesStoredJoinRule reports whether a command is a join, or makes the stored rule the conversation's own.
+func usesStoredJoinRule(actor wire.UserID, command kernel.Command) bool {
+	switch c := command.(type) {
+	case *state.AddMembers:
+		return len(c.Users) > 0 && !slices.ContainsFunc(c.Users, func(u wire.UserID) bool { return u != actor })
+	case *state.Apply:
+		return true
+	case *state.SetPolicy:
+		return c.Change.Join == 0
+	default:
+		return false
+	}
+}
+
+// keepImportedClosed proposes a join only to a conversation that exists and has its own rule, which
+// stays true until apply. An import could create or revive a missing conversation meanwhile, and a
+// member of an imported one could be removed. So these joins get their result here.
+func (c *Client) keepImportedClosed(ctx context.Context, h kernel.Header, command kernel.Command) (Screened, error) {
+	ctx, cancel := context.WithTimeout(ctx, screenTimeout)
+	defer cancel()
+	id := wire.ConversationID(command.Subject().Root)
+	info, refusal, err := c.readInfo(ctx, h.App, id)
+	if refusal != kernel.None || importedchats.FollowsSetting(info) {
+		if err = c.awaitEarlierCommands(ctx, h, id); err == nil {
+			info, refusal, err = c.readInfo(ctx, h.App, id)
+		}
+	}
+	switch set, setsPolicy := command.(*state.SetPolicy); {
+	case err != nil, refusal != kernel.None:
+		return Screened{decided: &kernel.Result{Refusal: refusal}}, err
+	case !importedchats.FollowsSetting(info), setsPolicy && info.Unique:
+		return Screened{Command: command}, nil
+	case setsPolicy:
+		closed := *set
+		closed.Change.Join = state.JoinInvited
+		return Screened{Command: &closed}, nil
+	default:
+		result, err := c.closedJoinResult(ctx, h, id)
+		return Screened{decided: &result}, err
+	}
+}
+
+// readInfo returns an empty info with a refusal or an error.
+func (c *Client) readInfo(ctx context.Context, app wire.AppID, id wire.ConversationID) (*state.Info, kernel.Refusal, error) {
+	noMembers := &ask.ImportCursor{Conversation: id, After: wire.UserID(utf8.MaxRune)}
+	a, err := c.Ask(ctx, app, "", string(id), &ask.Request{AppRequest: ask.AppRequest{Imports: &ask.Imports{State: noMembers}}})
+	switch refused, ok := errors.AsType[*kernel.RefusedError](err); {
+	case err == nil:
+		return &a.Imports.State.Info, kernel.None, nil
+	case ok:
+		return &state.Info{}, refused.Refusal, nil
+	case wire.CodeOf(err) == wire.CodeInvalid && !cluster.Knows(c.opts.Table(), 15):
+		return &state.Info{}, kernel.None, nil // the leader is too old for the query, and admits these joins itself
+	default:
+		return &state.Info{}, kernel.None, err
+	}
+}
+
+// awaitEarlierCommands keeps a query from overtaking what the actor has already submitted to a
+// conversation. It proposes a command that is always refused.
+func (c *Client) awaitEarlierCommands(ctx context.Context, h kernel.Header, id wire.ConversationID) error {
+	done := make(chan error, 1)
+	c.Submit(h, &state.AddMembers{Conversation: id}, func(_ kernel.Result, err error) { done <- err })
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return &wire.Error{Code: wire.CodeUnavailable, Text: "the conversation's shard does not respond: retry", Err: ctx.Err()}
+	}
+}
+
+// closedJoinResult returns what [state.AddMembers] would for a join of an invitation-only conversation.
+func (c *Client) closedJoinResult(ctx context.Context, h kernel.Header, id wire.ConversationID) (kernel.Result, error) {
+	req := &pb.Request{Op: &pb.Request_GetMembers{GetMembers: &pb.GetMembers{Conversation: string(id), Users: []string{string(h.Actor)}}}}
+	resp, err := c.Query(ctx, protocol.Caller{App: h.App}, string(id), req)
+	if found := resp.GetMembers().GetMembers(); len(found) > 0 {
+		return kernel.Result{Conversation: id, Existed: true, Offset: wire.Offset(found[0].GetJoinedOffset()), Timestamp: found[0].GetJoinedMillis()}, err
+	}
+	return kernel.Refuse(kernel.NotMember, "it is by invitation only: who is in it, or the app, has to add you"), err
+}

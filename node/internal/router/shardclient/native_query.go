@@ -1,0 +1,55 @@
+package shardclient
+
+import (
+	"context"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/pb"
+)
+
+// NativeQuery carries a request of the native protocol.
+var NativeQuery = query.NewKind("native", query.Native, query.Proto[pb.Request](), query.Codec[NativeResponse]{ //nolint:gochecknoglobals // a kind of query
+	Append: appendFrame,
+	Decode: func(b []byte) (NativeResponse, error) { return NativeResponse{frame: b}, nil },
+})
+
+// NativeResponse is the response of a local replica, or the frame that another node has encoded.
+// Most frames go on to a client, and are never decoded.
+type NativeResponse struct {
+	Response *pb.Response
+	frame    []byte
+}
+
+func appendFrame(b []byte, r NativeResponse) ([]byte, error) {
+	if r.Response == nil {
+		return append(b, r.frame...), nil
+	}
+	return proto.MarshalOptions{}.MarshalAppend(b, &pb.ServerFrame{Body: &pb.ServerFrame_Response{Response: r.Response}})
+}
+
+// QueryFrame sends a request of the native protocol to the shard of root, and returns the encoded
+// frame of the response. With atLeast, any replica that has this offset may answer.
+func (c *Client) QueryFrame(ctx context.Context, caller *protocol.Caller, root string, atLeast wire.Offset, req *pb.Request) ([]byte, error) {
+	h := query.To(caller.App, caller.User, root)
+	h.AtLeast = atLeast
+	r, err := query.One(ctx, c.Queries(), NativeQuery, h, req)
+	if r.Response == nil {
+		return r.frame, err
+	}
+	return appendFrame(nil, r)
+}
+
+// Query is a linearizable [Client.QueryFrame] that returns the response itself.
+func (c *Client) Query(ctx context.Context, caller protocol.Caller, root string, req *pb.Request) (*pb.Response, error) {
+	r, err := query.One(ctx, c.Queries(), NativeQuery, query.To(caller.App, caller.User, root), req)
+	if err != nil || r.Response != nil {
+		return r.Response, err
+	}
+	frame := &pb.ServerFrame{}
+	err = proto.Unmarshal(r.frame, frame)
+	return frame.GetResponse(), err
+}

@@ -1,0 +1,44 @@
+package shardclient
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/sessions/admission"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// AskAll implements [frontend.Log].
+func (c *Client) AskAll(ctx context.Context, app wire.AppID, user wire.UserID, r *ask.Request) ([]*ask.Answer, error) {
+	answers, err := c.askAll(ctx, admission.Caller{App: app, User: user}, r)
+	return admitted(ctx, answers, err)
+}
+
+// askAll takes a permit first: the answers can be large, and all shards work on them.
+func (c *Client) askAll(ctx context.Context, by admission.Caller, r *ask.Request) ([]*ask.Answer, error) {
+	permits := c.scans
+	if r.Objects != nil {
+		permits = c.searches
+	}
+	if err := permits.Acquire(ctx, by); err != nil {
+		return nil, err
+	}
+	defer permits.Release(by)
+	answers, err := query.All(ctx, c.Queries(), func(ctx context.Context, slot wire.Slot) (*ask.Answer, error) {
+		return c.AskSlot(ctx, route.Query{Slot: slot, App: by.App, User: by.User}, r)
+	})
+	return slices.DeleteFunc(answers, func(a *ask.Answer) bool { return a == nil }), err
+}
+
+// LargestShare returns the fraction of all slots that the largest shard has. It lets a search ask each
+// shard for its share of a page.
+func (c *Client) LargestShare() float64 {
+	most := 0
+	for _, sh := range c.opts.Table().Shards() {
+		most = max(most, sh.Slots().Len())
+	}
+	return float64(most) / wire.Slots
+}

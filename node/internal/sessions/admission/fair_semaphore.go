@@ -1,0 +1,186 @@
+package admission
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// maxUserWaiting is how many requests of one user can wait. More are refused at once.
+	maxUserWaiting = 8
+)
+
+// ErrSemaphoreFull is returned when too many requests of an app or user wait.
+var ErrSemaphoreFull = &wire.Error{Code: wire.CodeUnavailable, Text: "too many queries to all shards wait: retry"}
+
+// Semaphore hands out a fixed number of permits.
+//
+// It is fair between apps, and between the users of an app. While nobody waits, any caller gets a permit.
+// Otherwise the next permit goes to the app that holds the fewest, and in a tie to the one that was served
+// longest ago. Within the app, the same rule chooses a user. So a flood from one app or user makes others
+// wait for at most one of its permits.
+type Semaphore struct {
+	maxAppWaiting int
+
+	mu      sync.Mutex
+	free    int
+	now     uint64 // counts the permits handed out
+	apps    map[wire.AppID]*share
+	callers map[Caller]*share
+	waiting []*semaphoreWaiter // in order of arrival
+}
+
+// Caller is a user of an app or, with an empty User, the app itself.
+type Caller struct {
+	App  wire.AppID
+	User wire.UserID
+}
+
+// share is what an app or caller holds and waits for. It is dropped when both are zero.
+type share struct {
+	held, waiting int
+	last          uint64 // when it last got a permit; a newcomer counts as having had the last but one
+}
+
+type semaphoreWaiter struct {
+	by      Caller
+	granted chan struct{} // closed when it has a permit
+}
+
+// NewSemaphore returns a semaphore for which at most maxAppWaiting requests of one app can wait.
+func NewSemaphore(permits, maxAppWaiting int) *Semaphore {
+	return &Semaphore{maxAppWaiting: maxAppWaiting, free: permits, apps: map[wire.AppID]*share{}, callers: map[Caller]*share{}}
+}
+
+// Acquire waits for a permit, which must be released.
+func (q *Semaphore) Acquire(ctx context.Context, by Caller) error {
+	w, err := q.enqueue(by)
+	if err != nil {
+		return err
+	}
+	select {
+	case <-w.granted:
+		return nil
+	case <-ctx.Done():
+	}
+	if q.cancel(w) {
+		return &wire.Error{Code: wire.CodeUnavailable, Text: ErrSemaphoreFull.Text, Err: ctx.Err()}
+	}
+	return nil // it was granted meanwhile
+}
+
+func (q *Semaphore) enqueue(by Caller) (*semaphoreWaiter, error) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	w := &semaphoreWaiter{by: by, granted: make(chan struct{})}
+	if q.free > 0 { // then nobody waits
+		q.free--
+		q.grant(w)
+		return w, nil
+	}
+	shares := q.sharesOf(by)
+	if shares[0].waiting >= q.maxAppWaiting || by.User != "" && shares[1].waiting >= maxUserWaiting {
+		q.forget(by)
+		return nil, ErrSemaphoreFull
+	}
+	for _, s := range shares {
+		s.waiting++
+	}
+	q.waiting = append(q.waiting, w)
+	return w, nil
+}
+
+// cancel stops waiting. It returns false if the permit was granted already.
+func (q *Semaphore) cancel(w *semaphoreWaiter) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	i := slices.Index(q.waiting, w)
+	if i >= 0 {
+		q.dequeue(i)
+		q.forget(w.by)
+	}
+	return i >= 0
+}
+
+// Release returns a permit.
+func (q *Semaphore) Release(by Caller) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for _, s := range q.sharesOf(by) {
+		s.held--
+	}
+	if len(q.waiting) == 0 {
+		q.free++
+	} else {
+		q.grant(q.dequeue(q.next()))
+	}
+	q.forget(by)
+}
+
+// grant gives a waiter its permit.
+func (q *Semaphore) grant(w *semaphoreWaiter) {
+	q.now++
+	for _, s := range q.sharesOf(w.by) {
+		s.held++
+		s.last = q.now
+	}
+	close(w.granted)
+}
+
+// dequeue removes a waiter.
+func (q *Semaphore) dequeue(i int) *semaphoreWaiter {
+	w := q.waiting[i]
+	q.waiting = slices.Delete(q.waiting, i, i+1)
+	for _, s := range q.sharesOf(w.by) {
+		s.waiting--
+	}
+	return w
+}
+
+// next returns the waiter whose turn it is. The queue is short, so it scans.
+func (q *Semaphore) next() int {
+	best := 0
+	for i := 1; i < len(q.waiting); i++ {
+		if q.before(q.waiting[i].by, q.waiting[best].by) {
+			best = i
+		}
+	}
+	return best
+}
+
+func (q *Semaphore) before(a, b Caller) bool {
+	x, y := q.sharesOf(a), q.sharesOf(b)
+	order := 0
+	for i := range x {
+		order = cmp.Or(order, cmp.Compare(x[i].held, y[i].held), cmp.Compare(x[i].last, y[i].last))
+	}
+	return order < 0
+}
+
+// sharesOf returns the shares of the caller's app and of the caller.
+func (q *Semaphore) sharesOf(by Caller) [2]*share {
+	app, own := q.apps[by.App], q.callers[by]
+	if app == nil {
+		app = &share{last: q.now - 1}
+		q.apps[by.App] = app
+	}
+	if own == nil {
+		own = &share{last: q.now - 1}
+		q.callers[by] = own
+	}
+	return [2]*share{app, own}
+}
+
+// forget drops shares that are empty.
+func (q *Semaphore) forget(by Caller) {
+	if s := q.apps[by.App]; s != nil && s.held == 0 && s.waiting == 0 {
+		delete(q.apps, by.App)
+	}
+	if s := q.callers[by]; s != nil && s.held == 0 && s.waiting == 0 {
+		delete(q.callers, by)
+	}
+}

@@ -1,0 +1,155 @@
+package limits
+
+import (
+	"maps"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/metrics"
+	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// slowMode names slow mode in metrics, where other limits have the name of their setting.
+const slowMode = "slow_mode"
+
+// Options are the dependencies of a [Limiter].
+type Options struct {
+	Self  wire.NodeID
+	Table func() *cluster.Table
+	Peers peer.Caller
+	Link  func(wire.NodeID) mux.Peer
+	// Sessions counts the sessions of users on this node.
+	Sessions func() map[wire.AppID]int64
+	// Shards returns the shards that this node leads.
+	Shards func() []Shard
+}
+
+// Limiter holds the counts of one node. It implements [frontend.LimitHost].
+type Limiter struct {
+	opts     Options
+	users    *ratelimit.Users
+	sessions *sessionCounts
+	storage  storageSizes
+	config   atomic.Pointer[config]
+
+	toShare, toMeasure wakeup
+
+	mu       sync.Mutex
+	exceeded map[string]uint64 // by the name of the limit
+}
+
+// config is what one version of the cluster's table says about limits.
+type config struct {
+	table  *cluster.Table
+	apps   map[wire.AppID]*appLimits // only those with a setting
+	hosts  []wire.NodeID             // of sessions
+	others []wire.NodeID             // those without this node
+
+	sessionQuotas bool
+	storageQuotas map[wire.AppID]bool
+}
+
+// wakeup wakes one goroutine, and never blocks the caller.
+type wakeup chan struct{}
+
+func (w wakeup) signal() {
+	select {
+	case w <- struct{}{}:
+	default:
+	}
+}
+
+// New returns a limiter. [Limiter.RunReports] and [Limiter.RunStorageScans] must run.
+func New(opts Options) *Limiter {
+	start := time.Now()
+	exceeded := map[string]uint64{slowMode: 0, appsettings.SettingStorageQuota: 0, appsettings.SettingSessionQuota: 0}
+	for class := range ratelimit.Classes {
+		if setting := class.Setting(); setting != "" {
+			exceeded[setting] = 0
+		}
+	}
+	return &Limiter{
+		opts: opts, users: ratelimit.NewUsers(func() int64 { return time.Since(start).Milliseconds() }),
+		sessions: newSessionCounts(opts.Sessions), exceeded: exceeded,
+		toShare: make(wakeup, 1), toMeasure: make(wakeup, 1),
+	}
+}
+
+// TableChanged wakes the background jobs, which sleep while no app has a quota.
+func (l *Limiter) TableChanged(*cluster.Table) {
+	l.toShare.signal()
+	l.toMeasure.signal()
+}
+
+// Limits implements [frontend.LimitHost].
+func (l *Limiter) Limits(app wire.AppID) frontend.AppLimits {
+	if a := l.current().apps[app]; a != nil {
+		return a
+	}
+	return nil
+}
+
+// CountSlowMode implements [frontend.LimitHost].
+func (l *Limiter) CountSlowMode(wire.AppID) { l.count(slowMode) }
+
+func (l *Limiter) current() *config {
+	table := l.opts.Table()
+	if c := l.config.Load(); c != nil && c.table == table {
+		return c
+	}
+	c := &config{table: table, apps: map[wire.AppID]*appLimits{}, storageQuotas: map[wire.AppID]bool{}}
+	for _, node := range peer.SessionHosts(table) {
+		c.hosts = append(c.hosts, node.ID)
+		if node.ID != l.opts.Self {
+			c.others = append(c.others, node.ID)
+		}
+	}
+	for _, app := range table.Apps() {
+		s := appsettings.ParseAbuseSettings(app.Settings)
+		if s != (appsettings.AbuseSettings{}) {
+			c.apps[app.ID] = &appLimits{limiter: l, id: app.ID, settings: s, exempt: exemptUsers(&s), nodes: len(c.others) + 1}
+		}
+		if s.Storage > 0 {
+			c.storageQuotas[app.ID] = true
+		}
+		c.sessionQuotas = c.sessionQuotas || s.Sessions > 0
+	}
+	l.config.Store(c)
+	return c
+}
+
+func (l *Limiter) count(limit string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.exceeded[limit]++
+}
+
+// Collect writes the metrics. They name no app, because anyone who reaches their port can read them.
+func (l *Limiter) Collect(v *metrics.Values) {
+	l.mu.Lock()
+	exceeded := maps.Clone(l.exceeded)
+	l.mu.Unlock()
+	for limit, n := range exceeded {
+		v.Count("limit_exceeded_total", "Requests that a rate limit, a quota or slow mode has refused or delayed.", n, metrics.Label{Name: "limit", Value: limit})
+	}
+	var storage, sessions float64
+	for id, a := range l.current().apps {
+		if quota := a.settings.Storage; quota > 0 {
+			storage = max(storage, float64(l.storage.of(id))/float64(quota))
+		}
+		if quota := a.settings.Sessions; quota > 0 {
+			sessions = max(sessions, float64(l.sessions.of(id))/float64(quota))
+		}
+	}
+	for limit, ratio := range map[string]float64{appsettings.SettingStorageQuota: storage, appsettings.SettingSessionQuota: sessions} {
+		v.Gauge("quota_used_ratio", "The largest part of a quota that an app uses.", ratio, metrics.Label{Name: "limit", Value: limit})
+	}
+	v.Gauge("rate_limit_budgets", "Rate limit budgets of users in this node's memory.", float64(l.users.Len()))
+}

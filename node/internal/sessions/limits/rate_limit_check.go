@@ -1,0 +1,144 @@
+package limits
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"strings"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/ratelimit"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// minRetryAfter keeps clients from retrying in a tight loop.
+	minRetryAfter = 500 * time.Millisecond
+
+	// A connection pauses for at least minPause, so that a flood is read in batches.
+	minPause, maxPause = 100 * time.Millisecond, time.Second
+
+	// noLimit stands in for a limit that is off, where only the idempotency keys matter.
+	noLimit = 1 << 40
+)
+
+// appLimits implements [frontend.AppLimits].
+type appLimits struct {
+	limiter  *Limiter
+	id       wire.AppID
+	settings appsettings.AbuseSettings
+	exempt   map[wire.UserID]bool
+	nodes    int
+}
+
+func exemptUsers(s *appsettings.AbuseSettings) map[wire.UserID]bool {
+	users := map[wire.UserID]bool{}
+	for user := range strings.FieldsFuncSeq(s.Exempt, func(r rune) bool { return r == ',' }) {
+		users[wire.UserID(user)] = true
+	}
+	return users
+}
+
+// Settings implements [frontend.AppLimits].
+func (a *appLimits) Settings() *appsettings.AbuseSettings { return &a.settings }
+
+// counted converts a use. Its limit is 0 if none applies.
+func (a *appLimits) counted(use frontend.Use) ratelimit.Use {
+	u := ratelimit.Use{Budget: ratelimit.Budget{App: string(a.id), User: string(use.User), Class: use.Class}, Amount: use.Amount}
+	if use.User != "" && !a.exempt[use.User] {
+		u.Limit = a.settings.Limit(use.Class)
+	}
+	return u
+}
+
+// Take implements [frontend.AppLimits].
+func (a *appLimits) Take(ctx context.Context, use frontend.Use) error {
+	u, quota := a.counted(use), use.Stores && a.settings.Storage > 0
+	if use.Key != "" && (u.Limit > 0 || quota) {
+		sum := sha256.Sum256([]byte(use.Key))
+		u.Keys = []uint64{binary.BigEndian.Uint64(sum[:])}
+		if a.limiter.users.Repeat(u.Budget, u.Keys[0]) {
+			return nil
+		}
+		if u.Limit == 0 {
+			u.Limit = noLimit
+		}
+	}
+	if quota {
+		if used := a.limiter.storage.of(a.id); used >= a.settings.Storage {
+			a.limiter.count(appsettings.SettingStorageQuota)
+			return wire.Errorf(wire.CodeLimit, "", "the app stores %d bytes, and its quota is %d: delete data, or raise the setting %s",
+				used, a.settings.Storage, appsettings.SettingStorageQuota)
+		}
+	}
+	if use.Class == ratelimit.Conversations { // one that exists is refunded, but finding it is a write
+		if err := a.take(ctx, a.counted(frontend.Use{User: use.User, Class: ratelimit.Writes, Amount: 1})); err != nil {
+			return err
+		}
+	}
+	return a.take(ctx, u)
+}
+
+func (a *appLimits) take(ctx context.Context, u ratelimit.Use) error {
+	if wait := a.await(ctx, u); wait > 0 {
+		return a.refusal(u, wait)
+	}
+	return nil
+}
+
+// await counts a use and returns 0, or returns how long it takes until the use fits.
+func (a *appLimits) await(ctx context.Context, u ratelimit.Use) time.Duration {
+	for u.Limit > 0 {
+		verdict := a.limiter.users.Take(u, a.nodes)
+		if verdict.Wait == 0 {
+			a.limiter.toShare.signal()
+		}
+		if !verdict.Undecided || clock.Sleep(ctx, verdict.Wait) != nil {
+			return verdict.Wait
+		}
+	}
+	return 0
+}
+
+func (a *appLimits) refusal(u ratelimit.Use, wait time.Duration) error {
+	setting, period := u.Class.Setting(), u.Class.PeriodName()
+	a.limiter.count(setting)
+	if u.Amount > u.Limit {
+		return wire.Errorf(wire.CodeLimit, "", "the request is larger than the rate limit of %d per %s: raise the app's setting %s", u.Limit, period, setting)
+	}
+	wait = max(wait, minRetryAfter)
+	err := wire.Errorf(wire.CodeLimit, "", "the rate limit of %d per %s is reached (the app's setting %s): try again in %v", u.Limit, period, setting, wait)
+	err.RetryAfter = wait
+	return err
+}
+
+// Check implements [frontend.AppLimits].
+func (a *appLimits) Check(use frontend.Use) error {
+	if u := a.counted(use); u.Limit > 0 {
+		if wait := a.limiter.users.Check(u); wait > 0 {
+			return a.refusal(u, wait)
+		}
+	}
+	return nil
+}
+
+// Refund implements [frontend.AppLimits].
+func (a *appLimits) Refund(use frontend.Use) {
+	if u := a.counted(use); u.Limit > 0 {
+		a.limiter.users.Refund(u)
+		a.limiter.toShare.signal()
+	}
+}
+
+// Pace implements [frontend.AppLimits].
+func (a *appLimits) Pace(ctx context.Context, use frontend.Use) {
+	u := a.counted(use)
+	if wait := a.await(ctx, u); wait > 0 {
+		a.limiter.count(u.Class.Setting())
+		// Charging first makes the user's other sessions wait behind this one.
+		_ = clock.Sleep(ctx, min(a.limiter.users.Charge(u), maxPause)) // the request notices an ended context
+	}
+}

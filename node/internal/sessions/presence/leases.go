@@ -1,0 +1,139 @@
+package presence
+
+import (
+	"context"
+	"log/slog"
+	"maps"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/state"
+)
+
+const (
+	// Lease is how long a node can be without a stream to a shard's leader before its sessions
+	// count as lost. A new leader declares nothing lost until one lease has passed.
+	Lease = 5 * time.Second
+	// fullCheckInterval is how often a leader compares its whole state with the connected nodes
+	// although nothing has changed. A node may have died before it had a stream here.
+	fullCheckInterval = 5 * time.Minute
+	// lossesPerCommand bounds one SessionsLost command.
+	lossesPerCommand = 200
+)
+
+// Tracker keeps presence for the shards that this node leads.
+//
+// It writes who is online to the shard's state, many users in one command. So others can watch it, and
+// "last seen" survives a failover. A new leader compares the stored presence with who is connected.
+type Tracker struct {
+	Replicas *replicas.Set
+	Router   *route.Router
+	Shards   *shardclient.Client
+	Table    func() *cluster.Table
+	Logger   *slog.Logger
+}
+
+// leases is what the leader of one shard knows of the nodes. A node is known by its incarnation,
+// which changes each time it starts.
+type leases struct {
+	leading time.Time            // since when the replica leads; zero if it does not
+	seen    map[string]time.Time // when each incarnation last had a stream; dropped a lease later
+	checked time.Time            // when lost sessions were last checked for; zero if that is due
+}
+
+// ExpireLeases reports the sessions of nodes whose lease has expired as lost, until ctx is done.
+func (t *Tracker) ExpireLeases(ctx context.Context) error {
+	ticks := time.NewTicker(Lease / 5)
+	defer ticks.Stop()
+	byReplica := map[*replicas.Replica]*leases{}
+	for {
+		select {
+		case <-ticks.C:
+		case <-ctx.Done():
+			return nil
+		}
+		maps.DeleteFunc(byReplica, func(r *replicas.Replica, _ *leases) bool { return r.Ended() })
+		for _, r := range t.Replicas.All() {
+			w := byReplica[r]
+			if w == nil {
+				w = &leases{}
+				byReplica[r] = w
+			}
+			now := time.Now()
+			if !w.renew(now, r) {
+				continue
+			}
+			if err := t.reportLost(ctx, r, w.live()); err != nil {
+				t.Logger.Warn("lost sessions were not reported", "shard", r.ID, "error", err)
+				continue
+			}
+			w.checked = now
+		}
+	}
+}
+
+// renew notes the connected nodes, and reports whether to look for lost sessions: one lease after
+// the replica became leader, and whenever a lease has expired.
+func (w *leases) renew(now time.Time, r *replicas.Replica) bool {
+	if !r.Leads() || r.Sealed() {
+		*w = leases{}
+		return false
+	}
+	if w.leading.IsZero() {
+		w.leading, w.seen = now, map[string]time.Time{}
+	}
+	for incarnation := range r.Hub.Places() {
+		w.seen[incarnation] = now
+	}
+	if now.Sub(w.leading) < Lease {
+		return false
+	}
+	for incarnation, at := range w.seen {
+		if now.Sub(at) >= Lease {
+			delete(w.seen, incarnation)
+			w.checked = time.Time{}
+		}
+	}
+	return now.Sub(w.checked) >= fullCheckInterval
+}
+
+// live returns the incarnations whose lease has not expired.
+func (w *leases) live() map[string]bool {
+	live := make(map[string]bool, len(w.seen))
+	for incarnation := range w.seen {
+		live[incarnation] = true
+	}
+	return live
+}
+
+// reportLost declares the sessions of all other incarnations lost.
+func (t *Tracker) reportLost(ctx context.Context, r *replicas.Replica, live map[string]bool) error {
+	all, err := r.State.SessionsElsewhere(live)
+	if err != nil || len(all) == 0 {
+		return err
+	}
+	t.Logger.Info("nodes are gone: their sessions count as lost", "shard", r.ID, "sessions", len(all))
+	for len(all) > 0 {
+		part := all[:min(len(all), lossesPerCommand)]
+		all = all[len(part):]
+		losses := make([]state.SessionLoss, len(part))
+		for i, s := range part {
+			followed, known := r.Hub.Followed(state.LogKey{App: s.App, User: s.User})
+			if !known {
+				return errNewLeader
+			}
+			losses[i] = state.SessionLoss{App: s.App, User: s.User, Tag: s.Tag, Session: s.Session, Last: !followed}
+		}
+		one, cancel := context.WithTimeout(ctx, propose.Timeout)
+		err := t.proposeLosses(one, losses)
+		cancel()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

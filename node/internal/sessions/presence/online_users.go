@@ -1,0 +1,58 @@
+package presence
+
+import (
+	"context"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// Client queries presence and reports lost sessions.
+type Client struct {
+	Router *route.Router
+	Peers  peer.Caller
+	Table  func() *cluster.Table
+}
+
+// Online returns those of the users who have a session on any node.
+func (c *Client) Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
+	return query.Collect(ctx, c.grouping(app, maxQueried), distinct(users), func(ctx context.Context, group []wire.UserID) ([]wire.UserID, error) {
+		online, err := query.One(ctx, c.queries(), Query, query.To(app, "", group[0]), request{kind: queryOnline, users: group})
+		return online.Users, err
+	})
+}
+
+// OnlineCount returns how many users of an app have a session on any node.
+func (c *Client) OnlineCount(ctx context.Context, app wire.AppID) (count int, _ error) {
+	shards, err := query.All(ctx, c.queries(), func(ctx context.Context, slot wire.Slot) (response, error) {
+		return query.One(ctx, c.queries(), Query, query.Header{Slot: slot, App: app}, request{kind: queryOnlineCount})
+	})
+	for _, online := range shards {
+		count += online.Count
+	}
+	return count, err
+}
+
+// Present returns how many users follow a chat room, and lists at most limit of them.
+func (c *Client) Present(ctx context.Context, app wire.AppID, id wire.ConversationID, limit int) (frontend.Audience, error) {
+	room, err := query.One(ctx, c.queries(), Query, query.To(app, "", id), request{kind: queryRoom, conversation: id, limit: int(min(uint(limit), maxListed))})
+	return room.Audience, err
+}
+
+func (c *Client) queries() query.Client { return query.Client{Router: c.Router, Table: c.Table} }
+
+// parallelQueries is high because the queries are cheap, and a push notification waits for them.
+const parallelQueries = 64
+
+func (c *Client) grouping(app wire.AppID, size int) query.Grouping {
+	return query.Grouping{Shards: c.queries(), App: app, Size: size, Parallel: parallelQueries}
+}
+
+func distinct(users []wire.UserID) []wire.UserID {
+	return slices.Compact(slices.Sorted(slices.Values(users)))
+}

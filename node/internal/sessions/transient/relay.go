@@ -1,0 +1,101 @@
+// Package transient delivers messages that are not stored, such as typing
+// indicators. They bypass the Raft log and reach only members who are online.
+package transient
+
+import (
+	"errors"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/protocol"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/node/internal/requests/frontend"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// Relay sends transient messages to leaders, and delivers those for the shards that this node leads.
+type Relay struct {
+	Router   *route.Router
+	Peers    peer.Caller
+	Replicas *replicas.Set
+	Table    func() *cluster.Table
+}
+
+// Send sends a message to the conversation's leader, and follows one redirect.
+func (r *Relay) Send(one frontend.Signal, done func(error)) {
+	id, leader, ok := r.Router.Leader(wire.SlotOf(one.App, string(one.Conversation)))
+	if !ok {
+		done(wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet"))
+		return
+	}
+	if one.Message.Priority() != state.PriorityNormal && !cluster.Knows(r.Table(), 13) {
+		plain := *one.Message
+		plain.More, one.Message = nil, &plain
+	}
+	m := envelope{
+		shard: id, app: one.App, conversation: one.Conversation, user: one.From, origin: one.Origin,
+		message: tail.EncodeTransient(nil, one.Message),
+	}
+	r.Peers.CallAsync(leader, route.MethodSignal, m.encode(), func(_ []byte, err error) {
+		to, ok := r.Router.Redirected(id, leader, err)
+		if !ok {
+			done(err)
+			return
+		}
+		r.Peers.CallAsync(to, route.MethodSignal, m.encode(), func(_ []byte, err error) { done(err) })
+	})
+}
+
+// Serve runs on the leader. If the sender may speak, it hands the message to the nodes that follow
+// the conversation.
+func (r *Relay) Serve(body []byte) error {
+	m, err := decodeEnvelope(body)
+	if err != nil {
+		return wire.Errorf(wire.CodeInvalid, "", "decode transient message: %v", err)
+	}
+	message, err := tail.DecodeTransient(m.message)
+	if err != nil || m.user != "" && message.From != m.user { // the app can send as any user
+		return wire.Errorf(wire.CodeInvalid, "", "a transient message of %q: %v", m.user, err)
+	}
+	h := r.Replicas.Get(m.shard)
+	if h == nil || !h.Leads() {
+		return replicas.NotLeader(h)
+	}
+	err = admit(h, &m, message.Priority())
+	if err == nil && state.IsPair(m.conversation) {
+		var silent bool
+		rules := apps.ChatSettings(r.Table(), m.app).Pairs
+		if silent, err = h.State.People.Estranged(state.Reader{App: m.app, Conversation: m.conversation, User: m.user}, rules); silent {
+			return nil
+		}
+	}
+	if errors.Is(err, kernel.ErrNotHere) || h.Ended() {
+		return replicas.ErrReshaped
+	}
+	if err != nil {
+		return protocol.FromRefusal("message.send", err)
+	}
+	h.Hub.Signal(state.LogKey{App: m.app, Conversation: m.conversation}, m.origin, message)
+	return nil
+}
+
+// admit refuses a sender who may not speak, and a message that exceeds a room's budget.
+func admit(h *replicas.Replica, m *envelope, priority state.Priority) error {
+	if err := h.State.MaySpeak(m.app, m.conversation, m.user); err != nil {
+		return err
+	}
+	log := state.LogKey{App: m.app, Conversation: m.conversation}
+	if viewers, _, _ := h.Hub.Present(log, 0); viewers == 0 { // also in everything but rooms
+		return nil
+	}
+	room, err := h.State.RoomAccess(state.Reader{App: m.app, Conversation: m.conversation, User: m.user})
+	if err == nil && room.Budget > 0 && !h.Hub.AdmitTransient(log, room.Budget, priority) {
+		return &kernel.RefusedError{Refusal: kernel.TooSoon, Text: state.OverBudget}
+	}
+	return err
+}

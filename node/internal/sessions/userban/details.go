@@ -1,0 +1,37 @@
+package userban
+
+import (
+	"time"
+
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// DetailsLevel is the format level from which a ban has a reason and an end, and nodes know [SummaryQuery].
+const DetailsLevel = 22
+
+// KickReason is the reason of the kick that follows a ban.
+const KickReason = "banned"
+
+// SummaryQuery reads the name and the ban of the user in its header.
+//
+//nolint:gochecknoglobals // a kind of query
+var SummaryQuery = query.NewKind("user_summary", query.UserSummary, query.JSON[struct{}](), query.JSON[state.UserSummary]())
+
+// AnswerSummary is the handler of [SummaryQuery].
+func AnswerSummary(st *state.State, h query.Header, _ struct{}) (state.UserSummary, error) {
+	return st.People.Summary(h.App, h.User)
+}
+
+// Explain adds a ban's end and reason to an error for the banned user, who does not learn the moderator's name.
+// They are also in the text, for apps that show only that.
+func Explain(e *wire.Error, ban *state.UserBan) {
+	e.Ban = &wire.Ban{Reason: ban.Reason, UntilMillis: ban.Until}
+	if ban.Until != 0 {
+		e.Text += " until " + time.UnixMilli(ban.Until).UTC().Format(time.RFC3339)
+	}
+	if ban.Reason != "" {
+		e.Text += ": " + ban.Reason
+	}
+}

@@ -1,0 +1,53 @@
+package filestore
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+)
+
+// The actions as releases 0.3.0 and 0.4.0 recorded them.
+const actionRestore, actionDelete = "POST /v1/cluster/restore", "DELETE /v1/apps/{app}"
+
+// earlierCopies returns the apps that those releases restored from another cluster, each as app=ID.
+func earlierCopies(ctx context.Context, log *audit.Log) ([]audit.Target, error) {
+	var entries []state.AuditEntry
+	for _, action := range []string{actionRestore, actionDelete} {
+		q := &audit.Query{AuditRange: state.AuditRange{Before: audit.Newest(), Limit: kernel.MaxListed}, Action: action, Target: "app=", Outcome: audit.OK}
+		for q.Before != (state.AuditID{}) {
+			page, err := log.Read(ctx, q)
+			if err != nil {
+				return nil, err
+			}
+			entries, q.Before = append(entries, page.Entries...), page.Next
+		}
+		if len(entries) == 0 {
+			return nil, nil
+		}
+	}
+	slices.SortFunc(entries, func(a, b state.AuditEntry) int { return a.ID.Compare(b.ID) })
+	return copiesIn(entries), nil
+}
+
+// copiesIn reads entries from the oldest on. Those of the earlier releases do not name the backup's
+// cluster, but an app is rolled back in its own cluster only after its deletion.
+func copiesIn(entries []state.AuditEntry) (apps []audit.Target) {
+	deleted := map[string]bool{}
+	for i := range entries {
+		e := &entries[i]
+		do, rest, _ := strings.Cut(e.Target, " ")
+		switch app, _, _ := strings.Cut(rest, " "); {
+		case e.Action == actionDelete:
+			deleted[e.Target] = true
+		case do == "do=end":
+			delete(deleted, app)
+		case do == "do=begin" && !deleted[app] && !strings.Contains(rest, " from="):
+			apps = append(apps, audit.Target(app))
+		}
+	}
+	return apps
+}

@@ -1,0 +1,98 @@
+package filestore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/requests/attachments"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/state"
+)
+
+const (
+	firstCollection, collectEvery = 10 * time.Minute, time.Hour
+	// orphansPerScan bounds the memory of a scan.
+	orphansPerScan = 50_000
+	dropTimeout    = time.Minute
+)
+
+// Orphans deletes the files that have lost their message or were never sent, in the shards that
+// the node leads. Nobody can read them by then, and no report holds them. Set all fields before use.
+type Orphans struct {
+	Replicas *replicas.Set
+	Router   *route.Router
+	Store    files.Store
+	Reports  func() moderation.Reports
+	Trusted  clock.Trusted
+	Logger   *slog.Logger
+}
+
+// Run collects orphans from time to time, until ctx is done.
+func (o *Orphans) Run(ctx context.Context) error {
+	for wait := firstCollection; clock.Sleep(ctx, wait) == nil; wait = collectEvery {
+		for _, r := range o.Replicas.All() {
+			if err := o.releaseHolds(ctx, r); err != nil && ctx.Err() == nil {
+				o.Logger.Warn("the files of settled reports were not released; the next round tries again", "shard", r.ID, "error", err)
+			}
+			var err error
+			for more := true; more && err == nil && r.Leads(); {
+				more, err = o.collect(ctx, r)
+			}
+			if err != nil && ctx.Err() == nil {
+				o.Logger.Warn("files without a message were not deleted; the next round tries again", "shard", r.ID, "error", err)
+			}
+		}
+	}
+	return nil
+}
+
+// releaseHolds frees the files of reports that were erased, or whose decision could not release them.
+func (o *Orphans) releaseHolds(ctx context.Context, r *replicas.Replica) error {
+	if !r.Leads() {
+		return nil
+	}
+	var holds []state.Hold
+	err := r.State.Files.EachHeldOrphan(o.Trusted.OrEpoch().UnixMilli(), func(h state.Hold) bool {
+		holds = append(holds, h)
+		return len(holds) < orphansPerScan && ctx.Err() == nil
+	})
+	for ; err == nil && len(holds) > 0; holds = holds[1:] {
+		one, cancel := context.WithTimeout(ctx, dropTimeout)
+		err = o.Reports().ReleaseIfSettled(one, holds[0])
+		cancel()
+	}
+	return err
+}
+
+func (o *Orphans) collect(ctx context.Context, r *replicas.Replica) (more bool, failed error) {
+	var onDisks, inBucket []state.FileRow // a bucket that fails must not hold up the others
+	if err := r.State.Files.EachOrphan(o.Trusted.OrEpoch().UnixMilli(), func(file state.FileRow) bool {
+		list := &onDisks
+		if slices.ContainsFunc(file.Blobs(), func(b state.Blob) bool { return b.Bucket != "" }) {
+			list = &inBucket
+		}
+		*list = append(*list, state.FileRow{App: file.App, FileRef: file.FileRef})
+		more = len(*list) == orphansPerScan
+		return !more && ctx.Err() == nil
+	}); err != nil {
+		return false, err
+	}
+	for _, file := range slices.Concat(onDisks, inBucket) {
+		one, cancel := context.WithTimeout(ctx, dropTimeout)
+		err := attachments.Drop(one, o.Router, file, state.DropIfOrphaned, o.Store.Remove)
+		cancel()
+		if err != nil && (!errors.Is(err, files.ErrBucket) || errors.Is(err, files.ErrSilent)) {
+			return false, err // the next would fail too
+		}
+		failed = cmp.Or(failed, err)
+	}
+	return more, failed
+}

@@ -1,0 +1,120 @@
+package memberreplay
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/internal/router/query"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// QueryFunc sends a request to the shard of the query's slot.
+type QueryFunc func(context.Context, route.Query, *ask.Request) (*ask.Answer, error)
+
+// Replayer delivers memberships to users' shards again.
+type Replayer struct {
+	table  func() *cluster.Table
+	query  QueryFunc
+	router *route.Router
+	logger *slog.Logger
+}
+
+// New returns a replayer.
+func New(table func() *cluster.Table, askSlot QueryFunc, router *route.Router, logger *slog.Logger) *Replayer {
+	return &Replayer{table: table, query: askSlot, router: router, logger: logger}
+}
+
+// Run replays all memberships of all apps once, and then waits until ctx is done.
+func (r *Replayer) Run(ctx context.Context) error {
+	count := 0
+	for _, app := range r.table().Apps() {
+		for _, sh := range r.table().Shards() {
+			count += r.replayShard(ctx, app.ID, sh)
+		}
+	}
+	if ctx.Err() == nil {
+		// The manual has operators wait for the first words of this line.
+		r.logger.Info("users were told again which conversations they are in, after the loss", "memberships", count)
+		<-ctx.Done()
+	}
+	return nil
+}
+
+// replayShard replays the memberships of an app's conversations in one shard, and returns their
+// number. It retries until it succeeds or ctx is done.
+func (r *Replayer) replayShard(ctx context.Context, app wire.AppID, sh cluster.Shard) (count int) {
+	var last state.Joined
+	for ctx.Err() == nil {
+		page, err := r.replayPage(ctx, app, sh.First, last)
+		if err != nil {
+			r.logger.Debug("replaying memberships failed, retrying", "shard", sh.ID, "error", err)
+			_ = clock.Sleep(ctx, propose.RetryDelay)
+			continue
+		}
+		count += len(page)
+		if len(page) < wire.MaxPageEntries {
+			break
+		}
+		last = page[len(page)-1]
+	}
+	return count
+}
+
+// ReplayApp replays the memberships of all conversations of an app. It retries until ctx is done.
+func (r *Replayer) ReplayApp(ctx context.Context, app wire.AppID) error {
+	for epoch := uint64(0); epoch != r.table().Epoch() && ctx.Err() == nil; { // again after a split or merge
+		table := r.table()
+		epoch = table.Epoch()
+		for _, sh := range table.Shards() {
+			r.replayShard(ctx, app, sh)
+		}
+	}
+	return ctx.Err()
+}
+
+// ReplayConversation replays the memberships of one conversation. Its last page may include some
+// of the following conversations.
+func (r *Replayer) ReplayConversation(ctx context.Context, app wire.AppID, id wire.ConversationID) error {
+	for last := (state.Joined{Conversation: id}); last.Conversation == id; {
+		page, err := r.replayPage(ctx, app, wire.SlotOf(app, string(id)), last)
+		if err != nil || len(page) < wire.MaxPageEntries {
+			return err
+		}
+		last = page[len(page)-1]
+	}
+	return nil
+}
+
+// replayPage replays and returns the page of memberships that follows after, in the shard of a slot.
+func (r *Replayer) replayPage(ctx context.Context, app wire.AppID, slot wire.Slot, after state.Joined) ([]state.Joined, error) {
+	queryCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	a, err := r.query(queryCtx, route.Query{Slot: slot, App: app}, &ask.Request{Members: &ask.Members{All: &after, Limit: wire.MaxPageEntries}})
+	if err != nil {
+		return nil, err
+	}
+	grouping := query.Grouping{Shards: query.Client{Table: r.table}, App: app, Parallel: 1}
+	err = query.EachOf(ctx, grouping, a.Members.All, func(m state.Joined) string { return string(m.User) }, func(ctx context.Context, group []state.Joined) error {
+		rows := make([]kernel.OutboxRow, len(group))
+		for i, m := range group {
+			rows[i] = m.Told(app)
+		}
+		for len(rows) > 0 {
+			n := replicas.RowsPerCommand(rows)
+			if _, err := query.Moved(propose.Internal(ctx, r.router, "chores", &kernel.DeliverOutbox{Rows: rows[:n]})); err != nil {
+				return err
+			}
+			rows = rows[n:]
+		}
+		return nil
+	})
+	return a.Members.All, err
+}

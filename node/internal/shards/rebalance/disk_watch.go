@@ -1,0 +1,125 @@
+package rebalance
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/admin/health"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/disk"
+	"github.com/quorate/quorate/wire"
+)
+
+// diskPollInterval is how often the nodes are polled while a disk is full.
+const diskPollInterval = time.Second
+
+// DiskWatchOptions configure a [DiskWatch].
+type DiskWatchOptions struct {
+	Table     func() *cluster.Table
+	Statuses  StatusFunc // of the neighbours
+	Disk      Disk
+	Admission *disk.Admission
+	// Notify has a node call [DiskWatch.Wake]. It must not block, and may fail silently.
+	Notify func(wire.NodeID)
+}
+
+// DiskWatch tells this node's [disk.Admission] about the disks of the other nodes. A node with a
+// full disk wakes the others, so nothing is sent while all have room.
+type DiskWatch struct {
+	opts DiskWatchOptions
+	wake chan struct{} // capacity 1
+}
+
+// NewDiskWatch returns a watch.
+func NewDiskWatch(opts DiskWatchOptions) *DiskWatch {
+	return &DiskWatch{opts: opts, wake: make(chan struct{}, 1)}
+}
+
+// Wake has the nodes polled now. It does not block.
+func (w *DiskWatch) Wake() { tasks.Signal(w.wake) }
+
+// Run watches until ctx is done.
+func (w *DiskWatch) Run(ctx context.Context) error {
+	var notified, woken time.Time
+	var level disk.Level
+	for poll := false; ; poll = true {
+		changed := w.opts.Disk.Changed()
+		// The notification is repeated for nodes that were down.
+		if now := w.opts.Disk.Level(); now != level || now != disk.Normal && time.Since(notified) >= IdleInterval {
+			level, notified, poll = now, time.Now(), true
+			for _, n := range peer.Members(w.opts.Table()) {
+				if !mutant.On(mutant.FullDiskUnreported) {
+					w.opts.Notify(n.ID)
+				}
+			}
+		}
+		var again <-chan time.Time
+		// A move can make the full node a neighbour before it repeats its notification.
+		if poll && (w.refresh(ctx) || time.Since(woken) < IdleInterval) {
+			again = time.After(diskPollInterval)
+		}
+		select {
+		case <-changed:
+		case <-w.wake:
+			woken = time.Now()
+		case <-again:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// refresh polls the nodes, and reports whether a disk is full.
+func (w *DiskWatch) refresh(ctx context.Context) bool {
+	nodes := w.opts.Statuses.poll(ctx)
+	if !slices.ContainsFunc(nodes, func(n adminapi.ProcessStatus) bool { return n.StorageFull }) {
+		w.opts.Admission.SetQuorums(nil)
+		return false
+	}
+	world, quorums := worldOf(w.opts.Table(), nodes), map[wire.ShardID]disk.Quorum{}
+	for _, sh := range world.Table.Shards() {
+		quorums[sh.ID] = quorumOf(world, &sh)
+	}
+	w.opts.Admission.SetQuorums(quorums)
+	return true
+}
+
+func levelOf(n cluster.NodeView) disk.Level { return disk.LevelOf(n.Full, n.Disk) }
+
+// quorumOf judges the disks of a shard's voters. One that is down or far behind cannot help to
+// commit, like one whose disk is exhausted.
+func quorumOf(w cluster.World, sh *cluster.Shard) disk.Quorum {
+	view, voters := w.Shards[sh.ID], sh.Placement.Voters
+	if !slices.ContainsFunc(voters, func(id wire.NodeID) bool { return w.Nodes[id].Full }) {
+		return disk.Quorum{HasRoom: view.Follows == sh.Placement.Version} // until then, a demoted replica may still vote
+	}
+	levels := make([]disk.Level, len(voters))
+	for i, id := range voters {
+		if levels[i] = disk.Exhausted; slices.Contains(view.Ready, id) || mutant.On(mutant.DeadVoterHasRoom) {
+			levels[i] = levelOf(w.Nodes[id])
+		}
+	}
+	slices.Sort(levels)
+	level := levels[len(levels)/2]
+	return disk.Quorum{Level: level, HasRoom: level == disk.Normal && view.Follows == sh.Placement.Version}
+}
+
+// AppliedByAll returns, for each shard whose replicas all respond, the last entry that all have applied.
+func (f StatusFunc) AppliedByAll(ctx context.Context, table *cluster.Table) map[cluster.Life]uint64 {
+	nodes, applied := f.poll(ctx), map[cluster.Life]uint64{}
+	for _, sh := range health.ShardStatuses(table, nodes) {
+		var indexes []uint64
+		for _, r := range sh.Replicas {
+			indexes = append(indexes, r.Applied)
+		}
+		if len(indexes) == len(table.Members(sh.ID)) {
+			applied[cluster.Life{Shard: sh.ID, Since: sh.Since}] = slices.Min(indexes)
+		}
+	}
+	return applied
+}

@@ -1,0 +1,118 @@
+package rebalance
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/disk"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/wire"
+)
+
+// Disk reports how full this node's disk is.
+type Disk interface {
+	Level() disk.Level
+	// Changed returns a channel that is closed at the next change of the level.
+	Changed() <-chan struct{}
+}
+
+// Fitness has what decides whether this node should lead.
+type Fitness struct {
+	Disk    Disk
+	Latency *disk.LatencyMonitor
+	// Skewed reports whether the machine's clock is far from the cluster's time.
+	Skewed func() bool
+}
+
+// Leaders transfers the leadership of shards from this node to others.
+type Leaders struct {
+	meta     *cluster.Meta
+	replicas *replicas.Set
+	own      Fitness
+	statuses StatusFunc
+	logger   *slog.Logger
+
+	unfit atomic.Pointer[[]wire.NodeID] // the peers that last reported a slow disk or a skewed clock
+}
+
+// NewLeaders returns a Leaders for the replicas of a set. statuses must cover the node's neighbours.
+func NewLeaders(meta *cluster.Meta, set *replicas.Set, own Fitness, statuses StatusFunc, logger *slog.Logger) *Leaders {
+	l := &Leaders{meta: meta, replicas: set, own: own, statuses: statuses, logger: logger}
+	l.unfit.Store(new([]wire.NodeID))
+	return l
+}
+
+// Run keeps leaders balanced until ctx is done. Each node transfers the shards that it leads and
+// that another node should lead, one at a time.
+func (l *Leaders) Run(ctx context.Context) error {
+	ticks := time.NewTicker(IdleInterval)
+	defer ticks.Stop()
+	checks := time.NewTicker(yieldInterval)
+	defer checks.Stop()
+	stuck := false
+	for changed, diskChanged := l.meta.Changed(), l.own.Disk.Changed(); ; {
+		select {
+		case <-changed:
+			if changed = l.meta.Changed(); !l.leadsUnpreferred() {
+				continue
+			}
+		case <-checks.C:
+			if stuck || !l.leadsImpaired() {
+				continue
+			}
+		case <-ticks.C:
+		case <-diskChanged:
+			diskChanged = l.own.Disk.Changed()
+		case <-ctx.Done():
+			return nil
+		}
+		stuck = l.balance(ctx)
+	}
+}
+
+// leadsUnpreferred reports whether this node leads a shard whose preferred leader is another node.
+func (l *Leaders) leadsUnpreferred() bool {
+	return slices.ContainsFunc(l.replicas.All(), func(r *replicas.Replica) bool {
+		sh, _ := l.meta.Table().Shard(r.ID)
+		return r.Leads() && sh.Placement.Preferred != l.replicas.Self().Node
+	})
+}
+
+// balance makes those transfers of [cluster.Plan] that concern this node, unless it should not lead
+// at all. It reports whether the node should give up leaderships, but has no successor.
+func (l *Leaders) balance(ctx context.Context) (stuck bool) {
+	round, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	statuses := l.statuses
+	if l.leadsImpaired() {
+		statuses = statuses.poll // a silent node must not hold it up
+	}
+	nodes := statuses(round)
+	l.observe(nodes)
+	world := worldOf(l.meta.Table(), nodes)
+	if penalty(world.Nodes[l.replicas.Self().Node]) > 0 {
+		return !l.yield(ctx, world, nodes) && l.leadsImpaired()
+	}
+	for _, step := range cluster.Plan(world) {
+		if move, ok := step.(cluster.TransferLeader); ok {
+			l.transfer(round, move.Shard, move.To)
+		}
+	}
+	return false
+}
+
+// transfer transfers the leadership of a shard, if this node has it.
+func (l *Leaders) transfer(ctx context.Context, id wire.ShardID, to wire.NodeID) {
+	r := l.replicas.Get(id)
+	if r == nil || !r.Leads() || ctx.Err() != nil {
+		return
+	}
+	if err := r.Raft.TransferLeadership(ctx, to); err != nil {
+		l.logger.Debug("leadership transfer failed", "shard", id, "to", to, "error", err)
+	}
+}

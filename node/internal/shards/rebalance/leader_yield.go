@@ -1,0 +1,93 @@
+package rebalance
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/wire"
+)
+
+// yieldInterval is how often a node checks whether it leads with a slow disk or a skewed clock. Such
+// a node still stands for election, because it may be the only one that can win.
+const yieldInterval = 500 * time.Millisecond
+
+// penalty ranks nodes as leaders, and is 0 for a healthy one. A full disk is worst because it refuses
+// writes, and a slow one only delays them.
+func penalty(n cluster.NodeView) int {
+	p := 4 * int(levelOf(n))
+	if n.ClockSkewed {
+		p += 2
+	}
+	if n.SlowDisk {
+		p++
+	}
+	return p
+}
+
+// fitterThan returns the candidates with the least penalty, if that is less than the leader's. So
+// leaderships never move in a circle.
+func fitterThan(w cluster.World, leader wire.NodeID, candidates []wire.NodeID) []wire.NodeID {
+	least := penalty(w.Nodes[leader]) - 1
+	for _, id := range candidates {
+		least = min(least, penalty(w.Nodes[id]))
+	}
+	return slices.DeleteFunc(slices.Clone(candidates), func(id wire.NodeID) bool { return penalty(w.Nodes[id]) > least })
+}
+
+// leadsImpaired reports whether this node leads any group in spite of a slow disk or a skewed clock.
+func (l *Leaders) leadsImpaired() bool {
+	return (l.own.Latency.Slow() || l.own.Skewed()) && (l.meta.IsLeader() || slices.ContainsFunc(l.replicas.All(), (*replicas.Replica).Leads))
+}
+
+// observe compares this node's disk with the others, and notes which nodes should not lead.
+func (l *Leaders) observe(nodes []adminapi.ProcessStatus) {
+	var latencies []time.Duration
+	var unfit []wire.NodeID
+	for i := range nodes {
+		if n := &nodes[i]; n.Up && n.ID != l.replicas.Self().Node {
+			latencies = append(latencies, n.SyncLatency)
+			if n.SlowDisk || n.ClockSkewed {
+				unfit = append(unfit, n.ID)
+			}
+		}
+	}
+	l.own.Latency.Compare(latencies)
+	l.unfit.Store(&unfit)
+}
+
+// yield gives up every group that a fitter node can lead, and reports whether there was one. The
+// transfers are concurrent, because each waits for the disk.
+func (l *Leaders) yield(ctx context.Context, world cluster.World, nodes []adminapi.ProcessStatus) (found bool) {
+	self := l.replicas.Self().Node
+	impaired := world.Nodes[self].SlowDisk || world.Nodes[self].ClockSkewed
+	if impaired && mutant.On(mutant.ImpairedKeepsLeading) {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	var all sync.WaitGroup
+	defer all.Wait()
+	for _, sh := range world.Table.Shards() {
+		view := world.Shards[sh.ID]
+		if to := fitterThan(world, self, view.Ready); len(to) > 0 && view.Leader == self {
+			found = true
+			all.Go(func() { l.transfer(ctx, sh.ID, to[int(sh.ID)%len(to)]) })
+		}
+	}
+	voters := slices.DeleteFunc(slices.Clone(world.MetaVoters), func(id wire.NodeID) bool { return !world.Nodes[id].Up })
+	to := fitterThan(world, self, voters)
+	if !impaired || !l.meta.IsLeader() || len(to) == 0 { // the meta group works on a full disk
+		return found
+	}
+	if err := handOverMeta(l.meta, nodes, func(id wire.NodeID) bool { return slices.Contains(to, id) }); err != nil {
+		l.logger.Debug("leadership transfer failed", "shard", wire.MetaShard, "error", err)
+	}
+	return true
+}

@@ -1,0 +1,167 @@
+package rebalance
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/wire"
+)
+
+// planInterval is how often the planner runs while something moves or has just changed.
+const planInterval = 200 * time.Millisecond
+
+// idleNodes is how many nodes the planner polls in one interval, on average, while all is well.
+const idleNodes = 10
+
+// freeingTime is how long a node may take to reclaim the space of a replica that it has deleted.
+const freeingTime = 30 * time.Second
+
+// Planner proposes the steps of [cluster.Arrange] while this node leads the meta group. Its only
+// state is since when each node has been down and when it gave up a replica. The next leader starts counting again.
+//
+// Only the planner polls all nodes. The jobs that run on every node poll just those with which it
+// shares a Raft group. While all is well, polling alone would take 50 s to notice that one of 100 nodes
+// is down. An unreachable node, a full disk or a change of the table wakes the planner sooner, and
+// elections never wait for it.
+type Planner struct {
+	meta     *cluster.Meta
+	sealer   *Sealer
+	statuses StatusFunc
+	serving  func() bool
+	logger   *slog.Logger
+	wake     chan struct{} // capacity 1
+}
+
+// NewPlanner returns a planner. It plans only while serving reports true.
+func NewPlanner(meta *cluster.Meta, sealer *Sealer, statuses StatusFunc, serving func() bool, logger *slog.Logger) *Planner {
+	return &Planner{meta: meta, sealer: sealer, statuses: statuses, serving: serving, logger: logger, wake: make(chan struct{}, 1)}
+}
+
+// Wake has the planner run now. It does not block.
+func (p *Planner) Wake() { tasks.Signal(p.wake) }
+
+// Run plans until ctx is done. It runs less often the longer the table stays unchanged, and while
+// all is well, the more nodes there are to poll.
+func (p *Planner) Run(ctx context.Context) error {
+	downSince := map[wire.NodeID]time.Time{}
+	shedAt := map[wire.NodeID]time.Time{}
+	for lastChange := time.Now(); ; {
+		changed, stretch := p.meta.Changed(), time.Duration(idleNodes)
+		switch table := p.meta.Table(); {
+		case !p.meta.IsLeader() || !p.serving():
+			clear(downSince)
+		case cluster.Reshaping(table) != nil && p.finishReshape(ctx, table):
+		default:
+			if p.step(ctx, downSince, shedAt) {
+				stretch = time.Duration(max(idleNodes, len(peer.Members(table))))
+			}
+		}
+		longest := IdleInterval
+		if cluster.Reshaping(p.meta.Table()) != nil { // commands are waiting
+			longest = planInterval
+		}
+		select {
+		case <-changed:
+			lastChange = time.Now()
+		case <-time.After(min(max(planInterval, time.Since(lastChange)/10), longest) * stretch / idleNodes):
+		case <-p.wake:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// finishReshape seals the parents of a split or merge and replaces them with the new shards in
+// the table. It reports whether it succeeded.
+func (p *Planner) finishReshape(ctx context.Context, table *cluster.Table) bool {
+	sealed, ok := p.sealer.sealParents(ctx, table)
+	return ok && p.Propose(ctx, []cluster.Command{cluster.Succeed{Epoch: table.Epoch(), Sealed: sealed}}) == nil
+}
+
+// step proposes the commands that are due now. It reports whether there were none, and all is well.
+func (p *Planner) step(ctx context.Context, downSince, shedAt map[wire.NodeID]time.Time) (idle bool) {
+	world := p.World(ctx)
+	markFreeing(world, shedAt)
+	for id, view := range world.Nodes {
+		if view.Up {
+			delete(downSince, id)
+			continue
+		}
+		if downSince[id].IsZero() {
+			downSince[id] = time.Now()
+		}
+		view.Down = time.Since(downSince[id])
+		world.Nodes[id] = view
+	}
+	commands := cluster.Arrange(world)
+	if err := p.Propose(ctx, commands); err != nil {
+		p.logger.Debug("planner step failed", "error", err)
+	}
+	return len(commands) == 0 && allWell(world)
+}
+
+// allWell reports whether the planner waits for nothing: no node is down or short of space or files,
+// and every shard is in place with all its voters.
+func allWell(w cluster.World) bool {
+	for _, n := range w.Nodes {
+		if !n.Up || n.Full || n.LacksFiles || n.Disk.Filling() {
+			return false
+		}
+	}
+	return cluster.Reshaping(w.Table) == nil && !slices.ContainsFunc(w.Table.Shards(), func(sh cluster.Shard) bool {
+		p, view := &sh.Placement, w.Shards[sh.ID]
+		return len(p.Target)+len(p.Nonvoters) > 0 || view.Follows != p.Version || len(view.Ready) < len(p.Voters)
+	})
+}
+
+// markFreeing notes in shedAt which nodes are giving up a replica, and marks those that did so lately.
+func markFreeing(world cluster.World, shedAt map[wire.NodeID]time.Time) {
+	for _, sh := range world.Table.Shards() {
+		for _, id := range sh.Placement.Nonvoters {
+			if !slices.Contains(sh.Placement.Target, id) {
+				shedAt[id] = time.Now()
+			}
+		}
+	}
+	for id, view := range world.Nodes {
+		view.Freeing = time.Since(shedAt[id]) < freeingTime
+		world.Nodes[id] = view
+	}
+}
+
+// Propose proposes commands to the meta group in order, and logs each change. It stops at the
+// first error. It works on any node.
+func (p *Planner) Propose(ctx context.Context, commands []cluster.Command) error {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	for _, c := range commands {
+		if err := propose.Meta(ctx, p.meta, c); err != nil {
+			return err
+		}
+		switch c := c.(type) {
+		case cluster.SetPlacement:
+			to := &c.Placement
+			p.logger.Info("shard placement changed", "shard", c.Shard, "voters", to.Voters, "nonvoters", to.Nonvoters, "target", to.Target, "preferred", to.Preferred)
+		case cluster.SetNodeState:
+			p.logger.Info("node state changed", "peer", c.Node, "from", c.From, "to", c.To)
+		case cluster.Reshape:
+			p.logger.Info("shard split or merge started", "shards", c.Parents)
+		}
+	}
+	return nil
+}
+
+// Statuses returns the status of every node. A node that takes more than a second counts as down.
+func (p *Planner) Statuses(ctx context.Context) []adminapi.ProcessStatus { return p.statuses.poll(ctx) }
+
+// World returns the current state of the cluster, as the planning functions need it.
+func (p *Planner) World(ctx context.Context) cluster.World {
+	return worldOf(p.meta.Table(), p.Statuses(ctx))
+}

@@ -1,0 +1,203 @@
+package rebalance
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/admin/adminapi"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// reconfigureInterval is how often a leader checks a group whose members differ from the table.
+	reconfigureInterval = 250 * time.Millisecond
+	// reconfigureTimeout bounds one attempt to reconfigure a group.
+	reconfigureTimeout = 5 * time.Second
+)
+
+// Reconfigurer gives each Raft group that this node leads, including the meta group, the members
+// that the table names. That is needed after a lost disk, and at each step of a move.
+type Reconfigurer struct {
+	self     wire.NodeID
+	meta     *cluster.Meta
+	replicas *replicas.Set
+	all      StatusFunc // for the meta group, of which every node is a member
+	near     StatusFunc // for shards
+	logger   *slog.Logger
+}
+
+// NewReconfigurer returns a reconfigurer. It polls all nodes only while it changes the meta group.
+func NewReconfigurer(meta *cluster.Meta, set *replicas.Set, all, neighbours StatusFunc, logger *slog.Logger) *Reconfigurer {
+	return &Reconfigurer{self: set.Self().Node, meta: meta, replicas: set, all: all, near: neighbours, logger: logger}
+}
+
+// ledGroup is a Raft group that this node leads.
+type ledGroup struct {
+	cluster.Life
+	applied uint64            // by this node, so all of it is committed
+	replica *replicas.Replica // nil for the meta group
+	raft    interface {
+		Members() ([]raftnet.Member, error)
+		Change(ctx context.Context, c raftnet.Change) error
+	}
+}
+
+// Run checks the groups after each change of the table or of a leader, and often while one of
+// them needs a change, until ctx is done.
+func (r *Reconfigurer) Run(ctx context.Context) error {
+	// The commit index of each group at the previous check. A member must have applied that
+	// before it becomes a voter: it then has everything that was acknowledged until that check.
+	var committed map[cluster.Life]uint64
+	for {
+		changed := r.meta.Changed()
+		delay := IdleInterval
+		pending := map[cluster.Life]uint64{}
+		near := sync.OnceValue(func() []adminapi.ProcessStatus { return r.near.poll(ctx) })
+		for _, g := range r.ledGroups() {
+			nodes := near
+			if g.replica == nil {
+				nodes = sync.OnceValue(func() []adminapi.ProcessStatus { return r.all.poll(ctx) })
+			}
+			if r.reconfigure(ctx, g, func(s raftnet.Server) bool {
+				return hasApplied(nodes(), s, g.Shard, cmp.Or(committed[g.Life], g.applied))
+			}) {
+				continue
+			}
+			pending[g.Life], delay = g.applied, reconfigureInterval
+		}
+		committed = pending
+		select {
+		case <-changed:
+		case <-r.replicas.LeaderChanged():
+		case <-time.After(delay):
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+func (r *Reconfigurer) ledGroups() (led []ledGroup) {
+	if mutant.On(mutant.LostDiskVotes) { // a planted bug, see package mutant
+		return nil
+	}
+	if r.meta.IsLeader() {
+		led = append(led, ledGroup{applied: r.meta.Applied(), raft: r.meta})
+	}
+	for _, replica := range r.replicas.All() {
+		if replica.Leads() {
+			led = append(led, ledGroup{replica.Life, replica.Raft.Applied(), replica, replica.Raft.Membership()})
+		}
+	}
+	return led
+}
+
+// reconfigure makes the changes that are possible now, and reports whether the group matches the
+// table. It refreshes the table before the first change, because a stale table could undo what
+// the previous leader did.
+func (r *Reconfigurer) reconfigure(ctx context.Context, g ledGroup, caughtUp func(raftnet.Server) bool) bool {
+	ctx, cancel := context.WithTimeout(ctx, reconfigureTimeout)
+	defer cancel()
+	for fresh := false; ; fresh = true {
+		table := r.meta.Table()
+		sh, _ := table.Shard(g.Shard)
+		members, err := g.raft.Members()
+		if err != nil || sh.Life() != g.Life {
+			return false
+		}
+		want := table.Members(g.Shard)
+		if g.replica != nil && len(raftnet.Surplus(members, want)) == 0 && g.replica.Raft.Membership().Committed(members) {
+			g.replica.SetPlacementVersion(sh.Placement.Version)
+		}
+		policy, _ := cluster.PolicyOf(table)
+		change := raftnet.Toward(members, want, caughtUp)
+		switch {
+		case change.Do == raftnet.Nothing:
+			return sameMembers(members, want)
+		case g.replica == nil && change.Do == raftnet.Demote && CountVoters(members) <= min(CountVoters(want), policy.Replicas):
+			// Promote the new voter first, as the planner does for shards. Two voters would not survive a lost disk.
+			return false
+		case fresh:
+			err = r.apply(ctx, g, change)
+		default:
+			err = r.meta.Refresh(ctx)
+		}
+		if err != nil {
+			r.logger.Debug("raft group not reconfigured yet", "shard", g.Shard, "member", change.Server.Node, "step", change.Do, "error", err)
+			return false
+		}
+	}
+}
+
+// CountVoters returns how many of the members vote.
+func CountVoters(members []raftnet.Member) int { return len(raftnet.Surplus(members, nil)) }
+
+func sameMembers(a, b []raftnet.Member) bool {
+	return len(a) == len(b) && len(raftnet.Surplus(a, b))+len(raftnet.Surplus(b, a)) == 0
+}
+
+var errSelfDemotion = errors.New("the next leader must demote this node")
+
+// apply makes one change. A leader never demotes itself, and transfers the leadership instead. If
+// it alone had the entry and then lost the lead, it could neither stand for election nor vote for
+// the others, whose logs are shorter.
+func (r *Reconfigurer) apply(ctx context.Context, g ledGroup, c raftnet.Change) error {
+	if c.Server.Node == r.self && g.replica != nil {
+		return errors.Join(errSelfDemotion, g.replica.Raft.TransferLeadership(ctx, ""))
+	}
+	if c.Server.Node == r.self {
+		return errors.Join(errSelfDemotion, handOverMeta(r.meta, r.all.poll(ctx), func(id wire.NodeID) bool { return id != r.self }))
+	}
+	err := g.raft.Change(ctx, c)
+	if err == nil {
+		r.logger.Info("raft group reconfigured", "shard", g.Shard, "member", c.Server.Node, "step", c.Do, "generation", c.Server.Generation)
+	}
+	return err
+}
+
+// handOverMeta transfers the leadership of the meta group. Of the eligible voters that respond and
+// will remain voters, it picks the one that has applied most.
+func handOverMeta(meta *cluster.Meta, nodes []adminapi.ProcessStatus, eligible func(wire.NodeID) bool) error {
+	table := meta.Table()
+	if cluster.Reshaping(table) != nil {
+		return replicas.ErrReshaped
+	}
+	members, err := meta.Members()
+	if err != nil {
+		return err
+	}
+	var successor raftnet.Server
+	var applied uint64
+	for _, m := range table.Members(wire.MetaShard) {
+		i := slices.IndexFunc(nodes, func(o adminapi.ProcessStatus) bool { return o.ID == m.Node && o.Meta != nil })
+		if i >= 0 && eligible(m.Node) && m.Voter && slices.Contains(members, m) && nodes[i].Meta.Applied > applied {
+			successor, applied = m.Server, nodes[i].Meta.Applied
+		}
+	}
+	if applied == 0 {
+		return errors.New("no remaining voter of the meta group responds")
+	}
+	return meta.HandOver(successor, applied)
+}
+
+// hasApplied reports whether a server's status shows that it has applied an entry of its group.
+func hasApplied(nodes []adminapi.ProcessStatus, s raftnet.Server, shard wire.ShardID, index uint64) bool {
+	i := slices.IndexFunc(nodes, func(o adminapi.ProcessStatus) bool { return o.ID == s.Node })
+	switch {
+	case i < 0:
+		return false
+	case shard == wire.MetaShard:
+		return nodes[i].Meta != nil && nodes[i].Meta.Applied >= index
+	}
+	return slices.ContainsFunc(nodes[i].Replicas, func(r adminapi.ReplicaStatus) bool {
+		return r.Shard == shard && r.Is(s) && !r.OutOfService && r.Applied >= index
+	})
+}

@@ -1,0 +1,130 @@
+package rebalance
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// stragglerTimeout is how long a split or merge waits for the remaining replicas once it has a
+// quorum. A replica that is left behind must be sent the whole shard.
+const stragglerTimeout = 2 * time.Second
+
+// Sealer seals the parent shards of a split or merge; see [cluster.Reshape]. The leader of the
+// meta group sends the requests, and every voter of the parents serves them.
+//
+// The slots of a Raft group never change. A split or a merge ends the parent groups and starts their
+// children:
+//
+//  1. The table records the plan. For a merge, both parents are on the same nodes by then.
+//  2. Each parent commits a seal, and its replicas flush. After it, apply refuses every command and no
+//     replica answers strong reads.
+//  3. When a majority has all parents sealed on disk, the table replaces them with their children.
+//  4. Each of those nodes hands the rows to the children in place: see package holding. Nothing is
+//     copied, because keys begin with their slot. A replica that missed the seal starts empty and gets
+//     a snapshot.
+//
+// The replicas of a child thus start with equal rows or none. Every majority includes one that is not
+// empty, so an empty one is never elected. Idempotency keys are stored under their slots, so retries
+// stay safe.
+//
+// A seal cannot be undone, which rules out a race between finishing a split and cancelling it. The
+// price is that a sealed shard waits for the meta group.
+type Sealer struct {
+	meta     *cluster.Meta
+	replicas *replicas.Set
+	send     peer.Transport
+	logger   *slog.Logger
+}
+
+// NewSealer returns a sealer.
+func NewSealer(meta *cluster.Meta, set *replicas.Set, send peer.Transport, logger *slog.Logger) *Sealer {
+	return &Sealer{meta: meta, replicas: set, send: send, logger: logger}
+}
+
+// sealRequest asks a node to seal its replicas of the parents. The response is the generation of its store.
+type sealRequest struct {
+	Index uint64 `json:"index"` // of a table with the Reshape
+	Epoch uint64 `json:"epoch"`
+	// Prepare asks only for a flush, so that the later flush, which commands wait for, is short.
+	Prepare bool `json:"prepare,omitempty"`
+}
+
+// sealParents returns the nodes that have sealed the parents, with the generations of their
+// stores. It reports false if they are not a quorum.
+func (s *Sealer) sealParents(ctx context.Context, table *cluster.Table) (sealed map[wire.NodeID]uint32, ok bool) {
+	parent, _ := table.Shard(cluster.Reshaping(table).Parents[0])
+	voters := parent.Placement.Voters
+	for _, prepare := range []bool{true, false} {
+		sealed = s.broadcast(ctx, voters, sealRequest{Index: table.Index(), Epoch: table.Epoch(), Prepare: prepare})
+		if len(sealed) <= len(voters)/2 {
+			return nil, false
+		}
+	}
+	return sealed, true
+}
+
+// broadcast sends a request to all nodes concurrently, and returns the successful responses.
+func (s *Sealer) broadcast(ctx context.Context, nodes []wire.NodeID, request sealRequest) map[wire.NodeID]uint32 {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	giveUp := time.AfterFunc(propose.Timeout, cancel)
+	defer giveUp.Stop()
+	var mu sync.Mutex
+	done := map[wire.NodeID]uint32{}
+	var all sync.WaitGroup
+	for _, id := range nodes {
+		all.Go(func() {
+			generation, err := peer.Call[uint32](ctx, s.send, id, route.MethodSeal, request)
+			if err != nil {
+				s.logger.Debug("a node has not sealed its replicas", "peer", id, "error", err)
+				return
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			if done[id] = generation; len(done) == len(nodes)/2+1 {
+				giveUp.Reset(stragglerTimeout)
+			}
+		})
+	}
+	all.Wait()
+	return done
+}
+
+// Serve handles [route.MethodSeal]. It returns when the sealed parents are on this node's disk.
+func (s *Sealer) Serve(ctx context.Context, body []byte) ([]byte, error) {
+	var request sealRequest
+	if err := json.Unmarshal(body, &request); err != nil {
+		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a request to seal: %v", err)
+	}
+	if err := s.meta.Wait(ctx, request.Index); err != nil {
+		return nil, err
+	}
+	table := s.meta.Table()
+	if table.Epoch() != request.Epoch || cluster.Reshaping(table) == nil {
+		return nil, replicas.ErrReshaped
+	}
+	var parents []*replicas.Replica
+	for _, id := range cluster.Reshaping(table).Parents {
+		r := s.replicas.Current(table, id)
+		if r == nil {
+			return nil, replicas.ErrReshaped
+		}
+		if !request.Prepare {
+			parents = append(parents, r)
+		}
+	}
+	if err := s.replicas.Seal(ctx, parents); err != nil {
+		return nil, err
+	}
+	return json.Marshal(s.replicas.Self().Generation)
+}

@@ -1,0 +1,123 @@
+package reclaim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard"
+	"github.com/quorate/quorate/wire"
+)
+
+// applied returns how far the node's replicas are, ordered by shard.
+func (r *Reclaimer) applied() (all []Position) {
+	for _, replica := range r.opts.Replicas.All() {
+		all = append(all, Position{replica.Life, replica.Raft.Applied()})
+	}
+	slices.SortFunc(all, func(a, b Position) int { return int(a.Shard) - int(b.Shard) })
+	return all
+}
+
+// pendingCuts returns, by shard, the noted cuts that would shorten a log.
+func (r *Reclaimer) pendingCuts(ignoreBackups bool) map[uint32]uint64 {
+	n, cuts := r.note.get(), map[uint32]uint64{}
+	for _, replica := range r.opts.Replicas.All() {
+		first, cut := replica.FirstIndex(), indexIn(n.Cuts, replica.Life)
+		if !ignoreBackups {
+			cut = min(cut, n.neededFrom(replica.Life, first))
+		}
+		if first > 0 && cut > first {
+			cuts[uint32(replica.ID)] = cut
+		}
+	}
+	return cuts
+}
+
+// learnBackups asks the nodes of the shards with pending cuts for their backups, and returns those that have responded.
+func (r *Reclaimer) learnBackups(ctx context.Context, table *cluster.Table) map[wire.NodeID]bool {
+	responded := map[wire.NodeID]bool{}
+	for id := range r.pendingCuts(true) {
+		for _, m := range table.Members(wire.ShardID(id)) {
+			responded[m.Node] = r.linked(m.Node)
+		}
+	}
+	nodes := slices.DeleteFunc(peer.Members(table), func(n cluster.Node) bool { return !responded[n.ID] || n.ID == r.opts.Self })
+	responses, missing := peer.Gather[Backups](ctx, r.opts.Mux.Call, nodes, route.MethodKnownBackups, Backups{})
+	for _, news := range responses {
+		r.Exchange(ctx, news)
+	}
+	for _, id := range missing {
+		delete(responded, id)
+	}
+	return responded
+}
+
+func (r *Reclaimer) linked(id wire.NodeID) bool {
+	return id == r.opts.Self || r.opts.Mux.Connect(id).Connected
+}
+
+// allowedCuts returns the pending cuts as far as no other replica needs the entries. A shard has
+// none unless all its nodes respond, because each may know of a backup.
+func (r *Reclaimer) allowedCuts(ctx context.Context, ignoreBackups bool) map[cluster.Life]uint64 {
+	table := r.opts.Table()
+	responded := r.learnBackups(ctx, table)
+	pending := r.pendingCuts(ignoreBackups)
+	for id := range pending {
+		for _, m := range table.Members(wire.ShardID(id)) {
+			if !responded[m.Node] {
+				delete(pending, id)
+			}
+		}
+	}
+	if len(pending) == 0 {
+		return nil
+	}
+	cuts := r.opts.AppliedByAll(ctx, table)
+	for life, applied := range cuts {
+		cuts[life] = min(applied, pending[uint32(life.Shard)])
+	}
+	maps.DeleteFunc(cuts, func(life cluster.Life, cut uint64) bool {
+		replica := r.opts.Replicas.Get(life.Shard)
+		return replica == nil || replica.Life != life || cut <= replica.FirstIndex()
+	})
+	return cuts
+}
+
+// truncateLogs makes the allowed cuts, and forgets those that are complete.
+func (r *Reclaimer) truncateLogs(ctx context.Context, ignoreBackups bool) error {
+	cuts := r.allowedCuts(ctx, ignoreBackups)
+	if len(cuts) == 0 || !r.opts.Stores.CanFlush() {
+		return nil
+	}
+	if err := errors.Join(r.note.update(func(n *note) { n.CompactLog = true }), r.opts.Stores.Flush()); err != nil {
+		return err
+	}
+	for _, replica := range r.opts.Replicas.All() {
+		if err := shard.TruncateLog(replica.Raft, cuts[replica.Life]); err != nil && !errors.Is(err, shard.ErrClosed) {
+			return fmt.Errorf("truncate the raft log of shard %d: %w", replica.ID, err)
+		}
+	}
+	return r.note.update(func(n *note) {
+		n.Cuts = slices.DeleteFunc(slices.Clone(n.Cuts), func(p Position) bool { return cuts[p.Life] >= p.Index })
+	})
+}
+
+// reclaimLogs frees what it may of the logs. Without a noted cut it does nothing.
+func (r *Reclaimer) reclaimLogs(ctx context.Context, ignoreBackups bool) error {
+	if err := r.truncateLogs(ctx, ignoreBackups); err != nil || !r.note.get().CompactLog {
+		return err
+	}
+	live, deleted, err := r.opts.Stores.LogUsage(nil)
+	if err == nil && deleted > live/(largeShare*followUpShare) {
+		err = r.opts.Stores.CompactLog(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	return r.note.update(func(n *note) { n.CompactLog = false })
+}

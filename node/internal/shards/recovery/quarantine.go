@@ -1,0 +1,97 @@
+package recovery
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// Outcome says what [Recovery.Quarantine] did.
+type Outcome uint8
+
+// The outcomes.
+const (
+	// Untouched means that no damage was recorded, or that the wait was cancelled.
+	Untouched Outcome = iota
+	// Withdrawn means that the operator deleted the record, to try the data again.
+	Withdrawn
+	// Quarantined means that the node must go on as if it had lost its disk.
+	Quarantined
+)
+
+// Quarantine moves the node's data aside if damage was recorded. It first waits
+// until the cluster can do without them.
+func (r *Recovery) Quarantine(ctx context.Context, visit peer.Transport) (Outcome, error) {
+	fs, dir := r.opts.FS, r.opts.Dir
+	damage := identity.Damage(fs, dir)
+	if damage == "" {
+		return Untouched, nil
+	}
+	r.opts.Logger.Error("this node's data are damaged", "damage", damage)
+	defer r.opts.Wait.Clear()
+	for err := r.confirmQuorum(ctx, visit); err != nil; err = r.confirmQuorum(ctx, visit) {
+		reason := fmt.Sprintf("its data are damaged, and are kept until the others can do without them (%v). To try them again, delete %s",
+			err, fs.PathJoin(dir, identity.DamageName))
+		r.opts.Wait.Set(reason)
+		r.opts.Wait.Report(r.opts.Logger, reason)
+		if err := clock.Sleep(ctx, startup.LogInterval/2); err != nil {
+			return Untouched, err
+		}
+		if identity.Damage(fs, dir) == "" {
+			return Withdrawn, nil
+		}
+	}
+	aside, err := identity.PutAside(fs, dir)
+	r.opts.Logger.Warn("the damaged data were quarantined", "dir", aside)
+	return Quarantined, err
+}
+
+// Finish moves the record of the damage to the quarantined data. Call it once the
+// cluster knows the node's new store.
+func (r *Recovery) Finish(context.Context) error {
+	if identity.Damage(r.opts.FS, r.opts.Dir) == "" {
+		return nil
+	}
+	return identity.FileDamage(r.opts.FS, r.opts.Dir)
+}
+
+// confirmQuorum asks one peer after another, until one confirms that the cluster
+// can do without this node.
+func (r *Recovery) confirmQuorum(ctx context.Context, visit peer.Transport) error {
+	err := errors.New("there is no other node")
+	for _, id := range r.opts.Peers() {
+		one, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+		_, err = visit(one, id, route.MethodSpare, nil)
+		if cancel(); err == nil {
+			break
+		}
+	}
+	return err
+}
+
+// CheckQuorumWithout is the peer's side of that query. It reports why the cluster
+// cannot do without a node that is not serving. observe collects the current state
+// of all shards.
+func CheckQuorumWithout(ctx context.Context, id wire.NodeID, meta *cluster.Meta, observe func(context.Context) cluster.World) error {
+	if err := meta.Refresh(ctx); err != nil {
+		return wire.Errorf(wire.CodeUnavailable, "", "the meta group has no leader")
+	}
+	world := observe(ctx)
+	for _, sh := range world.Table.Shards() {
+		view := world.Shards[sh.ID]
+		ready := slices.DeleteFunc(view.Ready, func(voter wire.NodeID) bool { return world.Nodes[voter].Full })
+		if sh.Placement.Holds(id) && (view.Leader == "" || len(ready) <= len(sh.Placement.Voters)/2) {
+			return wire.Errorf(wire.CodeUnavailable, "", "shard %d has no majority", sh.ID)
+		}
+	}
+	return nil
+}

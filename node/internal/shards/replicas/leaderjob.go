@@ -1,0 +1,76 @@
+package replicas
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/route"
+)
+
+// jobQueue names the proposal queue that the outbox and the timers share.
+const jobQueue = "chores"
+
+// startJobs starts the jobs of this package, and returns the context of the replica's jobs.
+func (r *Replica) startJobs(ctx context.Context, router *route.Router, opts *Options) context.Context {
+	ctx, r.cancelJobs = context.WithCancel(ctx)
+	o := &outbox{replica: r, router: router, table: opts.Meta.Table}
+	r.Go(func() { o.run(ctx) })
+	r.Go(func() { r.runTimers(ctx, router, opts) })
+	r.Go(func() { r.runRewinds(ctx, router, opts) })
+	r.Go(func() { r.runSearchFilters(ctx, router, opts.Meta) })
+	r.Go(func() { r.runBackfill(ctx, router, opts.Meta) })
+	return ctx
+}
+
+// Pace counts the estimated processor time of bulk work, and waits if a busy node has done too much of it.
+func (r *Replica) Pace(ctx context.Context, work time.Duration) error {
+	return storesOf(r.storage).Pacer().Wait(ctx, work)
+}
+
+// Go runs a background job, which the replica waits for before it closes. Only the callback of
+// [Set.Run] may call it.
+func (r *Replica) Go(job func()) { r.jobs.Go(job) }
+
+// stopJobs stops the background jobs and the event delivery, and waits for them.
+func (r *Replica) stopJobs() {
+	if r.cancelJobs != nil {
+		r.cancelJobs()
+	}
+	r.jobs.Wait()
+	r.Delivery.Close()
+}
+
+// RunLeaderJob calls work while the replica leads, until ctx is done: when wake is signalled,
+// after each interval, and again at once if work reports that there may be more. After an error
+// it retries in [propose.RetryDelay].
+//
+// A node has many followers, so they run no timer: wake must be signalled when the replica
+// becomes the leader.
+func (r *Replica) RunLeaderJob(ctx context.Context, wake <-chan struct{}, interval time.Duration, work func(context.Context) (more bool, err error)) {
+	timer := time.NewTimer(0)
+	defer timer.Stop()
+	for {
+		select {
+		case <-wake:
+		case <-timer.C:
+		case <-ctx.Done():
+			return
+		}
+		delay := interval
+		for more := true; more && r.Leads() && ctx.Err() == nil; {
+			var err error
+			if more, err = work(ctx); err != nil {
+				if !errors.Is(err, errBackingOff) {
+					r.logger.Debug("leader job failed", "error", err)
+				}
+				delay = propose.RetryDelay
+				break
+			}
+		}
+		if r.Leads() {
+			timer.Reset(delay)
+		}
+	}
+}

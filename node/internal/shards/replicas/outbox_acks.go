@@ -1,0 +1,93 @@
+package replicas
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+// maxPendingAcks is how many delivered rows may wait for their deletion. Each round of delivery reads
+// them again. More rows are worth a Raft round, and are deleted at once.
+const maxPendingAcks = deliverRows
+
+// proposeFunc proposes a command and waits for it.
+type proposeFunc func(context.Context, kernel.Command) error
+
+// outboxAcks deletes delivered rows from the outbox, while the next ones are being delivered.
+type outboxAcks struct {
+	prompt, background proposeFunc
+	wake               func() // called when rows are no longer pending
+
+	running sync.WaitGroup
+	mu      sync.Mutex
+	rows    map[kernel.OutboxRef]bool
+}
+
+// pending returns the rows that must not be delivered again. Call it before reading the outbox: a
+// row may be deleted, and leave this set, at any time.
+func (a *outboxAcks) pending() map[kernel.OutboxRef]bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return maps.Clone(a.rows)
+}
+
+// add deletes rows, in the background if they are few. If that fails, they are delivered again.
+func (a *outboxAcks) add(ctx context.Context, rows []kernel.OutboxRow) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	ack := ackOf(rows)
+	if !a.reserve(ack.Rows) {
+		return tasks.All(slices.Collect(slices.Chunk(ack.Rows, deliverRows)), func(_ int, part []kernel.OutboxRef) error {
+			return a.prompt(ctx, &kernel.AckOutbox{Rows: part})
+		})
+	}
+	a.running.Go(func() {
+		if a.background(ctx, ack) != nil {
+			_ = clock.Sleep(ctx, propose.RetryDelay)
+		}
+		a.release(ack.Rows)
+		a.wake()
+	})
+	return nil
+}
+
+func (a *outboxAcks) reserve(refs []kernel.OutboxRef) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if len(a.rows)+len(refs) > maxPendingAcks {
+		return false
+	}
+	if a.rows == nil {
+		a.rows = map[kernel.OutboxRef]bool{}
+	}
+	for _, ref := range refs {
+		a.rows[ref] = true
+	}
+	return true
+}
+
+func (a *outboxAcks) release(refs []kernel.OutboxRef) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, ref := range refs {
+		delete(a.rows, ref)
+	}
+	if len(a.rows) == 0 {
+		a.rows = nil // a clone costs as much as the map's largest size
+	}
+}
+
+func ackOf(rows []kernel.OutboxRow) *kernel.AckOutbox {
+	refs := make([]kernel.OutboxRef, len(rows))
+	for i := range rows {
+		refs[i] = rows[i].OutboxRef
+	}
+	return &kernel.AckOutbox{Rows: refs}
+}

@@ -1,0 +1,216 @@
+package replicas
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/internal/tracing"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/columns"
+	"github.com/quorate/quorate/node/internal/delivery"
+	"github.com/quorate/quorate/node/internal/delivery/fanout"
+	"github.com/quorate/quorate/node/internal/requests/search"
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/shard"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// ErrReshaped is the answer of a replica that is sealed or has ended.
+var ErrReshaped = wire.Errorf(wire.CodeUnavailable, "", "the shard is being split, merged or moved")
+
+// NotLeader returns the error for a request that needs the shard's leader. It names the leader
+// if r knows one. r may be nil.
+func NotLeader(r *Replica) error {
+	e := &wire.Error{Code: wire.CodeNotLeader, Text: "no leader of the shard was reached"}
+	if r != nil {
+		e.Leader, _ = r.Raft.Leader()
+	}
+	return e
+}
+
+// Replica is one shard's replica on this node. Its exported fields never change after it is opened.
+type Replica struct {
+	ID wire.ShardID
+	// Life distinguishes the shard from those with the same id before and after a split or merge.
+	Life cluster.Life
+	// Generation is that of the replica's Raft server; see [raftnet.Server].
+	Generation uint32
+	Slots      wire.SlotRange
+	// Trusted is set if an operator has declared the replica correct after a divergence.
+	Trusted bool
+
+	State     *state.State
+	Raft      *shard.Replica
+	Transport *raftnet.Transport
+	Hub       *tail.Hub       // live delivery to edges
+	FanOut    *fanout.Shard   // updates of chat lists
+	Columns   *columns.Index  // the index of conversations
+	Objects   *columns.Index  // the index of objects
+	Search    *search.Index   // the index of messages
+	Delivery  *delivery.Shard // event delivery to sinks and after-hooks
+	Scrubber  *shard.Scrubber
+
+	tracer     *tracing.Tracer
+	observer   Observer
+	storage    storage
+	stable     stableStore
+	firstIndex func() (uint64, error)
+	saving     sync.Mutex // held while the search working set is saved
+	wall       clock.Wall
+	logger     *slog.Logger
+
+	leads            atomic.Bool
+	ended            atomic.Bool
+	flushed          atomic.Bool // it is sealed, and the seal is on disk
+	difference       atomic.Pointer[shard.Difference]
+	placementVersion atomic.Uint64
+	load             atomic.Pointer[loadSample]
+	fileBytes        atomic.Uint64
+
+	cancelJobs   context.CancelFunc // nil until the jobs have started
+	jobs         sync.WaitGroup
+	wakeOutbox   chan struct{}
+	wakeRewinds  chan struct{}
+	wakeTimers   chan struct{}
+	wakeFilters  chan struct{}
+	wakeBackfill chan struct{}
+	wakeWarmup   chan struct{}
+	outboxLock   chan struct{} // held while the outbox is being delivered, or must not be
+	outboxPaused atomic.Bool
+}
+
+// Leads reports whether the replica is the leader and is ready to serve.
+func (r *Replica) Leads() bool { return r.leads.Load() }
+
+// Ended reports whether the replica was removed from this node. Its rows are then deleted, or
+// belong to another replica.
+func (r *Replica) Ended() bool { return r.ended.Load() }
+
+// PlacementVersion returns the version of the shard's placement that the replica has carried out
+// as leader; see [cluster.ShardView].
+func (r *Replica) PlacementVersion() uint64 { return r.placementVersion.Load() }
+
+// SetPlacementVersion sets what PlacementVersion returns.
+func (r *Replica) SetPlacementVersion(version uint64) { r.placementVersion.Store(version) }
+
+// Submit implements route.Replica. A sealed replica refuses commands before they enter the log,
+// as apply would, so that it has nothing in flight when it is closed.
+func (r *Replica) Submit(key uint64, command []byte, done func(shard.Outcome)) {
+	if r.Sealed() && !mutant.On(mutant.UnsealedParent) { // a planted bug, see package mutant
+		done(shard.Outcome{Result: kernel.Refuse(kernel.Sealed, ErrReshaped.Error())})
+		return
+	}
+	r.Raft.Submit(key, command, done)
+}
+
+// StrongRead implements route.Replica.
+func (r *Replica) StrongRead(ctx context.Context) (index uint64, err error) {
+	if !r.Sealed() {
+		index, err = r.Raft.StrongRead(ctx)
+	}
+	if r.Sealed() && !mutant.On(mutant.StaleRoute) { // a planted bug, see package mutant
+		return 0, ErrReshaped
+	}
+	return index, err
+}
+
+// Leader implements route.Replica.
+func (r *Replica) Leader() (wire.NodeID, uint64) { return r.Raft.Leader() }
+
+// applied passes the changes of one entry to everything that follows the state. It runs for
+// every message and must not allocate.
+func (r *Replica) applied(a state.Applied) {
+	r.Columns.Applied(a)
+	r.Objects.Applied(a)
+	r.Search.Applied(a.Appended)
+	if r.tracer != nil && r.Leads() {
+		r.tracer.Committed(r.ID, &a)
+	}
+	r.Hub.Applied(a)
+	r.FanOut.Applied(a.Dirty)
+	r.observer.Applied(a, r.Leads()) // before the sinks
+	r.Delivery.Applied(&a)
+	for i, t := range a.Transients {
+		age := time.Duration(r.wall.Millis()-a.Stamp) * time.Millisecond
+		r.Hub.Tell(tail.Will{Log: t.Log, Number: a.Index<<16 | uint64(i), Message: t.Message, Age: age})
+	}
+	if a.Outbox {
+		tasks.Signal(r.wakeOutbox)
+	}
+	if a.Timers {
+		tasks.Signal(r.wakeTimers)
+	}
+}
+
+// setLeader passes a change of leadership to everything that follows the state.
+func (r *Replica) setLeader(leads bool) {
+	leads = leads && r.Difference() == nil
+	if r.leads.Swap(leads) == leads {
+		return
+	}
+	r.Columns.Lead(leads)
+	r.Objects.Lead(leads)
+	r.Search.Lead(leads)
+	r.Hub.Lead(leads)
+	r.FanOut.Lead(leads)
+	if leads {
+		r.observer.BecameLeader()
+	}
+	r.Delivery.Lead(leads)
+	tasks.Signal(r.wakeOutbox)
+	tasks.Signal(r.wakeTimers)
+	tasks.Signal(r.wakeRewinds)
+	tasks.Signal(r.wakeFilters)
+	tasks.Signal(r.wakeBackfill)
+}
+
+// access decides whether a user may follow a log, and from which position.
+func (r *Replica) access(log state.LogKey, user wire.UserID) (tail.Grant, error) {
+	grant, err := tail.GrantOf(&r.State.Queries, log, user)
+	if r.Sealed() || r.Ended() {
+		return tail.Grant{}, ErrReshaped
+	}
+	return grant, err
+}
+
+// feedGrants is access for change feeds whose grants bring their data.
+func (r *Replica) feedGrants(logs []state.LogKey) ([]tail.Grant, error) {
+	grants, err := r.FanOut.FeedGrants(logs)
+	if r.Sealed() || r.Ended() {
+		return nil, ErrReshaped
+	}
+	return grants, err
+}
+
+// stopRaft ends the replica's part in its Raft group. It may be called twice. The transport
+// closes first, which ends every wait for another node's answer.
+func (r *Replica) stopRaft() error {
+	r.setLeader(false)
+	if err := errors.Join(r.Transport.Close(), r.Raft.Close()); !errors.Is(err, shard.ErrClosed) {
+		return err
+	}
+	return nil
+}
+
+// closeAll closes replicas concurrently.
+func closeAll(replicas []*Replica) error {
+	return tasks.All(replicas, func(_ int, r *Replica) error {
+		r.stopJobs()
+		err := r.stopRaft()
+		r.Columns.Close()
+		r.Objects.Close()
+		r.Search.Close()
+		r.Scrubber.Close()
+		return err
+	})
+}

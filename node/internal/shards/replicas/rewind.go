@@ -1,0 +1,78 @@
+package replicas
+
+import (
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/meta/clustertime"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/wire"
+)
+
+// rewindInterval is how often a leader compares the shard's time with the cluster's.
+const rewindInterval = time.Second
+
+// TimeAhead returns how far the shard's time is ahead of the cluster's, or 0.
+func (r *Replica) TimeAhead() time.Duration {
+	return max(0, time.UnixMilli(r.State.Record().Stamp).Sub(r.wall()))
+}
+
+// DatedInFuture returns the shards whose time needs a rewind, and how far each is ahead.
+func (s *Set) DatedInFuture() map[wire.ShardID]time.Duration {
+	found := map[wire.ShardID]time.Duration{}
+	for _, r := range s.All() {
+		if ahead := r.TimeAhead(); ahead.Milliseconds() > kernel.MaxAheadMillis {
+			found[r.ID] = ahead
+		}
+	}
+	return found
+}
+
+// runRewinds sets back the time of a shard that is dated in the future, and repairs its rows,
+// while the replica leads.
+func (r *Replica) runRewinds(ctx context.Context, router *route.Router, opts *Options) {
+	var delay rewindDelay
+	r.RunLeaderJob(ctx, r.wakeRewinds, rewindInterval, func(ctx context.Context) (bool, error) {
+		before := r.State.Record()
+		now, needed := needsRewind(&before, opts.Trusted, cluster.KnowsSafeguards(opts.Meta.Table()))
+		if !delay.over(before.Stamp > now+kernel.MaxAheadMillis) || !needed {
+			return false, nil
+		}
+		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+		defer cancel()
+		result, err := propose.Internal(ctx, router, jobQueue, &kernel.Rewind{Slot: r.Slots.First, Now: now})
+		switch after := r.State.Record().Jumps; {
+		case after.Total > before.Jumps.Total:
+			r.logger.Warn("the shard was dated in the future, and its time was set back", "from", time.UnixMilli(after.From).UTC())
+		case before.Jumps.Repairing() && !after.Repairing():
+			r.logger.Info("the shard's future-dated rows are repaired")
+		}
+		return result.More, err
+	})
+}
+
+// rewindDelay holds a rewind back until the node has compared its clock again. After a pause of its
+// virtual machine, the node is behind and the shard is right.
+type rewindDelay struct{ first, last time.Time } // of the checks in a row that found the shard ahead
+
+func (d *rewindDelay) over(ahead bool) bool {
+	if !ahead || time.Since(d.last) > 3*rewindInterval {
+		d.first = time.Now()
+	}
+	d.last = time.Now()
+	return !ahead || time.Since(d.first) > clustertime.MaxDelay
+}
+
+// needsRewind returns the trusted time in milliseconds, and whether to propose a rewind with it.
+// While the time is in doubt, the shard may be right and the clock behind.
+func needsRewind(shard *kernel.Record, trusted clock.Trusted, levelAllows bool) (int64, bool) {
+	now, ok := trusted()
+	ok = ok || mutant.On(mutant.RewindInDoubt) // a planted bug, see package mutant
+	ahead := shard.Stamp > now.UnixMilli()+kernel.MaxAheadMillis
+	return now.UnixMilli(), ok && levelAllows && shard.Sealed == 0 && (ahead || shard.Jumps.Repairing())
+}

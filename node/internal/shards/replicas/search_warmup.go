@@ -1,0 +1,219 @@
+package replicas
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/wire"
+	"github.com/quorate/quorate/wire/bin"
+)
+
+const (
+	// workingSetKey names the search working set in a replica's stable store.
+	workingSetKey = "search working set"
+	// workingSetEvery is the least time between two saves of it, and how often a replica that has one
+	// looks for new followers and installed snapshots.
+	workingSetEvery = 5 * time.Second
+	// startingFor is how long a replica loads without pacing after it has opened, since it may lead at any moment.
+	startingFor = 10 * time.Second
+	// minCacheRoom is below how many free bytes the search cache counts as full.
+	minCacheRoom = 4 << 20
+	// minStepBytes is the least that a step of loading counts for, so that a load that finds nothing ends too.
+	minStepBytes = 16 << 10
+)
+
+// restoreWorkingSet takes the working set that the replica has saved, and those of the shards that it comes from.
+func (r *Replica) restoreWorkingSet(ended []*Replica) error {
+	saved, err := r.stable.Get([]byte(workingSetKey))
+	if err != nil {
+		return fmt.Errorf("read the search working set of shard %d: %w", r.ID, err)
+	}
+	err = r.Search.WorkingSet.Merge(saved, r.Slots)
+	r.Search.WorkingSet.TakeUnsaved()
+	for _, parent := range ended {
+		all, _ := parent.Search.WorkingSet.Since(0)
+		err = errors.Join(err, r.Search.WorkingSet.Merge(all, r.Slots))
+	}
+	if err != nil {
+		r.logger.Warn("search filters are not preloaded, so the first searches may be slow", "error", err)
+	}
+	return nil
+}
+
+// saveWorkingSet writes the working set, unless the disk has it already.
+func (r *Replica) saveWorkingSet() error {
+	r.saving.Lock()
+	defer r.saving.Unlock()
+	all, _ := r.Search.WorkingSet.Since(0)
+	saved, err := r.stable.Get([]byte(workingSetKey))
+	if err == nil && !bytes.Equal(saved, all) {
+		err = r.stable.Set([]byte(workingSetKey), all)
+	}
+	if err != nil {
+		return fmt.Errorf("save the search working set of shard %d: %w", r.ID, err)
+	}
+	return nil
+}
+
+// ClearWorkingSet empties the search working set, also on the disk. It may name an app that was deleted
+// while the replica was away.
+func (r *Replica) ClearWorkingSet() error {
+	r.Search.WorkingSet.Clear(r.State.Record().Applied)
+	return r.saveWorkingSet()
+}
+
+// ServeWorkingSet answers [route.MethodWorkingSet], whose request is | shard | entries |. One without entries asks for all.
+func (s *Set) ServeWorkingSet(body []byte) ([]byte, error) {
+	in := bin.NewReader(body)
+	id, entries := wire.ShardID(in.Uvarint()), in.Rest() // another number names no replica, or one without those slots
+	r := s.Get(id)
+	if in.Err() != nil || r == nil {
+		return nil, wire.Errorf(wire.CodeStaleRoute, "", "no replica of shard %d here", id)
+	}
+	if len(entries) > 0 {
+		return nil, r.Search.WorkingSet.Merge(entries, r.Slots)
+	}
+	all, _ := r.Search.WorkingSet.Since(0)
+	return all, nil
+}
+
+// searchWarmup keeps the search cache of a replica ready for when it leads.
+type searchWarmup struct {
+	set     *Set
+	replica *Replica
+	send    peer.Transport
+
+	// The state at the last load.
+	reloads, applied uint64
+	behind           bool // the searches of the working set
+
+	sent     map[raftnet.Server]uint64 // the working set's clock, as far as each follower has it
+	fetched  bool
+	nextSave time.Time
+	unsaved  bool
+}
+
+// RunSearchWarmup loads, saves and replicates a replica's search working set, until ctx is done.
+func (s *Set) RunSearchWarmup(ctx context.Context, r *Replica, send peer.Transport) {
+	w := &searchWarmup{set: s, replica: r, send: send, reloads: r.State.Reloads(), sent: map[raftnet.Server]uint64{}}
+	defer func() {
+		w.nextSave = time.Time{}
+		w.save()
+	}()
+	for opened := time.Now(); ; {
+		w.load(ctx, time.Since(opened) < startingFor)
+		w.save()
+		w.fetch(ctx)
+		w.replicate(ctx)
+		var again <-chan time.Time
+		if !w.fetched || w.unsaved || r.Search.WorkingSet.Len() > 0 {
+			again = time.After(workingSetEvery)
+		}
+		select {
+		case <-r.Search.WorkingSet.Changed():
+		case <-r.wakeWarmup:
+		case <-again:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// load loads the pending filters, up to half of the cache. A replica that is starting only fills free room.
+func (w *searchWarmup) load(ctx context.Context, starting bool) {
+	r, cache := w.replica, w.set.filters
+	// A snapshot voids what was loaded, and a replica that was catching up may have lacked the filters.
+	reloads, applied := r.State.Reloads(), r.State.Record().Applied
+	if reloads != w.reloads || w.behind && applied > w.applied {
+		r.Search.WorkingSet.Reload()
+	}
+	w.reloads, w.applied, w.behind = reloads, applied, applied < r.Search.WorkingSet.Clock()
+	for left := cache.Limit() / 2; left > 0 && (!starting || cache.Room() >= minCacheRoom) && ctx.Err() == nil; {
+		select {
+		case w.set.warming <- struct{}{}:
+		case <-ctx.Done():
+			return
+		}
+		loaded, work := r.Search.Warm(r.State)
+		<-w.set.warming
+		if left -= max(loaded, minStepBytes); work == 0 {
+			return
+		}
+		if !starting {
+			_ = r.Pace(ctx, work) // the loop ends with ctx
+		}
+	}
+	r.Search.WorkingSet.DropPending()
+}
+
+// fetch gets the leader's working set, once after the replica has opened.
+func (w *searchWarmup) fetch(ctx context.Context) {
+	r := w.replica
+	leader, _ := r.Leader()
+	w.fetched = w.fetched || leader == w.set.opts.Self.Node || !cluster.KnowsLargeShards(w.set.opts.Meta.Table())
+	if w.fetched || leader == "" {
+		return
+	}
+	if entries, err := w.call(ctx, leader, nil); err == nil {
+		w.fetched = true
+		if err := r.Search.WorkingSet.Merge(entries, r.Slots); err != nil {
+			r.logger.Warn("the first searches after a failover may be slow", "error", err)
+		}
+	}
+}
+
+func (w *searchWarmup) call(ctx context.Context, to wire.NodeID, entries []byte) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, peer.StatusTimeout)
+	defer cancel()
+	return w.send(ctx, to, route.MethodWorkingSet, append(bin.AppendUvarint(nil, uint64(w.replica.ID)), entries...))
+}
+
+// replicate sends a leader's news to its followers. One that fails gets them with the next call.
+func (w *searchWarmup) replicate(ctx context.Context) {
+	r := w.replica
+	if !r.Leads() || r.Search.WorkingSet.Len() == 0 || !cluster.KnowsLargeShards(w.set.opts.Meta.Table()) {
+		clear(w.sent)
+		return
+	}
+	members, _ := r.Raft.Membership().Members() // it fails only if the replica is closing
+	members = slices.DeleteFunc(members, func(m raftnet.Member) bool { return m.Node == w.set.opts.Self.Node })
+	has := make([]uint64, len(members))
+	tasks.ForEach(len(members), len(members), func(i int) { has[i] = w.sendSince(ctx, members[i].Node, w.sent[members[i].Server]) })
+	clear(w.sent)
+	for i, m := range members {
+		w.sent[m.Server] = has[i]
+	}
+}
+
+// sendSince sends a follower the entries after a value of the clock, and returns how far it has them now.
+func (w *searchWarmup) sendSince(ctx context.Context, to wire.NodeID, has uint64) uint64 {
+	entries, clock := w.replica.Search.WorkingSet.Since(has)
+	if entries == nil {
+		return clock
+	}
+	if _, err := w.call(ctx, to, entries); err != nil {
+		return has
+	}
+	return clock
+}
+
+// save writes a changed working set if it is time to, and the disk has room.
+func (w *searchWarmup) save() {
+	r := w.replica
+	if w.unsaved = r.Search.WorkingSet.TakeUnsaved() || w.unsaved; !w.unsaved || time.Now().Before(w.nextSave) || w.set.Full(r.ID) {
+		return
+	}
+	if err := r.saveWorkingSet(); err != nil {
+		r.logger.Warn("the first searches after a restart may be slow", "error", err)
+	}
+	w.unsaved, w.nextSave = false, time.Now().Add(workingSetEvery)
+}

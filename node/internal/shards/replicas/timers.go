@@ -1,0 +1,166 @@
+package replicas
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/throttle"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+)
+
+const (
+	// timersInterval is how often a leader looks for due timers.
+	timersInterval = time.Second
+	// TimersPerSweep bounds the deadlines of one Sweep command, and its cleanups.
+	TimersPerSweep = 200
+	// sweepTickMillis is the time between the sweeps of a busy shard.
+	sweepTickMillis = 100
+	// A shard is busy beyond a burst of calmTimers, with more than one timer for each tick.
+	calmTimers = 50
+)
+
+// sweeper is the job that sweeps a shard's due timers.
+type sweeper struct {
+	replica *Replica
+	router  *route.Router
+	opts    *Options
+
+	deadlines sweepPacer
+	next      time.Time // of the next sweep
+	cleanups  cleanupPacer
+}
+
+// runTimers sweeps due timers while the replica leads.
+func (r *Replica) runTimers(ctx context.Context, router *route.Router, opts *Options) {
+	s := &sweeper{replica: r, router: router, opts: opts}
+	r.RunLeaderJob(ctx, r.wakeTimers, timersInterval, s.sweep)
+}
+
+func (s *sweeper) sweep(ctx context.Context) (more bool, _ error) {
+	if delay := time.Until(s.next); delay > 0 {
+		return true, clock.Sleep(ctx, delay)
+	}
+	r, table := s.replica, s.opts.Meta.Table()
+	full, resting := s.opts.Admission.Of(r.ID).Full(), time.Until(s.cleanups.next)
+	budget, limit := s.cleanups.plan(r.Raft.Metrics().Commands, full)
+	if resting > 0 {
+		limit = 0
+	}
+	sweep, err := nextSweep(r.State.Core, s.opts.Trusted, cluster.KnowsSafeguards(table), limit)
+	switch {
+	case err != nil:
+		return false, err
+	case len(sweep.Timers) == 0 && resting > 0:
+		return true, clock.Sleep(ctx, min(resting, sweepTickMillis*time.Millisecond))
+	case cluster.KnowsLargeShards(table):
+		sweep.Budget = budget
+	}
+	result, err := s.propose(ctx, sweep)
+	if resting <= 0 {
+		s.paceCleanups(sweep, result, full)
+	}
+	// If none of the timers was swept, they wait for the next interval.
+	return result.Count > 0 || resting > 0 || sweep.more && len(sweep.Timers) == 0, err
+}
+
+// paceCleanups records a sweep's work, and sets the delay until the next cleanups.
+func (s *sweeper) paceCleanups(sweep dueSweep, result kernel.Result, full bool) {
+	backlog := sweep.more || result.More
+	var delay time.Duration
+	if backlog && !full {
+		delay = storesOf(s.replica.storage).Pacer().Reserve(throttle.Replicated(pacedSweepWork))
+	}
+	if result.More && !sweep.more {
+		delay = max(delay, 2*time.Millisecond) // the timer for the rest of a trim is due in the next millisecond
+	}
+	s.cleanups.done(s.replica.Raft.Metrics().Commands, int(result.Count), backlog, delay) // at most TimersPerSweep
+}
+
+func (s *sweeper) propose(ctx context.Context, sweep dueSweep) (kernel.Result, error) {
+	if len(sweep.Timers) == 0 {
+		return kernel.Result{}, nil
+	}
+	if delay := s.deadlines.delay(sweep.Timers, s.replica.wall.Millis()); !sweep.more {
+		s.next = time.Now().Add(delay)
+	}
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	submit := propose.Internal
+	if !sweep.more && onlyCleansUp(sweep.Timers) {
+		submit = propose.Background
+	}
+	result, err := submit(ctx, s.router, jobQueue, sweep.Sweep)
+	if err == nil {
+		s.opts.TimersFired(sweep.Timers)
+	}
+	return result, err
+}
+
+// onlyCleansUp reports whether a sweep can be a background command: no user waits for it, and no
+// further sweep does.
+func onlyCleansUp(timers []kernel.Timer) bool {
+	return len(timers) < TimersPerSweep && !slices.ContainsFunc(timers, func(w kernel.Timer) bool {
+		return !state.DeletesByAge(w) || state.DeletesInSteps(w)
+	})
+}
+
+// dueSweep is a sweep, and whether more cleanup timers may be due than it has.
+type dueSweep struct {
+	*kernel.Sweep
+	more bool
+}
+
+// nextSweep chooses due deadlines, and up to so many cleanup timers. Those that delete by age, as all
+// cleanups do, wait while the time is in doubt.
+//
+// Unless the format level lets the sweep carry the trusted time, it deletes by the shard's stamp.
+// Those timers then also wait while that stamp is in the future.
+func nextSweep(shard *kernel.Core, trusted clock.Trusted, carriesTime bool, cleanups int) (_ dueSweep, err error) {
+	sweep, stamp := dueSweep{Sweep: new(kernel.Sweep)}, shard.Record().Stamp
+	now, ok := trusted()
+	switch ok = ok || mutant.On(mutant.SweepInDoubt); {
+	case !carriesTime:
+		ok = ok && (stamp <= now.UnixMilli() || mutant.On(mutant.FutureShardSwept))
+	case ok:
+		sweep.Trusted = now.UnixMilli()
+	default:
+		sweep.Trusted = 1 // nothing is older
+	}
+	if !ok {
+		sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, state.DeletesByAge)
+		return sweep, err
+	}
+	if sweep.Timers, err = shard.DueDeadlines(now.UnixMilli(), TimersPerSweep, nil); err != nil || cleanups == 0 {
+		return sweep, err
+	}
+	due, more, err := shard.DueCleanups(now.UnixMilli(), cleanups)
+	return dueSweep{&kernel.Sweep{Timers: append(sweep.Timers, due...), Trusted: sweep.Trusted}, more}, err
+}
+
+// sweepPacer batches the sweeps of a busy shard.
+//
+// A message to an idle chat may set two timers, and each of those takes several Raft rounds to reach the
+// members' lists. So sweeps wait for a tick of the wall clock: all shards then sweep at the same moment,
+// and share those rounds and their syncs. A backlog does not wait, and neither does a deletion in steps.
+type sweepPacer struct {
+	tick   int64 // of the last sweep
+	excess int64 // timers beyond one for each tick: a leaky bucket
+}
+
+// delay counts a sweep, and returns how long after it the next one may begin.
+func (p *sweepPacer) delay(swept []kernel.Timer, nowMillis int64) time.Duration {
+	tick := nowMillis / sweepTickMillis
+	left := max(p.excess-max(tick-p.tick, 0), 0)
+	p.tick, p.excess = tick, min(left+int64(len(swept)), 2*calmTimers)
+	if p.excess <= calmTimers || len(swept) >= TimersPerSweep || slices.ContainsFunc(swept, state.DeletesInSteps) {
+		return 0
+	}
+	return time.Duration(sweepTickMillis-nowMillis%sweepTickMillis) * time.Millisecond
+}

@@ -1,0 +1,152 @@
+package retention
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/internal/throttle"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/shard/kernel"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+const (
+	// A scan visits up to scanPage conversations in a view, and changes up to paceBatch of them at once.
+	scanPage  = 200
+	paceBatch = 4
+	// scanTurn is how long a scan goes on before the others get their turn, and the settings are read again.
+	scanTurn = time.Second
+
+	// The estimated processor time of a seek, and of a command that sets a retention.
+	seekWork   = 20 * time.Microsecond
+	retainWork = 150 * time.Microsecond
+)
+
+// scanKey names a pass over an app's conversations in a shard.
+type scanKey struct {
+	app wire.AppID
+	target
+	shard cluster.Life
+}
+
+// scan is the progress of such a pass.
+type scan struct {
+	after    wire.ConversationID
+	hurry    bool      // most of the last page keeps messages for too short a time, so each delay loses some; or the disk is full
+	finished time.Time // of the last whole pass
+}
+
+// RunMessageRetention gives conversations the retention of their app, until ctx is done. A changed
+// setting is applied from the next poll on. A new conversation gets it well before any of its messages
+// expires.
+func (j *Jobs) RunMessageRetention(ctx context.Context) error {
+	scans := map[scanKey]scan{}
+	for delay := pollInterval; clock.Sleep(ctx, delay) == nil; {
+		previous := scans
+		scans, delay = map[scanKey]scan{}, pollInterval // forgets old settings and shards
+		for _, app := range j.table().Apps() {
+			if app.Settings[appsettings.SettingRetention] == "" || !cluster.KnowsLife(j.table()) {
+				continue
+			}
+			want := targetOf(app.Settings, j.trusted)
+			for _, r := range j.replicas.All() {
+				key := scanKey{app.ID, want, r.Life}
+				s := previous[key]
+				if !r.Leads() {
+					s.after = ""
+				} else if want.isDue(s.finished) && j.takeTurn(ctx, r, key, &s) {
+					delay = 0
+				}
+				scans[key] = s
+			}
+		}
+	}
+	return nil
+}
+
+// takeTurn continues a scan, and reports whether it should go on at once. After an error, the next poll retries.
+func (j *Jobs) takeTurn(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) (more bool) {
+	for began := time.Now(); time.Since(began) < scanTurn; {
+		if j.setRetention(ctx, r, key, s) != nil {
+			return false
+		}
+		if s.after == "" {
+			*s = scan{finished: time.Now()}
+			return false
+		}
+	}
+	return true
+}
+
+// target is the retention that an app's conversations should have now. A negative one changes nothing.
+type target struct {
+	keep         time.Duration
+	onlyLengthen bool
+}
+
+func (t target) isDue(lastScan time.Time) bool {
+	return t.keep >= 0 && time.Since(lastScan) >= min(maxScanInterval, cmp.Or(t.keep/10, maxScanInterval))
+}
+
+func targetOf(settings map[string]string, trusted clock.Trusted) target {
+	now, ok := trusted()
+	keep := inForce(settings, appsettings.SettingRetention, now)
+	// Without a previous setting, the new one is longer for some conversations, and those must not wait.
+	if keep < 0 || !ok && settings[appsettings.SettingRetention+appsettings.PendingSuffix] != "" {
+		return target{keep: limitOf(settings, appsettings.SettingRetention), onlyLengthen: true}
+	}
+	return target{keep: keep}
+}
+
+// setRetention sets an app's retention on those of the next page of its conversations that should have it and do not.
+func (j *Jobs) setRetention(ctx context.Context, r *replicas.Replica, key scanKey, s *scan) error {
+	pace := func(work time.Duration) error {
+		if s.hurry {
+			return ctx.Err()
+		}
+		return r.Pace(ctx, work)
+	}
+	var ids []wire.ConversationID
+	var last wire.ConversationID
+	millis, visited, shorter := key.keep.Milliseconds(), 0, 0
+	err := r.State.Paced(func() error { return pace(seekWork) }).EachRetention(key.app, s.after, func(id wire.ConversationID, has int64) bool {
+		lengthens := has != 0 && (millis == 0 || has < millis)
+		if lengthens {
+			shorter++
+		}
+		if lengthens || has != millis && !key.onlyLengthen {
+			ids = append(ids, id)
+		}
+		if visited++; visited == scanPage {
+			last = id
+		}
+		return last == ""
+	})
+	if err != nil {
+		return err
+	}
+	batch := paceBatch
+	if s.hurry = 2*shorter > visited || j.replicas.Full(r.ID); s.hurry {
+		batch = scanPage
+	}
+	for some := range slices.Chunk(ids, batch) {
+		if err := tasks.All(some, func(_ int, id wire.ConversationID) error {
+			_, err := j.shards.Change(ctx, kernel.Header{App: key.app}, &state.Retain{Conversation: id, Millis: millis})
+			return err
+		}); err != nil {
+			return err
+		}
+		if err := pace(throttle.Replicated(retainWork * time.Duration(len(some)))); err != nil {
+			return err
+		}
+	}
+	s.after = last
+	return nil
+}

@@ -1,0 +1,108 @@
+package retention
+
+import (
+	"fmt"
+	"maps"
+	"time"
+
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/mutant"
+)
+
+// Change is a shortening of an app's limit. A limit of 0 is for ever, and a negative one leaves each
+// conversation the retention that it has.
+type Change struct {
+	Setting        string
+	Keep, Previous time.Duration
+	Effective      time.Time // Previous is in force before
+}
+
+// pendingFormat is that of the hidden setting that stores a Change, in the same command as the new
+// limit: version, Keep and Previous in nanoseconds, and Effective in milliseconds since 1970.
+const pendingFormat = "1 %d %d %d"
+
+func limitSettings() []string { return []string{appsettings.SettingRetention, appsettings.SettingIdle} }
+
+func limitOf(settings map[string]string, name string) time.Duration {
+	times := appsettings.Parse(settings).Time
+	if name == appsettings.SettingIdle {
+		return times.Idle
+	}
+	return times.Retention
+}
+
+// pending returns the change of a setting that is in its grace period. It ignores the record of another
+// value, which a release without grace periods leaves behind when it changes the setting.
+func pending(settings map[string]string, name string, now time.Time) (Change, bool) {
+	c, millis := Change{Setting: name}, int64(0)
+	_, err := fmt.Sscanf(settings[name+appsettings.PendingSuffix], pendingFormat, &c.Keep, &c.Previous, &millis)
+	c.Effective = time.UnixMilli(millis)
+	return c, err == nil && now.Before(c.Effective) && c.Keep == limitOf(settings, name)
+}
+
+// Pending returns the changes of an app that can still be undone.
+func Pending(settings map[string]string, now time.Time) (all []Change) {
+	for _, name := range limitSettings() {
+		if c, ok := pending(settings, name, now); ok {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// Restart returns an app's settings with a new grace period for each change that was pending when they
+// were saved. The change may have been undone after that backup.
+func Restart(settings map[string]string, saved, now time.Time) map[string]string {
+	next, effective := maps.Clone(settings), now.Add(appsettings.Parse(settings).RetentionGrace)
+	for _, c := range Pending(settings, saved) {
+		if effective.After(c.Effective) {
+			next[c.Setting+appsettings.PendingSuffix] = fmt.Sprintf(pendingFormat, c.Keep, c.Previous, effective.UnixMilli())
+		}
+	}
+	return next
+}
+
+// Inherited returns the retention in milliseconds that an app gives its conversations, or nil if it gives none.
+func Inherited(settings map[string]string, now time.Time) *int64 {
+	if keep := inForce(settings, appsettings.SettingRetention, now); keep >= 0 {
+		return new(keep.Milliseconds())
+	}
+	return nil
+}
+
+// inForce returns the limit that applies at a time.
+func inForce(settings map[string]string, name string, now time.Time) time.Duration {
+	if c, ok := pending(settings, name, now); ok && !mutant.On(mutant.NoSettingGrace) {
+		return c.Previous
+	}
+	return limitOf(settings, name)
+}
+
+// Plan returns an update of an app's settings together with the records of its grace periods, and
+// the limits that it shortens. Repeating an update does not extend its grace period.
+func Plan(settings, update map[string]string, now time.Time, atOnce bool) (planned map[string]string, shortened []Change) {
+	next := map[string]string{}
+	maps.Copy(next, settings)
+	maps.Copy(next, update)
+	grace := appsettings.Parse(next).RetentionGrace
+	planned = maps.Clone(update)
+	for _, name := range limitSettings() {
+		if _, ok := update[name]; !ok {
+			continue
+		}
+		planned[name+appsettings.PendingSuffix] = ""
+		c := Change{Setting: name, Keep: limitOf(next, name), Previous: inForce(settings, name, now), Effective: now}
+		if c.Keep <= 0 || c.Previous > 0 && c.Keep >= c.Previous {
+			continue
+		}
+		if grace > 0 && !atOnce {
+			c.Effective = now.Add(grace)
+			if earlier, ok := pending(settings, name, now); ok && earlier.Keep == c.Keep {
+				c = earlier
+			}
+			planned[name+appsettings.PendingSuffix] = fmt.Sprintf(pendingFormat, c.Keep, c.Previous, c.Effective.UnixMilli())
+		}
+		shortened = append(shortened, c)
+	}
+	return planned, shortened
+}

@@ -1,0 +1,67 @@
+package retention
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/files"
+	"github.com/quorate/quorate/node/internal/leancloud/undo"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/shard/document"
+)
+
+const (
+	// A scan collects up to undoPerScan expired objects, and has undoTimeout to delete them.
+	undoPerScan, undoTimeout = 50_000, 10 * time.Minute
+	undoConcurrency          = 16
+	firstUndoScan            = 10 * time.Minute
+)
+
+// RunUndoExpiry calls [Jobs.ExpireUndo] from time to time, until ctx is done.
+func (j *Jobs) RunUndoExpiry(ctx context.Context, objects data.Store, contents files.Store) error {
+	for wait := firstUndoScan; clock.Sleep(ctx, wait) == nil; wait = maxScanInterval {
+		j.ExpireUndo(ctx, objects, contents)
+	}
+	return nil
+}
+
+// ExpireUndo deletes the expired objects that were kept to undo imports, in the shards that the node leads.
+func (j *Jobs) ExpireUndo(ctx context.Context, objects data.Store, contents files.Store) {
+	for _, r := range j.replicas.All() {
+		for _, app := range j.table().Apps() {
+			if err := j.expireJournal(ctx, r, undo.Journal{Store: objects, App: app.ID}, contents); err != nil && ctx.Err() == nil {
+				j.logger.Warn("expired undo data of imports was not deleted; the next round tries again", "shard", r.ID, "app", app.ID, "error", err)
+			}
+		}
+	}
+}
+
+func (j *Jobs) expireJournal(ctx context.Context, r *replicas.Replica, journal undo.Journal, contents files.Store) error {
+	for classes := undo.Classes(); len(classes) > 0 && r.Leads(); {
+		var ids []string
+		now := j.trusted.OrEpoch().UnixMilli()
+		if err := r.State.Documents.Each(journal.App, classes[0], func(d *document.Document) bool {
+			if undo.Expired(d.Updated, now) {
+				ids = append(ids, d.ID)
+			}
+			return len(ids) < undoPerScan && ctx.Err() == nil
+		}); err != nil {
+			return err
+		}
+		errs := make([]error, len(ids))
+		scan, cancel := context.WithTimeout(ctx, undoTimeout)
+		tasks.ForEach(len(ids), undoConcurrency, func(i int) { errs[i] = journal.Expire(scan, contents, classes[0], ids[i], now) })
+		cancel()
+		if err := cmp.Or(errs...); err != nil {
+			return err
+		}
+		if len(ids) < undoPerScan {
+			classes = classes[1:]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,38 @@
+package retention
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/shard/kernel"
+)
+
+const (
+	// pollInterval is how often the jobs read the apps' settings.
+	pollInterval = 5 * time.Second
+	// maxScanInterval bounds the time between two scans, which is otherwise a tenth of the app's limit.
+	maxScanInterval = time.Hour
+)
+
+// Proposer proposes a command to its shard. A refusal is a result, not an error.
+type Proposer interface {
+	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
+}
+
+// Jobs are the background jobs of this package.
+type Jobs struct {
+	table    func() *cluster.Table
+	replicas *replicas.Set
+	shards   Proposer
+	trusted  clock.Trusted
+	logger   *slog.Logger
+}
+
+// New returns the jobs for the replicas in set.
+func New(table func() *cluster.Table, set *replicas.Set, shards Proposer, trusted clock.Trusted, logger *slog.Logger) *Jobs {
+	return &Jobs{table: table, replicas: set, shards: shards, trusted: trusted, logger: logger}
+}

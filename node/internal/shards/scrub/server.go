@@ -1,0 +1,109 @@
+package scrub
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/shard"
+)
+
+const (
+	// checkBytesPerSecond limits how fast a node reads its files.
+	checkBytesPerSecond = 64 << 20
+	// hashFormat holds a hash, and the log index at which it was computed.
+	hashFormat = "%016x at %d"
+)
+
+// Recovery is what a node does about damaged files.
+type Recovery struct {
+	// CanSpare reports whether the cluster can do without this node while it rebuilds.
+	CanSpare func(context.Context) bool
+	// Stop stops the node, so that it rebuilds its data at the next start. It must return at
+	// once, and leave time for the response to be sent.
+	Stop func(damage error)
+	// Explain adds to the error which shards are affected.
+	Explain func(damage error) error
+}
+
+// Stores are the node's Raft log store and state store.
+type Stores interface {
+	// Check verifies the checksums of their files; see [raftlog.Stores.Check].
+	Check(ctx context.Context, pace func(size uint64) error) error
+}
+
+// Server does one node's share of a scrub.
+type Server struct {
+	replicas *replicas.Set
+	stores   Stores
+	recovery Recovery
+}
+
+// NewServer returns a server for a node's replicas and stores.
+func NewServer(set *replicas.Set, stores Stores, recovery Recovery) *Server {
+	return &Server{replicas: set, stores: stores, recovery: recovery}
+}
+
+// Progress is what a node's replicas have found so far.
+type Progress struct {
+	Results []Result `json:"results"`
+	Read    uint64   `json:"read"` // bytes, by all of them
+}
+
+// Result is what one replica found for one range.
+type Result struct {
+	ID    uint64 `json:"id"`
+	Found string `json:"found"` // the hash in hashFormat, or an error
+}
+
+// Progress handles route.MethodScrubs.
+func (s *Server) Progress() Progress {
+	var p Progress
+	for _, replica := range s.replicas.All() {
+		p.Read += replica.Scrubber.Read()
+		for _, r := range replica.Scrubber.Results() {
+			if errors.Is(r.Err, shard.ErrScrubSkipped) {
+				continue
+			}
+			result := Result{ID: r.ID, Found: fmt.Sprintf(hashFormat, r.Hash, r.Index)}
+			if r.Err != nil {
+				result.Found = r.Err.Error()
+			}
+			p.Results = append(p.Results, result)
+		}
+	}
+	return p
+}
+
+// CheckRequest asks a node to verify its files or, if Differs is set, to quarantine a replica.
+type CheckRequest struct {
+	cluster.Life
+	Differs *shard.Difference `json:"differs,omitempty"`
+}
+
+// Check handles route.MethodCheck. It returns a description of the damage, or "" if there is none.
+func (s *Server) Check(ctx context.Context, request CheckRequest) (string, error) {
+	if request.Differs != nil {
+		if r := s.replicas.Get(request.Shard); r != nil && r.Life == request.Life {
+			return "", s.replicas.Quarantine(r, request.Differs)
+		}
+		return "", replicas.ErrReshaped
+	}
+	err := s.stores.Check(ctx, func(bytes uint64) error {
+		return clock.Sleep(ctx, time.Duration(bytes)*time.Second/checkBytesPerSecond)
+	})
+	if !raftlog.IsDamage(err) {
+		return "", err
+	}
+	// A cluster that already lacks a node is better off with this one running, for as long as
+	// nothing reads the damaged part.
+	if s.recovery.CanSpare(ctx) {
+		s.recovery.Stop(err)
+	}
+	return fmt.Sprintf("node %s: %v", s.replicas.Self().Node, s.recovery.Explain(err)), nil
+}

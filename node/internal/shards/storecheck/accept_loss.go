@@ -1,0 +1,130 @@
+package storecheck
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/holding"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/raftnet"
+	"github.com/quorate/quorate/shard/state"
+	"github.com/quorate/quorate/wire"
+)
+
+// AcceptLoss carries out --accept-loss. It makes this node the only voter of each Raft
+// group whose other members the operator has declared lost for good.
+type AcceptLoss struct {
+	store   *Checker
+	givenUp []wire.NodeID
+	logger  *slog.Logger
+	applied atomic.Bool // some group continues without lost nodes
+}
+
+// NewAcceptLoss returns the AcceptLoss for a checker's store. It does nothing if
+// [Options.AcceptLoss] is empty.
+func NewAcceptLoss(store *Checker) *AcceptLoss {
+	return &AcceptLoss{store: store, givenUp: store.givenUp, logger: store.opts.Logger}
+}
+
+// validateGivenUp refuses names in --accept-loss that are not peers.
+func (c *Checker) validateGivenUp() error {
+	for _, id := range c.givenUp {
+		if !slices.Contains(c.opts.Peers.Others(), id) {
+			return fmt.Errorf("--accept-loss names %q: the other nodes are %v", id, c.opts.Peers.Others())
+		}
+	}
+	return nil
+}
+
+// Apply makes this node the only voter of a replica's group, if all the others were
+// given up. Call it before Raft runs on the stores.
+func (l *AcceptLoss) Apply(ctx context.Context, r holding.Replica, stores raftnet.Stores) error {
+	id := r.Shard
+	if len(l.givenUp) == 0 {
+		return nil
+	}
+	self := raftnet.Server{Node: l.store.opts.Self, Generation: r.Generation}
+	gone, err := raftnet.LeftBehind(stores, self, l.givenUp)
+	switch {
+	case err != nil:
+		return err
+	case slices.Equal(l.givenUp, l.store.Identity().GaveUp): // the same flag as at the last start
+		if len(gone) > 0 && id == wire.MetaShard {
+			l.logger.Warn("--accept-loss does nothing: what these nodes had was given up before, and they have come back since. "+
+				"If they have lost their disks again, start this node once without the flag, and then with it", "nodes", l.givenUp)
+		}
+		return nil
+	case len(gone) == 0:
+		return nil
+	}
+	// The meta group records the loss first, so that the lost nodes can come back without
+	// their data but not with them. For the meta group itself, both steps are one write.
+	// In a shard, one write both changes the voters and makes sure that nobody mistakes
+	// new entries for lost ones.
+	for _, s := range gone {
+		if err := l.recordLoss(ctx, id, s); err != nil {
+			return err
+		}
+	}
+	if id == wire.MetaShard {
+		err = cluster.Survive(cluster.Stores(stores), self, gone)
+	} else {
+		err = raftnet.Survive(stores, self, state.AfterLoss(r.Slots())...)
+	}
+	if err != nil {
+		return fmt.Errorf("continue alone in shard %d: %w", id, err)
+	}
+	l.applied.Store(true)
+	l.logger.Warn("this node continues alone: what only the others had is lost", "shard", id, "lost", l.givenUp)
+	return nil
+}
+
+// recordLoss tells the meta group that a store is lost, unless it knows that or is not
+// open yet. It fails if the store answers, because then it is not lost.
+func (l *AcceptLoss) recordLoss(ctx context.Context, id wire.ShardID, s raftnet.Server) error {
+	s.Generation = cluster.StoreOf(s)
+	if known, _ := l.store.table().Store(s.Node); known.Generation > s.Generation {
+		return nil
+	}
+	queryCtx, cancel := context.WithTimeout(ctx, queryTimeout)
+	defer cancel()
+	if a, err := l.store.Query(queryCtx, s.Node); err == nil && a.Data && a.Generation == s.Generation {
+		return fmt.Errorf("node %s answers and has its data, so it is not lost: start this node without --accept-loss", s.Node)
+	}
+	if id == wire.MetaShard {
+		return nil
+	}
+	proposeCtx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	for {
+		result, err := l.store.opts.Meta().Propose(proposeCtx, cluster.LoseStore{Node: s.Node, Generation: s.Generation})
+		if err == nil {
+			err = result.Err()
+		} else if clock.Sleep(proposeCtx, minRetryDelay) == nil {
+			continue // this node has just restored the group's quorum, and there may be no stable leader yet
+		}
+		if err != nil {
+			return fmt.Errorf("tell the cluster that node %s is lost: %w", s.Node, err)
+		}
+		return nil
+	}
+}
+
+// Finish records that the loss was accepted in all groups. Call it before any lost node
+// can have come back.
+func (l *AcceptLoss) Finish() error {
+	own := l.store.Identity()
+	if len(l.givenUp) == 0 {
+		return nil
+	}
+	if !l.applied.Load() && !slices.Equal(l.givenUp, own.GaveUp) {
+		l.logger.Warn("--accept-loss does nothing: this node is alone already, or nodes other than these can still vote. Name all that are lost", "nodes", l.givenUp)
+	}
+	own.GaveUp = l.givenUp
+	return l.store.save(own)
+}

@@ -1,0 +1,157 @@
+package storecheck
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/mutant"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// Peers lists the other nodes, even before the meta group is open.
+type Peers interface {
+	// Others returns those that were not removed, in a new slice.
+	Others() []wire.NodeID
+	IsRemoved(wire.NodeID) bool
+}
+
+// Network reaches peers before this process has been admitted. A [mux.Mux] is one.
+type Network interface {
+	Visit(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error)
+	Enter(to ...wire.NodeID)
+	Metrics() mux.Metrics
+}
+
+// Options configure a [Checker].
+type Options struct {
+	Self wire.NodeID
+	FS   vfs.FS
+	Dir  string
+	// Bootstrap is the configured initial state of the cluster.
+	Bootstrap cluster.Bootstrap
+
+	// DiskLost, Found and AcceptLoss are the operator's flags for this start.
+	DiskLost   bool
+	Found      bool
+	AcceptLoss []wire.NodeID
+
+	Peers Peers
+	// Meta returns the meta group, or nil before it is open.
+	Meta func() *cluster.Meta
+	// StoredTable reads the meta group's table from disk, without running Raft.
+	StoredTable func() (*cluster.Table, error)
+	// MakeDir creates Dir durably.
+	MakeDir func() error
+	// Fail stops the node in order.
+	Fail   func(error)
+	Wait   *startup.Wait
+	Logger *slog.Logger
+}
+
+// Checker owns the identity of the node's store. It verifies it with the peers, and
+// answers their queries about theirs.
+type Checker struct {
+	opts    Options
+	net     Network
+	givenUp []wire.NodeID // Options.AcceptLoss, sorted and without duplicates
+	process string        // a random id of this process
+	marks   *marks
+
+	identity atomic.Pointer[identity.Identity] // nil while the store has none
+	hasData  atomic.Bool                       // the node has data, and continues with them
+
+	// These change only on the goroutine that opens the node, until Admit returns.
+	diskLost    bool
+	absentSince time.Time // since when the cluster has seen no other process as this node
+	oldCopy     bool      // the data are an old copy
+}
+
+// NewChecker returns a Checker. It does not touch the disk.
+func NewChecker(opts Options) *Checker {
+	return &Checker{
+		opts: opts, process: rand.Text(), marks: newMarks(opts.FS, opts.Dir), diskLost: opts.DiskLost,
+		givenUp: slices.Compact(slices.Sorted(slices.Values(opts.AcceptLoss))),
+	}
+}
+
+// UseNetwork sets the network. Call it once, before that delivers any request.
+func (c *Checker) UseNetwork(net Network) { c.net = net }
+
+// Identity returns the store's identity. It has one once [Checker.Admit] has succeeded.
+func (c *Checker) Identity() identity.Identity { return *c.identity.Load() }
+
+// Generation returns the store's generation, which is part of the node's server id
+// in Raft.
+func (c *Checker) Generation() uint32 {
+	if mutant.On(mutant.LostDiskVotes) { // a planted bug, see package mutant
+		return 1
+	}
+	return c.identity.Load().Generation
+}
+
+// MarkInUse records that Raft is about to run. From then on, missing data are lost data.
+func (c *Checker) MarkInUse() error {
+	c.hasData.Store(true)
+	own := c.Identity()
+	if !own.InUse || len(c.givenUp) == 0 {
+		own.InUse, own.GaveUp = true, nil
+	}
+	return c.save(own) // even if nothing changed: one of the two copies may be missing
+}
+
+// Bootstrap returns the initial state of the cluster. It is empty for a store that
+// replaces a lost one, which gets everything from its peers.
+func (c *Checker) Bootstrap() cluster.Bootstrap {
+	own := c.identity.Load()
+	if c.Generation() > 1 {
+		return cluster.Bootstrap{}
+	}
+	b := c.opts.Bootstrap
+	if len(own.First) > 0 {
+		for _, first := range b.Nodes {
+			b.Stores = append(b.Stores, cluster.Store{Node: first.ID, ID: own.First[first.ID], Generation: 1})
+		}
+	}
+	return b
+}
+
+// save writes the store's identity, and then reports it to peers that ask.
+func (c *Checker) save(own identity.Identity) error {
+	if err := c.opts.MakeDir(); err != nil {
+		return fmt.Errorf("make the directory %s: %w", c.opts.Dir, err)
+	}
+	if err := own.Save(c.opts.FS, c.opts.Dir); err != nil {
+		return err
+	}
+	c.identity.Store(&own)
+	return nil
+}
+
+// newIdentity returns the identity of a new store of this node.
+func (c *Checker) newIdentity(generation uint32) identity.Identity {
+	return identity.New(c.opts.Bootstrap.ClusterID, c.opts.Self, generation)
+}
+
+// newView returns a view of a directory, without answers and without the operator's flags.
+func (c *Checker) newView(directory identity.Directory) *identity.View {
+	return &identity.View{Dir: c.opts.Dir, Cluster: c.opts.Bootstrap.ClusterID, Self: c.opts.Self, Directory: directory}
+}
+
+// table returns the meta group's table, or an empty one before that is open.
+func (c *Checker) table() *cluster.Table {
+	if meta := c.opts.Meta(); meta != nil {
+		return meta.Table()
+	}
+	return &cluster.Table{}
+}

@@ -1,0 +1,259 @@
+package storecheck
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/internal/backoff"
+	"github.com/quorate/quorate/internal/tasks"
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/raftlog"
+	"github.com/quorate/quorate/wire"
+)
+
+// MarkInterval is how often a node sends its peers a new disk mark. A copy of the
+// disk that is older than the last mark is detected when it is restored.
+const MarkInterval = time.Minute
+
+// handshakeBackoff spaces the handshakes with a peer that does not answer. Hearing
+// from the peer cuts the delay short.
+//
+//nolint:gochecknoglobals // a constant
+var handshakeBackoff = backoff.Policy{First: queryRetryDelay, Max: time.Second}
+
+// MarkExchange detects that the node runs on an old copy of its disk; see
+// [identity.Marks].
+//
+// Each process does one handshake with each peer. It asks for the last mark that the
+// peer received from this disk, and sends a new one, which the peer saves. Raft does
+// not talk to the peer before that. So a node that has ever seen a later state of the
+// disk never counts a vote from the old copy.
+type MarkExchange struct {
+	store  *Checker
+	marks  *marks
+	peers  Peers
+	logger *slog.Logger
+}
+
+// NewMarkExchange returns the exchange for a checker's store.
+func NewMarkExchange(store *Checker) *MarkExchange {
+	return &MarkExchange{store: store, marks: store.marks, peers: store.opts.Peers, logger: store.opts.Logger}
+}
+
+// Load reads the marks from disk. Call it before any peer can ask for them.
+//
+// Damaged marks are dropped only if no peer is left that may have received them.
+// Such a peer would take this disk for an old copy.
+func (x *MarkExchange) Load() error {
+	m := x.marks
+	state, err := identity.ReadMarks(m.fs, m.dir)
+	left := slices.DeleteFunc(x.peers.Others(), func(id wire.NodeID) bool { return slices.Contains(x.store.givenUp, id) })
+	dropped := raftlog.IsDamage(err) && len(left) == 0
+	m.mu.Lock()
+	if state.Heard != nil { // otherwise the node stops
+		for id, mark := range m.mu.state.Heard { // received while the node waited
+			state.Hear(id, mark)
+		}
+		m.mu.state, m.mu.dropped = state, dropped
+	}
+	m.mu.Unlock()
+	if dropped {
+		x.logger.Warn("the disk marks are reset: no node is left that has received them", "damage", err)
+		return nil
+	}
+	return err
+}
+
+// OverwriteDropped replaces the damaged file whose marks Load dropped. Call it after
+// the peers were given up. If that is refused, the next start must find the damage,
+// and not what looks like an old copy.
+func (x *MarkExchange) OverwriteDropped() error {
+	m := x.marks
+	m.mu.Lock()
+	dropped := m.mu.dropped
+	m.mu.Unlock()
+	if !dropped {
+		return nil
+	}
+	return m.write(func(*identity.Marks) {})
+}
+
+// UntilRefused wraps the loop that connects the node to its peers, so that it ends
+// once the disk is found to be an old copy. Another process may be running as this
+// node with the right disk, and must not be disturbed.
+func (x *MarkExchange) UntilRefused(connect func(context.Context) error) func(context.Context) error {
+	refused, disconnect := context.WithCancel(context.Background())
+	x.marks.disconnect = disconnect
+	return func(ctx context.Context) error {
+		defer disconnect()
+		connected, end := context.WithCancel(ctx)
+		defer end()
+		defer context.AfterFunc(refused, end)()
+		err := connect(connected)
+		if refused.Err() != nil {
+			<-ctx.Done() // the node closes its parts in order
+		}
+		return err
+	}
+}
+
+// Disconnect cuts the node off from all peers for good.
+func (x *MarkExchange) Disconnect() { x.marks.refuse() }
+
+// RequestHandshake asks for a handshake with a peer, unless that is done. It does not block.
+func (x *MarkExchange) RequestHandshake(id wire.NodeID) { x.marks.requestHandshake(id) }
+
+// Run does the handshakes, and sends a new mark every [MarkInterval].
+func (x *MarkExchange) Run(ctx context.Context) error {
+	m := x.marks
+	m.mu.Lock()
+	m.mu.writable = true
+	m.mu.Unlock()
+	var all sync.WaitGroup
+	defer all.Wait()
+	wakeups := map[wire.NodeID]chan struct{}{}
+	start := func(id wire.NodeID) {
+		wake := wakeups[id]
+		if wake == nil {
+			wake = make(chan struct{}, 1)
+			wakeups[id] = wake
+			all.Go(func() { x.retryHandshake(ctx, id, wake) })
+		}
+		tasks.Signal(wake)
+	}
+	for _, id := range x.peers.Others() {
+		start(id)
+	}
+	all.Go(func() {
+		for clock.Sleep(ctx, MarkInterval) == nil {
+			x.broadcast(ctx)
+		}
+	})
+	for {
+		select {
+		case id := <-m.handshakes:
+			start(id) // even with an unknown node: it may have joined, and be the leader by now
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// retryHandshake tries until the handshake is done or the peer is removed. It tries
+// at once when woken.
+func (x *MarkExchange) retryHandshake(ctx context.Context, id wire.NodeID, wake <-chan struct{}) {
+	for delay := handshakeBackoff.First; ; delay = handshakeBackoff.Next(delay) {
+		select {
+		case <-wake:
+		case <-time.After(delay):
+		case <-ctx.Done():
+			return
+		}
+		if x.peers.IsRemoved(id) || x.handshake(ctx, id) {
+			return
+		}
+	}
+}
+
+// handshake makes one attempt, and reports whether no more are needed.
+func (x *MarkExchange) handshake(ctx context.Context, id wire.NodeID) bool {
+	m := x.marks
+	answer, err := x.send(ctx, id, 0, false)
+	if err != nil {
+		if x.store.net.Metrics().Sought > 0 { // peers reach this node, though it may not reach them
+			x.enter()
+		}
+		return false
+	}
+	if x.stopIfRefused(id, answer, m.sent(id)) {
+		return true
+	}
+	if err := m.advance(id); err != nil {
+		x.warnUnwritten(err) // a full disk is no reason to stay out of the cluster
+	} else if _, err := x.send(ctx, id, m.sent(id), true); err != nil {
+		return false
+	}
+	m.setVerified(id)
+	x.enter()
+	return true
+}
+
+// enter takes over this node's links to its peers. Another process with the right
+// disk may hold them, so this comes after the first handshake.
+func (x *MarkExchange) enter() { x.store.net.Enter(x.peers.Others()...) }
+
+// broadcast sends a new mark to all verified peers. A node never runs twice at once,
+// so a peer that already has that mark got it from a process with a copy of the disk.
+func (x *MarkExchange) broadcast(ctx context.Context) {
+	m := x.marks
+	verified := slices.DeleteFunc(slices.Sorted(maps.Keys(m.verifiedPeers())), x.peers.IsRemoved)
+	if len(verified) == 0 {
+		return
+	}
+	if err := m.advance(verified...); err != nil {
+		x.warnUnwritten(err)
+		return
+	}
+	var all sync.WaitGroup
+	for _, id := range verified {
+		all.Go(func() {
+			now := m.sent(id)
+			if answer, err := x.send(ctx, id, now, false); err == nil {
+				x.stopIfRefused(id, answer, now-1)
+			}
+		})
+	}
+	all.Wait()
+}
+
+func (x *MarkExchange) warnUnwritten(err error) {
+	x.logger.Warn("a new disk mark was not written: an old copy of this node's disk may go unnoticed", "error", err)
+}
+
+// send sends a peer a mark, or none if it is 0, and returns what the peer had received
+// before. With persist, the peer saves the mark before it answers.
+func (x *MarkExchange) send(ctx context.Context, id wire.NodeID, mark uint64, persist bool) (identity.Answer, error) {
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
+	defer cancel()
+	own := x.store.report(x.store.opts.Self, false)
+	own.First = nil // it lists all founders, and the peer does not read it
+	own.Mark, own.Keep = &identity.Mark{Store: own.Store, Generation: own.Generation, Number: mark}, persist
+	request, err := own.Encode()
+	if err != nil {
+		return identity.Answer{}, err
+	}
+	return x.store.query(ctx, id, request)
+}
+
+// StopRemoved disconnects and stops the node, because a peer reports that it was removed.
+func (x *MarkExchange) StopRemoved(reporter wire.NodeID) {
+	x.stopIfRefused(reporter, identity.Answer{Removed: true}, 0)
+}
+
+// stopIfRefused stops the node, and reports that it did, if a peer has received a later
+// mark than sent, says that the node was removed, or is unknown here and knows another
+// disk of this node.
+func (x *MarkExchange) stopIfRefused(id wire.NodeID, answer identity.Answer, sent uint64) bool {
+	own := x.store.Identity()
+	view := x.store.newView(identity.Directory{Identity: own})
+	view.Answers = map[wire.NodeID]identity.Answer{id: {Mark: answer.Mark, Removed: answer.Removed}}
+	view.Told = map[wire.NodeID]uint64{id: sent}
+	reason := view.Decide().Why
+	switch {
+	case view.Outlived(), answer.Removed:
+	case !slices.Contains(x.peers.Others(), id) && answer.Mark != nil && answer.Mark.Store != own.Store && answer.Mark.Generation >= own.Generation:
+		reason = fmt.Sprintf("node %s has joined cluster %s and knows another disk of this node: mount that, and name all nodes in bootstrap.nodes", id, view.Cluster)
+	default:
+		return false
+	}
+	x.marks.refuse()
+	x.store.opts.Fail(errors.New(reason))
+	return true
+}

@@ -1,0 +1,147 @@
+package storecheck
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/meta/startup"
+)
+
+// A node that cannot be admitted yet tries again after a tenth of the time that it
+// has waited so far, within these bounds.
+const (
+	minRetryDelay = 200 * time.Millisecond
+	maxRetryDelay = time.Second
+)
+
+// Admit returns when the node may open what is in its directory. Until then it
+// writes nothing there that would look like data. An error from failed ends the wait.
+func (c *Checker) Admit(ctx context.Context, failed <-chan error) error {
+	if err := c.validateGivenUp(); err != nil {
+		return err
+	}
+	defer c.opts.Wait.Clear()
+	began := time.Now()
+	logged := began
+	for {
+		view, err := c.localView()
+		if err != nil {
+			return err
+		}
+		view.Answers = c.queryAll(ctx)
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		c.oldCopy = view.Outlived()
+		reason, err := c.act(ctx, view)
+		if err != nil || reason == "" {
+			return err
+		}
+		c.opts.Wait.Set(reason)
+		if time.Since(logged) >= startup.LogInterval {
+			logged = time.Now()
+			c.opts.Wait.Report(c.opts.Logger, reason)
+		}
+		select {
+		case <-time.After(min(max(minRetryDelay, time.Since(began)/10), maxRetryDelay)):
+		case err := <-failed:
+			return err
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// act carries out the verdict on a view. It returns the reason to try again later,
+// or "" if the node may continue.
+func (c *Checker) act(ctx context.Context, view *identity.View) (reason string, err error) {
+	switch verdict := view.Decide(); verdict.Do {
+	case identity.Refuse:
+		return "", refusal(view, verdict)
+	case identity.Wait:
+		return verdict.Why, nil
+	case identity.Claim:
+		if wait := c.graceLeft(verdict); wait > 0 {
+			return fmt.Sprintf("its disk is declared lost in %v, unless another process turns out to be this node", wait.Round(time.Second)), nil
+		}
+		return c.claimNewStore(ctx, view, verdict)
+	case identity.Name:
+		return "the other nodes do not know this new node yet", c.recordVerdict(view.Directory.Identity, verdict)
+	default:
+		return "", c.recordVerdict(view.Directory.Identity, verdict)
+	}
+}
+
+// refusal returns the error that ends the process. A supervisor must not restart a copy of a running
+// node, which would take over when the original restarts.
+func refusal(view *identity.View, verdict identity.Verdict) error {
+	for _, answer := range view.Answers {
+		if answer.Other != "" {
+			return startup.SetupErrorf("%s", verdict.Why)
+		}
+	}
+	return errors.New(verdict.Why)
+}
+
+// localView returns what this node knows without its peers.
+func (c *Checker) localView() (*identity.View, error) {
+	directory, err := identity.Look(c.opts.FS, c.opts.Dir)
+	if err != nil {
+		return nil, err
+	}
+	if directory.Whole() && directory.Identity.Store == "" {
+		if directory.Identity, err = c.restoreIdentity(); err != nil {
+			return nil, err
+		}
+	}
+	if own := directory.Identity; own.Store != "" {
+		c.identity.Store(&own)
+	}
+	c.hasData.Store(directory.Whole() && !c.oldCopy)
+	v := c.newView(directory)
+	v.Told, v.DiskLost, v.Found, v.GivenUp = c.marks.allSent(), c.diskLost, c.opts.Found, len(c.givenUp)
+	for _, first := range c.opts.Bootstrap.Nodes {
+		v.First = append(v.First, first.ID)
+	}
+	return v, nil
+}
+
+// restoreIdentity takes the identity of data that lack one from their own copy of
+// the meta group. A copy made before meta had a second store.json may have lost the
+// first. Data from before stores had identities yield none.
+func (c *Checker) restoreIdentity() (own identity.Identity, err error) {
+	table, err := c.opts.StoredTable()
+	if err != nil {
+		return own, err
+	}
+	if s, _ := table.Store(c.opts.Self); s.ID != "" {
+		own = c.newIdentity(s.Generation)
+		own.Store, own.InUse = s.ID, true
+		err = c.save(own)
+	}
+	return own, err
+}
+
+// recordVerdict saves what the node is about to do: its identity if it has none, and
+// the founders' stores until it is in use.
+func (c *Checker) recordVerdict(own identity.Identity, v identity.Verdict) error {
+	named := own.Store != ""
+	if !named {
+		own = c.newIdentity(1)
+		own.InUse = v.Do == identity.Run // its data are from before stores had identities
+	}
+	if len(v.First) > 0 && !own.InUse {
+		own.First = v.First
+	} else if named {
+		return nil
+	}
+	return c.save(own)
+}
+
+// Diagnose explains why this node, whose Raft is running, does not hear from the cluster.
+func (c *Checker) Diagnose(ctx context.Context) string {
+	return identity.Lacking(c.opts.Peers.Others(), c.queryAll(ctx))
+}

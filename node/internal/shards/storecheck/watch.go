@@ -1,0 +1,62 @@
+package storecheck
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/quorate/quorate/node/identity"
+	"github.com/quorate/quorate/node/internal/router/propose"
+	"github.com/quorate/quorate/wire"
+)
+
+// watchInterval is how often Watch checks while the table does not change.
+const watchInterval = 5 * time.Second
+
+// Watch stops the node if the cluster turns out to count on another store for it.
+// It also registers the store if the cluster does not know it, because it is from
+// before stores had identities or the founders had not seen it yet. The meta group
+// must be open.
+func (c *Checker) Watch(ctx context.Context) error {
+	own := c.Identity()
+	sure := false
+	for {
+		meta := c.opts.Meta()
+		changed := meta.Changed()
+		view := c.newView(identity.Directory{Identity: own})
+		view.Answers = map[wire.NodeID]identity.Answer{}
+		// Without a leader the local table may be stale: nobody talks to a replaced store.
+		hasLeader := meta.Leader() != ""
+		if !sure || !hasLeader {
+			view.Answers = c.queryAll(ctx)
+		}
+		view.Answers[c.opts.Self], view.Told = c.report(c.opts.Self, hasLeader), c.marks.allSent()
+		verdict := view.Decide()
+		if verdict.Do == identity.Refuse {
+			c.opts.Fail(errors.New(verdict.Why))
+			<-ctx.Done()
+			return nil
+		}
+		sure = sure || verdict.Sure
+		c.claimIfUnknown(ctx, own)
+		select {
+		case <-changed:
+		case <-time.After(watchInterval):
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// claimIfUnknown registers a store that the cluster does not know, once all nodes
+// understand that command.
+func (c *Checker) claimIfUnknown(ctx context.Context, own identity.Identity) {
+	table := c.table()
+	now, known := table.Store(own.Node)
+	if known && (now.ID != "" || now.Generation != own.Generation) || !table.KnowsStores("") {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	_, _ = c.opts.Meta().Propose(ctx, claimOf(own)) // the table gets this store or another one, or Watch retries
+}

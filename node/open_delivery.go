@@ -1,0 +1,123 @@
+package node
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/internal/appsettings"
+	"github.com/quorate/quorate/internal/eventsink"
+	"github.com/quorate/quorate/node/ask"
+	"github.com/quorate/quorate/node/data"
+	"github.com/quorate/quorate/node/hooks"
+	"github.com/quorate/quorate/node/internal/delivery"
+	"github.com/quorate/quorate/node/internal/delivery/pushes"
+	"github.com/quorate/quorate/node/internal/delivery/webhook"
+	"github.com/quorate/quorate/node/internal/requests/interceptors"
+	"github.com/quorate/quorate/node/internal/router/shardclient"
+	"github.com/quorate/quorate/node/internal/shards/replicas"
+	"github.com/quorate/quorate/node/lean/leanrest"
+	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/node/push"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/outbound"
+	"github.com/quorate/quorate/shard/document"
+	"github.com/quorate/quorate/wire"
+)
+
+// newDelivery creates the apps' interceptors, push notifications and event delivery. The replicas need
+// them when they open, so they reach everything that opens later through functions.
+func (n *Node) newDelivery() {
+	host, dialer, logger := lateHost(n.host), outbound.New(n.cfg.Webhooks...), n.env.Logger
+	n.interceptors = n.newInterceptors(dialer)
+	n.pushes = pushes.NewManager(&pushes.Host{
+		Queries: func() pushes.Queries { return n.host() }, Wall: n.env.Wall, Trusted: n.clock.Trusted, Meta: n.meta, Interceptors: n.interceptors,
+		Replica: func(id wire.ShardID) *replicas.Replica { return n.shards.Get(id) },
+	}, n.pushServices, logger)
+	webhooks := &webhook.Cache{Dialer: dialer, Wall: n.env.Wall, Logger: logger, Report: interceptors.WebhookReports(host.reports)}
+	reporters := &interceptors.WordReporters{Objects: host.Objects, Reports: host.reports}
+	afterHooks := interceptors.AfterHooks{Registry: n.interceptors, Prepare: host.hookCall, Replacement: n.env.ObjectEvents}
+	n.delivery = delivery.NewManager(delivery.Options{
+		Meta: n.meta, Tracer: n.env.Tracer, Wall: n.env.Wall, HasHooks: afterHooks.Enabled, CallHook: afterHooks.Call,
+		Sinks:  func(t *cluster.Table) map[wire.AppID][]eventsink.Sink { return n.sinks(t, webhooks, reporters) },
+		Router: func() *route.Router { return n.router },
+		Shards: func() (all []*delivery.Shard) {
+			for _, r := range n.shards.All() {
+				all = append(all, r.Delivery)
+			}
+			return all
+		},
+	})
+}
+
+// sinks connects each app to the sinks that its settings name. A new kind of sink is added here.
+func (n *Node) sinks(table *cluster.Table, webhooks *webhook.Cache, reporters *interceptors.WordReporters) map[wire.AppID][]eventsink.Sink {
+	all := map[wire.AppID][]eventsink.Sink{}
+	for _, app := range table.Apps() {
+		var sinks []eventsink.Sink
+		if n.env.Outlets != nil {
+			sinks = n.env.Outlets(app.ID)
+		}
+		settings, engine := appsettings.Parse(app.Settings), n.interceptors.App(app.ID).Engine
+		if after, ok := engine.After(); ok {
+			sinks = append(sinks, after)
+		}
+		sinks = slices.Concat(sinks, reporters.Sinks(app.ID, settings.Words),
+			n.pushes.Sinks(app.ID, app.Settings, settings.Push, engine.Away()), webhooks.Sinks(table, app.ID, settings.Events))
+		if w := webhooks.Get(app.ID, appsettings.EventSettings{URL: settings.Hooks.Services, Secret: settings.Events.Secret}); w != nil {
+			sinks = append(sinks, hooks.Services{Server: w})
+		}
+		if len(sinks) > 0 {
+			all[app.ID] = sinks
+		}
+	}
+	deleted := func(id wire.AppID) bool {
+		_, ok := table.App(id)
+		return !ok
+	}
+	webhooks.EndPass()
+	n.pushes.Forget(deleted)
+	reporters.Forget(deleted)
+	return all
+}
+
+func (n *Node) newInterceptors(dialer *outbound.Dialer) *interceptors.Registry {
+	return interceptors.NewRegistry(interceptors.Options{
+		Meta: n.tables, Host: lateHost(n.host), Extra: n.env.Gates, Dialer: dialer, Wall: n.env.Wall, Logger: n.env.Logger,
+	})
+}
+
+// pushServices says where the push services are.
+func (n *Node) pushServices() *push.Options {
+	if n.env.Push != nil {
+		return n.env.Push
+	}
+	allowed := slices.AppendSeq(slices.Clone(n.cfg.Webhooks), maps.Values(n.cfg.Push))
+	return &push.Options{Wall: n.env.Wall, Bases: n.cfg.Push, Dial: outbound.New(allowed...).DialContext}
+}
+
+// lateHost looks up the host at each call, for parts that are created before the host exists.
+type lateHost func() frontendHost
+
+func (h lateHost) Millis() int64 { return h().Millis() }
+
+func (h lateHost) Go(task func(context.Context)) { h().Go(task) }
+
+func (h lateHost) Objects() data.Store { return h().Objects() }
+
+func (h lateHost) reports() moderation.Reports { return h().reports() }
+
+func (h lateHost) Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error) {
+	return h().Ask(ctx, app, user, root, r)
+}
+
+func (h lateHost) Online(ctx context.Context, app wire.AppID, users []wire.UserID) ([]wire.UserID, error) {
+	return h().Online(ctx, app, users)
+}
+
+func (h lateHost) hookCall(ctx context.Context, app wire.AppID, e *document.Event) (*hooks.Call, error) {
+	ctx, cancel := context.WithTimeout(ctx, shardclient.RequestTimeout)
+	defer cancel()
+	return leanrest.EventCall(ctx, h(), app, e)
+}
