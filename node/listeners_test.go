@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/listeners"
 	"github.com/quorate/quorate/node/internal/listeners/certs"
 	"github.com/quorate/quorate/node/internal/listeners/certs/certstest"
 	"github.com/quorate/quorate/node/internal/sessions/admission"
@@ -24,6 +24,17 @@ func tlsConfig(w *certstest.Dir) Config {
 		TLS:       TLS{CA: w.Path("ca.crt"), Node: w.Path("node.pem"), Client: w.Path("client.pem")},
 		Bootstrap: Bootstrap{Nodes: make([]BootstrapNode, 3)},
 	}
+}
+
+func newSockets(cfg Config, manager *Certificates) *listeners.Sockets {
+	s := listeners.New(cfg.listenerOptions(manager, slog.New(slog.DiscardHandler)))
+	s.Handshakes = admission.NewHandshakes(1)
+	return s
+}
+
+func httpAddress(s *listeners.Sockets) string {
+	web, _ := s.Addresses()
+	return web
 }
 
 // logLines passes each line of a log to a channel.
@@ -43,9 +54,9 @@ func TestPortsBeforeTheNodeServes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &sockets{cfg: tlsConfig(w), certs: manager, logger: slog.New(slog.DiscardHandler), handshakes: admission.NewHandshakes(1)}
+	s := newSockets(tlsConfig(w), manager)
 	n := &Node{cfg: tlsConfig(w)}
-	ports, err := s.listen(t.Context(), n.startupHandler())
+	ports, err := s.Listen(t.Context(), n.startupHandler())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +68,7 @@ func TestPortsBeforeTheNodeServes(t *testing.T) {
 	ask := func(path string) (int, string, *tls.ConnectionState) {
 		t.Helper()
 		hc := http.Client{Transport: &http.Transport{TLSClientConfig: transport.ClientTLS(w.CA.Pool()), DisableKeepAlives: true}}
-		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+s.tcp.Addr().String()+path, http.NoBody)
+		req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+httpAddress(s)+path, http.NoBody)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -79,13 +90,13 @@ func TestPortsBeforeTheNodeServes(t *testing.T) {
 	}
 
 	second := tlsConfig(w)
-	second.Listen.Client = s.tcp.Addr().String()
-	if _, err := (&sockets{cfg: second, certs: manager, logger: s.logger}).listen(t.Context(), nil); err == nil || !strings.Contains(err.Error(), "another process listens there") {
+	second.Listen.Client = httpAddress(s)
+	if _, err := newSockets(second, manager).Listen(t.Context(), nil); err == nil || !strings.Contains(err.Error(), "another process listens there") {
 		t.Errorf("a port that is taken: %v", err)
 	}
 
 	plain := http.HandlerFunc(func(rw http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(rw, "it serves") })
-	if _, err := s.open(t.Context(), func(transport.ClientConn) {}, WebHandlers{Plain: plain, Lean: func(*transport.LeanSocket) {}}); err != nil {
+	if _, err := openSockets(s)(t.Context(), func(transport.ClientConn) {}, WebHandlers{Plain: plain, Lean: func(*transport.LeanSocket) {}}); err != nil {
 		t.Fatal(err)
 	}
 	w.Issue(0)
@@ -97,19 +108,6 @@ func TestPortsBeforeTheNodeServes(t *testing.T) {
 	_, text, state := ask("/readyz")
 	if text != "it serves" || !state.PeerCertificates[0].Equal(manager.ClientFacing().Leaf) {
 		t.Errorf("open, it says %q, with the certificate %v", text, state.PeerCertificates[0].SerialNumber)
-	}
-}
-
-// TestSmallBuffers: what QUIC wants of the kernel is told with what to set.
-func TestSmallBuffers(t *testing.T) {
-	log := &diary{}
-	warnOfBuffers(oslimit.QUICBuffer, oslimit.QUICBuffer, log.logger())
-	if said := log.take(); said != "" {
-		t.Errorf("with enough it says %s", said)
-	}
-	warnOfBuffers(oslimit.QUICBuffer, 425_984, log.logger())
-	if said := log.take(); !strings.Contains(said, "net.core.rmem_max") {
-		t.Errorf("it says %s", said)
 	}
 }
 
@@ -133,22 +131,22 @@ func TestPerAddress(t *testing.T) {
 	} {
 		cfg := tlsConfig(w)
 		tc.change(&cfg)
-		s := &sockets{cfg: cfg, certs: manager, logger: slog.New(slog.DiscardHandler), handshakes: admission.NewHandshakes(1)}
-		ports, err := s.listen(t.Context(), http.NotFoundHandler())
+		s := newSockets(cfg, manager)
+		ports, err := s.Listen(t.Context(), http.NotFoundHandler())
 		if err != nil {
 			t.Fatal(err)
 		}
 		var open []net.Conn
 		for range 201 {
-			conn, err := net.Dial("tcp", s.tcp.Addr().String())
+			conn, err := net.Dial("tcp", httpAddress(s))
 			if err != nil {
 				t.Fatal(err)
 			}
 			open = append(open, conn)
 		}
-		refused := func() bool { return s.edge.Metrics().Refused > 0 }
+		refused := func() bool { return s.Metrics().Refused > 0 }
 		// The server has seen them all when it answers one more, or refuses it.
-		if conn, err := net.Dial("tcp", s.tcp.Addr().String()); err == nil {
+		if conn, err := net.Dial("tcp", httpAddress(s)); err == nil {
 			_, _ = io.WriteString(conn, "GET / HTTP/1.1\r\n\r\n")
 			_, _ = conn.Read(make([]byte, 1))
 			_ = conn.Close()
@@ -162,30 +160,5 @@ func TestPerAddress(t *testing.T) {
 		if err := ports.Close(); err != nil {
 			t.Error(err)
 		}
-	}
-}
-
-// TestForget: packets of clients that have given up do not reach QUIC.
-func TestForget(t *testing.T) {
-	to, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = to.Close() }()
-	send := func(text string) {
-		if _, err := to.WriteTo([]byte(text), to.LocalAddr()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	for range 100 {
-		send("old")
-	}
-	if err := forget(to); err != nil {
-		t.Fatal(err)
-	}
-	send("new")
-	text := make([]byte, 10)
-	if n, _, err := to.ReadFrom(text); err != nil || string(text[:n]) != "new" {
-		t.Errorf("read %q, %v", text[:n], err)
 	}
 }

@@ -52,7 +52,6 @@ import (
 	"github.com/quorate/quorate/node/route"
 	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/raftlog"
-	"github.com/quorate/quorate/shard/kernel"
 	"github.com/quorate/quorate/transport/mux"
 )
 
@@ -68,6 +67,7 @@ type Node struct {
 
 	clock        *clustertime.Clock
 	clockMonitor *clustertime.Monitor
+	clockPeers   *clustertime.Peers
 
 	stores *raftlog.Stores
 	syncs  histogram.Histogram // of the stores' logs
@@ -101,7 +101,7 @@ type Node struct {
 	thumbnails  *thumbnail.Service
 	gossip      atomic.Pointer[cluster.Gossip] // nil while there is none
 	lean        *leanmessage.Door
-	doors       ClientDoors
+	listeners   ClientDoors
 
 	metaIfOpen atomic.Pointer[cluster.Meta] // meta, for goroutines that run while the node opens
 	wait       startup.Wait
@@ -223,88 +223,5 @@ func (n *Node) open(ctx context.Context) error {
 		default:
 		}
 	}
-	return nil
-}
-
-func (n *Node) openStores(context.Context) error {
-	if err := n.makeDir(); err != nil {
-		return fmt.Errorf("make the directory %s: %w", n.cfg.Dir, err)
-	}
-	n.disk = disk.NewGuard(disk.Options{
-		Dir: n.cfg.Dir, Measure: n.env.Disk, Logger: n.env.Logger, Fatal: n.env.Fatal,
-		ReservePercent: uint64(n.cfg.Storage.ReservePercent), ReserveBytes: uint64(n.cfg.Storage.ReserveBytes),
-	})
-	if err := n.disk.Measure(); err != nil {
-		return fmt.Errorf("measure the disk of %s: %w", n.cfg.Dir, err)
-	}
-	n.parts.run("disk guard", n.disk.Run)
-	n.admission = disk.NewAdmission(n.disk.Level)
-
-	opts := n.env.Stores
-	opts.Fatal, opts.Stalled, opts.Logger = n.env.Fatal, n.stalled, n.env.Logger
-	opts.Room, opts.Processors, opts.StateProperties = n.disk.CompactionRoom, n.env.Processors, kernel.BlockProperties()
-	if n.env.DiskOp != nil {
-		opts.Disk = func(raftlog.DiskOp) { n.env.DiskOp() }
-	}
-	stores, err := raftlog.Open(n.cfg.Dir, disk.MeterSyncs(n.env.FS, &n.syncs), opts)
-	if used := n.dirInUse(err); used != nil {
-		return used
-	}
-	if err != nil {
-		return fmt.Errorf("open the stores in %s: %w", n.cfg.Dir, err)
-	}
-	n.stores = stores
-
-	n.parts.push("stores", stores.Close)
-	return nil
-}
-
-// makeDir makes the node's directory, so that a power cut does not take it away.
-func (n *Node) makeDir() error {
-	if err := n.env.FS.MkdirAll(n.cfg.Dir, 0o700); err != nil {
-		return err
-	}
-	return raftlog.SyncDir(n.env.FS, n.env.FS.PathDir(n.cfg.Dir))
-}
-
-// startJobs starts the background jobs.
-func (n *Node) startJobs(context.Context) error {
-	n.parts.push("push connections", n.pushes.Close)
-	n.parts.run("replicas", n.runReplicas)
-	n.parts.run("caches", func(ctx context.Context) error {
-		if n.env.warmUp != nil {
-			n.env.warmUp()
-		}
-		return n.shards.RunCaches(ctx)
-	})
-	n.parts.run("event sinks", n.delivery.Run)
-	n.parts.run("push notifications", n.pushes.Run)
-	n.runRebalancing()
-	n.runDiskJobs()
-	n.newDataJobs()
-	n.runMembershipJobs()
-	if n.env.Certificates != nil { // on a machine
-		n.parts.run("others' certificates", n.watchPeerCertificates)
-		n.parts.run("public certificates", n.newRenewer().Run)
-		n.parts.run("gossip monitor", n.newGossipMonitor().Run)
-		warnOfKeys(n.meta.Table().Apps(), n.env.Logger)
-	}
-	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
-	n.runRetention()
-	n.parts.run("deletion of apps", n.appDeleter.Run)
-	n.runLimiter()
-	n.runScrubs()
-	n.runBackups()
-	n.parts.run("key revocation", n.followKeys)
-	if len(n.cfg.Start.AcceptLoss) > 0 {
-		n.parts.run("replay of memberships", n.memberReplay.Run)
-	}
-	n.parts.push("leaderships", func() error {
-		ctx, cancel := context.WithTimeout(context.Background(), handOverTimeout)
-		defer cancel()
-		n.leaders.HandOver(ctx, n.mux.Peers())
-		_ = n.meta.Resign() // the others elect one if this fails
-		return nil
-	})
 	return nil
 }

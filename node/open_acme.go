@@ -2,22 +2,11 @@ package node
 
 import (
 	"context"
-	"fmt"
-	"net"
-	"net/http"
-	"time"
 
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/listeners"
 	"github.com/quorate/quorate/node/internal/listeners/acme"
-	"github.com/quorate/quorate/node/internal/listeners/httpfront"
 	"github.com/quorate/quorate/node/internal/router/propose"
-	"github.com/quorate/quorate/transport"
-)
-
-// Limits of the listener for http-01 challenges, whose sockets come out of the stores' reserve.
-const (
-	maxChallengeSockets = 128
-	challengeTimeout    = 5 * time.Second
 )
 
 // serveACME connects the client ports to the public certificates, and opens listen.http.
@@ -29,22 +18,11 @@ func (n *Node) serveACME(ctx context.Context) error {
 	if n.cfg.Listen.HTTP == "" {
 		return nil
 	}
-	l, err := new(net.ListenConfig).Listen(ctx, "tcp", n.cfg.Listen.HTTP)
+	serve, err := listeners.ListenChallenges(ctx, n.cfg.Listen.HTTP, n.env.public, n.env.Logger)
 	if err != nil {
-		return fmt.Errorf("listen for ACME challenges (listen.http): %w", taken(err))
+		return err
 	}
-	server := &http.Server{
-		Handler: n.env.public, ErrorLog: httpfront.ErrorLog(n.env.Logger),
-		ReadTimeout: challengeTimeout, WriteTimeout: challengeTimeout, MaxHeaderBytes: 8 << 10,
-	}
-	server.SetKeepAlivesEnabled(false)
-	n.parts.run("listener for ACME challenges", func(ctx context.Context) error {
-		defer context.AfterFunc(ctx, func() { _ = server.Close() })()
-		if err := server.Serve(transport.LimitSockets(l, maxChallengeSockets, func() {})); ctx.Err() == nil {
-			return err
-		}
-		return nil
-	})
+	n.parts.run("listener for ACME challenges", serve)
 	return nil
 }
 

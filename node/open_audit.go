@@ -5,9 +5,9 @@ import (
 
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/admin"
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
 	"github.com/quorate/quorate/node/internal/admin/audit"
-	"github.com/quorate/quorate/node/internal/listeners/edgescope"
 	"github.com/quorate/quorate/node/internal/router/propose"
 	"github.com/quorate/quorate/node/internal/router/query"
 	"github.com/quorate/quorate/shard/kernel"
@@ -44,30 +44,10 @@ func (n *Node) proposeAudit(ctx context.Context, app wire.AppID, c kernel.Comman
 	return err
 }
 
-// auditQuery reads a page of the audit log.
-var auditQuery = query.NewKind("audit", query.Audit, query.JSON[audit.Query](), query.JSON[state.AuditPage]()) //nolint:gochecknoglobals // a kind of query
-
 func (n *Node) auditLog() *audit.Log {
 	return &audit.Log{Recorder: n.audit, Propose: n.proposeAudit, Query: func(ctx context.Context, q *audit.Query) (state.AuditPage, error) {
-		return query.One(ctx, n.shardClient.Queries(), auditQuery, query.Header{Slot: state.AuditSlot}, *q)
+		return query.One(ctx, n.shardClient.Queries(), audit.PageQuery, query.Header{Slot: state.AuditSlot}, *q)
 	}}
-}
-
-// operatorKey is the [audit.Authenticator] of the frontends that have nothing for moderators.
-func (n *Node) operatorKey(ctx context.Context, secret string) (cluster.OperatorKey, error) {
-	key, err := n.operatorOrModeratorKey(ctx, secret)
-	if key.Moderates != "" {
-		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "%s", audit.ErrModerator.Text)
-	}
-	return key, err
-}
-
-// operatorOrModeratorKey is the [audit.Authenticator] of the admin API.
-func (n *Node) operatorOrModeratorKey(ctx context.Context, secret string) (cluster.OperatorKey, error) {
-	if n.cfg.isEdge() || edgescope.Of(ctx) != nil {
-		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "an edge node accepts no operator key: send the request to a storage node")
-	}
-	return n.apps.OperatorKey(ctx, secret, n.env.Wall.Millis())
 }
 
 // erase changes the audit log first, so that the eraser purges its old rows from the disks too.
@@ -76,4 +56,8 @@ func (n *Node) erase(ctx context.Context, target state.Erasure) (adminapi.Erased
 		return adminapi.Erased{}, err
 	}
 	return n.eraser.Erase(ctx, target)
+}
+
+func (n *Node) operatorAuth() admin.OperatorAuth {
+	return admin.OperatorAuth{Edge: n.cfg.isEdge(), Apps: n.apps, Wall: n.env.Wall}
 }

@@ -3,9 +3,6 @@ package node
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/quorate/quorate/node/backup"
@@ -23,9 +20,6 @@ type (
 	BackupJob = adminapi.BackupJob
 )
 
-// maxPassphraseBytes bounds a passphrase file that was named through the admin API.
-const maxPassphraseBytes = 64 << 10
-
 // runBackups starts the schedule in the node's configuration, and follows the cluster's.
 func (n *Node) runBackups() {
 	n.backupJobs = &backups.Jobs{Self: n.cfg.Node, Meta: n.meta, New: n.clusterScheduler}
@@ -41,25 +35,10 @@ func (n *Node) clusterScheduler(s *BackupSchedule) *backups.Scheduler {
 	every, _ := time.ParseDuration(s.Every) // the admin API has validated it
 	b := Backup{To: s.To, Every: every, PassphraseFile: s.PassphraseFile}
 	open := func(ctx context.Context, opts backup.Options) (*backup.Archive, error) {
-		if err := b.checkPaths(n.cfg.Dir); err != nil {
+		if err := backups.CheckPaths(b.To, b.PassphraseFile, n.cfg.Dir); err != nil {
 			return nil, err
 		}
 		return b.Open(ctx, opts)
 	}
 	return backups.NewScheduler(backups.Schedule{Destination: b.To, Open: open, Interval: b.every(), Keep: s.Keep}, n.backupSource, n.clock.Trusted, n.env.Logger)
-}
-
-// checkPaths refuses paths that would harm the node.
-func (b Backup) checkPaths(dataDir string) error {
-	dataDir, err := filepath.Abs(dataDir)
-	if err != nil {
-		return err
-	}
-	if within, err := filepath.Rel(dataDir, b.To); err == nil && filepath.IsLocal(within) {
-		return fmt.Errorf("%s is inside the node's data directory", b.To)
-	}
-	if info, err := os.Stat(b.PassphraseFile); err == nil && (!info.Mode().IsRegular() || info.Size() > maxPassphraseBytes) {
-		return fmt.Errorf("%s is not a regular file of at most %d KiB", b.PassphraseFile, maxPassphraseBytes>>10)
-	}
-	return nil
 }

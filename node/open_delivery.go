@@ -35,7 +35,7 @@ func (n *Node) newDelivery() {
 		Queries: func() pushes.Queries { return n.host() }, Wall: n.env.Wall, Trusted: n.clock.Trusted, Meta: n.meta, Interceptors: n.interceptors,
 		Replica: func(id wire.ShardID) *replicas.Replica { return n.shards.Get(id) },
 	}, n.pushServices, logger)
-	webhooks := &webhook.Cache{Dialer: dialer, Wall: n.env.Wall, Logger: logger, Report: interceptors.WebhookReports(host.reports)}
+	webhooks := &webhook.Cache{Dialer: dialer, Wall: n.env.Wall, Logger: logger, Reports: &interceptors.WebhookReports{Store: host.reports}}
 	reporters := &interceptors.WordReporters{Objects: host.Objects, Reports: host.reports}
 	afterHooks := interceptors.AfterHooks{Registry: n.interceptors, Prepare: host.hookCall, Replacement: n.env.ObjectEvents}
 	n.delivery = delivery.NewManager(delivery.Options{

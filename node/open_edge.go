@@ -106,7 +106,7 @@ func (n *Node) baseURL(address string) string {
 
 func (n *Node) newSessions(incarnation string) *sessions.Manager {
 	return sessions.New(sessions.Options{
-		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges, Audit: n.audit, Operators: n.operatorKey,
+		Self: n.cfg.Node, Cluster: n.cfg.Cluster, Incarnation: incarnation, Isolated: n.links.Isolated, Edges: n.edges, Audit: n.audit, Operators: n.operatorAuth().Operator,
 		Table: n.tables.Table, Apps: n.apps, Shards: n.shardClient, Presence: n.presence, Peers: n.mux, Limits: n.limiter, SignIns: n.signIns,
 		Engine:  func(app wire.AppID) *hooks.Engine { return n.interceptors.App(app).Engine },
 		BaseURL: n.baseURL,
@@ -127,7 +127,7 @@ func (n *Node) currentGossip() cluster.Gossip {
 func (n *Node) followKeys(ctx context.Context) error {
 	revoke := n.sessions.FollowKeys(func(t *cluster.Table) { n.lean.Renewed(t.App) })
 	return eachTable(n.tables, func(t *cluster.Table) {
-		if t.Keyless(n.cfg.Node) { // its apps are not gone; see followKeySetting
+		if t.Keyless(n.cfg.Node) { // its apps are not gone; see edges.KeySwitch
 			return
 		}
 		revoke(t)

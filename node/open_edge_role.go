@@ -90,7 +90,7 @@ func (n *Node) openEdgeFiles(secrets edges.Secrets) error {
 
 func (n *Node) startEdgeJobs(context.Context) error {
 	n.tunnels = tunnel.NewClient(tunnel.ClientOptions{Mux: n.mux, Table: n.table, Tasks: n.requests})
-	n.parts.run("file jobs and key setting", n.followKeySetting)
+	n.parts.run("file jobs and key setting", n.newKeySwitch().Run)
 	n.runLimiter()
 	n.parts.run("key revocation", n.followKeys)
 	n.balancer = edges.NewBalancer(edges.BalancerOptions{

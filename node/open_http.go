@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/health"
 	"github.com/quorate/quorate/node/internal/listeners/acme"
 	"github.com/quorate/quorate/node/internal/listeners/httpfront"
+	"github.com/quorate/quorate/node/internal/shards/disk"
 	"github.com/quorate/quorate/node/lean/leanrest"
 	"github.com/quorate/quorate/node/people"
 	"github.com/quorate/quorate/node/upstream"
@@ -35,7 +36,7 @@ func (n *Node) takePorts(ctx context.Context) error {
 	if n.env.Certificates != nil {
 		n.parts.run("certificates", n.env.Certificates.Run)
 	}
-	if err := n.checkDirLock(); err != nil || n.env.Ports == nil {
+	if err := disk.CheckUnlocked(n.env.FS, n.cfg.Dir, n.cfg.Node); err != nil || n.env.Ports == nil {
 		return err
 	}
 	if err := n.serveACME(ctx); err != nil {
@@ -57,19 +58,23 @@ func (n *Node) startupHandler() http.Handler {
 func (n *Node) web() WebHandlers {
 	host, servers := n.host(), outbound.New(n.cfg.Webhooks...)
 	access := &admin.Auth{
-		Table: n.table, Apps: host, Operators: n.operatorOrModeratorKey, Audit: n.audit, FirstApp: n.cfg.firstApp(),
+		Table: n.table, Apps: host, Operators: n.operatorAuth().OperatorOrModerator, Audit: n.audit, FirstApp: n.cfg.firstApp(),
 		Removed: func() bool { return n.removal != nil && n.removal.Reported() },
 	}
 	own, appRoutes := http.NewServeMux(), n.appRoutes()
 	access.Mount(own, n.routes(access.Operator, servers))
-	rest := leanrest.Handler(restHost{host, n.audit, n.operatorKey, n.load}, people.Options{Ask: people.Servers(servers), Dialer: servers, Queries: new(host.Queries()), Logger: n.env.Logger}, upstream.New(servers))
+	rest := leanrest.Handler(restHost{host, n.audit, n.operatorAuth().Operator, n.load}, people.Options{Ask: people.Servers(servers), Dialer: servers, Queries: new(host.Queries()), Logger: n.env.Logger}, upstream.New(servers))
 	web := WebHandlers{
 		Plain:    httpfront.NewRouter(rest, own, host.FileDomain, n.env.Logger),
 		Lean:     func(s *transport.LeanSocket) { n.serveLean(s) },
 		Isolated: n.links.Isolated,
 	}
 	if n.cfg.isEdge() {
-		web.Plain = n.tunnelRequests(web.Plain, own, appRoutes)
+		patterns := make([]string, len(appRoutes))
+		for i := range appRoutes {
+			patterns[i] = appRoutes[i].Pattern
+		}
+		web.Plain = n.tunnels.EdgeHandler(web.Plain, own, patterns, n.tunneling)
 	} else {
 		forEdges := http.NewServeMux()
 		access.Mount(forEdges, appRoutes)

@@ -12,6 +12,48 @@ import (
 	"github.com/quorate/quorate/node/internal/shards/retention"
 )
 
+// startJobs starts the background jobs.
+func (n *Node) startJobs(context.Context) error {
+	n.parts.push("push connections", n.pushes.Close)
+	n.parts.run("replicas", n.runReplicas)
+	n.parts.run("caches", func(ctx context.Context) error {
+		if n.env.warmUp != nil {
+			n.env.warmUp()
+		}
+		return n.shards.RunCaches(ctx)
+	})
+	n.parts.run("event sinks", n.delivery.Run)
+	n.parts.run("push notifications", n.pushes.Run)
+	n.runRebalancing()
+	n.runDiskJobs()
+	n.newDataJobs()
+	n.runMembershipJobs()
+	if n.env.Certificates != nil { // on a machine
+		n.parts.run("others' certificates", n.watchPeerCertificates)
+		n.parts.run("public certificates", n.newRenewer().Run)
+		n.parts.run("gossip monitor", n.newGossipMonitor().Run)
+		warnOfKeys(n.meta.Table().Apps(), n.env.Logger)
+	}
+	n.parts.run("leases of nodes", n.tracker.ExpireLeases)
+	n.runRetention()
+	n.parts.run("deletion of apps", n.appDeleter.Run)
+	n.runLimiter()
+	n.runScrubs()
+	n.runBackups()
+	n.parts.run("key revocation", n.followKeys)
+	if len(n.cfg.Start.AcceptLoss) > 0 {
+		n.parts.run("replay of memberships", n.memberReplay.Run)
+	}
+	n.parts.push("leaderships", func() error {
+		ctx, cancel := context.WithTimeout(context.Background(), handOverTimeout)
+		defer cancel()
+		n.leaders.HandOver(ctx, n.mux.Peers())
+		_ = n.meta.Resign() // the others elect one if this fails
+		return nil
+	})
+	return nil
+}
+
 // newDataJobs creates backup, restore, erasure, the deletion of apps and the replay of memberships. It starts nothing.
 func (n *Node) newDataJobs() {
 	shards, logger := n.shardClient, n.env.Logger

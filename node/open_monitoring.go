@@ -10,6 +10,7 @@ import (
 	"github.com/quorate/quorate/node/internal/admin/doctor"
 	"github.com/quorate/quorate/node/internal/admin/health"
 	"github.com/quorate/quorate/node/internal/admin/monitor"
+	"github.com/quorate/quorate/node/internal/listeners"
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/shards/disk"
 	"github.com/quorate/quorate/node/internal/shards/filestore"
@@ -58,8 +59,8 @@ func (n *Node) vitalsProbe(examiner wire.NodeID) *doctor.Probe {
 		p.ShardsAhead = n.shards.DatedInFuture()
 		p.Survey, p.Witnessed = n.survey(), doctor.Witnessed(n.table(), n.cfg.Node, examiner)
 	}
-	if s, onMachine := n.doors.(*sockets); onMachine {
-		p.UDP, p.Addresses = s.udp, n.cfg.doubtfulAddresses()
+	if s, onMachine := n.listeners.(*listeners.Sockets); onMachine {
+		p.UDP, p.Addresses = s.PacketConn(), n.cfg.doubtfulAddresses()
 		if interfaces, err := net.InterfaceAddrs(); err == nil {
 			p.Addresses = append(p.Addresses, n.cfg.foreignAddresses(interfaces)...)
 		}
@@ -93,15 +94,15 @@ func (n *Node) collectMetrics(v *metrics.Values) {
 	monitor.CollectACME(v, n.table().Domains())
 	monitor.CollectPeers(v, n.mux.Metrics())
 	monitor.CollectLinks(v, n.links.Links(), n.links.Isolated() != nil, n.readiness.Ready())
-	monitor.CollectConnections(v, n.doors.Metrics())
+	monitor.CollectConnections(v, n.listeners.Metrics())
 	monitor.CollectSessions(v, n.sessions.Len(), n.shardClient.Pages(), n.cursors.Len())
 	v.Gauge("leanmessage_connections", "LeanMessage connections whose sessions run on this node.", float64(n.lean.Len()))
 	monitor.CollectShedding(v, n.load, n.table().Apps())
 	monitor.CollectAdmission(v, "request", n.load.Metrics())
 	monitor.CollectAdmission(v, "sign_in", n.signIns.Metrics())
-	if s, onMachine := n.doors.(*sockets); onMachine {
-		monitor.CollectAdmission(v, "handshake", s.handshakes.Metrics())
-		v.Count("tls_resumed_total", "TLS handshakes of clients that resumed an earlier session.", s.resumed.Load())
+	if s, onMachine := n.listeners.(*listeners.Sockets); onMachine {
+		monitor.CollectAdmission(v, "handshake", s.Handshakes.Metrics())
+		v.Count("tls_resumed_total", "TLS handshakes of clients that resumed an earlier session.", s.Resumed.Load())
 	}
 	n.limiter.Collect(v)
 	monitor.CollectTails(v, n.edge)

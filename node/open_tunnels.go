@@ -9,6 +9,7 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/node/internal/listeners/tunnel"
+	"github.com/quorate/quorate/node/internal/sessions"
 	"github.com/quorate/quorate/node/internal/sessions/presence"
 	"github.com/quorate/quorate/node/session"
 	"github.com/quorate/quorate/transport"
@@ -32,7 +33,7 @@ func (n *Node) openTunnels(newSession func(transport.ClientConn) *session.Sessio
 				_, exists := n.edges.Other(conn.Edge(), s.Identity.App)
 				return exists
 			})
-			n.serveSession(ctx, conn, s)
+			sessions.Serve(ctx, conn, s, n.env.Logger)
 		},
 	})
 	n.parts.push("tunnels of edges", n.tunneled.Close)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"time"
 
 	"github.com/quorate/quorate/node/internal/admin/adminapi"
@@ -12,7 +11,6 @@ import (
 	"github.com/quorate/quorate/node/internal/listeners/edges"
 	"github.com/quorate/quorate/node/internal/router/peer"
 	"github.com/quorate/quorate/node/internal/shards/recovery"
-	"github.com/quorate/quorate/node/tail"
 	"github.com/quorate/quorate/transport/mux"
 	"github.com/quorate/quorate/wire"
 )
@@ -151,20 +149,8 @@ func (n *Node) serveBackups(ctx context.Context, r backups.Request) backups.Resp
 	return n.backupJobs.Serve(ctx, r)
 }
 
-// serveTail feeds another node the logs that it follows in one shard.
 func (n *Node) serveTail(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
-	id, incarnation, err := tail.DecodeOpen(body)
-	if err != nil {
-		n.env.Logger.Warn("tail refused", "error", err)
-		return
-	}
-	r := n.shards.Get(id)
-	if r == nil {
-		return
-	}
-	if err := r.Hub.Serve(ctx, from, incarnation, stream); err != nil && !errors.Is(err, tail.ErrNotLeading) {
-		n.env.Logger.Debug("feed ended", "shard", id, "error", err)
-	}
+	n.shards.ServeTail(ctx, from, body, stream)
 }
 
 // fromEdgeService adapts a handler of package edges.

@@ -15,7 +15,8 @@ import (
 	"github.com/quorate/quorate/client"
 	"github.com/quorate/quorate/internal/eventsink"
 	"github.com/quorate/quorate/internal/peopleevent"
-	"github.com/quorate/quorate/node/moderation"
+	"github.com/quorate/quorate/node/internal/delivery/webhook"
+	"github.com/quorate/quorate/node/internal/requests/interceptors"
 	"github.com/quorate/quorate/shard/state"
 	"github.com/quorate/quorate/wire"
 )
@@ -63,8 +64,8 @@ func (r *peopleReceiver) take() (lines []string) {
 
 type nodeReports struct{ n *testNode }
 
-func (r nodeReports) Report(ctx context.Context, app wire.AppID, id string) (*moderation.Report, error) {
-	return r.n.node.sinks.Report(ctx, app, id)
+func (r nodeReports) Report(ctx context.Context, app wire.AppID, id string) (*webhook.Report, error) {
+	return (&interceptors.WebhookReports{Store: r.n.node.host().reports}).Report(ctx, app, id)
 }
 
 // receivePeopleEvents starts the nodes again, with a receiver for some types.
@@ -78,7 +79,7 @@ func (s *stage) receivePeopleEvents(types peopleevent.Set) *peopleReceiver {
 				tune(e)
 			}
 			e.Outlets = func(wire.AppID) []eventsink.Sink {
-				return []eventsink.Sink{webhook.peopleSink{Webhook: r, Reports: nodeReports{n}, Chosen: types}}
+				return []eventsink.Sink{webhook.PeopleSink{Webhook: r, Reports: nodeReports{n}, Chosen: types}}
 			}
 		}
 	}

@@ -66,7 +66,7 @@ func (n *Node) queryTable() *query.Table[*replicas.Replica] {
 		query.Handle(userban.SummaryQuery, clients, fromState(userban.AnswerSummary)),
 		query.Handle(export.Query, searches, fromState(export.Answer)),
 		query.Handle(screening.Query, searches, scanning(screening.Answer)),
-		query.Handle(auditQuery, operators, fromState(answerAudit)),
+		query.Handle(audit.PageQuery, operators, fromState(audit.AnswerPage)),
 		query.Handle(chat.GeneralQuery, chats, fromChats(chat.Source.General)),
 		query.Handle(chat.ListQuery, chats, fromChats(chat.Source.List)),
 		query.Handle(chat.PreviewsQuery, chats, fromChats(chat.Source.Previews)),
@@ -111,10 +111,6 @@ func (n *Node) answerNative(st *state.State, h query.Header, req *pb.Request) (s
 
 func answerAsk(ctx context.Context, r *replicas.Replica, h query.Header, request ask.Request) (shardclient.AskResponse, error) {
 	return shardclient.AnswerAsk(ctx, ask.Source{State: r.State, Columns: r.Columns, Objects: r.Objects, Hooks: r.Delivery.Hooks}, h, &request)
-}
-
-func answerAudit(st *state.State, _ query.Header, q audit.Query) (state.AuditPage, error) {
-	return audit.Answer(st, &q)
 }
 
 func (n *Node) answerViewers(_ context.Context, r *replicas.Replica, h query.Header, req *pb.Request) (*pb.Response, error) {

@@ -15,6 +15,7 @@ import (
 	"github.com/quorate/quorate/node/ask"
 	"github.com/quorate/quorate/node/chat"
 	"github.com/quorate/quorate/node/internal/admin"
+	"github.com/quorate/quorate/node/internal/admin/audit"
 	"github.com/quorate/quorate/node/internal/admin/export"
 	"github.com/quorate/quorate/node/internal/leancloud/importedchats"
 	"github.com/quorate/quorate/node/internal/leancloud/screening"
@@ -55,7 +56,7 @@ func TestQueryFormats(t *testing.T) {
 		goldenQuery(t, userban.SummaryQuery),
 		goldenQuery(t, export.Query),
 		goldenQuery(t, screening.Query),
-		goldenQuery(t, auditQuery),
+		goldenQuery(t, audit.PageQuery),
 		goldenQuery(t, chat.GeneralQuery),
 		goldenQuery(t, chat.ListQuery),
 		goldenQuery(t, chat.PreviewsQuery),

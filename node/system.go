@@ -14,11 +14,11 @@ import (
 	"github.com/quorate/quorate/clock"
 	"github.com/quorate/quorate/cluster"
 	"github.com/quorate/quorate/internal/oslimit"
+	"github.com/quorate/quorate/node/internal/listeners"
 	"github.com/quorate/quorate/node/internal/listeners/certs"
 	"github.com/quorate/quorate/node/internal/meta/membership"
 	"github.com/quorate/quorate/node/internal/meta/startup"
 	"github.com/quorate/quorate/node/internal/requests/search"
-	"github.com/quorate/quorate/node/internal/sessions/admission"
 	"github.com/quorate/quorate/node/internal/shards/disk"
 	"github.com/quorate/quorate/raftlog"
 	"github.com/quorate/quorate/transport"
@@ -35,9 +35,9 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 	}
 	memory := oslimit.AvailableMemory()
 	cache, cacheGrowth := oslimit.BlockCacheBytes(memory, cfg.SharedMachine)
-	doors := &sockets{cfg: cfg, certs: certificates, logger: logger.With("node", cfg.Node), handshakes: admission.NewHandshakes(runtime.GOMAXPROCS(0))}
+	sockets := listeners.New(cfg.listenerOptions(certificates, logger.With("node", cfg.Node)))
 	env := Env{
-		Certificates: certificates, Ports: doors.listen, Clients: doors.open, public: &doors.public, warmUp: search.Prepare,
+		Certificates: certificates, Ports: sockets.Listen, Clients: openSockets(sockets), public: &sockets.Public, warmUp: search.Prepare,
 		Web:    web,
 		Stores: raftlog.Options{CacheBytes: cache, CacheGrowthBytes: cacheGrowth}, Machine: Machine{Processors: runtime.GOMAXPROCS(0), Memory: memory},
 		Wall: clock.System, FS: vfs.Default, Disk: disk.Space, Collect: runtime.GC, Fatal: fatal, Logger: logger,
@@ -57,6 +57,27 @@ func System(cfg Config, logger *slog.Logger, fatal func(error)) (Env, error) {
 		logger.Warn("gossip.key is not set: nodes do not hear of each other, and clients may be sent to one that is down", "node", cfg.Node)
 	}
 	return env, err
+}
+
+func (c Config) listenerOptions(certificates *Certificates, logger *slog.Logger) listeners.Options {
+	opts := listeners.Options{
+		Node: c.Node, Address: c.Listen.Client, ProxyAddress: c.Proxy.Listen, TrustedProxies: c.Proxy.Trusted, PerAddress: c.Listen.PerAddress,
+		Plain: c.TLS.PlainClients, NoWebTransport: c.Listen.NoWebTransport, Certs: certificates, Logger: logger,
+	}
+	if c.Gossip.Key != "" {
+		opts.GossipAddress = c.Listen.Gossip
+	}
+	return opts
+}
+
+// openSockets returns [Env.Clients] for a machine's sockets.
+func openSockets(s *listeners.Sockets) func(context.Context, func(transport.ClientConn), WebHandlers) (ClientDoors, error) {
+	return func(_ context.Context, serve func(transport.ClientConn), web WebHandlers) (ClientDoors, error) {
+		if err := s.Open(listeners.Handlers{Native: serve, Lean: web.Lean, Isolated: web.Isolated, HTTP: web.Plain}); err != nil {
+			return nil, err
+		}
+		return s, nil
+	}
 }
 
 // CheckFiles reports everything that is wrong with the files that a configuration

@@ -2,7 +2,6 @@ package webhook
 
 import (
 	"cmp"
-	"context"
 	"log/slog"
 
 	"github.com/quorate/quorate/clock"
@@ -18,11 +17,10 @@ import (
 // so its delivery is not restarted and it keeps its connections. A Cache is not safe for concurrent use:
 // the delivery manager lists the sinks one pass at a time.
 type Cache struct {
-	Dialer *outbound.Dialer // connects to the apps' servers
-	Wall   clock.Wall
-	Logger *slog.Logger
-	// Report reads a moderation report. It returns nil for one that was erased.
-	Report func(ctx context.Context, app wire.AppID, id string) (*Report, error)
+	Dialer  *outbound.Dialer // connects to the apps' servers
+	Wall    clock.Wall
+	Logger  *slog.Logger
+	Reports Reports
 
 	previous, current map[cacheKey]*Webhook // the webhooks of the last pass, and of this one
 }
@@ -65,7 +63,7 @@ func (c *Cache) Sinks(table *cluster.Table, app wire.AppID, s appsettings.EventS
 	if chosen == 0 || !cluster.Knows(table, peopleevent.Level) {
 		return []eventsink.Sink{w}
 	}
-	return []eventsink.Sink{w, peopleSink{w, c, chosen}}
+	return []eventsink.Sink{w, PeopleSink{w, c.Reports, chosen}}
 }
 
 // EndPass drops the webhooks that nobody has asked for since the previous call.

@@ -14,28 +14,40 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// peopleSink posts the events of package peopleevent to an app's webhook. Equal values are the same sink.
-type peopleSink struct {
-	webhook *Webhook
-	cache   *Cache // reads reports
-	chosen  peopleevent.Set
+// Poster posts a signed event, as [Webhook.Post] does.
+type Poster interface {
+	Post(ctx context.Context, id string, body []byte) error
 }
 
-var _ peopleevent.Sink = peopleSink{}
+// Reports reads moderation reports.
+type Reports interface {
+	// Report returns nil for a report that was erased.
+	Report(ctx context.Context, app wire.AppID, id string) (*Report, error)
+}
+
+// PeopleSink posts the events of package peopleevent to an app's webhook. Equal values are the same sink,
+// so both interfaces must hold pointers.
+type PeopleSink struct {
+	Webhook Poster
+	Reports Reports
+	Chosen  peopleevent.Set
+}
+
+var _ peopleevent.Sink = PeopleSink{}
 
 // Name implements eventsink.Sink.
-func (peopleSink) Name() string { return peopleevent.SinkName }
+func (PeopleSink) Name() string { return peopleevent.SinkName }
 
 // Types implements [peopleevent.Sink].
-func (s peopleSink) Types() peopleevent.Set { return s.chosen }
+func (s PeopleSink) Types() peopleevent.Set { return s.Chosen }
 
 // Tell implements eventsink.Sink. It skips the types that were turned off after they were recorded.
-func (s peopleSink) Tell(ctx context.Context, app wire.AppID, log wire.ConversationID, entries []*state.Entry) (int, error) {
+func (s PeopleSink) Tell(ctx context.Context, app wire.AppID, log wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, entry := range entries {
 		body, err := s.encode(ctx, app, entry)
 		if err == nil && body != nil {
 			// Offsets begin anew in a restored cluster, so the id also has the time. No conversation has this name.
-			err = s.webhook.Post(ctx, ID(app, wire.ConversationID(fmt.Sprint(log, "\n", entry.Stamp)), entry.Offset), body)
+			err = s.Webhook.Post(ctx, ID(app, wire.ConversationID(fmt.Sprint(log, "\n", entry.Stamp)), entry.Offset), body)
 		}
 		if err != nil {
 			return i, err
@@ -95,9 +107,9 @@ var reasons = map[wire.EndReason]string{
 }
 
 // encode returns the body of an event's request, or nil if it has none.
-func (s peopleSink) encode(ctx context.Context, app wire.AppID, entry *state.Entry) ([]byte, error) {
+func (s PeopleSink) encode(ctx context.Context, app wire.AppID, entry *state.Entry) ([]byte, error) {
 	e, err := peopleevent.Decode(entry.Changed)
-	if err != nil || !s.chosen.Has(e.Type) {
+	if err != nil || !s.Chosen.Has(e.Type) {
 		return nil, err
 	}
 	d := payload{
@@ -108,7 +120,7 @@ func (s peopleSink) encode(ctx context.Context, app wire.AppID, entry *state.Ent
 		d.Profile = &profile{e.Name, e.Avatar, e.Properties}
 	}
 	if e.Report != "" {
-		r, err := s.cache.Report(ctx, app, e.Report)
+		r, err := s.Reports.Report(ctx, app, e.Report)
 		if err != nil {
 			return nil, fmt.Errorf("read a report: %w", err)
 		}
@@ -129,7 +141,7 @@ func DescribePeople() webhookdoc.Webhook {
 	w := webhookdoc.Webhook{
 		Title: "Events about people", Schema: "PeopleEvent", Types: map[string]string{},
 		Data: webhookdoc.Object{Schema: "PeopleEventData", Description: "What an event about people is about.", Type: reflect.TypeFor[payload]()},
-		Description: "Sent to the URL in the app setting `events.webhook`, if `events.types` names the type or `people`. They arrive at least once, " +
+		Description: "Sent to the URL in the app setting `events.Webhook`, if `events.types` names the type or `people`. They arrive at least once, " +
 			"and in order for each user, pair of users, conversation or report. Answer with 2xx within 15 seconds, or it is retried with the same `Webhook-Id`.",
 	}
 	for t := range peopleevent.Recorded.Types() {

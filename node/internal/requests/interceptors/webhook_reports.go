@@ -11,25 +11,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// WebhookReports returns the function with which webhooks read the reports that their events name.
-func WebhookReports(reports func() moderation.Reports) func(context.Context, wire.AppID, string) (*webhook.Report, error) {
-	return func(ctx context.Context, app wire.AppID, id string) (*webhook.Report, error) {
-		ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
-		defer cancel()
-		r, err := reports().Get(ctx, app, id)
-		if errors.Is(err, data.ErrNotFound) { // it was erased
-			return nil, nil
-		}
-		if err != nil {
-			return nil, err
-		}
-		shown := &webhook.Report{
-			Reported: r.Message.From, Reporter: r.By, Conversation: r.Conversation,
-			Details: webhook.ReportDetails{ID: r.ID, Reason: r.Reason, Words: r.Words, Message: r.Message.ID, Text: r.Message.Text},
-		}
-		if r.Decision != nil {
-			shown.Details.Verdict, shown.Details.Moderator = string(r.Decision.Verdict), r.Decision.By
-		}
-		return shown, nil
+// WebhookReports implements [webhook.Reports].
+type WebhookReports struct{ Store func() moderation.Reports }
+
+// Report implements [webhook.Reports].
+func (w *WebhookReports) Report(ctx context.Context, app wire.AppID, id string) (*webhook.Report, error) {
+	ctx, cancel := context.WithTimeout(ctx, propose.Timeout)
+	defer cancel()
+	r, err := w.Store().Get(ctx, app, id)
+	if errors.Is(err, data.ErrNotFound) { // it was erased
+		return nil, nil
 	}
+	if err != nil {
+		return nil, err
+	}
+	details := webhook.ReportDetails{ID: r.ID, Reason: r.Reason, Words: r.Words, Message: r.Message.ID, Text: r.Message.Text}
+	if r.Decision != nil {
+		details.Verdict, details.Moderator = string(r.Decision.Verdict), r.Decision.By
+	}
+	return &webhook.Report{Reported: r.Message.From, Reporter: r.By, Conversation: r.Conversation, Details: details}, nil
 }

@@ -1,0 +1,37 @@
+package admin
+
+import (
+	"context"
+
+	"github.com/quorate/quorate/clock"
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/admin/audit"
+	"github.com/quorate/quorate/node/internal/listeners/edgescope"
+	"github.com/quorate/quorate/node/internal/meta/apps"
+	"github.com/quorate/quorate/wire"
+)
+
+// OperatorAuth checks the keys of operators and moderators. No such key is accepted at an edge node, or in a
+// request that an edge has tunneled.
+type OperatorAuth struct {
+	Edge bool // this node is an edge
+	Apps *apps.Directory
+	Wall clock.Wall
+}
+
+// OperatorOrModerator is the [audit.Authenticator] of the admin API.
+func (a OperatorAuth) OperatorOrModerator(ctx context.Context, secret string) (cluster.OperatorKey, error) {
+	if a.Edge || edgescope.Of(ctx) != nil {
+		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "an edge node accepts no operator key: send the request to a storage node")
+	}
+	return a.Apps.OperatorKey(ctx, secret, a.Wall.Millis())
+}
+
+// Operator is the [audit.Authenticator] of the frontends that have nothing for moderators.
+func (a OperatorAuth) Operator(ctx context.Context, secret string) (cluster.OperatorKey, error) {
+	key, err := a.OperatorOrModerator(ctx, secret)
+	if key.Moderates != "" {
+		return cluster.OperatorKey{}, wire.Errorf(wire.CodeUnauthenticated, "", "%s", audit.ErrModerator.Text)
+	}
+	return key, err
+}

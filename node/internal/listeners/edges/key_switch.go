@@ -1,0 +1,74 @@
+package edges
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/quorate/quorate/clock"
+)
+
+// keySwitchInterval is how often an edge repeats what is left to do after edges.keys has changed.
+const keySwitchInterval = time.Second
+
+// KeySwitch follows the setting edges.keys. It moves an edge between running sessions itself and tunneling
+// them to the storage nodes. Connections that are tunneled stay so when the edge gets keys again.
+type KeySwitch struct {
+	Keyless func() bool
+	Changed func() <-chan struct{} // of the table
+
+	// CloseSessions closes the sessions that run on the edge itself.
+	CloseSessions func()
+	// OpenFiles gets the secrets of the file stores and opens them, after which HasFiles is true.
+	OpenFiles func(context.Context) error
+	HasFiles  func() bool
+	// FileJobs returns the background jobs of the open file stores. They end only with their context.
+	FileJobs func() []func(context.Context) error
+
+	Logger *slog.Logger
+}
+
+// Run follows the setting until ctx is done.
+func (k *KeySwitch) Run(ctx context.Context) error {
+	for ctx.Err() == nil {
+		switch {
+		case k.Keyless():
+			k.CloseSessions()                       // repeatedly, because a sign-in may have been under way
+			_ = clock.Sleep(ctx, keySwitchInterval) // the loop checks ctx
+		case k.HasFiles():
+			k.runFileJobs(ctx)
+		default:
+			if err := k.OpenFiles(ctx); err != nil && ctx.Err() == nil {
+				k.Logger.Warn("the edge has keys again, but tunnels its clients until it has the file stores", "error", err)
+			}
+			if !k.HasFiles() {
+				_ = clock.Sleep(ctx, keySwitchInterval) // the loop checks ctx
+			}
+		}
+	}
+	return nil
+}
+
+// runFileJobs runs the jobs of the file stores for as long as the edge has keys.
+func (k *KeySwitch) runFileJobs(ctx context.Context) {
+	var jobs sync.WaitGroup
+	defer jobs.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	for _, job := range k.FileJobs() {
+		jobs.Go(func() { _ = job(ctx) })
+	}
+	for {
+		changed := k.Changed()
+		if k.Keyless() {
+			k.Logger.Info("the edge no longer has keys, and tunnels its clients to the storage nodes")
+			return
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return
+		}
+	}
+}

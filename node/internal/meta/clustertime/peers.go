@@ -1,0 +1,49 @@
+package clustertime
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/quorate/quorate/cluster"
+	"github.com/quorate/quorate/node/internal/router/peer"
+	"github.com/quorate/quorate/node/route"
+	"github.com/quorate/quorate/wire"
+)
+
+// Peers reaches the clocks of the other nodes.
+type Peers struct {
+	Clock     *Clock
+	Table     func() *cluster.Table
+	Others    func() []wire.NodeID // all other storage nodes
+	OnlyVoter func() bool          // this node alone votes in the meta group
+	Linked    func(wire.NodeID) bool
+	Call      peer.Transport
+}
+
+// List returns the other nodes whose clocks count towards a majority. It leaves out an unreachable node if the
+// cluster works without it: if it is lost, if it has never served, or if this node is the only voter.
+func (p *Peers) List() []wire.NodeID {
+	table, alone := p.Table(), p.OnlyVoter()
+	return slices.DeleteFunc(p.Others(), func(id wire.NodeID) bool {
+		node, _ := table.Node(id)
+		// The table of a starting node can be old.
+		spare := p.Clock.Known() && (node.State == cluster.NodeLost || node.State == cluster.NodeJoining)
+		return (alone || spare) && !p.Linked(id)
+	})
+}
+
+// Read reads another node's clock. It returns [ErrOldNode] if that node's release has no such RPC.
+func (p *Peers) Read(ctx context.Context, id wire.NodeID) (Reading, error) {
+	r, err := peer.Call[Reading](ctx, p.Call, id, route.MethodClock, nil)
+	if refusal, ok := errors.AsType[*wire.Error](err); ok && (refusal.Code == wire.CodeInvalid || refusal.Code == wire.CodeForbidden) {
+		err = ErrOldNode
+	}
+	return r, err
+}
+
+// Confirm tells all nodes that an operator has confirmed the current time. A node that misses the request
+// learns of it at its next comparison.
+func (p *Peers) Confirm(ctx context.Context) {
+	peer.Gather[bool](ctx, p.Call, peer.MembersAndEdges(p.Table()), route.MethodConfirmTime, p.Clock.Now())
+}

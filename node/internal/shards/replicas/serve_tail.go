@@ -1,0 +1,27 @@
+package replicas
+
+import (
+	"context"
+	"errors"
+
+	"github.com/quorate/quorate/node/tail"
+	"github.com/quorate/quorate/transport/mux"
+	"github.com/quorate/quorate/wire"
+)
+
+// ServeTail streams to another node the new entries of the logs that it subscribes to in one shard. It returns
+// when the stream ends, or at once if this node has no replica of that shard.
+func (s *Set) ServeTail(ctx context.Context, from wire.NodeID, body []byte, stream *mux.Stream) {
+	id, incarnation, err := tail.DecodeOpen(body)
+	if err != nil {
+		s.opts.Logger.Warn("tail refused", "error", err)
+		return
+	}
+	r := s.Get(id)
+	if r == nil {
+		return
+	}
+	if err := r.Hub.Serve(ctx, from, incarnation, stream); err != nil && !errors.Is(err, tail.ErrNotLeading) {
+		s.opts.Logger.Debug("feed ended", "shard", id, "error", err)
+	}
+}
