@@ -261,14 +261,9 @@ const costTries = 3
 
 // compare has rounds in both worlds take turns. When not everything was done in
 // time in one of them, the pair is left out: something else happened.
-func (b SendCost) compare(ctx context.Context, rep *SendCostReport, c Comparison, worlds [2]*world) (err error) {
-	for _, w := range worlds {
-		if _, err := w.target.quiet(ctx, costSettle); err != nil {
-			return err
-		}
-		if w.idle, err = w.target.idle(ctx, b.Duration); err != nil {
-			return err
-		}
+func (b SendCost) compare(ctx context.Context, rep *SendCostReport, c Comparison, worlds [2]*world) error {
+	if err := b.measureIdle(ctx, worlds); err != nil {
+		return err
 	}
 	said := newBodies(b.BodyBytes)
 	for pair := 0; len(worlds[0].rounds) < b.Rounds; pair++ {
@@ -299,6 +294,23 @@ func (b SendCost) compare(ctx context.Context, rep *SendCostReport, c Comparison
 	c.Ratio = c.Large.AboveIdle / c.Small.AboveIdle
 	rep.Comparisons = append(rep.Comparisons, c)
 	return nil
+}
+
+// measureIdle waits until both worlds are quiet, and then measures the CPU use of each one's idle nodes.
+// The worlds share both waits. Neither is measured before the other is quiet: they may be on one
+// cluster, where each poll for quiet collects garbage.
+func (b SendCost) measureIdle(ctx context.Context, worlds [2]*world) error {
+	err := each(ctx, len(worlds), len(worlds), func(ctx context.Context, i int) error {
+		_, err := worlds[i].target.quiet(ctx, costSettle)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return each(ctx, len(worlds), len(worlds), func(ctx context.Context, i int) (err error) {
+		worlds[i].idle, err = worlds[i].target.idle(ctx, b.Duration)
+		return err
+	})
 }
 
 // undisturbed tells whether everything that was due in a round was done in it, and

@@ -45,6 +45,33 @@ func TestCompareGivesUp(t *testing.T) {
 	})
 }
 
+// TestMeasureIdle checks that the worlds wait at the same time, and that neither is measured while one is busy.
+func TestMeasureIdle(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		began := time.Now()
+		busyFor := func(busy time.Duration, cores float64) *world {
+			return &world{target: Target{
+				Memory: func(context.Context) ([]node.Memory, error) {
+					return []node.Memory{{Applied: uint64(min(time.Since(began), busy))}}, nil
+				},
+				Usage: func(context.Context) ([]node.Usage, error) {
+					if since := time.Since(began); since < 2*costSettle {
+						t.Errorf("measured after %v, before both worlds were quiet", since)
+					}
+					return []node.Usage{{CPUSeconds: cores * time.Since(began).Seconds()}}, nil
+				},
+			}}
+		}
+		b, worlds := SendCost{Load: Load{Duration: time.Second}}, [2]*world{busyFor(0, 0.25), busyFor(costSettle, 0.5)}
+		if err := b.measureIdle(t.Context(), worlds); err != nil || worlds[0].idle != 0.25 || worlds[1].idle != 0.5 {
+			t.Errorf("%v and %v idle cores, want 0.25 and 0.5: %v", worlds[0].idle, worlds[1].idle, err)
+		}
+		if took, want := time.Since(began), 2*costSettle+b.Duration; took != want {
+			t.Errorf("took %v, want %v", took, want)
+		}
+	})
+}
+
 // TestAboveIdle: what idle nodes take is no cost of a send.
 func TestAboveIdle(t *testing.T) {
 	w := world{size: 7, idle: 0.1, rounds: []Figures{

@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"syscall"
 
 	"github.com/quorate/quorate/bench"
 	"github.com/quorate/quorate/node"
@@ -77,10 +78,11 @@ func (f *ownFlags) start(ctx context.Context, e *env) (c *ownCluster, err error)
 	return c, c.awaitReady(ctx)
 }
 
-// close stops the cluster and removes its data.
+// close kills the nodes and removes their data. An orderly stop would take seconds and save nothing:
+// each node would try to hand its leaderships to others that are stopping too.
 func (c *ownCluster) close() error {
 	if c.devCluster != nil {
-		c.stop()
+		c.stop(syscall.SIGKILL)
 	}
 	if err := os.RemoveAll(c.dir); err != nil {
 		return fmt.Errorf("remove the cluster's data: %w", err)

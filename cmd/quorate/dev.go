@@ -103,7 +103,7 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	if err := d.checkPorts(ctx); err != nil {
 		return err
 	}
-	defer d.stop()
+	defer d.stop(syscall.SIGTERM)
 	e.say("starting the cluster in %s; this takes a few seconds", c.Dir)
 	if err := d.start(layout.places); err != nil {
 		return err
@@ -452,14 +452,14 @@ func quoted(path string) string {
 	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }
 
-// stop stops all nodes that this process started, and waits for them.
-func (d *devCluster) stop() {
+// stop sends a signal to all nodes that this process started, and waits until they have ended.
+func (d *devCluster) stop(with syscall.Signal) {
 	d.mu.Lock()
 	d.stopped = true
 	nodes := d.nodes
 	d.mu.Unlock()
 	for _, n := range nodes {
-		_ = n.cmd.Process.Signal(syscall.SIGTERM) // it may have ended
+		_ = n.cmd.Process.Signal(with) // it may have ended
 	}
 	timeout := time.AfterFunc(devStopTimeout, func() {
 		for _, n := range nodes {
