@@ -3,12 +3,16 @@
 package e2e
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"math"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 )
 
 // figures is what these tests look at of what "bench … --json" prints.
@@ -36,10 +40,88 @@ func (f *figures) check(t *testing.T, scenario string, due int) {
 	}
 }
 
+const (
+	// maxStall is the longest stall of the machine that leaves a part of a window of [shortly], after the election that it causes.
+	maxStall = 2 * time.Second
+	// stallTries is how often a measurement runs on a machine that keeps stalling. The last run counts in any case.
+	stallTries = 3
+)
+
+// repeatIfStalled runs a measurement, and runs it again if the machine stalled meanwhile. Windows are in real
+// time, so a stall can fill one, and bench then rightly reports that nothing was answered. The result has no
+// say in this, so a cluster that hangs by itself still fails the test.
+func repeatIfStalled(t *testing.T, measure func()) {
+	t.Helper()
+	for try := 1; ; try++ {
+		stall := longestStall(t, measure)
+		if stall <= maxStall {
+			return
+		}
+		t.Logf("the machine stalled for %v in try %d of %d", stall, try, stallTries)
+		if try == stallTries {
+			return
+		}
+	}
+}
+
+// longestStall calls run, and returns the longest time meanwhile in which this process could not write and sync a file.
+func longestStall(t *testing.T, run func()) (longest time.Duration) {
+	t.Helper()
+	probe, err := os.OpenFile(filepath.Join(t.TempDir(), "probe"), os.O_CREATE|os.O_WRONLY|os.O_SYNC, 0o600)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer probe.Close()
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		run()
+	}()
+	for last, running := time.Now(), true; running; last = time.Now() {
+		select {
+		case <-done:
+			running = false
+		case <-time.After(maxStall / 10):
+		}
+		if _, err := probe.WriteAt([]byte{1}, 0); err != nil {
+			t.Error(err)
+		}
+		longest = max(longest, time.Since(last))
+	}
+	return longest
+}
+
 // bench runs a measurement and reads what it prints.
 func bench(t *testing.T, c *Cluster, into any, args ...string) {
 	t.Helper()
-	out, err := c.Try(nil, slices.Concat([]string{"bench"}, args, []string{"--json"})...)
+	benchWith(t, c, into, func() []string { return args })
+}
+
+// benchSet is bench on a named data set. If set is empty, the measurement creates a new one. It returns the name.
+func benchSet(t *testing.T, c *Cluster, into any, set string, args ...string) string {
+	t.Helper()
+	create := set == ""
+	benchWith(t, c, into, func() []string {
+		if create { // a second try must not find the set of the first
+			set = strings.ToLower(rand.Text()[:8])
+		}
+		return slices.Concat(args, []string{"--set", set})
+	})
+	return set
+}
+
+// benchWith is bench with new arguments for each try.
+func benchWith(t *testing.T, c *Cluster, into any, nextArgs func() []string) {
+	t.Helper()
+	var (
+		args []string
+		out  string
+		err  error
+	)
+	repeatIfStalled(t, func() {
+		args = nextArgs()
+		out, err = c.Try(nil, slices.Concat([]string{"bench"}, args, []string{"--json"})...)
+	})
 	if err != nil {
 		t.Fatalf("bench %v: %v", args, err)
 	}
@@ -112,6 +194,7 @@ func TestBench(t *testing.T) {
 		}
 	})
 	t.Run("chat", func(t *testing.T) {
+		set := ""
 		for _, found := range []bool{false, true} {
 			var f struct {
 				figures
@@ -123,7 +206,7 @@ func TestBench(t *testing.T) {
 					StateBytes int `json:"state_disk_bytes"`
 				} `json:"intervals"`
 			}
-			bench(t, c, &f, shortly("chat", "--set", "e2e", "--users", "12", "--conversations", "60", "--rate", "50", "--interval", "2500ms",
+			set = benchSet(t, c, &f, set, shortly("chat", "--users", "12", "--conversations", "60", "--rate", "50", "--interval", "2500ms",
 				"--reads", "0.3", "--logins", "0.2")...)
 			if f.Found != found || f.Deliveries == 0 || f.Reads == 0 || f.Logins == 0 || len(f.Intervals) != 2 || f.Intervals[1].StateBytes == 0 {
 				t.Errorf("%+v; want the set to be found: %v", f, found)
@@ -145,6 +228,7 @@ func TestBench(t *testing.T) {
 		}
 	})
 	t.Run("history", func(t *testing.T) {
+		set := ""
 		for _, found := range []bool{false, true} {
 			var f struct {
 				Found bool `json:"found"`
@@ -159,7 +243,7 @@ func TestBench(t *testing.T) {
 			if found {
 				load, due["warm"] = "--in-flight=8", 0
 			}
-			bench(t, c, &f, shortly("history", "--set", "e2e", "--conversations", "8", "--messages", "40", "--page", "10", load)...)
+			set = benchSet(t, c, &f, set, shortly("history", "--conversations", "8", "--messages", "40", "--page", "10", load)...)
 			if f.Found != found || len(f.Reads) != 4 {
 				t.Errorf("%+v; want them to be found: %v", f, found)
 			}
@@ -222,9 +306,14 @@ func TestBenchOwn(t *testing.T) {
 				Ratio        float64
 			}
 		}
-		// A fixed rate would fail on a machine that cannot keep it up.
-		out, failed := c.Try(nil, "bench", "cost", "--connections", "1", "--in-flight", "1", "--rounds", "1", "--warmup", "100ms", "--duration", "3s",
-			"--members", "2,600", "--stored", "10,20", "--json", "--port", port, "--dir", t.TempDir()) // so short, the costs may well differ
+		var out string
+		var failed error
+		dir := t.TempDir()
+		repeatIfStalled(t, func() {
+			// A fixed rate would fail on a machine that cannot keep it up.
+			out, failed = c.Try(nil, "bench", "cost", "--connections", "1", "--in-flight", "1", "--rounds", "1", "--warmup", "100ms", "--duration", "3s",
+				"--members", "2,600", "--stored", "10,20", "--json", "--port", port, "--dir", dir) // so short, the costs may well differ
+		})
 		if err := json.Unmarshal([]byte(out), &f); err != nil || len(f.Comparisons) != 3 || f.Comparisons[0].Ratio <= 0 || f.Comparisons[1].Ratio <= 0 {
 			t.Fatalf("%v of %s; the command: %v", err, out, failed)
 		}
