@@ -1,5 +1,4 @@
-# "make run" starts a cluster on this machine. "make test" is the quick proof of the server, and with
-# FULL=1 runs all that CI runs. "make release-check" runs the long and the random checks.
+# docs/design/testing.md lists the tests, and says which of them CI runs.
 
 GO       ?= go
 BIN      := bin
@@ -22,7 +21,7 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test web-generate web-bench tutorial kotlin kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
 build:
 	@GO="$(GO)" .ci/build $(BIN)/quorate
@@ -37,7 +36,7 @@ run: build
 # Flags are recorded in a binary, and a release has the same bytes with and without make.
 dist lab-packages compare-dist: export GOFLAGS := $(user_flags)
 
-# The files of a release, in dist/. TARGETS=linux/amd64 builds only that one.
+# TARGETS=linux/amd64 builds only that platform.
 dist:
 	GO="$(GO)" deploy/dist.sh $(TARGETS)
 
@@ -45,9 +44,15 @@ dist:
 test:
 	@MAKE="$(MAKE)" .ci/test
 
-# The checks that are too long for CI, or whose input is random. Run them before a release, and after a change to the core.
+# The checks that are too long for CI, or whose input is random. Run them all before a release, and a single one after
+# a change to what it covers: docs/design/testing.md has the list. ".ci/run release-check" first installs their tools.
+guides := kotlin-guide c-guide csharp-guide dart-guide swift-guide
 release-check:
-	$(MAKE) -j1 --keep-going mutants sim fuzz c-fuzz c-windows integration-all SEEDS=101-150
+	$(MAKE) -j1 --keep-going limits firefox leanmessage-java kotlin-r8 $(guides) \
+	  mutants sim fuzz c-fuzz c-windows integration-all SEEDS=101-150
+
+# A client that cannot run fails these targets, where "make clients" would skip it.
+kotlin-r8 $(guides): export ALL := 1
 
 # Each tool is installed once. Most of golangci-lint is linters that are off, so only the busy parts are optimised.
 $(TOOLS)/golangci-lint:
@@ -98,8 +103,8 @@ integration-all:
 # passes through, and on the whole clusters of a few files. Those packages' slow tests are left to race-all.
 # RACED=./client chooses other packages.
 race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel ./transport/... \
-  $(addprefix ./node/,door hooks lean/leanmessage offline route session tail telling) \
-  $(addprefix ./node/internal/,admission fairqueue fanout presence sessions)
+  $(addprefix ./node/,chat door hooks lean/leanmessage offline push route session tail telling) \
+  $(addprefix ./node/internal/,admission fairqueue fanout operations presence replicas sessions)
 race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults leansession reconnect)
 # Without inlining, this second build takes half the time. The tag leaves out a C library that no release has.
 RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m -tags=pebblegozstd \
@@ -119,12 +124,16 @@ race-all:
 	$(RACE) $(concurrent)
 	$(RACE) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
 
-# Real processes on loopback. SHORT=1 leaves out the slow tests.
+# Real processes on loopback, except for "make limits". SHORT=1 leaves out the slow tests.
 e2e: build
-	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 ./e2e
+	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 -skip='^TestLimits$$' ./e2e
 
 e2e-quick: SHORT := 1
 e2e-quick: e2e
+
+# The time and memory of the most expensive request of each route.
+limits: build
+	$(GOTEST) -count=1 -tags=e2e -run='^TestLimits$$' ./e2e
 
 # How long sends take while a cluster grows, shrinks and is restarted.
 life: build
@@ -233,6 +242,11 @@ web: build web/node_modules/.package-lock.json
 web-test: build web/node_modules/.package-lock.json
 	cd web && npm run --silent build --workspace client --workspace react && npm run --silent test -- $(if $(CORE),--exclude 'test/react/*' --exclude 'test/demo-*') $(ARGS)
 
+# The demo chat and the kit's composer in Firefox: the suites whose names end with "in Firefox".
+firefox: build web/node_modules/.package-lock.json
+	cd web && npm run --silent build --workspace client --workspace react && \
+	  WITH_FIREFOX=1 npm run --silent test -- -t 'in Firefox' $$(git grep -l '"Firefox"' -- 'test/*.test.ts' 'test/*.test.tsx')
+
 # Only the TypeScript client, in Node.
 web-client: build web/node_modules/.package-lock.json
 	cd web && npm run --silent test:client
@@ -254,12 +268,17 @@ tutorial: build web/node_modules/.package-lock.json
 web-bench: build web/node_modules/.package-lock.json
 	cd web && npm run --silent bench
 
-# The Kotlin client: ktlint, Android's API level 24, and unit tests, also after R8 and on the newest protobuf runtime.
+# The Kotlin client: ktlint, Android's API level 24, and unit tests, also on the newest protobuf runtime.
 # It is installed into the local Maven repository.
 kotlin: kotlin/target/installed
 kotlin/target/installed: wire/quorate.proto kotlin/pom.xml kotlin/.mvn/jvm.config $(shell find kotlin/src) $(BIN)/vectors.tsv
-	mvn -B -ntp -f kotlin -P variants -Dvectors=$(abspath $(BIN))/vectors.tsv install
+	mvn -B -ntp -f kotlin -P newest-protobuf -Dvectors=$(abspath $(BIN))/vectors.tsv install
 	@touch $@
+
+# The Kotlin client as an Android app ships it, shrunk by R8: its unit tests and the clients' scenarios.
+kotlin-r8: build kotlin
+	mvn -B -ntp -f kotlin -P r8 antrun:run@r8
+	CLIENTS=kotlin-r8 $(GO) test -vet=off -count=1 -tags=e2e -run 'TestClients|TestPhones' ./e2e/clients
 
 # The code of the Kotlin guide, in a new project outside the checkout.
 kotlin-guide: build kotlin
@@ -372,7 +391,7 @@ $(PACKAGES)/%.deb:
 	src=$$(mktemp -d) && trap 'rm -rf $$src' EXIT && git archive $* | tar -x -C $$src && \
 	  GO="$(GO)" $$src/deploy/dist.sh $(native) && install -D -m 644 $$src/dist/*.deb $@
 
-# Simulates whole clusters with injected faults in virtual time, one process per seed.
+# Simulates whole clusters with injected faults in virtual time, one process per seed. CI runs the default SEEDS.
 sim:
 	$(GO) run ./e2e/sim/run --seeds $(SEEDS) --twice 3
 

@@ -211,10 +211,40 @@
   </build>
 
   <profiles>
-    <!-- "make kotlin" repeats the unit tests as apps run the client: after R8 beside Firebase, and on the newest protobuf runtime.
+    <!-- "make kotlin" repeats the unit tests on the newest protobuf runtime, which an app may use. -->
+    <profile>
+      <id>newest-protobuf</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.protobuf</groupId>
+                <artifactId>protobuf-javalite</artifactId>
+                <version>4.36.2</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>newest-protobuf</id>
+                <phase>verify</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/test/variants.xml" target="newest-protobuf" dir="${project.basedir}" inheritRefs="true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- "make kotlin-r8" repeats them after R8 beside Firebase, on the jar and the classes that "make kotlin" has built.
          R8 and Firebase come from Google's Maven repository, which your settings or mirror must provide. -->
     <profile>
-      <id>variants</id>
+      <id>r8</id>
       <build>
         <plugins>
           <plugin>
@@ -226,11 +256,6 @@
                 <version>8.13.19</version>
               </dependency>
               <dependency>
-                <groupId>com.google.protobuf</groupId>
-                <artifactId>protobuf-javalite</artifactId>
-                <version>4.36.2</version>
-              </dependency>
-              <dependency>
                 <groupId>com.google.firebase</groupId>
                 <artifactId>protolite-well-known-types</artifactId>
                 <version>18.0.1</version>
@@ -239,12 +264,12 @@
             </dependencies>
             <executions>
               <execution>
-                <id>variants</id>
+                <id>r8</id>
                 <phase>verify</phase>
                 <goals><goal>run</goal></goals>
                 <configuration>
                   <target>
-                    <ant antfile="src/test/variants.xml" dir="${project.basedir}" inheritRefs="true">
+                    <ant antfile="src/test/variants.xml" target="r8" dir="${project.basedir}" inheritRefs="true">
                       <property name="client.jar" value="${project.build.directory}/${project.build.finalName}.jar"/>
                     </ant>
                   </target>

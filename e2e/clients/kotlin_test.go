@@ -15,10 +15,17 @@ import (
 
 var (
 	_ = register(kotlin("kotlin", "Kotlin", "../../kotlin/target/classpath"))
-	_ = register(kotlin("kotlin-r8", "", "../../kotlin/target/r8/classpath"))
+	_ = register(kotlinR8())
 )
 
-// kotlin declares a build of the driver, by the file in which "make kotlin" leaves its class path.
+// kotlinR8 declares the driver that "make kotlin-r8" shrinks and runs.
+func kotlinR8() language {
+	l := kotlin("kotlin-r8", "", "../../kotlin/target/r8/classpath")
+	l.onlyByName = true
+	return l
+}
+
+// kotlin declares a build of the driver, by the file in which Maven leaves its class path.
 func kotlin(name, title, classPathFile string) language {
 	return language{
 		name: name, title: title, phone: true,

@@ -26,6 +26,8 @@ type language struct {
 
 	// optionalLock says that a store is locked only on request, and only within a process.
 	optionalLock bool
+	// onlyByName says that the driver runs only if CLIENTS names it.
+	onlyByName bool
 
 	// missing says why the driver cannot run here. It may be nil.
 	missing func() error
@@ -114,8 +116,9 @@ func choose(t *testing.T, list string, known []string) []string {
 // chosenLanguages returns the drivers that CLIENTS names and that can run.
 func chosenLanguages(t *testing.T) (chosen []language) {
 	t.Helper()
-	for _, name := range choose(t, os.Getenv("CLIENTS"), slices.Sorted(maps.Keys(languages))) {
-		if available(t, name) {
+	named := os.Getenv("CLIENTS")
+	for _, name := range choose(t, named, slices.Sorted(maps.Keys(languages))) {
+		if (named != "" || !languages[name].onlyByName) && available(t, name) {
 			chosen = append(chosen, languages[name])
 		}
 	}

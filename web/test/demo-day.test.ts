@@ -19,7 +19,7 @@ const photo = path.join(
 );
 
 for (const name of ["Chromium", "Firefox"] as const)
-  describe.runIf(browsers[name].installed)(
+  describe.runIf(browsers[name].enabled)(
     `a day in the demo chat, in ${name}`,
     () => day(name),
   );

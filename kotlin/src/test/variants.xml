@@ -1,8 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The profile "variants" of pom.xml runs this file. -->
-<project default="all">
-  <target name="all" depends="newest-protobuf,r8"/>
-
+<!-- Each profile of pom.xml runs the target of its own name. -->
+<project>
   <macrodef name="junit-core">
     <attribute name="classpath"/>
     <attribute name="excludes"/>

@@ -37,13 +37,13 @@ const firefoxPath = [
   "/usr/bin/firefox",
 ].find((file) => file && existsSync(file));
 
-export const hasFirefox = firefoxPath !== undefined;
-
 /**
  * Starts the system's Firefox, over WebDriver BiDi. It resolves no names, and has a fake microphone and camera.
  * Playwright 1.66 sends a command that Firefox ESR 153 lacks, so package.json pins an older one.
  */
 export function launchFirefox(): Promise<Browser> {
+  if (!firefoxPath)
+    throw new Error("Firefox is missing: install firefox-esr, or set FIREFOX");
   return firefox.launch({
     channel: "moz-firefox",
     executablePath: `${import.meta.dirname}/firefox.sh`,
@@ -73,14 +73,15 @@ export function launchFirefox(): Promise<Browser> {
 /** The browsers in which the main paths run. Each has a fake microphone and camera. */
 export const browsers = {
   Chromium: {
-    installed: hasChromium,
+    enabled: hasChromium,
     launch: () =>
       launch([
         "--use-fake-device-for-media-stream",
         "--use-fake-ui-for-media-stream",
       ]),
   },
-  Firefox: { installed: hasFirefox, launch: launchFirefox },
+  // "make firefox" runs the suites whose names end with "in Firefox". They fail if it is missing.
+  Firefox: { enabled: process.env.WITH_FIREFOX === "1", launch: launchFirefox },
 };
 
 export type BrowserName = keyof typeof browsers;

@@ -136,7 +136,7 @@ function draftTest(stage: Stage): void {
   });
 }
 
-describe.runIf(browsers.Firefox.installed)("writing in Firefox", () =>
+describe.runIf(browsers.Firefox.enabled)("writing in Firefox", () =>
   draftTest(new Stage("development", "Firefox")),
 );
 
