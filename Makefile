@@ -1,4 +1,5 @@
-# docs/design/testing.md lists the tests, and says which of them CI runs.
+# "make help" lists the common targets, which are those with a description after "##".
+# docs/design/testing.md has the other tests, and says which of them CI runs.
 
 GO       ?= go
 BIN      := bin
@@ -21,33 +22,36 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 GOFUMPT  := mvdan.cc/gofumpt@v0.12.0
 PROTOGEN := google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 
-.PHONY: run build env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
+.PHONY: run build help env test release-check format vet lint api packages unit integration integration-all race race-all e2e e2e-quick limits life live-room chat-costs stream-load upgrade leanmessage leanmessage-kill leanmessage-java move web web-client web-test firefox web-generate web-bench tutorial kotlin kotlin-r8 kotlin-guide swift swift-guide dart dart-guide clients containers dist deb drill lab lab-packages shellcheck sim nemesis mutants fuzz bench compare compare-build compare-nats compare-chat performance generate clean
 
-build:
+build: ## Build bin/quorate (the default)
 	@GO="$(GO)" .ci/build $(BIN)/quorate
 
+help:
+	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / { printf "make %-14s %s\n", $$1, $$2 }' Makefile
+
 # After eval "$(make -s env)", your own Go commands share that cache too.
-env:
+env: ## Print the Go flags for your shell: eval "$(make -s env)"
 	@echo "export CGO_ENABLED=$$CGO_ENABLED GOFLAGS=\"$$GOFLAGS\""
 
-run: build
+run: build ## Start a local cluster with sample data
 	$(BIN)/quorate dev --dir data/dev --samples $(ARGS)
 
 # Flags are recorded in a binary, and a release has the same bytes with and without make.
 dist lab-packages compare-dist: export GOFLAGS := $(user_flags)
 
 # TARGETS=linux/amd64 builds only that platform.
-dist:
+dist: ## Build the files of a release, in dist/
 	GO="$(GO)" deploy/dist.sh $(TARGETS)
 
 # Prints what it needs and what it skips first, and what failed last.
-test:
+test: ## Run the quick tests; with FULL=1, all that CI runs
 	@MAKE="$(MAKE)" .ci/test
 
 # The checks that are too long for CI, or whose input is random. Run them all before a release, and a single one after
 # a change to what it covers: docs/design/testing.md has the list. ".ci/run release-check" first installs their tools.
 guides := kotlin-guide c-guide csharp-guide dart-guide swift-guide
-release-check:
+release-check: ## Run the long and the random checks, which CI leaves out
 	$(MAKE) -j1 --keep-going limits firefox leanmessage-java kotlin-r8 $(guides) \
 	  mutants sim fuzz c-fuzz c-windows integration-all SEEDS=101-150
 
@@ -69,7 +73,7 @@ format: $(TOOLS)/gofumpt
 vet:
 	$(GO) vet ./...
 
-lint: $(TOOLS)/golangci-lint
+lint: $(TOOLS)/golangci-lint ## Run the Go linters
 	GOGC=400 GOMEMLIMIT=8GiB $(TOOLS)/golangci-lint run --allow-parallel-runners ./...
 
 shellcheck:
@@ -109,7 +113,7 @@ race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults le
 # Without inlining, this second build takes half the time. The tag leaves out a C library that no release has.
 RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m -tags=pebblegozstd \
   '-gcflags=all=-dwarf=false -l' -gcflags=std=-dwarf=false
-race:
+race: ## Run the race detector on the core packages, or on RACED=./shard
 ifdef RACED
 	$(RACE) $(patsubst all,$(concurrent),$(RACED))
 else
@@ -125,7 +129,7 @@ race-all:
 	$(RACE) -run='^(TestReadsWhileApplying|TestTimersAreNotForgotten)$$' ./shard/state
 
 # Real processes on loopback, except for "make limits". SHORT=1 leaves out the slow tests.
-e2e: build
+e2e: build ## Test real processes, with killed nodes
 	$(GOTEST) -count=1 $(if $(SHORT),-short) -tags=e2e -parallel=3 -skip='^TestLimits$$' ./e2e
 
 e2e-quick: SHORT := 1
@@ -235,7 +239,7 @@ leanmessage-java: build
 
 # The TypeScript client, the React kit, the demo and the console: format, types and lint, and their tests in Node 20 and in
 # Chromium (without /usr/bin/chromium that part is skipped). ARGS=demo selects files by name.
-web: build web/node_modules/.package-lock.json
+web: build web/node_modules/.package-lock.json ## Check and test the TypeScript packages, also in Chromium
 	cd web && npm run --silent check && npm run --silent test -- $(ARGS)
 
 # The same without the formatter, the linter and the type checks of the pages. CORE=1 leaves out the browser tests of the kit's single features.
@@ -252,7 +256,7 @@ web-client: build web/node_modules/.package-lock.json
 	cd web && npm run --silent test:client
 
 # Regenerates the committed files after a change to wire/quorate.proto, the client, the kit, the demo or the console.
-web-generate: web/node_modules/.package-lock.json
+web-generate: web/node_modules/.package-lock.json ## Regenerate the committed code and pages after a change in web/
 	cd web && npm run --silent generate && npm run --silent build
 
 web/node_modules/.package-lock.json: web/package-lock.json
@@ -454,7 +458,7 @@ compare:
 
 # Run this after a change to wire/*.proto or to the table of operations. It needs protoc (Debian: protobuf-compiler).
 # Kotlin's messages are not committed: Maven generates them.
-generate: $(TOOLS)/protoc-gen-go
+generate: $(TOOLS)/protoc-gen-go ## Regenerate code after a change to wire/*.proto or the table of operations
 	PATH=$(TOOLS):$$PATH protoc --go_out=. --go_opt=module=github.com/quorate/quorate wire/quorate.proto wire/leanmessage.proto
 	$(GO) test -vet=off ./node/internal/requests/operations -run TestClientRules -rewrite
 	$(GO) run ./internal/clientgen
@@ -465,5 +469,5 @@ generate: $(TOOLS)/protoc-gen-go
 $(BIN)/vectors.tsv: wire/quorate.proto $(wildcard internal/clientgen/*.go)
 	$(GO) run ./internal/clientgen -vectors $@
 
-clean:
+clean: ## Remove what was built
 	rm -rf $(BIN) dist kotlin/target .build client/csharp/.build
