@@ -232,7 +232,7 @@ move: build e2e/leanmessage-js/node_modules/.package-lock.json
 	node e2e/leanmessage-js/move.js
 
 # The LeanMessage SDK for Java against a cluster. It needs Maven and JDK 17 or newer.
-leanmessage-java: build
+leanmessage-java: build e2e/leanmessage-js/node_modules/.package-lock.json
 	cd e2e/leanmessage-java && mvn -q -B compile dependency:copy-dependencies -DoutputDirectory=target/lib && \
 	  node ../leanmessage-js/with-cluster.js rate.send=0 rate.history=0 rate.other=0 roles=on edit=on recall=on -- \
 	  java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -cp target/classes quorate.e2e.Main $(ARGS)
