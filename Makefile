@@ -107,8 +107,8 @@ integration-all:
 # passes through, and on the whole clusters of a few files. Those packages' slow tests are left to race-all.
 # RACED=./client chooses other packages.
 race_packages := ./client ./cluster ./raftlog ./raftnet ./shard ./shard/kernel ./transport/... \
-  $(addprefix ./node/,chat door hooks lean/leanmessage offline push route session tail telling) \
-  $(addprefix ./node/internal/,admission fairqueue fanout operations presence replicas sessions)
+  $(addprefix ./node/,chat hooks lean/leanmessage offline push route session tail) ./internal/appsettings \
+  $(addprefix ./node/internal/,delivery delivery/fanout requests/frontend requests/operations sessions sessions/admission sessions/presence shards/replicas)
 race_clusters := $(patsubst %,node/%_test.go,basics chat_delivery chat_faults leansession reconnect)
 # Without inlining, this second build takes half the time. The tag leaves out a C library that no release has.
 RACE := CGO_ENABLED=1 GORACE=atexit_sleep_ms=0 $(GOTEST) -race -timeout=90m -tags=pebblegozstd \
