@@ -37,19 +37,19 @@ import (
 // the commit index, and not its followers' responses, a single voter is no special case.
 type Eager struct{ *Group }
 
-// write is entries that the store has and the disk may lack.
-type write struct {
-	group  *Group
-	first  uint64
-	then   []func() // guarded by the group's lock
-	synced chan struct{}
+// pendingWrite is a batch of entries that the store has accepted but not yet synced.
+type pendingWrite struct {
+	group     *Group
+	first     uint64
+	callbacks []func() // run after the sync; guarded by the group's lock
+	synced    chan struct{}
 }
 
 // StoreLog implements raft.LogStore.
 func (e Eager) StoreLog(log *raft.Log) error { return e.StoreLogs([]*raft.Log{log}) }
 
-// StoreLogs implements raft.LogStore. It waits for the disk only for raft's own entries: raft
-// acts on a configuration, a barrier or a no-op where nobody could hold it back.
+// StoreLogs implements raft.LogStore. It waits for the sync only if the batch has a configuration, a barrier or a
+// no-op. Raft acts on those internally, so no caller could delay their effect until the sync.
 func (e Eager) StoreLogs(logs []*raft.Log) error {
 	own := slices.ContainsFunc(logs, func(l *raft.Log) bool { return l.Type != raft.LogCommand })
 	if own && !mutant.On(mutant.EagerConfiguration) { // a planted bug, see package mutant
@@ -59,7 +59,7 @@ func (e Eager) StoreLogs(logs []*raft.Log) error {
 		if err := e.stores.watched(OpAppend, func() error { return b.Commit(pebble.NoSync) }); err != nil {
 			return err
 		}
-		w := &write{group: e.Group, first: logs[0].Index, synced: make(chan struct{})}
+		w := &pendingWrite{group: e.Group, first: logs[0].Index, synced: make(chan struct{})}
 		e.mu.Lock()
 		e.mu.unsynced = append(e.mu.unsynced, w)
 		e.mu.Unlock()
@@ -68,7 +68,7 @@ func (e Eager) StoreLogs(logs []*raft.Log) error {
 	})
 }
 
-// Synced returns how far the entries up to an index are on the disk.
+// Synced returns the highest index, at most the given one, up to which all entries are on disk.
 func (e Eager) Synced(index uint64) uint64 {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -78,9 +78,9 @@ func (e Eager) Synced(index uint64) uint64 {
 	return index
 }
 
-// Await returns once the entries up to an index are on the disk, or the stores have ended.
+// Await blocks until the entries up to index are on disk. It returns an error if the stores fail or close first.
 func (e Eager) Await(index uint64) error {
-	var last *write
+	var last *pendingWrite
 	e.mu.Lock()
 	for _, w := range e.mu.unsynced {
 		if w.first <= index {
@@ -94,21 +94,21 @@ func (e Eager) Await(index uint64) error {
 	select {
 	case <-last.synced:
 		return nil
-	case <-e.stores.fate.dead:
-		return e.stores.fate.err()
+	case <-e.stores.failure.failed:
+		return e.stores.failure.err()
 	case <-e.stores.closing:
 		return ErrClosed
 	}
 }
 
-// AfterSync calls f once all entries that the log has now are on the disk, and never if the
-// stores end before. f must not block.
+// AfterSync calls f once all entries that are now in the log are on disk. If the stores fail or close first, f is never
+// called. f must not block.
 func (e Eager) AfterSync(f func()) {
 	e.mu.Lock()
 	n := len(e.mu.unsynced)
 	if n > 0 {
 		last := e.mu.unsynced[n-1]
-		last.then = append(last.then, f)
+		last.callbacks = append(last.callbacks, f)
 	}
 	e.mu.Unlock()
 	if n == 0 {
@@ -116,14 +116,14 @@ func (e Eager) AfterSync(f func()) {
 	}
 }
 
-// land tells those who wait for the group's oldest write.
-func (w *write) land() {
+// markSynced wakes the waiters of w and runs its callbacks. w must be the group's oldest pending write.
+func (w *pendingWrite) markSynced() {
 	g := w.group
 	g.mu.Lock()
 	g.mu.unsynced = slices.Delete(g.mu.unsynced, 0, 1)
 	g.mu.Unlock()
 	close(w.synced)
-	for _, f := range w.then {
+	for _, f := range w.callbacks {
 		f()
 	}
 }

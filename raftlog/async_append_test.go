@@ -98,7 +98,7 @@ func TestPowerCutAtEachStep(t *testing.T) {
 					log.AfterSync(func() { told[i].Store(index) })
 					go func() {
 						if log.Await(index) == nil {
-							raise(&awaited[i], index)
+							storeMax(&awaited[i], index)
 						}
 					}()
 					synctest.Wait()

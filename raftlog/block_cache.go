@@ -6,17 +6,17 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// A growing cache gets a quarter of what the state has beyond smallStateBytes.
+// The cache grows by 1/cacheShare of the amount by which the state exceeds smallStateBytes.
 const (
 	smallStateBytes = 512 << 20
 	cacheShare      = 4
 )
 
-// blockCache is Pebble's cache, of which a part is held back while the state is small.
+// blockCache is Pebble's block cache. While the state is small, part of the capacity is reserved and stays unused.
 type blockCache struct {
 	*pebble.Cache
 
-	growth int64 // the most that is held back
+	growth int64 // the largest reservation, in bytes
 
 	mu      sync.Mutex
 	held    int64

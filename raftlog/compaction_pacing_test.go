@@ -76,7 +76,7 @@ func TestCompactionRestsAsAWhole(t *testing.T) {
 		go handle.MeasureCPU(pebble.CompactionGoroutinePrimary)
 		began := time.Now()
 		time.Sleep(time.Millisecond)
-		if handle.MeasureCPU(pebble.CompactionGoroutineSSTableSecondary); time.Since(began) != maxRest || reserved != 1 {
+		if handle.MeasureCPU(pebble.CompactionGoroutineSSTableSecondary); time.Since(began) != maxSleep || reserved != 1 {
 			t.Errorf("it goes on after %v and %d rests", time.Since(began), reserved)
 		}
 	})
@@ -114,13 +114,13 @@ func TestOpenWaitsForNoCompaction(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		mem := vfs.NewMem()
 		s := openStores(t, mem, Options{})
-		s.stateSide.watched.Store(false)
+		s.stateMonitor.opened.Store(false)
 		for range stateL0Depth + 1 {
 			if err := errors.Join(s.state.Set([]byte{1}, []byte{1}, pebble.NoSync), s.state.Flush()); err != nil {
 				t.Fatal(err)
 			}
 		}
-		s.compactions.pokeAll()
+		s.compactions.wakeAll()
 		synctest.Wait()
 		if depth := s.state.Metrics().Levels[0].Sublevels; depth <= stateL0Depth {
 			t.Errorf("before the stores are open, level 0 was compacted to a depth of %d", depth)

@@ -16,30 +16,30 @@ var ErrNoRoom = errors.New("raftlog: the disk has too little room to rewrite the
 const (
 	// compactionWrites is Pebble's category for the tables that compactions write.
 	compactionWrites vfs.DiskWriteCategory = "pebble-compaction"
-	// roomCheckBytes is how much a compaction writes between two measurements of the disk.
-	roomCheckBytes = 1 << 20
-	// After a compaction has run out of room, its store starts no other for compactionBackoff, or
-	// until there is ampleRoom, which is more than an automatic compaction needs.
+	// spaceCheckBytes is how much a compaction writes between two checks of the free disk space.
+	spaceCheckBytes = 1 << 20
+	// After a compaction has run out of disk space, its store starts no other until compactionBackoff has passed or
+	// ampleSpace is free. That is more than an automatic compaction needs.
 	compactionBackoff = 30 * time.Second
-	ampleRoom         = 4 << 30
+	ampleSpace        = 4 << 30
 )
 
 // spaceGuard cancels a store's compactions before they fill the disk. A compaction deletes its
 // input only after it has written its output, and a failed write would end the process.
 type spaceGuard struct {
-	room func() uint64 // see [Options.Room]
+	freeSpace func() uint64 // see [Options.Room]
 
 	mu struct {
 		sync.Mutex
 		pausedUntil time.Time // zero while compactions may start
 		waiting     map[context.Context]context.CancelCauseFunc
-		paced       int // how many of those are calls of compactPaced
+		paced       int // how many of the waiting calls came through compactPaced
 	}
 }
 
 // check returns the error that makes Pebble discard a compaction and plan it again, or nil.
 func (g *spaceGuard) check() error {
-	if g.room() >= roomCheckBytes {
+	if g.freeSpace() >= spaceCheckBytes {
 		return nil
 	}
 	g.mu.Lock()
@@ -57,15 +57,15 @@ func (g *spaceGuard) paused() bool {
 	return !g.mu.pausedUntil.IsZero()
 }
 
-// awaited reports whether a call of compact is waiting.
-func (g *spaceGuard) awaited() bool {
+// hasUrgentWaiter reports whether an unpaced call of compact is waiting.
+func (g *spaceGuard) hasUrgentWaiter() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return len(g.mu.waiting) > g.mu.paced
 }
 
-// pacing reports whether a call of compactPaced is waiting.
-func (g *spaceGuard) pacing() bool {
+// hasPacedWaiter reports whether a call of compactPaced is waiting.
+func (g *spaceGuard) hasPacedWaiter() bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return g.mu.paced > 0
@@ -76,7 +76,7 @@ func (g *spaceGuard) resume() bool {
 	if !g.paused() {
 		return false
 	}
-	ample := g.room() >= ampleRoom
+	ample := g.freeSpace() >= ampleSpace
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if !ample && time.Now().Before(g.mu.pausedUntil) {
@@ -106,9 +106,9 @@ func (g *spaceGuard) compact(ctx context.Context, db *pebble.DB, first, last []b
 	return err
 }
 
-// compactPaced is compact for a caller that is in no hurry.
+// compactPaced is like compact, but the compaction is paced as bulk work.
 func (g *spaceGuard) compactPaced(ctx context.Context, db *pebble.DB, first, last []byte) error {
-	if g.room() < roomCheckBytes { // it begins with a flush, which cannot be cancelled
+	if g.freeSpace() < spaceCheckBytes { // a compaction begins with a flush, which cannot be cancelled
 		return ErrNoRoom
 	}
 	count := func(delta int) {
@@ -153,7 +153,7 @@ func (f *guardedFile) Write(p []byte) (int, error) {
 		if err := f.guard.check(); err != nil {
 			return 0, err
 		}
-		f.allowed = roomCheckBytes
+		f.allowed = spaceCheckBytes
 	}
 	return f.File.Write(p)
 }

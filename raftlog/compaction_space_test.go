@@ -19,7 +19,7 @@ func TestCompactionWithoutRoom(t *testing.T) {
 		if checks.Add(-1) < 0 {
 			return 0
 		}
-		return ampleRoom
+		return ampleSpace
 	}})
 	defer closeStores(t, s)
 	must := func(err error) {
@@ -36,7 +36,7 @@ func TestCompactionWithoutRoom(t *testing.T) {
 		}
 		must(s.Flush())
 	}
-	if err := s.stateSide.space.compact(t.Context(), s.state, []byte{0}, []byte{2}); !errors.Is(err, ErrNoRoom) || s.CanFlush() {
+	if err := s.stateMonitor.space.compact(t.Context(), s.state, []byte{0}, []byte{2}); !errors.Is(err, ErrNoRoom) || s.CanFlush() {
 		t.Fatalf("a compaction without room: %v", err)
 	}
 	checks.Store(1 << 40)

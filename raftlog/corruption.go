@@ -13,13 +13,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// DamageError says that a file of a store is not what was written.
+// DamageError reports that a file of a store is corrupt.
 type DamageError struct {
 	Path   string
-	Shards []uint32 // that have something in it
+	Shards []uint32 // the shards that have data in the file
 	Err    error
 
-	keys KeyRange // the last one included
+	keys KeyRange // the file's key range; End is inclusive
 }
 
 // Error implements error.
@@ -30,10 +30,10 @@ func (e *DamageError) Error() string {
 	return fmt.Sprintf("%s is damaged, with data of the shards %v: %v", e.Path, e.Shards, e.Err)
 }
 
-// Unwrap returns what the store has said.
+// Unwrap returns the store's original error.
 func (e *DamageError) Unwrap() error { return e.Err }
 
-// IsDamage tells whether an error is about what is on the disk, so that it would come again.
+// IsDamage reports whether err is caused by corrupt data on disk, so that a retry would fail again.
 func IsDamage(err error) bool {
 	if joined, ok := errors.AsType[interface {
 		error
@@ -44,15 +44,16 @@ func IsDamage(err error) bool {
 	return errors.As(err, new(*DamageError)) || pebble.IsCorruptionError(err) || errors.Is(err, errEntry) || errors.Is(err, errVote) || errors.Is(err, ErrHole)
 }
 
-// Explain names those of some shards, given by their rows, in an error about a damaged table, and returns any other as it is.
+// Explain adds the affected shards to an error about a corrupt table, and returns other errors unchanged. shards maps
+// each shard to its key range in the state store.
 func Explain(err error, shards map[uint32]KeyRange) error {
 	e, ok := errors.AsType[*DamageError](err)
 	if info := pebble.ExtractDataCorruptionInfo(err); !ok && info != nil {
-		e = damageIn(*info)
+		e = newDamageError(*info)
 	} else if !ok {
 		return err
 	}
-	if e.keys.End == nil { // no table
+	if e.keys.End == nil { // the file is not a table
 		return e
 	}
 	named := &DamageError{Path: e.Path, Err: e.Err, keys: e.keys}
@@ -72,12 +73,12 @@ func Explain(err error, shards map[uint32]KeyRange) error {
 	return named
 }
 
-func damageIn(info pebble.DataCorruptionInfo) *DamageError {
+func newDamageError(info pebble.DataCorruptionInfo) *DamageError {
 	return &DamageError{Path: info.Path, Err: info.Details, keys: KeyRange{info.Bounds.Start, info.Bounds.End.Key}}
 }
 
-// Check reads every table of both stores from its file, past the cache, and returns a [*DamageError] for the
-// first one that is damaged. Pace is told the size of each, and may wait or end it.
+// Check reads every table of both stores from disk, bypassing the block cache. It returns a [*DamageError] for the
+// first corrupt table. It calls pace with the size of each table. pace may sleep, or return an error to stop the check.
 func (s *Stores) Check(ctx context.Context, pace func(size uint64) error) error {
 	for i, db := range []*pebble.DB{s.log, s.state} {
 		levels, err := db.SSTables()

@@ -12,18 +12,18 @@ import (
 
 func indexOf(key []byte) uint64 { return binary.BigEndian.Uint64(key[5:]) }
 
-// DeleteRange implements raft.LogStore. Raft calls it for three reasons, and
-// tells none of them: to drop old entries after a snapshot, to drop the end of
-// a log that another leader contradicts, and to clear the log after an install.
+// DeleteRange implements raft.LogStore. Raft calls it for one of three reasons, without saying which: to drop old
+// entries after a snapshot, to drop a suffix that conflicts with a new leader's log, or to clear the log after a
+// snapshot install.
 //
-// Old entries stay while the state on the disk has not reached them. The end of
-// the log is on the disk as deleted when it returns.
+// Old entries are kept until the flushed state includes them. The deletion of a suffix is synced before DeleteRange
+// returns.
 func (g *Group) DeleteRange(first, last uint64) error {
 	g.deleting <- struct{}{}
 	defer func() { <-g.deleting }()
-	cut, sync, err := g.plan(span{first, last})
+	cut, sync, err := g.planDelete(span{first, last})
 	if err != nil {
-		return g.stores.fate.fail(err)
+		return g.stores.failure.fail(err)
 	}
 	if cut.last == 0 {
 		return nil
@@ -31,17 +31,16 @@ func (g *Group) DeleteRange(first, last uint64) error {
 	return g.delete(cut, sync)
 }
 
-// plan says what of a range is to be deleted, and whether that must be synced.
-// Deleting old entries needs no sync: they are only in the way if they come
-// back.
-func (g *Group) plan(asked span) (cut span, sync bool, err error) {
+// planDelete returns the part of the requested range to delete, and whether the deletion must be synced. Deleting old
+// entries needs no sync: if they reappear after a crash, they only waste space.
+func (g *Group) planDelete(requested span) (cut span, sync bool, err error) {
 	g.mu.Lock()
 	have, floor, reset := g.mu.span, g.mu.floor, g.mu.reset
 	g.mu.Unlock()
-	if have.last == 0 || asked.last < have.first || asked.first > have.last {
+	if have.last == 0 || requested.last < have.first || requested.first > have.last {
 		return span{}, false, nil
 	}
-	cut = span{max(asked.first, have.first), min(asked.last, have.last)}
+	cut = span{max(requested.first, have.first), min(requested.last, have.last)}
 	fromStart, toEnd := cut.first == have.first, cut.last == have.last
 
 	switch {
@@ -59,19 +58,18 @@ func (g *Group) plan(asked span) (cut span, sync bool, err error) {
 	case floor.index <= cut.first:
 		return span{}, false, nil
 	default:
-		return span{cut.first, min(cut.last, floor.index-1)}, false, nil // raft reads that entry's term after it has sent the state
+		return span{cut.first, min(cut.last, floor.index-1)}, false, nil // keep the entry at the floor: raft reads its term after sending a snapshot
 	}
 }
 
-// planReset says what to delete when raft clears the log after an install. If
-// the log agrees with the installed state where that ends, the entries after it
-// stay: this node may have acknowledged them.
-func (g *Group) planReset(installed reset, have span) (cut span, sync bool) {
+// planReset returns the range to delete when raft clears the log after a snapshot install. If the log has the
+// snapshot's last entry, the entries after it are kept, because this node may have acknowledged them.
+func (g *Group) planReset(installed pendingReset, have span) (cut span, sync bool) {
 	g.mu.Lock()
 	g.mu.reset = nil
 	g.mu.Unlock()
 	switch {
-	case !installed.agrees:
+	case !installed.matches:
 		return have, true
 	case installed.index < have.first:
 		return span{}, false
@@ -80,8 +78,8 @@ func (g *Group) planReset(installed reset, have span) (cut span, sync bool) {
 	}
 }
 
-// agrees reports whether the log has the entry of that index and term.
-func (g *Group) agrees(p position) (bool, error) {
+// hasEntry reports whether the log has an entry with the given index and term.
+func (g *Group) hasEntry(p position) (bool, error) {
 	var l raft.Log
 	err := g.GetLog(p.index, &l)
 	if err == raft.ErrLogNotFound { //nolint:errorlint // raft's own sentinel, never wrapped
@@ -95,9 +93,9 @@ func (g *Group) delete(cut span, sync bool) error {
 	b := g.stores.log.NewBatch()
 	defer func() { _ = b.Close() }()
 	if err := b.DeleteRange(entryKey(g.shard, cut.first), entryKey(g.shard, cut.last+1), nil); err != nil {
-		return g.stores.fate.fail(fmt.Errorf("truncate shard %d: %w", g.shard, err))
+		return g.stores.failure.fail(fmt.Errorf("truncate shard %d: %w", g.shard, err))
 	}
-	if err := g.hide(cut, b, sync); err != nil {
+	if err := g.dropEntries(cut, b, sync); err != nil {
 		return err
 	}
 	g.mu.Lock()
@@ -113,8 +111,8 @@ func (g *Group) delete(cut span, sync bool) error {
 	return nil
 }
 
-// hide drops entries from memory and then from the disk.
-func (g *Group) hide(cut span, b *pebble.Batch, sync bool) error {
+// dropEntries removes entries from the cache, and then commits b, which deletes them from the store.
+func (g *Group) dropEntries(cut span, b *pebble.Batch, sync bool) error {
 	g.mu.Lock()
 	if cut.last == g.mu.last {
 		g.mu.recent.dropFrom(cut.first)
@@ -128,9 +126,9 @@ func (g *Group) hide(cut span, b *pebble.Batch, sync bool) error {
 	return g.stores.watched(OpTruncate, func() error { return b.Commit(pebble.NoSync) })
 }
 
-// attach tells the group what the state on the disk has reached, once, at the
-// start: from here on the log is kept to it. What a crash between an install
-// and the clearing of the log has left behind is cleared now.
+// attach sets the floor to the position of the flushed state. It is called once, at startup. From then on, the log
+// keeps every entry after the floor. attach also clears a stale log, which remains after a crash between a snapshot
+// install and the clearing of the log.
 func (g *Group) attach(applied position) error {
 	g.mu.Lock()
 	have := g.mu.span
@@ -143,11 +141,11 @@ func (g *Group) attach(applied position) error {
 	case applied.index > have.last:
 		stale = true
 	case applied.index >= have.first:
-		agrees, err := g.agrees(applied)
+		matches, err := g.hasEntry(applied)
 		if err != nil {
 			return err
 		}
-		stale = !agrees
+		stale = !matches
 	}
 	if stale {
 		g.stores.opts.Logger.Info("old raft log cleared", "shard", g.shard, "first", have.first, "last", have.last, "index", applied.index)
@@ -161,8 +159,8 @@ func (g *Group) attach(applied position) error {
 	return nil
 }
 
-// reached moves the floor up, after the state was flushed.
-func (g *Group) reached(applied position) {
+// advanceFloor raises the floor after a flush of the state.
+func (g *Group) advanceFloor(applied position) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.mu.floor == nil || applied.index > g.mu.floor.index {
@@ -170,10 +168,9 @@ func (g *Group) reached(applied position) {
 	}
 }
 
-// installed moves the floor to an installed snapshot and expects raft to clear
-// the log.
-func (g *Group) installed(at position) error {
-	agrees, err := g.agrees(at)
+// noteInstall moves the floor to an installed snapshot, and records that raft is about to clear the log.
+func (g *Group) noteInstall(at position) error {
+	matches, err := g.hasEntry(at)
 	if err != nil {
 		return err
 	}
@@ -181,7 +178,7 @@ func (g *Group) installed(at position) error {
 	defer g.mu.Unlock()
 	g.mu.floor = &at
 	if g.mu.last != 0 {
-		g.mu.reset = &reset{position: at, agrees: agrees}
+		g.mu.reset = &pendingReset{position: at, matches: matches}
 	}
 	return nil
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// SyncDir makes what was made, renamed or deleted in a directory survive a power cut.
+// SyncDir makes the creations, renames and deletions in a directory survive a power cut.
 func SyncDir(fs vfs.FS, dir string) error {
 	d, err := fs.OpenDir(dir)
 	if err == nil {

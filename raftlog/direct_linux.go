@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// setDirect has a file's writes go past the kernel's cache, or through it again.
+// setDirect turns O_DIRECT on or off. While it is on, writes bypass the page cache.
 func setDirect(fd uintptr, on bool) error {
 	flags, _, errno := syscall.Syscall(syscall.SYS_FCNTL, fd, syscall.F_GETFL, 0)
 	if flags &^= syscall.O_DIRECT; on {

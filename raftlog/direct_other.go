@@ -4,5 +4,5 @@ package raftlog
 
 import "errors"
 
-// setDirect is for Linux alone.
+// setDirect is supported only on Linux.
 func setDirect(uintptr, bool) error { return errors.ErrUnsupported }

@@ -10,11 +10,11 @@ import (
 // ErrClosed is returned by every call after Close.
 var ErrClosed = errors.New("raftlog: closed")
 
-// watchdog knows the work in flight: it finds what takes too long, and lets
-// Close wait for the rest.
+// watchdog tracks the disk operations in flight. It detects those that exceed their time limit, and lets Close wait for
+// all of them.
 //
-// It counts its own ticks and reads no clock: a process that was stopped for a
-// minute has lived through none of it, and its writes are not late.
+// It counts its own ticks instead of reading a clock. If the process is suspended for a minute, no ticks pass, so its
+// writes do not time out.
 type watchdog struct {
 	tick time.Duration // how often advance is called
 
@@ -28,11 +28,11 @@ type watchdog struct {
 	}
 }
 
-// task is one piece of work in flight.
+// task is one disk operation in flight.
 type task struct {
 	op    DiskOp
-	began int // tick
-	limit int // ticks; 0: none
+	began int // the tick at which it began
+	limit int // in ticks; 0 means no limit
 }
 
 func newWatchdog(tick time.Duration) *watchdog {
@@ -41,8 +41,8 @@ func newWatchdog(tick time.Duration) *watchdog {
 	return w
 }
 
-// begin registers work that should take no longer than limit; 0 is no limit.
-// The slot it returns is for end.
+// begin registers an operation that must finish within limit; 0 means no limit. The caller passes the returned slot to
+// end.
 func (w *watchdog) begin(op DiskOp, limit time.Duration) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -59,7 +59,7 @@ func (w *watchdog) begin(op DiskOp, limit time.Duration) (int, error) {
 	return slot, nil
 }
 
-// end forgets the work.
+// end unregisters the operation in a slot.
 func (w *watchdog) end(slot int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -68,7 +68,7 @@ func (w *watchdog) end(slot int) {
 	w.releaseLocked()
 }
 
-// advance counts a tick and says what has been in flight for too long.
+// advance counts a tick, and returns an error if an operation has exceeded its limit.
 func (w *watchdog) advance() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -81,8 +81,8 @@ func (w *watchdog) advance() error {
 	return nil
 }
 
-// close refuses new work and returns a channel that is closed when there is
-// none left.
+// close rejects new operations. It returns a channel that is closed once none is in flight, and whether this was the
+// first call.
 func (w *watchdog) close() (idle <-chan struct{}, first bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -100,8 +100,8 @@ func (w *watchdog) releaseLocked() {
 	}
 }
 
-// ticks rounds a duration up; work that began within a tick is given the rest
-// of it for nothing.
+// ticks converts a duration to ticks, rounding up. The partial tick in which an operation begins does not count against
+// its limit.
 func (w *watchdog) ticks(d time.Duration) int {
 	return int((d + w.tick - 1) / w.tick)
 }

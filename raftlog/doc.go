@@ -1,39 +1,35 @@
-// Package raftlog keeps what raft must never forget, for all shards of a node.
+// Package raftlog stores the durable Raft data of all shards of a node.
 //
-// A node has two Pebble stores, which [Open] opens together. The log store is
-// synced: it holds the raft log and the stable state (term, vote) of every
-// shard, so that one sync of its write-ahead log serves all shards that wait.
-// The state store has no write-ahead log: the shards' state lives there, each
-// batch with the index it reaches, and after a crash raft replays the rest.
+// A node has two Pebble stores, which [Open] opens together. The log store is synced. It holds the Raft log and the
+// stable state (term and vote) of every shard, so one sync of its write-ahead log serves all waiting shards. The state
+// store holds the shards' state, and has no write-ahead log. Each batch in it records the last applied index, and after
+// a crash Raft replays the entries after that index.
 //
 //   - [Group] is one shard's raft.LogStore and raft.StableStore.
-//   - [Eager] is the same log for a running raft: it does not wait for the sync
-//     of commands, and tells how far the disk is.
-//   - [Snapshots] is one shard's raft.SnapshotStore. It holds no data: a
-//     snapshot is a flush of the state store, and what a follower needs is
-//     streamed from the shard's key range. What was received is staged in
-//     tables beside the store and takes the range's place in one step.
-//   - [GuardVotes] makes a vote one write, for any raft.StableStore.
+//   - [Eager] is the same log for a running Raft instance. It syncs commands in the background, and reports how far the
+//     log is synced.
+//   - [Snapshots] is one shard's raft.SnapshotStore. It holds no data: taking a snapshot flushes the state store, and
+//     sending one streams the shard's key range. A received snapshot is staged in tables beside the store, and then
+//     replaces the range atomically.
+//   - [GuardVotes] makes a vote a single write, for any raft.StableStore.
 //
-// What always holds:
+// Invariants:
 //
-//   - What a Group's StoreLogs, Set and Install returned from is on the disk.
+//   - When a Group's StoreLogs or Set returns, or Install does, the data is on disk.
 //   - Entries, votes and truncations reach the disk in the order of the calls.
-//   - The log has no gap, and begins at or before the entry after the one that
-//     the state on the disk has reached. Raft may ask for more to be deleted;
-//     it is not deleted before the state is flushed.
-//   - An entry that the state on the disk has reached is never replaced.
-//   - A snapshot not newer than the state is never installed.
-//   - A vote is on the disk with its term, or not at all.
-//   - After an error of a store, or a write that takes too long, nothing is
-//     acknowledged any more: Options.Fatal is called, and the process should
-//     end. A write that is late may still land, so going on is not safe.
+//   - The log has no gap, and contains every entry that the flushed state lacks. If Raft requests the deletion of such
+//     entries, they are kept until the state is flushed.
+//   - An entry that the flushed state includes is never replaced.
+//   - A snapshot is installed only if it is newer than the state.
+//   - A vote is on disk together with its term, or not at all.
+//   - After a store error or a write timeout, nothing more is acknowledged. Options.Fatal is called, and the process
+//     should exit. A write that has timed out may still reach the disk, so it is unsafe to continue.
 //
-// The package knows nothing of what an entry or a row means. It reads the
-// state's own record of (index, term, configuration) through a [MetaReader].
+// The package does not interpret entries or rows. It reads the state's own record of its index, term and configuration
+// through a [MetaReader].
 //
-// Time comes from package time, the disk from a vfs.FS, so that a simulator
-// can stand in for both. No mutex is held over a write, a wait or a callback.
+// It uses package time for time and a vfs.FS for the disk, so a simulator can replace both. No mutex is held during a
+// write, a wait or a callback.
 //
 // # Upgrading Raft or Pebble
 //
@@ -43,17 +39,16 @@
 //   - Raft writes a vote in two steps: see [Votes] (TestVoteCutBetweenItsValues, TestGuardVotes,
 //     TestBoltVoteIsOneWrite).
 //   - Raft truncates past what the state has flushed (TestPowerLossIsNoticed).
-//   - Raft lets committed entries pile up behind a slow apply: see [Group.SetBacklog]
-//     (TestBacklogHoldsAppends, TestBacklogIsWired).
-//   - Raft's entries keep their commands' results alive, so the ring holds copies
-//     (TestRecentEntriesPinNoResults).
-//   - Raft panics at a store's error, which hides the cause (TestNobodyGoesOnWhileTheProcessEnds).
-//   - Pebble takes a flipped byte in its newest write-ahead log for a torn write. [Open] checks the
-//     file first, and a node that stops gracefully records its checksum (TestFlippedByteIsNoTornWrite,
+//   - Raft lets committed entries pile up behind a slow apply: see [Group.SetBacklog] (TestBacklogHoldsAppends,
+//     TestBacklogIsWired).
+//   - Raft's entries keep their commands' results alive, so the ring holds copies (TestRecentEntriesPinNoResults).
+//   - Raft panics on a store error, which hides the cause (TestNobodyGoesOnWhileTheProcessEnds).
+//   - Pebble mistakes a flipped byte in its newest write-ahead log for a torn write. [Open] checks the file first, and
+//     a node that stops gracefully records the file's checksum (TestFlippedByteIsNoTornWrite,
 //     TestFileChangedWhileStopped).
-//   - Pebble can flush away rows that a batch replaces before the batch is visible, so readers check
-//     the record and try again (TestViewWaitsForItsRows).
-//   - Opening a store waits for running compactions, so none starts before both are open
+//   - A Pebble flush can drop the old versions of rows before the batch that replaces them is visible. So readers check
+//     the state's record and retry (TestViewWaitsForItsRows).
+//   - Opening a store waits for running compactions, so none starts before both stores are open
 //     (TestOpenWaitsForNoCompaction).
 //   - Pebble requests a compaction only once (TestRefusedCompactionIsNotForgotten).
 //   - Deleted entries keep their space until more is written: see [Stores.Reclaim] (TestReclaim).

@@ -2,15 +2,14 @@ package raftlog
 
 import "github.com/hashicorp/raft"
 
-// entryOverhead is what an entry costs in memory beside its bytes.
+// entryOverhead is the memory that an entry uses in addition to its data, in bytes.
 const entryOverhead = 128
 
-// ring keeps a shard's last entries: raft asks for each of them again, once for
-// every follower and once to apply it. The entries are dense; the oldest are
-// dropped when there are too many bytes.
+// ring caches a shard's most recent entries. Raft reads each entry back once for every follower, and once to apply it.
+// The indexes are contiguous. The oldest entries are dropped when the size limit is exceeded.
 //
-// It holds copies: raft's entry is a part of what waits for its result, and would
-// keep that from being collected.
+// The ring holds copies. Raft embeds an entry in the future that holds its result, so a pointer to the entry would keep
+// that result from being garbage collected.
 type ring struct {
 	entries []raft.Log // circular; its length is a power of two
 	first   uint64     // index of the oldest entry
@@ -24,7 +23,7 @@ func (r *ring) slot(index uint64) *raft.Log {
 	return &r.entries[index&uint64(len(r.entries)-1)]
 }
 
-// get copies the entry to log, if it has it.
+// get copies the entry with that index to log, and reports whether it was cached.
 func (r *ring) get(index uint64, log *raft.Log) bool {
 	if index < r.first || index >= r.first+uint64(r.count) {
 		return false
@@ -33,7 +32,7 @@ func (r *ring) get(index uint64, log *raft.Log) bool {
 	return true
 }
 
-// add appends an entry. One that does not follow on the last starts anew.
+// add appends an entry. If the entry does not directly follow the last one, the ring is cleared first.
 func (r *ring) add(l *raft.Log, limit int) {
 	if r.count > 0 && l.Index != r.first+uint64(r.count) {
 		r.clear()

@@ -5,40 +5,39 @@ import (
 	"sync/atomic"
 )
 
-// fate remembers the first error that makes it unsafe to go on, and tells it
-// once. A late write may land after its index was used again, so there is no
-// way back from it but a new process.
+// fatalState records the first error that makes it unsafe to continue, and passes it to Options.Fatal once. The error
+// is permanent: a delayed write may reach the disk after its index has been reused, so only a restart recovers.
 //
-// Whoever asks later waits until that was told: raft panics when its stores
-// refuse, and would take the process down before the reason is written.
-type fate struct {
-	fatal func(error)
-	first atomic.Pointer[error]
-	dead  chan struct{} // closed with the first error
-	told  chan struct{} // closed when fatal has returned, which it should not
+// Later callers block until Options.Fatal has returned. Raft panics on a store error, and would otherwise end the
+// process before the cause is logged.
+type fatalState struct {
+	fatal    func(error)
+	first    atomic.Pointer[error]
+	failed   chan struct{} // closed when the first error is recorded
+	reported chan struct{} // closed when fatal returns; normally it exits the process instead
 }
 
-func newFate(fatal func(error)) *fate {
-	return &fate{fatal: fatal, dead: make(chan struct{}), told: make(chan struct{})}
+func newFatalState(fatal func(error)) *fatalState {
+	return &fatalState{fatal: fatal, failed: make(chan struct{}), reported: make(chan struct{})}
 }
 
-// fail settles the fate and returns what every caller should return.
-func (f *fate) fail(err error) error {
+// fail records err if it is the first error, and returns the error that all callers should return.
+func (f *fatalState) fail(err error) error {
 	if f.first.CompareAndSwap(nil, &err) {
-		close(f.dead)
+		close(f.failed)
 		f.fatal(err)
-		close(f.told)
+		close(f.reported)
 	}
 	return f.err()
 }
 
-// err returns nil while it is safe to go on. Otherwise it returns once fatal has,
-// which is never when that ends the process.
-func (f *fate) err() error {
+// err returns nil while it is safe to continue. After a failure it blocks until fatal returns, so it blocks forever if
+// fatal exits the process.
+func (f *fatalState) err() error {
 	first := f.first.Load()
 	if first == nil {
 		return nil
 	}
-	<-f.told
+	<-f.reported
 	return fmt.Errorf("raftlog: the store has stopped: %w", *first)
 }

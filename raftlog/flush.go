@@ -6,24 +6,24 @@ import (
 	"sync"
 )
 
-// flusher lets those who want a flush at the same time share one.
+// flusher merges concurrent flush requests into one flush.
 type flusher struct {
 	mu struct {
 		sync.Mutex
 		running bool
-		next    *flight // what the next flush will serve
+		next    *flushRound // the round that new callers join; nil if none is waiting
 	}
 }
 
-// flight is one flush and those who wait for it.
-type flight struct {
-	lead chan struct{} // cap 1: whoever takes from it does the flush
-	done chan struct{} // closed after it
+// flushRound is one flush, shared by all callers that joined before it began.
+type flushRound struct {
+	lead chan struct{} // capacity 1; the caller that receives from it runs the flush
+	done chan struct{} // closed when the flush has finished
 	err  error
 }
 
-// Flush returns when a flush of the state store has ended that began after the
-// call. Calls at the same time share one.
+// Flush returns once all earlier commits to the state store are on disk. Concurrent calls share one flush, which begins
+// after all of them were made.
 func (s *Stores) Flush() error {
 	f, lead := s.shared.flusher.join()
 	if !lead {
@@ -41,27 +41,26 @@ func (s *Stores) Flush() error {
 	return f.err
 }
 
-// join returns the flush that is yet to begin, and whether the caller is to do
-// it at once.
-func (f *flusher) join() (*flight, bool) {
+// join returns the next round, and whether the caller must run it immediately.
+func (f *flusher) join() (*flushRound, bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.mu.next == nil {
-		f.mu.next = &flight{lead: make(chan struct{}, 1), done: make(chan struct{})}
+		f.mu.next = &flushRound{lead: make(chan struct{}, 1), done: make(chan struct{})}
 	}
 	lead := !f.mu.running
 	f.mu.running = true
 	return f.mu.next, lead
 }
 
-// begin closes the flight: who comes from now on waits for the next.
+// begin closes the round to new callers. They join the next one.
 func (f *flusher) begin() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.mu.next = nil
 }
 
-// finish hands over to one of those who wait for the next.
+// finish wakes one waiter of the next round, if there is one, to run that flush.
 func (f *flusher) finish() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -72,8 +71,7 @@ func (f *flusher) finish() {
 	f.mu.next.lead <- struct{}{}
 }
 
-// flush writes the state store's memtables to the disk, and lets the logs know
-// how far each shard's state is safe now.
+// flush writes the state store's memtables to disk, and advances the floor of each shard's log.
 func (s *Stores) flush() error {
 	if err := s.durably(OpFlush, slowFactor*s.opts.WriteLimit, s.flushState); err != nil {
 		return err
@@ -87,8 +85,8 @@ func (s *Stores) flush() error {
 	return nil
 }
 
-// flushState gives up when the stores have failed: Pebble retries a failing
-// flush for ever.
+// flushState flushes the state store. It stops waiting when the stores fail, because Pebble retries a failing flush
+// forever.
 func (s *Stores) flushState() error {
 	if s.opts.faults.noFlush {
 		return nil
@@ -100,8 +98,8 @@ func (s *Stores) flushState() error {
 	select {
 	case <-flushed:
 		return nil
-	case <-s.fate.dead:
-		return s.fate.err()
+	case <-s.failure.failed:
+		return s.failure.err()
 	}
 }
 

@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// ErrHole is the cause when the state on the disk ends before the log begins:
-// entries are missing, and the replica must be made anew from the others.
+// ErrHole reports that entries are missing between the flushed state and the start of the log. The replica must be
+// rebuilt from its peers.
 var ErrHole = errors.New("raftlog: the state ends before the log begins")
 
-// errMisuse is the cause when raft asks for what would damage the log.
+// errMisuse reports a request from raft that would corrupt the log.
 var errMisuse = errors.New("raftlog: refused")
 
 // Group is one shard's raft log and stable state.
@@ -30,29 +30,29 @@ type Group struct {
 	stores  *Stores
 	shard   uint32
 	backlog atomic.Pointer[func() int64]
-	// deleting is held during DeleteRange, which reclaiming calls beside Raft.
+	// deleting serializes DeleteRange, which both Raft and space reclamation call.
 	deleting chan struct{}
 
 	mu struct {
 		sync.Mutex
-		span               // of the entries in the store
-		recent   ring      // the last of them
-		unsynced []*write  // of [Eager], the oldest first
-		floor    *position // what the state on the disk has reached; nil when nobody tells
-		reset    *reset    // an install that raft has not yet cleared the log for
+		span                     // the indexes of the stored entries
+		recent   ring            // a cache of the newest entries
+		unsynced []*pendingWrite // writes through [Eager] that await their sync, oldest first
+		floor    *position       // the last entry in the flushed state; nil until a snapshot store is attached
+		reset    *pendingReset   // set from a snapshot install until raft clears the log or appends to it
 	}
 }
 
-// position is a place in the raft log.
+// position identifies an entry of the raft log.
 type position struct{ index, term uint64 }
 
-// reset is where an installed state ends.
-type reset struct {
+// pendingReset is the position of an installed snapshot for which raft has not yet cleared the log.
+type pendingReset struct {
 	position
-	agrees bool // the log had that entry
+	matches bool // the log had an entry with this index and term
 }
 
-// span is a range of indexes, both included; last is 0 when it is empty.
+// span is an inclusive range of indexes. It is empty if last is 0.
 type span struct{ first, last uint64 }
 
 var (
@@ -89,13 +89,12 @@ func (g *Group) loadSpan() (span, error) {
 	return found, it.Close()
 }
 
-// SetBacklog tells where to ask how many bytes are committed and not yet
-// applied. While that is more than Options.BacklogBytes, StoreLogs waits, for
-// at most Options.BacklogWait, so that a slow disk slows acknowledgements and
-// not the next failover. Only committed entries may count: others are applied
-// only if StoreLogs returns.
+// SetBacklog sets the function that returns how many bytes are committed but not yet applied. While that exceeds
+// Options.BacklogBytes, StoreLogs waits, for at most Options.BacklogWait. A slow disk then delays acknowledgements
+// instead of the next failover. The function must count only committed entries, because the others cannot be applied
+// until StoreLogs returns.
 //
-// StoreLogs polls, so that apply pays nothing for a signal that is seldom needed.
+// StoreLogs polls the function. A signal would add a cost to every apply, and is seldom needed.
 func (g *Group) SetBacklog(bytes func() int64) { g.backlog.Store(&bytes) }
 
 // IsMonotonic implements raft.MonotonicLogStore: the log has no gap, and raft
@@ -161,7 +160,7 @@ func (g *Group) store(logs []*raft.Log, commit func(*pebble.Batch) error) error 
 		return nil
 	}
 	if err := g.checkAppend(logs); err != nil {
-		return g.stores.fate.fail(err)
+		return g.stores.failure.fail(err)
 	}
 	if backlog := g.backlog.Load(); backlog != nil {
 		g.stores.awaitBacklog(*backlog)
@@ -172,7 +171,7 @@ func (g *Group) store(logs []*raft.Log, commit func(*pebble.Batch) error) error 
 	}
 	g.stores.counters.appended(len(logs), bytes)
 
-	// Only now may the entries be seen: one that leaves the ring is read from the store.
+	// Publish the entries only after the write: an entry that is evicted from the ring must be readable from the store.
 	limit := int(g.stores.recent.Load())
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -220,13 +219,13 @@ func (g *Group) append(logs []*raft.Log, commit func(*pebble.Batch) error) (byte
 		putEntryKey(op.Key, g.shard, l.Index)
 		copy(op.Value[copy(op.Value, head):], l.Data)
 		if err := op.Finish(); err != nil {
-			return 0, g.stores.fate.fail(fmt.Errorf("append to shard %d: %w", g.shard, err))
+			return 0, g.stores.failure.fail(fmt.Errorf("append to shard %d: %w", g.shard, err))
 		}
 	}
 	return bytes, commit(b)
 }
 
-// recentBytes is what the recent entries take.
+// recentBytes returns the memory that the cached entries use.
 func (g *Group) recentBytes() int {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -239,9 +238,8 @@ func (g *Group) trimRecent(limit int) {
 	g.mu.recent.trim(limit)
 }
 
-// awaitBacklog waits while too much is committed and not applied. It asks
-// again and again, less and less often: there is no better signal that would
-// not cost every apply something.
+// awaitBacklog waits while too many bytes are committed but not applied. It polls with backoff, because a signal would
+// add a cost to every apply.
 func (s *Stores) awaitBacklog(backlog func() int64) {
 	if backlog() <= s.opts.BacklogBytes {
 		return
@@ -249,11 +247,11 @@ func (s *Stores) awaitBacklog(backlog func() int64) {
 	s.counters.backlogWaits.Add(1)
 	ctx, cancel := context.WithTimeout(context.Background(), s.opts.BacklogWait)
 	defer cancel()
-	pace := newPace()
-	defer pace.stop()
+	poll := newPollBackoff()
+	defer poll.stop()
 	for backlog() > s.opts.BacklogBytes {
 		select {
-		case <-pace.next():
+		case <-poll.next():
 		case <-s.closing:
 			return
 		case <-ctx.Done():

@@ -7,17 +7,17 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// syncer brings the writes of all eager logs to the disk. Its queue is bounded by what
-// leaders have in flight, for they get no answer before the sync.
+// syncer syncs the writes of all [Eager] logs, as a group commit. Its queue is bounded by the entries that leaders have
+// in flight, because a leader gets no response before the sync.
 type syncer struct {
 	wake chan struct{} // cap 1
 	mu   struct {
 		sync.Mutex
-		waiting []*write
+		waiting []*pendingWrite
 	}
 }
 
-func (y *syncer) add(w *write) {
+func (y *syncer) add(w *pendingWrite) {
 	y.mu.Lock()
 	y.mu.waiting = append(y.mu.waiting, w)
 	y.mu.Unlock()
@@ -27,7 +27,7 @@ func (y *syncer) add(w *write) {
 	}
 }
 
-func (y *syncer) take() []*write {
+func (y *syncer) take() []*pendingWrite {
 	y.mu.Lock()
 	defer y.mu.Unlock()
 	waiting := y.mu.waiting
@@ -35,8 +35,8 @@ func (y *syncer) take() []*write {
 	return waiting
 }
 
-// run syncs until the stores fail or are closed. The write-ahead log is one sequence, so an
-// empty record that is synced takes along all that was written before it.
+// run syncs until the stores fail or are closed. The write-ahead log is sequential, so syncing an empty record also
+// syncs everything that was written before it.
 func (y *syncer) run(s *Stores) {
 	for {
 		select {
@@ -44,7 +44,7 @@ func (y *syncer) run(s *Stores) {
 		case <-s.closing:
 			return
 		}
-		runtime.Gosched() // shards that are about to write come along
+		runtime.Gosched() // let shards that are about to write join this sync
 		writes := y.take()
 		if len(writes) == 0 {
 			continue
@@ -57,7 +57,7 @@ func (y *syncer) run(s *Stores) {
 			writes = append(writes, y.take()...)
 		}
 		for _, w := range writes {
-			w.land()
+			w.markSynced()
 		}
 	}
 }

@@ -12,12 +12,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The log store's rows. Numbers in keys are big-endian, so that a shard's
-// entries lie in order of their index.
+// The log store's rows. Numbers in keys are big-endian, so a shard's entries sort by index.
 //
 //	key                                  value
 //	+---+                                +---------+
-//	|'F'|                                | version |  of all that Open opens
+//	|'F'|                                | version |  covers both stores
 //	+---+                                +---------+
 //	+---+----------+-----------+         +------+------+------+----+-----+-----+------+
 //	|'L'| shard u32| index u64 |         | form | type | term | at | len | ext | data |
@@ -26,14 +25,14 @@ import (
 //	|'S'| shard u32| name      |         | as raft set it    |
 //	+---+----------+-----------+         +-------------------+
 //
-// In an entry, form and type are bytes, term and len are uvarints, at is a
-// varint: nanoseconds since 1970, or 0 for none. Data reaches to the end.
+// In an entry, form (the format version) and type are single bytes. term and len are uvarints, and len is the length of
+// ext. at is the append time as a varint: nanoseconds since 1970, or 0 for none. data is the rest of the value.
 const (
 	formatTag  = 'F'
 	entryTag   = 'L'
 	stableTag  = 'S'
-	ledgerTag  = 'H' // the key of a row that is not ours: see Stores.Ledger
-	reclaimTag = 'R' // likewise: see Stores.ReclaimNote. Older versions never read it
+	ledgerTag  = 'H' // the node defines this row's value: see Stores.Ledger
+	reclaimTag = 'R' // likewise: see Stores.ReclaimNote. Older versions never read this row
 
 	formatVersion = 1
 	entryForm     = 1
@@ -59,8 +58,8 @@ func entryKey(shard uint32, index uint64) []byte {
 	return key
 }
 
-// entryBounds are the bounds of a shard's entries. No entry has the highest
-// index there is.
+// entryBounds returns the key range of a shard's entries. The exclusive upper bound misses nothing, because no entry
+// has the index MaxUint64.
 func entryBounds(shard uint32) (lower, upper []byte) {
 	return entryKey(shard, 0), entryKey(shard, math.MaxUint64)
 }
@@ -72,7 +71,7 @@ func stableKey(shard uint32, name []byte) []byte {
 	return append(key, name...)
 }
 
-// appendEntryHead appends what stands before an entry's data.
+// appendEntryHead appends the fields that precede an entry's data.
 func appendEntryHead(b []byte, l *raft.Log) []byte {
 	b = append(b, entryForm, byte(l.Type))
 	b = bin.AppendUvarint(b, l.Term)
@@ -84,7 +83,7 @@ func appendEntryHead(b []byte, l *raft.Log) []byte {
 	return bin.AppendString(b, l.Extensions)
 }
 
-// decodeEntry reads a value into an entry, which takes copies of what it keeps.
+// decodeEntry decodes value into l. It copies the bytes, so l does not refer to value.
 func decodeEntry(index uint64, value []byte, l *raft.Log) error {
 	r := bin.NewReader(value)
 	if form := r.Byte(); r.Err() == nil && form != entryForm {

@@ -5,11 +5,11 @@ import (
 	"fmt"
 )
 
-// Ledger returns what the node has noted of the replicas in these stores; nil: nothing yet.
+// Ledger returns the node's inventory of the replicas in these stores, or nil if none was written yet.
 func (s *Stores) Ledger() ([]byte, error) { return s.get([]byte{ledgerTag}) }
 
-// SetLedger replaces that. In the same synced write it deletes the logs, terms and votes of
-// some shards, whose replicas must be closed.
+// SetLedger replaces the inventory. In the same synced write, it deletes the logs, terms and votes of the ended shards.
+// Their replicas must be closed.
 func (s *Stores) SetLedger(ledger []byte, ended ...uint32) error {
 	b := s.log.NewBatch()
 	defer func() { _ = b.Close() }()
@@ -19,12 +19,12 @@ func (s *Stores) SetLedger(ledger []byte, ended ...uint32) error {
 		err = errors.Join(err, b.DeleteRange(lower, upper, nil), b.DeleteRange(stableKey(shard, nil), stableKey(shard+1, nil), nil))
 	}
 	if err != nil {
-		return s.fate.fail(fmt.Errorf("write the ledger: %w", err))
+		return s.failure.fail(fmt.Errorf("write the ledger: %w", err))
 	}
 	s.mu.Lock()
 	for _, shard := range ended {
 		if p := s.mu.snapshots[shard]; p != nil {
-			p.ended.Store(true)
+			p.removed.Store(true)
 		}
 		delete(s.mu.groups, shard)
 		delete(s.mu.snapshots, shard)
@@ -33,7 +33,8 @@ func (s *Stores) SetLedger(ledger []byte, ended ...uint32) error {
 	return s.commit(OpStable, b)
 }
 
-// Reach has the server be in a term at least: raft wants no snapshot of a later term than its own.
+// Reach raises the stored current term to at least term. Raft does not accept a snapshot whose term is above the
+// current one.
 func (g *Group) Reach(term uint64) error {
 	key := []byte("CurrentTerm")
 	if now, err := g.GetUint64(key); err != nil || now >= term {

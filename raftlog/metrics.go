@@ -4,19 +4,19 @@ import "sync/atomic"
 
 // Metrics counts what the stores have done since they were opened.
 type Metrics struct {
-	Syncs         uint64 // shared by the appends of commands
-	Appends       uint64 // writes of entries
-	Entries       uint64 // entries in them
-	Bytes         uint64 // bytes in them
+	Syncs         uint64 // background syncs, each shared by many appends of commands
+	Appends       uint64 // batches of entries written
+	Entries       uint64 // entries in those batches
+	Bytes         uint64 // bytes in those batches
 	RecentHits    uint64 // entries read from memory
 	RecentMisses  uint64 // entries read from the store
-	RecentBytes   int64  // memory that recent entries take now
+	RecentBytes   int64  // memory that the cached entries use now
 	BacklogWaits  uint64 // appends that waited for the state to be applied
-	Flushes       uint64 // flushes of the state that were asked for
-	FlushesShared uint64 // callers who shared one
+	Flushes       uint64 // explicit flushes of the state store
+	FlushesShared uint64 // Flush calls that waited for a shared flush
 	Installs      uint64 // snapshots installed
-	Stalls        uint64 // times that a store held back writes for StallLimit
-	LogBytes      uint64 // of the disk that the log store takes now
+	Stalls        uint64 // write stalls that lasted for StallLimit
+	LogBytes      uint64 // disk space that the log store uses now
 }
 
 type counters struct {

@@ -28,30 +28,26 @@ const (
 
 // Options tune the stores. The zero value is ready to use.
 type Options struct {
-	// Fatal is called once, outside all locks, with the first error that makes
-	// it unsafe to go on: an error of a store, or a write over WriteLimit. It
-	// should end the process. Other calls wait until it returns, so it must not
-	// use the stores; if it does return, they and every later one fail with
-	// that error. Default: panic.
+	// Fatal is called once, outside all locks, with the first error that makes it unsafe to continue: a store error, or
+	// a write that exceeds WriteLimit. It should exit the process. Other calls on the stores block until it returns, so
+	// it must not use the stores. If it does return, those calls and all later ones fail with that error. Default:
+	// panic.
 	Fatal func(error)
 
-	// Stalled is called, outside all locks, when a store has held back writes
-	// for StallLimit, once for each such stall. It must not block. A node hands
-	// its leaderships away. Default: nothing.
+	// Stalled is called, outside all locks, once for each write stall that lasts for StallLimit. It must not block. A
+	// node reacts by transferring its leaderships. Default: nothing.
 	Stalled func()
 
-	// Disk is called, outside all locks, before and after each piece of
-	// durable work. A simulator makes it take virtual time. Default: nothing.
+	// Disk is called, outside all locks, before and after each durable operation. A simulator uses it to spend virtual
+	// time. Default: nothing.
 	Disk func(DiskOp)
 
-	// WriteLimit is how long a synced write may take before Fatal is called;
-	// a flush and an install may take six times as long, for they write tens
-	// of megabytes. It is counted in ticks that this process has lived
-	// through, so a stopped process is not taken for a hung disk. Default 5s.
+	// WriteLimit is how long a synced write may take before Fatal is called. A flush or an install may take six times
+	// as long, because it writes tens of megabytes. Only time in which the process runs is counted, so a suspended
+	// process is not mistaken for a hung disk. Default 5s.
 	WriteLimit time.Duration
 
-	// StallLimit is how long a store may hold back writes before Stalled is
-	// called. Default 1s.
+	// StallLimit is how long a write stall may last before Stalled is called. Default 1s.
 	StallLimit time.Duration
 
 	// BacklogBytes is how much may be committed and not yet applied before
@@ -68,12 +64,11 @@ type Options struct {
 	RecentBytes      int
 	RecentTotalBytes int
 
-	// CacheBytes is the size of the block cache that both stores share, beside their memtables.
-	// Default 64 MiB.
+	// CacheBytes is the size of the block cache that both stores share. It excludes their memtables. Default 64 MiB.
 	CacheBytes int64
 
-	// CacheGrowthBytes is how much larger the cache may become: by a quarter of what the state
-	// has beyond 512 MiB, as of the last [Stores.FitCache]. Default 0.
+	// CacheGrowthBytes is how much the cache may grow beyond CacheBytes. It grows by a quarter of the amount by which
+	// the state exceeded 512 MiB at the last [Stores.FitCache]. Default 0.
 	CacheGrowthBytes int64
 
 	// MemTableBytes is the size of a memtable of the state store; the log's is a
@@ -85,20 +80,21 @@ type Options struct {
 	// store may always run one, whatever the other does. Default 2.
 	Compactions int
 
-	// Room measures how many more bytes compactions may write to the disk. One that runs out of
-	// room is discarded, and tried again later. Default: there is no limit.
+	// Room returns how many more bytes compactions may write to the disk. A compaction that runs out of space is
+	// discarded, and retried later. Default: no limit.
 	Room func() uint64
 
-	// Processors is how many the node may use. [Stores.Pacer] gives bulk work a share of them. Default: GOMAXPROCS.
+	// Processors is the number of CPUs that the node may use. [Stores.Pacer] gives bulk work a share of them. Default:
+	// GOMAXPROCS.
 	Processors int
 
 	// StateProperties are collected for the blocks of the state store. Default: none.
 	StateProperties []func() pebble.BlockPropertyCollector
 
-	// ReadOnly opens stores that are there, and writes nothing: each write fails.
+	// ReadOnly opens existing stores without changing them. Every write fails.
 	ReadOnly bool
 
-	// Logger takes the stores' log. Default: nothing is logged.
+	// Logger receives the stores' log messages. Default: nothing is logged.
 	Logger *slog.Logger
 
 	// stageTableBytes is how much of a received snapshot goes into one table,
@@ -108,17 +104,17 @@ type Options struct {
 	faults faults // planted faults: set by tests only
 }
 
-// faults switch guards off, so that tests can show that they would notice.
+// faults disable safeguards, so that tests can prove that they detect the resulting bugs.
 type faults struct {
 	noSync          bool // commit without sync
 	noFlush         bool // a flush does nothing
 	lazyIngest      bool // an install may be queued in memory
 	noInstallFlush  bool // an install is not flushed
 	staleInstall    bool // an older snapshot may be installed
-	unclampedDelete bool // delete what raft asks for
+	unclampedDelete bool // delete the whole range that raft requests
 }
 
-// sync is how durable work is committed.
+// sync returns the write options for durable commits.
 func (f faults) sync() *pebble.WriteOptions {
 	if f.noSync {
 		return pebble.NoSync
@@ -160,8 +156,8 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// cacheSize is what Pebble is told. It takes the room of memtables out of its cache, and
-// each store has two: the one in use, and one that is being flushed or kept for later.
+// cacheSize returns the cache size to configure in Pebble, which charges memtables against its cache. Each store has
+// two memtables: the active one, and one that is being flushed or kept for reuse.
 func (o Options) cacheSize() int64 {
 	return o.CacheBytes + 2*int64(o.MemTableBytes+o.MemTableBytes/logShare)
 }

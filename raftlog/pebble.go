@@ -11,21 +11,19 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// pebbleFormat is the version of Pebble's own files. It is named, not "the
-// newest", because a store that has moved up can no longer be opened by an
-// older program.
+// pebbleFormat is the version of Pebble's file format. It is pinned, because an older program cannot open a store that
+// has been upgraded to a newer format.
 const pebbleFormat = pebble.FormatValueSeparation
 
 // logShare is how many times smaller the log's memtable is than the state's.
 const logShare = 4
 
-// logOptions are those of the log store: short-lived rows that are read back
-// from memory, so nothing is spent on compressing them.
+// logOptions returns the options of the log store. Its rows are short-lived and are usually read from memory, so they
+// are not compressed.
 func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(newTableFS(fs, true), &s.logSide, s.logPacing())
-	// Entries are deleted in ranges once a snapshot covers them, and read from
-	// memory until then. So tables wait in level 0 for their end: merging them
-	// before would cost more writing than all else together.
+	o := s.commonOptions(newTableFS(fs, true), &s.logMonitor, s.logPacing())
+	// Entries are read from memory until a snapshot covers them, and are then deleted in ranges. So tables stay in
+	// level 0 until they are deleted. Compacting them earlier would write more than everything else together.
 	o.L0CompactionThreshold = 128
 	o.L0StopWritesThreshold = 1024
 	// Nothing is replaced in this memtable, so a larger one saves no writing.
@@ -33,7 +31,7 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 	for i := range o.TargetFileSizes {
 		o.TargetFileSizes[i] = 16 << 20
 		o.Levels[i].BlockSize = 64 << 10
-		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // a follower that lags is served from among many tables
+		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // reads for a lagging follower must search many tables
 	}
 	o.LBaseMaxBytes = 512 << 20
 	o.Experimental.ReadSamplingMultiplier = -1
@@ -46,74 +44,72 @@ func (s *Stores) logOptions(fs vfs.FS) *pebble.Options {
 // memory: without a write-ahead log that queue is lost in a crash, after the
 // install was acknowledged.
 func (s *Stores) stateOptions(fs vfs.FS) *pebble.Options {
-	o := s.commonOptions(newTableFS(fs, false), &s.stateSide, s.statePacing())
+	o := s.commonOptions(newTableFS(fs, false), &s.stateMonitor, s.statePacing())
 	o.DisableWAL = true
 	o.BlockPropertyCollectors = s.opts.StateProperties
-	// Each flush has rows all over the keys, so each compaction of level 0 writes the level below anew.
-	// Pebble begins one after half as many flushes as this says.
+	// Each flush covers the whole key range, so each compaction of level 0 rewrites the level below. Pebble starts one
+	// when the number of flushes reaches half of this threshold.
 	o.L0CompactionThreshold = 2 * stateL0Depth
 	o.LBaseMaxBytes = 512 << 20
 	o.TargetFileSizes[0] = 8 << 20
 	lazy := s.opts.faults.lazyIngest
 	o.Experimental.DisableIngestAsFlushable = func() bool { return !lazy }
 	for i := range o.Levels {
-		// A compaction reads and writes block by block: small ones are many calls
-		// of the system.
+		// A compaction reads and writes block by block, so small blocks mean many system calls.
 		o.Levels[i].BlockSize = 16 << 10
 		// A large row gets a block of its own. Else each read of a small neighbour decompresses it.
 		o.Levels[i].BlockSizeThreshold = 1
-		// Most lookups of request tokens find nothing.
+		// Most lookups of idempotency keys find nothing.
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
 	}
 	o.EnsureDefaults()
 	return o
 }
 
-func (s *Stores) commonOptions(fs vfs.FS, side *side, pace *pacing) *pebble.Options {
+func (s *Stores) commonOptions(fs vfs.FS, monitor *storeMonitor, pace *pacing) *pebble.Options {
 	upper := max(1, s.opts.Compactions)
 	o := &pebble.Options{
-		FS:                          guardedFS{fs, &side.space},
+		FS:                          guardedFS{fs, &monitor.space},
 		ReadOnly:                    s.opts.ReadOnly,
 		Cache:                       s.cache.Cache,
 		FormatMajorVersion:          pebbleFormat,
 		MemTableSize:                uint64(s.opts.MemTableBytes),
 		MemTableStopWritesThreshold: 4,
 		L0CompactionThreshold:       4,
-		L0StopWritesThreshold:       64, // a burst costs reads, not writes
+		L0StopWritesThreshold:       64, // a burst of writes slows reads instead of stalling writes
 		CompactionConcurrencyRange:  func() (int, int) { return 1, upper },
-		Logger:                      side,
+		Logger:                      monitor,
 		EventListener: &pebble.EventListener{
-			BackgroundError: side.backgroundError,
+			BackgroundError: monitor.backgroundError,
 			DataCorruption: func(info pebble.DataCorruptionInfo) {
-				side.backgroundError(damageIn(info))
+				monitor.backgroundError(newDamageError(info))
 			},
-			WriteStallBegin: func(pebble.WriteStallBeginInfo) { side.stall.begin() },
-			WriteStallEnd:   func() { side.stall.end() },
+			WriteStallBegin: func(pebble.WriteStallBeginInfo) { monitor.stall.begin() },
+			WriteStallEnd:   func() { monitor.stall.end() },
 		},
 	}
 	scheduler := s.compactions.join()
 	// Pebble's Open waits for any compaction that has begun meanwhile, which takes seconds in a large store.
-	scheduler.paused, scheduler.pacing = func() bool { return !side.watched.Load() || side.space.paused() }, pace
+	scheduler.paused, scheduler.pacing = func() bool { return !monitor.opened.Load() || monitor.space.paused() }, pace
 	o.Experimental.CompactionScheduler = scheduler
 	return o
 }
 
-// side is one store's connection with the rest: its logger and its events.
-// Pebble calls it with its own locks held.
-type side struct {
+// storeMonitor is the logger and event listener of one Pebble store. Pebble calls it with its own locks held.
+type storeMonitor struct {
 	name    string
 	logger  *slog.Logger
-	fate    *fate
-	errs    chan<- error // taken by Stores.run, outside of Pebble's locks
+	failure *fatalState
+	errs    chan<- error // received by Stores.run, outside Pebble's locks
 	stall   stall
 	space   spaceGuard
-	watched atomic.Bool // the stores are open: Stores.run takes errs, and compactions may start
-	broken  atomic.Bool // Pebble has given up in the middle of something
+	opened  atomic.Bool // both stores are open: Stores.run receives from errs, and compactions may start
+	broken  atomic.Bool // Pebble has called Fatalf in the middle of an operation
 }
 
-// backgroundError hands an error to Stores.run. One is enough: the first ends
-// everything.
-func (s *side) backgroundError(err error) {
+// backgroundError passes an error to Stores.run. It drops the error if another is pending, because the first one is
+// fatal.
+func (s *storeMonitor) backgroundError(err error) {
 	select {
 	case s.errs <- fmt.Errorf("%s store: %w", s.name, err):
 	default:
@@ -121,22 +117,21 @@ func (s *side) backgroundError(err error) {
 }
 
 // Infof implements pebble.Logger.
-func (s *side) Infof(format string, args ...any) {
+func (s *storeMonitor) Infof(format string, args ...any) {
 	if ctx := context.Background(); s.logger.Enabled(ctx, slog.LevelDebug) {
 		s.logger.DebugContext(ctx, "pebble says", "store", s.name, "text", fmt.Sprintf(format, args...))
 	}
 }
 
 // Errorf implements pebble.Logger.
-func (s *side) Errorf(format string, args ...any) {
+func (s *storeMonitor) Errorf(format string, args ...any) {
 	s.logger.Error("pebble reports an error", "store", s.name, "text", fmt.Sprintf(format, args...))
 }
 
-// Fatalf implements pebble.Logger. Pebble relies on it not to return, and may
-// hold its locks: so Stores.run is asked to call Options.Fatal, which ends the
-// process. If it does not, or while the stores are being opened, a panic ends
-// the work that cannot go on.
-func (s *side) Fatalf(format string, args ...any) {
+// Fatalf implements pebble.Logger. Pebble requires that it never returns, and may hold its locks. So Fatalf lets
+// Stores.run call Options.Fatal, which exits the process. If Options.Fatal returns, or the stores are still being
+// opened, Fatalf panics to abort the operation.
+func (s *storeMonitor) Fatalf(format string, args ...any) {
 	s.broken.Store(true)
 	err := &pebbleFatalError{text: s.name + " store: " + fmt.Sprintf(format, args...)}
 	for _, arg := range args {
@@ -144,14 +139,14 @@ func (s *side) Fatalf(format string, args ...any) {
 			err.cause = cause
 		}
 	}
-	if s.watched.Load() {
+	if s.opened.Load() {
 		s.backgroundError(err)
-		<-s.fate.told
+		<-s.failure.reported
 	}
 	panic(err)
 }
 
-// pebbleFatalError is what Fatalf panics with; durable work returns it.
+// pebbleFatalError is the panic value of Fatalf. catchFatal returns it as an error.
 type pebbleFatalError struct {
 	text  string
 	cause error
@@ -160,11 +155,11 @@ type pebbleFatalError struct {
 // Error implements error.
 func (e *pebbleFatalError) Error() string { return e.text }
 
-// Unwrap gives the error of the disk, if there is one.
+// Unwrap returns the underlying disk error, if there is one.
 func (e *pebbleFatalError) Unwrap() error { return e.cause }
 
-// survive turns Pebble's own way of giving up into an error.
-func survive(work func() error) (err error) {
+// catchFatal runs work, and converts a panic from Fatalf into an error.
+func catchFatal(work func() error) (err error) {
 	defer func() {
 		p := recover()
 		if fatal, ok := p.(*pebbleFatalError); ok {
@@ -176,10 +171,10 @@ func survive(work func() error) (err error) {
 	return work()
 }
 
-// stall counts the ticks for which a store holds back writes.
+// stall measures the duration of a store's write stall, in ticks.
 type stall struct {
-	current atomic.Uint64 // odd while writes are held back
-	seen    uint64        // the rest belongs to Stores.run
+	current atomic.Uint64 // odd during a stall
+	seen    uint64        // only Stores.run uses seen and ticks
 	ticks   int
 }
 

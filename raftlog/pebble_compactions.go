@@ -6,12 +6,10 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// compactions shares a number of compactions between the stores of a node.
-// Each store may always run one, so a long one of the state never holds up the
-// log; beyond that they share what is left.
+// compactions limits the number of concurrent compactions across the stores of a node. Each store may always run one,
+// so a long compaction of the state never blocks those of the log. The stores share the remaining slots.
 //
-// Pebble calls into it with a store's own mutex held, so its mutex is never
-// held while a store is called.
+// Pebble calls it with a store's mutex held. To avoid a deadlock, mu is never held during a call into a store.
 type compactions struct {
 	limit int
 
@@ -22,34 +20,34 @@ type compactions struct {
 	}
 }
 
-// compactor is one store's side of it: what Pebble calls a CompactionScheduler.
+// compactor is one store's pebble.CompactionScheduler.
 type compactor struct {
 	shared *compactions
 	db     pebble.DBForCompaction // set by Register, before any other call
-	poke   chan struct{}          // cap 1: somebody may be allowed to start
+	wakeup chan struct{}          // capacity 1; signals grantLoop that a slot may be free
 	stop   chan struct{}
 	done   sync.WaitGroup
-	paused func() bool // while the stores open, or for lack of disk space; may be nil. Whoever ends the pause calls pokeAll
+	paused func() bool // true while the stores open or disk space is short; may be nil. Call wakeAll when a pause ends
 	pacing *pacing     // nil: compactions run at full speed
 
-	running int  // guarded by shared.mu
-	refused bool // guarded by shared.mu: the store was told to wait
-	gone    bool // guarded by shared.mu
+	running      int  // guarded by shared.mu
+	refused      bool // guarded by shared.mu; TrySchedule has refused a compaction
+	unregistered bool // guarded by shared.mu
 }
 
 func newCompactions(limit int) *compactions { return &compactions{limit: limit} }
 
 // join returns the scheduler for one more store.
 func (s *compactions) join() *compactor {
-	c := &compactor{shared: s, poke: make(chan struct{}, 1), stop: make(chan struct{})}
+	c := &compactor{shared: s, wakeup: make(chan struct{}, 1), stop: make(chan struct{})}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.mu.stores = append(s.mu.stores, c)
 	return c
 }
 
-// pokeAll wakes the granters of all stores.
-func (s *compactions) pokeAll() {
+// wakeAll wakes the grantLoop of every store.
+func (s *compactions) wakeAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.mu.stores {
@@ -61,22 +59,23 @@ func (s *compactions) pokeAll() {
 // goroutine it starts.
 func (c *compactor) Register(_ int, db pebble.DBForCompaction) {
 	c.db = db
-	c.done.Go(c.grant)
+	c.done.Go(c.grantLoop)
 }
 
 // Unregister implements pebble.CompactionScheduler.
 func (c *compactor) Unregister() {
 	c.shared.mu.Lock()
-	c.gone = true
+	c.unregistered = true
 	c.shared.mu.Unlock()
 	close(c.stop)
 	c.done.Wait()
 }
 
-// TrySchedule implements pebble.CompactionScheduler. Who is refused does not ask
-// again: it is noted, also when nothing but a granter's look stood in the way.
+// TrySchedule implements pebble.CompactionScheduler. Pebble does not retry after a refusal, so the refusal is recorded
+// and the next release wakes grantLoop. This also covers a slot that grantLoop held only briefly, to check for waiting
+// compactions.
 func (c *compactor) TrySchedule() (bool, pebble.CompactionGrantHandle) {
-	if !c.take(true) {
+	if !c.acquire(true) {
 		return false, nil
 	}
 	return true, c.handle()
@@ -96,39 +95,39 @@ func (c *compactor) CumulativeStats(pebble.CompactionGrantHandleStats) {}
 
 // Done implements pebble.CompactionGrantHandle.
 func (c *compactor) Done() {
-	c.give()
-	c.shared.pokeAll()
+	c.release()
+	c.shared.wakeAll()
 }
 
-// grant starts the compactions that had to wait, whenever one may start.
-func (c *compactor) grant() {
+// grantLoop starts waiting compactions whenever a slot is free.
+func (c *compactor) grantLoop() {
 	for {
 		select {
 		case <-c.stop:
 			return
-		case <-c.poke:
+		case <-c.wakeup:
 		}
-		for c.take(false) {
+		for c.acquire(false) {
 			waiting, _ := c.db.GetWaitingCompaction()
 			if !waiting || !c.db.Schedule(c.handle()) {
-				c.give()
+				c.release()
 				break
 			}
 		}
 	}
 }
 
-// take reserves a compaction, if one may start now. If none may, it can note that
-// the store waits for one.
-func (c *compactor) take(note bool) bool {
+// acquire reserves a compaction slot, and reports whether it succeeded. If no slot is free and markRefused is set, it
+// records that the store is waiting for one.
+func (c *compactor) acquire(markRefused bool) bool {
 	if c.paused != nil && c.paused() {
 		return false
 	}
 	allowed := c.db.GetAllowedWithoutPermission()
 	c.shared.mu.Lock()
 	defer c.shared.mu.Unlock()
-	if c.gone || c.running > 0 && (c.running >= allowed || c.shared.mu.running >= c.shared.limit) {
-		c.refused = c.refused || note
+	if c.unregistered || c.running > 0 && (c.running >= allowed || c.shared.mu.running >= c.shared.limit) {
+		c.refused = c.refused || markRefused
 		return false
 	}
 	c.running++
@@ -136,9 +135,8 @@ func (c *compactor) take(note bool) bool {
 	return true
 }
 
-// give returns a reserved compaction, and wakes the granters of the stores that
-// were refused one meanwhile.
-func (c *compactor) give() {
+// release frees a compaction slot, and wakes the stores that were refused one.
+func (c *compactor) release() {
 	c.shared.mu.Lock()
 	defer c.shared.mu.Unlock()
 	c.running--
@@ -153,7 +151,7 @@ func (c *compactor) give() {
 
 func (c *compactor) wake() {
 	select {
-	case c.poke <- struct{}{}:
+	case c.wakeup <- struct{}{}:
 	default:
 	}
 }

@@ -17,15 +17,15 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// recycling is the file system of the log store. Pebble writes a new write-ahead log over an old
-// one, which makes syncs cheaper, and leaves old entries behind the new ones.
-type recycling struct {
+// recyclingFS is the stores' file system, with a switch for the recycling of write-ahead logs. Pebble overwrites an old
+// log file instead of creating a new one. That makes syncs cheaper, but leaves old entries in the tail of the file.
+type recyclingFS struct {
 	vfs.FS
-	off atomic.Bool // old files are deleted instead
+	off atomic.Bool // delete old files instead of reusing them
 }
 
 // ReuseForWrite implements vfs.FS.
-func (r *recycling) ReuseForWrite(oldname, newname string, category vfs.DiskWriteCategory) (vfs.File, error) {
+func (r *recyclingFS) ReuseForWrite(oldname, newname string, category vfs.DiskWriteCategory) (vfs.File, error) {
 	if !r.off.Load() {
 		return r.FS.ReuseForWrite(oldname, newname, category)
 	}
@@ -36,13 +36,13 @@ func (r *recycling) ReuseForWrite(oldname, newname string, category vfs.DiskWrit
 }
 
 // Unwrap implements vfs.FS.
-func (r *recycling) Unwrap() vfs.FS { return r.FS }
+func (r *recyclingFS) Unwrap() vfs.FS { return r.FS }
 
-// recycledLogs is more files than Pebble keeps for that.
+// recycledLogs exceeds the number of log files that Pebble keeps for recycling.
 const recycledLogs = 8
 
-// Purge writes both stores anew, so that no file has what was deleted or replaced before the
-// call. It takes as long as that does, and must return before Close is called.
+// Purge rewrites both stores, so that no file still contains data that was deleted or replaced before the call. It
+// blocks until the rewrite is complete, and must return before Close is called.
 func (s *Stores) Purge(ctx context.Context) error {
 	for !s.fs.off.CompareAndSwap(false, true) { // one at a time
 		if err := clock.Sleep(ctx, time.Second); err != nil {
@@ -55,24 +55,25 @@ func (s *Stores) Purge(ctx context.Context) error {
 			return fmt.Errorf("begin a new write-ahead log: %w", err)
 		}
 	}
-	for side, db := range map[*side]*pebble.DB{&s.logSide: s.log, &s.stateSide: s.state} {
-		// A table that is alone would only be moved, with the keys of what it deletes. The second
-		// time all lie at the bottom, under two deletions of keys that nobody has.
+	for monitor, db := range map[*storeMonitor]*pebble.DB{&s.logMonitor: s.log, &s.stateMonitor: s.state} {
+		// Pebble would move a table that overlaps no other, instead of rewriting it, and its tombstones would keep the
+		// deleted keys. After the first pass, all tables are in the bottom level. The second pass rewrites them,
+		// because they overlap the tombstones of two unused keys at the ends of the key range.
 		first, last := []byte{0}, []byte{0xff, 0xff, 0xff, 0xff}
 		for range 2 {
-			if err := cmp.Or(db.Delete(first, pebble.NoSync), db.Delete(last, pebble.NoSync), side.space.compact(ctx, db, first, last)); err != nil {
+			if err := cmp.Or(db.Delete(first, pebble.NoSync), db.Delete(last, pebble.NoSync), monitor.space.compact(ctx, db, first, last)); err != nil {
 				return fmt.Errorf("compact the stores: %w", err)
 			}
 		}
-		if err := awaitDeletion(ctx, db, s.fs, s.fs.PathJoin(s.fs.PathDir(s.stage), side.name)); err != nil {
+		if err := awaitDeletion(ctx, db, s.fs, s.fs.PathJoin(s.fs.PathDir(s.stage), monitor.name)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// awaitDeletion waits until the tables are gone that a store has replaced so far. Pebble deletes them in
-// the background, once their last reader is done.
+// awaitDeletion waits until the files of all obsolete tables of a store are deleted. Pebble deletes each in the
+// background, once its last reader is done.
 func awaitDeletion(ctx context.Context, db *pebble.DB, fs vfs.FS, dir string) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()

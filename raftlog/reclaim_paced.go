@@ -8,7 +8,7 @@ import (
 const (
 	// compactedAtOnce is how much of the state's last level is rewritten at once. Close waits for one piece.
 	compactedAtOnce = 256 << 20
-	// A piece is left alone if less than one part in pieceShare of it is deleted.
+	// A piece is skipped if no more than 1/pieceShare of it is deleted data.
 	pieceShare = 100
 )
 
@@ -23,7 +23,7 @@ func (s *Stores) CompactState(ctx context.Context) error {
 	for _, last := range pieceEnds(levels[len(levels)-1], min(compactedAtOnce, s.opts.Room()/4)) {
 		usage, err := s.usageOf(ctx, first, last)
 		if err == nil && usage.Deleted > usage.Disk/pieceShare {
-			err = s.stateSide.space.compactPaced(ctx, s.state, first, last)
+			err = s.stateMonitor.space.compactPaced(ctx, s.state, first, last)
 		}
 		if err != nil {
 			return fmt.Errorf("compact the state store: %w", err)
@@ -43,7 +43,7 @@ func (s *Stores) CompactLog(ctx context.Context) error {
 	if live > s.opts.Room() {
 		return ErrNoRoom
 	}
-	if err := s.logSide.space.compactPaced(ctx, s.log, []byte{0}, aboveAllKeys()); err != nil {
+	if err := s.logMonitor.space.compactPaced(ctx, s.log, []byte{0}, aboveAllKeys()); err != nil {
 		return fmt.Errorf("compact the log store: %w", err)
 	}
 	return nil

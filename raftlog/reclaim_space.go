@@ -8,31 +8,29 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// reclaimWorth is how many bytes deleted entries must take before they are worth
-// a compaction.
-const reclaimWorth = 16 << 20
+// minReclaimBytes is how much space deleted entries must use to justify a compaction.
+const minReclaimBytes = 16 << 20
 
-// Reclaim gives the room of deleted entries back to the disk. Otherwise their tables
-// lie until enough others lie over them, which never happens while a full disk
-// refuses all writes. What is kept is written anew for it: if that is more than
-// room bytes, nothing is done. It must return before Close is called.
+// Reclaim compacts the log store to free the disk space of deleted entries. Without it, their tables remain until
+// enough new tables trigger a compaction, which never happens while a full disk rejects writes. The compaction rewrites
+// the live entries, so Reclaim does nothing if those exceed room bytes. It must return before Close is called.
 func (s *Stores) Reclaim(ctx context.Context, room uint64) error {
 	live, deleted, err := s.LogUsage(nil)
 	if err != nil {
 		return err
 	}
-	if deleted < reclaimWorth || live > room {
+	if deleted < minReclaimBytes || live > room {
 		return nil
 	}
 	s.opts.Logger.Info("deleted entries give their room back", "bytes", deleted)
-	if err := s.logSide.space.compact(ctx, s.log, []byte{0}, []byte{0xff}); err != nil {
+	if err := s.logMonitor.space.compact(ctx, s.log, []byte{0}, []byte{0xff}); err != nil {
 		return fmt.Errorf("compact the log store: %w", err)
 	}
 	return nil
 }
 
-// LogUsage estimates what the logs' entries would take, if those of some shards began at the given
-// indexes. The rest counts as deleted, with what was truncated or belonged to replicas that have left.
+// LogUsage estimates the disk space of the live and the deleted entries in the log store. For a shard in from, the
+// entries before the given index count as deleted. So do truncated entries, and the entries of removed replicas.
 func (s *Stores) LogUsage(from map[uint32]uint64) (live, deleted uint64, _ error) {
 	all, err := s.log.EstimateDiskUsage([]byte{0}, []byte{0xff})
 	if err != nil {
@@ -44,8 +42,8 @@ func (s *Stores) LogUsage(from map[uint32]uint64) (live, deleted uint64, _ error
 			continue
 		}
 		_, upper := entryBounds(g.shard)
-		// The estimate of a range has a whole block of each table, even if the range is empty. With many
-		// shards, that would hide all deleted entries. In a difference, those blocks cancel out.
+		// The estimate for a range includes a whole block of each table, even if the range is empty. With many shards,
+		// that would hide all deleted entries. Subtracting two estimates cancels those blocks out.
 		start, errStart := s.log.EstimateDiskUsage([]byte{0}, entryKey(g.shard, max(first, from[g.shard])-1))
 		end, errEnd := s.log.EstimateDiskUsage([]byte{0}, upper)
 		if err := errors.Join(errStart, errEnd); err != nil {
@@ -56,16 +54,16 @@ func (s *Stores) LogUsage(from map[uint32]uint64) (live, deleted uint64, _ error
 	return live, all - min(all, live), nil
 }
 
-// CanFlush reports whether the stores can afford a flush that is not necessary. It needs room, and
-// flushes that no compaction can follow would pile up until the store stalls.
+// CanFlush reports whether an optional flush is safe. A flush needs free disk space. It also needs compactions to keep
+// up, or level 0 would grow until writes stall.
 func (s *Stores) CanFlush() bool {
 	return s.opts.Room() > 0 && int(s.state.Metrics().Levels[0].Sublevels) < s.stateOpts.L0CompactionThreshold
 }
 
-// ReclaimState gives the space of deleted rows back to the disk, if they may take at least worth bytes.
-// Pebble measures deletions a moment after their flush, so the newest count only in a later call.
-// It must return before Close is called.
-func (s *Stores) ReclaimState(ctx context.Context, worth uint64) error {
+// ReclaimState compacts the state store to free the disk space of deleted rows, if that is estimated at minBytes or
+// more. Pebble measures deletions shortly after their flush, so the newest count only in a later call. It must return
+// before Close is called.
+func (s *Stores) ReclaimState(ctx context.Context, minBytes uint64) error {
 	m := s.state.Metrics()
 	if s.CanFlush() {
 		if err := s.Flush(); err != nil {
@@ -73,10 +71,10 @@ func (s *Stores) ReclaimState(ctx context.Context, worth uint64) error {
 		}
 	}
 	deleted := m.Table.Garbage.PointDeletionsBytesEstimate + m.Table.Garbage.RangeDeletionsBytesEstimate
-	if m.Keys.TombstoneCount > 0 { // those estimates leave out the rows in level 0, which is all of a small store
+	if m.Keys.TombstoneCount > 0 { // the estimates omit level 0, which holds all rows of a small store
 		deleted += uint64(m.Levels[0].TablesSize)
 	}
-	if deleted == 0 || deleted < worth {
+	if deleted == 0 || deleted < minBytes {
 		return nil
 	}
 	s.opts.Logger.Info("reclaiming the space of deleted rows", "estimated_bytes", deleted)
@@ -84,10 +82,10 @@ func (s *Stores) ReclaimState(ctx context.Context, worth uint64) error {
 	if err != nil {
 		return fmt.Errorf("list the tables of the state store: %w", err)
 	}
-	// In pieces, each of which frees its space before the next one needs any.
+	// Compact in pieces, so that each frees its space before the next one needs any.
 	first := []byte{0}
 	for _, last := range pieceEnds(levels[len(levels)-1], s.opts.Room()/4) {
-		if err := s.stateSide.space.compact(ctx, s.state, first, last); err != nil {
+		if err := s.stateMonitor.space.compact(ctx, s.state, first, last); err != nil {
 			return fmt.Errorf("compact the state store: %w", err)
 		}
 		first = last

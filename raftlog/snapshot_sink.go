@@ -20,11 +20,11 @@ type sink struct {
 	snapshots *Snapshots
 	meta      Meta
 	stage     *stage // nil until the first Write
-	id        string // of a received snapshot that is whole
+	id        string // set once a received snapshot is complete
 	closed    bool
 }
 
-// ID implements raft.SnapshotSink. Raft asks after Close.
+// ID implements raft.SnapshotSink. Raft calls it after Close.
 func (s *sink) ID() string {
 	if s.id != "" {
 		return s.id
@@ -38,7 +38,7 @@ func (s *sink) Write(p []byte) (int, error) {
 		return 0, errSinkClosed
 	}
 	if s.stage == nil {
-		if err := s.snapshots.newer(s.meta.Index); err != nil {
+		if err := s.snapshots.checkNewer(s.meta.Index); err != nil {
 			return 0, err
 		}
 		s.stage = s.snapshots.newStage(s.meta)
@@ -49,9 +49,8 @@ func (s *sink) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// Close implements io.Closer. Raft deletes old entries after it, so the state
-// must be on the disk when it returns. A second Close does nothing, for both
-// Persist and raft may call it.
+// Close implements io.Closer. Raft deletes old entries afterwards, so the state must be on disk when Close returns. A
+// second Close does nothing, because both Persist and raft may call it.
 func (s *sink) Close() error {
 	if s.closed {
 		return nil
@@ -83,8 +82,7 @@ func (s *sink) Cancel() error {
 	return nil
 }
 
-// flush makes sure that what the state has applied now is on the disk. Pebble
-// may have seen to that on its own.
+// flush makes sure that everything applied so far is on disk. It skips the flush if Pebble has already done one.
 func (p *Snapshots) flush(index uint64) error {
 	if mutant.On(mutant.TruncateBeforeFlush) { // a planted bug, see package mutant
 		return nil
@@ -101,17 +99,17 @@ func (p *Snapshots) flush(index uint64) error {
 		if err := p.stores.Flush(); err != nil {
 			return err
 		}
-		raise(&p.shownDurable, applied.Index) // an iterator may see neither it nor what has replaced it, see readMeta
+		storeMax(&p.maxSeenDurable, applied.Index) // an iterator may briefly see neither this record nor its successor: see readMeta
 		if onDisk, err = p.durable(); err != nil {
 			return err
 		}
 	}
-	return p.settled(index, onDisk)
+	return p.checkFlushedCovers(index, onDisk)
 }
 
-// newer refuses a snapshot that the state has already reached: raft installs
-// whatever a leader sends, and the state would go back.
-func (p *Snapshots) newer(index uint64) error {
+// checkNewer returns ErrStale unless index is beyond the state. Raft installs any snapshot that a leader sends, which
+// could roll the state back.
+func (p *Snapshots) checkNewer(index uint64) error {
 	if p.stores.opts.faults.staleInstall {
 		return nil
 	}
@@ -125,7 +123,7 @@ func (p *Snapshots) newer(index uint64) error {
 	return nil
 }
 
-// received is what raft hands to FSM.Restore for a snapshot from the leader.
+// received is the reader that raft passes to FSM.Restore for a snapshot from the leader.
 type received struct {
 	snapshots *Snapshots
 	stage     *stage
@@ -136,7 +134,7 @@ var _ Installer = (*received)(nil)
 // Read implements io.Reader: there is nothing to read.
 func (*received) Read([]byte) (int, error) { return 0, io.EOF }
 
-// Close implements io.Closer. It deletes what was not installed.
+// Close implements io.Closer. It deletes the staged tables unless they were installed.
 func (r *received) Close() error {
 	r.stage.remove()
 	return nil

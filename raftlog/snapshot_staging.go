@@ -10,16 +10,14 @@ import (
 )
 
 const (
-	// stagePrefix begins the names of files that are deleted at the start.
+	// stagePrefix begins the names of staged files. Open deletes leftover ones.
 	stagePrefix = "stage-"
 
-	// bottomLevel is the level whose settings a staged table is written with;
-	// it is where a whole shard comes to lie.
+	// bottomLevel is the level whose options are used to write staged tables. An ingested shard ends up there.
 	bottomLevel = 6
 )
 
-// stage is a snapshot on its way in: the stream's rows, written to tables that
-// the state store can take as they are.
+// stage is an incoming snapshot. It writes the stream's rows to tables that the state store can ingest directly.
 type stage struct {
 	snapshots *Snapshots
 	meta      Meta
@@ -42,10 +40,10 @@ func (p *Snapshots) newStage(meta Meta) *stage {
 	return st
 }
 
-// write takes the next part of the stream.
+// write decodes the next part of the stream.
 func (st *stage) write(p []byte) error { return st.decoder.write(p) }
 
-// row takes the next row of the stream; the decoder has checked its order.
+// row writes the next row to the open table. The decoder has already checked the key order.
 func (st *stage) row(key, value []byte) error {
 	if st.rows == 0 {
 		if err := st.checkRecord(key, value); err != nil {
@@ -68,8 +66,8 @@ func (st *stage) row(key, value []byte) error {
 	return nil
 }
 
-// checkRecord makes sure that the state that arrives is the one announced: raft
-// believes the announcement, the state machine the record.
+// checkRecord verifies that the state's record has the index and term that the leader announced. Raft relies on the
+// announcement and the state machine on the record, so they must agree.
 func (st *stage) checkRecord(key, value []byte) error {
 	meta, ok, err := st.snapshots.meta(key, value)
 	if err != nil {
@@ -89,7 +87,7 @@ func (st *stage) openTable() error {
 		return fmt.Errorf("make staged table: %w", err)
 	}
 	st.files = append(st.files, path)
-	// One sync of a whole table would hold up those of the log.
+	// Sync in increments. One sync of a whole table would delay the log's syncs.
 	file = vfs.NewSyncingFile(file, vfs.SyncingFileOptions{BytesPerSync: s.stateOpts.BytesPerSync})
 	options := s.stateOpts.MakeWriterOptions(bottomLevel, s.state.TableFormat())
 	st.table = sstable.NewWriter(objstorageprovider.NewFileWritable(file), options)
@@ -106,7 +104,7 @@ func (st *stage) closeTable() error {
 	return nil
 }
 
-// finish checks that the stream is whole and leaves the tables synced.
+// finish checks that the stream is complete, and syncs and closes the last table.
 func (st *stage) finish() error {
 	err := st.decoder.close()
 	if st.table != nil {
@@ -115,7 +113,7 @@ func (st *stage) finish() error {
 	return err
 }
 
-// abandon drops what has come so far.
+// abandon discards everything received so far.
 func (st *stage) abandon() {
 	if st.table != nil {
 		_ = st.closeTable() // only to close the file, which is deleted next
@@ -123,8 +121,8 @@ func (st *stage) abandon() {
 	st.remove()
 }
 
-// remove deletes the tables that the store has not taken. What cannot be
-// deleted now goes at the next start.
+// remove deletes the tables that the store has not ingested. A file that cannot be deleted now is deleted at the next
+// start.
 func (st *stage) remove() {
 	s := st.snapshots.stores
 	for _, path := range st.files {

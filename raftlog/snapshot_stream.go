@@ -17,19 +17,18 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A snapshot on its way to a follower is a sequence of frames:
+// A snapshot is sent to a follower as a sequence of frames:
 //
 //	+------------+---------+------+------------------+
 //	| length u32 | sum u64 | kind | length - 1 bytes |
 //	+------------+---------+------+------------------+
 //
-// length counts from kind on, and sum is the xxHash of that. First comes a
-// head, then blocks of rows in order of their keys, then an end. Numbers of
-// fixed size are big-endian; n is a uvarint.
+// length is the size of kind and the bytes after it, and sum is the xxHash of the same bytes. The stream has one head
+// frame, then blocks of rows in key order, then one end frame. Fixed-size numbers are big-endian; n is a uvarint.
 //
 //	'H'  version, index n, term n, start and end of the range (n, bytes each)
 //	'B'  rows: key (n, bytes), value (n, bytes)
-//	'E'  how many rows n, xxHash of all blocks' sums u64
+//	'E'  row count n, xxHash of all blocks' sums u64
 const (
 	streamVersion = 1
 
@@ -42,24 +41,23 @@ const (
 	// blockBytes is how large a block grows before it is sent.
 	blockBytes = 64 << 10
 
-	// maxFrameBytes bounds what a receiver holds of a frame that is not whole;
-	// one row must fit.
+	// maxFrameBytes bounds the receiver's buffer for an incomplete frame. The largest row must fit.
 	maxFrameBytes = 16 << 20
 )
 
-// errStream is the cause when a received snapshot is not what it should be.
+// errStream reports a malformed snapshot stream.
 var errStream = errors.New("raftlog: malformed snapshot")
 
-// streamHead is what a snapshot says of itself.
+// streamHead is the content of a snapshot's head frame.
 type streamHead struct {
 	Index, Term uint64
 	Range       KeyRange
 }
 
-// encoder makes frames.
+// encoder encodes rows as frames.
 type encoder struct {
-	out  []byte // the frames made and not yet taken
-	open int    // where in out the open block begins; -1: none is open
+	out  []byte // encoded frames that have not been read yet
+	open int    // offset of the open block in out; -1 if there is none
 	rows uint64
 	sums *xxhash.Digest
 }
@@ -96,7 +94,7 @@ func (e *encoder) row(key, value []byte) error {
 	return nil
 }
 
-// end appends the end.
+// end closes the open block, and appends the end frame.
 func (e *encoder) end() {
 	if e.open >= 0 {
 		e.endBlock()
@@ -128,16 +126,15 @@ func (e *encoder) finish(start int) (sum uint64) {
 	return sum
 }
 
-// liveStream reads a shard's rows as a snapshot, a block at a time and only as
-// fast as it is read.
+// liveStream encodes a shard's current rows as a snapshot, one block at a time, as Read needs them.
 type liveStream struct {
 	rows    *pebble.Iterator // on the first row; nil when closed
 	encoder *encoder
-	taken   int    // of encoder.out
+	taken   int    // bytes of encoder.out that Read has returned
 	paced   uint64 // rows that the pacer has counted
 	ended   bool
 	pacer   *throttle.Limiter
-	sent    *atomic.Uint64 // bytes of whole blocks
+	sent    *atomic.Uint64 // total bytes of the blocks that were read completely
 	release func(whole bool)
 }
 
@@ -162,7 +159,7 @@ func (s *liveStream) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// fill makes frames until one is whole.
+// fill encodes rows until encoder.out holds a complete frame.
 func (s *liveStream) fill() error {
 	for len(s.encoder.out) == 0 || s.encoder.open >= 0 {
 		if !s.rows.Valid() {
@@ -200,14 +197,14 @@ func (s *liveStream) Close() error {
 	return err
 }
 
-// decoder reads frames as they arrive, in whatever parts, and hands on the
-// rows. It takes nothing on trust: sums, order, range and end are checked.
+// decoder parses frames from arbitrarily split input, and passes each row to a callback. It verifies the checksums, the
+// key order, the key range and the end frame.
 type decoder struct {
 	want streamHead
 	row  func(key, value []byte) error
 
-	rest  []byte // a frame that is not whole
-	begun bool   // the head has come
+	rest  []byte // the start of an incomplete frame
+	begun bool   // the head frame has arrived
 	ended bool
 	last  []byte // key of the last row
 	rows  uint64
@@ -219,7 +216,7 @@ func newDecoder(want streamHead, row func(key, value []byte) error) *decoder {
 	return &decoder{want: want, row: row, sums: xxhash.New()}
 }
 
-// write takes the next part of the stream. The first error stays.
+// write decodes the next part of the stream. After an error, every call returns that error.
 func (d *decoder) write(p []byte) error {
 	if d.err != nil {
 		return d.err
@@ -239,7 +236,7 @@ func (d *decoder) write(p []byte) error {
 	return d.err
 }
 
-// close reports whether the stream was whole.
+// close returns an error if the stream was malformed or incomplete.
 func (d *decoder) close() error {
 	if d.err == nil && !d.ended {
 		d.err = fmt.Errorf("%w: it ends in the middle", errStream)
@@ -247,7 +244,7 @@ func (d *decoder) close() error {
 	return d.err
 }
 
-// next takes one frame from b, and returns its length; 0 if it is not whole.
+// next decodes one frame from b and returns its length, or 0 if the frame is incomplete or invalid.
 func (d *decoder) next(b []byte) int {
 	if d.ended && len(b) > 0 {
 		d.fail("bytes after the end")

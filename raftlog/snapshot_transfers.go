@@ -12,7 +12,7 @@ type transfer struct {
 	index   uint64
 	sent    atomic.Uint64 // bytes
 	began   time.Time
-	expires time.Time // zero while it is sent
+	expires time.Time // zero while the snapshot is being sent
 }
 
 func (p *Snapshots) beginTransfer(index uint64) *transfer {
@@ -23,7 +23,8 @@ func (p *Snapshots) beginTransfer(index uint64) *transfer {
 	return t
 }
 
-// endTransfer gives the receiver of a whole snapshot twice its time to catch up.
+// endTransfer sets when t expires. After a complete transfer, the receiver gets twice the transfer's duration to catch
+// up. An incomplete transfer expires at once.
 func (p *Snapshots) endTransfer(t *transfer, whole bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -37,8 +38,9 @@ func (p *Snapshots) transfersLocked() []*transfer {
 	return p.mu.transfers
 }
 
-// OldestTransfer returns the index of the oldest snapshot whose receiver may still need the log from
-// there on, or 0. It skips those that keep refuses, given their index and the bytes sent so far.
+// OldestTransfer returns the index of the oldest outgoing snapshot whose receiver may still need the entries after it,
+// or 0 if there is none. It calls keep with a transfer's index and the bytes sent so far, and ignores the transfer if
+// keep returns false.
 func (p *Snapshots) OldestTransfer(keep func(index, sent uint64) bool) (index uint64) {
 	p.mu.Lock()
 	transfers := slices.Clone(p.transfersLocked())

@@ -19,7 +19,7 @@ var ErrStale = errors.New("raftlog: the snapshot is not newer than the state")
 // ErrUnknownSnapshot is returned by Open for a snapshot that is not there.
 var ErrUnknownSnapshot = errors.New("raftlog: no such snapshot")
 
-// liveID names the one snapshot that is always there: the state itself.
+// liveID is the ID of the snapshot that always exists: the current state.
 const liveID = "live"
 
 // KeyRange is a shard's part of the state store, from Start up to but not
@@ -30,25 +30,22 @@ func (r KeyRange) contains(key []byte) bool {
 	return bytes.Compare(key, r.Start) >= 0 && bytes.Compare(key, r.End) < 0
 }
 
-// Meta is where in the raft log a state is.
+// Meta is the position of a state in the raft log.
 type Meta struct {
-	Index, Term        uint64 // of the last entry that it has applied
+	Index, Term        uint64 // of the last applied entry
 	ConfigurationIndex uint64
 	Configuration      raft.Configuration
 }
 
-// MetaReader reads the record of a shard's state, which is the first row of its
-// range. It reports false for a row that is no such record, as when the state
-// is still empty.
+// MetaReader decodes the record of a shard's state, which is the first row of its range. It returns false if the row is
+// not such a record, for example while the state is still empty.
 type MetaReader func(key, value []byte) (Meta, bool, error)
 
-// Installer is what a reader of a received snapshot is, once it is freed of
-// its wrappers (raft.ReadCloserWrapper): FSM.Restore calls Install and reads
-// nothing.
+// Installer is implemented by the reader of a received snapshot, under any raft.ReadCloserWrapper. FSM.Restore calls
+// Install instead of reading.
 type Installer interface {
-	// Install puts the snapshot in the place of the shard's state. The change
-	// is atomic, and on the disk when Install returns. It fails with ErrStale,
-	// and changes nothing, if the state is as new as the snapshot.
+	// Install replaces the shard's state with the snapshot. The change is atomic, and on disk when Install returns. If
+	// the snapshot is not newer than the state, Install changes nothing and returns ErrStale.
 	Install() error
 }
 
@@ -83,13 +80,13 @@ type Snapshots struct {
 	bounds KeyRange
 	meta   MetaReader
 
-	ended               atomic.Bool   // its rows are gone, or another shard's
-	shown, shownDurable atomic.Uint64 // how far the record was seen, in all rows and in those on the disk
+	removed                 atomic.Bool   // the shard was removed: its rows are deleted, or belong to another shard
+	maxSeen, maxSeenDurable atomic.Uint64 // the highest record index seen, in the newest view and in the durable view
 
 	mu struct {
 		sync.Mutex
-		made   uint64            // stages so far, for their names
-		staged map[string]*stage // received whole, not yet installed
+		made   uint64            // counts stages, to give each a unique name
+		staged map[string]*stage // completely received, not yet installed
 
 		transfers []*transfer // outgoing, whose followers may still need the log
 	}
@@ -97,11 +94,9 @@ type Snapshots struct {
 
 var _ raft.SnapshotStore = (*Snapshots)(nil)
 
-// Snapshots returns a shard's snapshot store, and from here on keeps the
-// shard's raft log to its state: what a crash has left between the two is
-// settled, and old entries are not deleted before the state is flushed. It
-// fails with ErrHole if entries between state and log are missing. Call it
-// after Group and before raft is started.
+// Snapshots returns a shard's snapshot store, and ties the shard's raft log to its state. It clears a stale log that a
+// crash has left behind. From then on, old entries are deleted only after the state is flushed. It returns ErrHole if
+// entries are missing between the state and the log. Call it after Group and before raft is started.
 func (s *Stores) Snapshots(shard uint32, bounds KeyRange, meta MetaReader) (*Snapshots, error) {
 	group, err := s.Group(shard)
 	if err != nil {
@@ -132,8 +127,8 @@ func (p *Snapshots) List() ([]*raft.SnapshotMeta, error) {
 	return []*raft.SnapshotMeta{snapshotMeta(liveID, meta)}, nil
 }
 
-// Open implements raft.SnapshotStore. For the state itself it returns a stream
-// of all rows as they are now; for what a sink has received, an [Installer].
+// Open implements raft.SnapshotStore. For the current state, it returns a stream of all rows. For a snapshot that a
+// sink has received, it returns an [Installer].
 func (p *Snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	if id == liveID {
 		return p.openLive()
@@ -148,8 +143,8 @@ func (p *Snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return snapshotMeta(id, staged.meta), &received{snapshots: p, stage: staged}, nil
 }
 
-// Create implements raft.SnapshotStore. Raft does not say whether it takes a
-// snapshot or receives one: what is written to the sink tells.
+// Create implements raft.SnapshotStore. Raft calls it both to take a snapshot and to receive one. The sink
+// distinguishes the two by whether anything is written to it.
 func (p *Snapshots) Create(version raft.SnapshotVersion, index, term uint64, configuration raft.Configuration, configurationIndex uint64, _ raft.Transport) (raft.SnapshotSink, error) { //nolint:revive // raft's interface
 	if version != raft.SnapshotVersionMax {
 		return nil, fmt.Errorf("create snapshot: version %d, expected %d", version, raft.SnapshotVersionMax)
@@ -169,12 +164,12 @@ func snapshotMeta(id string, m Meta) *raft.SnapshotMeta {
 	}
 }
 
-// view is what of the state is read.
+// view selects which version of the state is read.
 type view bool
 
 const (
-	newest      view = false // what was committed, flushed or not
-	onlyDurable view = true  // what would be there after a power cut now
+	newest      view = false // everything committed, flushed or not
+	onlyDurable view = true  // only data that would survive a power cut
 )
 
 // newIter iterates over the shard's rows as they are now.
@@ -186,39 +181,39 @@ func (p *Snapshots) newIter(v view) (*pebble.Iterator, error) {
 	})
 }
 
-// readMeta reads where the state is, which never goes back.
+// readMeta returns the position of the state. Successive results never decrease.
 //
-// Pebble can flush a memtable with a batch that is not yet visible, and drop the
-// rows that this one replaces; until it becomes visible, an iterator sees neither.
-// Each batch has the record in it, so a record that has gone back tells, and is
-// read again: what it waits for takes another goroutine a few instructions.
+// Pebble can flush a memtable that holds a batch which is not yet visible, and drop the rows that the batch replaces.
+// Until the batch becomes visible, an iterator sees neither version. Every batch rewrites the record, so this shows as
+// a record with a lower index than before, and readMeta retries. The wait is short: another goroutine needs only a few
+// instructions to publish the batch.
 func (p *Snapshots) readMeta(v view) (meta Meta, ok bool, err error) {
-	shown := &p.shown
+	seen := &p.maxSeen
 	if v == onlyDurable {
-		shown = &p.shownDurable
+		seen = &p.maxSeenDurable
 	}
 	for range maxMetaReads {
-		if meta, ok, err = p.readRecord(v); err != nil || meta.Index >= shown.Load() || p.ended.Load() {
+		if meta, ok, err = p.readRecord(v); err != nil || meta.Index >= seen.Load() || p.removed.Load() {
 			break
 		}
-		time.Sleep(metaPause)
+		time.Sleep(metaRetryDelay)
 	}
 	if err == nil && ok {
-		raise(shown, meta.Index)
+		storeMax(seen, meta.Index)
 	}
 	return meta, ok, err
 }
 
-// raise notes that a record is at an index, or further.
-func raise(shown *atomic.Uint64, index uint64) {
-	for old := shown.Load(); old < index && !shown.CompareAndSwap(old, index); old = shown.Load() {
+// storeMax atomically raises seen to at least index.
+func storeMax(seen *atomic.Uint64, index uint64) {
+	for old := seen.Load(); old < index && !seen.CompareAndSwap(old, index); old = seen.Load() {
 	}
 }
 
-// A record that has gone back is read again, so often and after such a pause.
+// The limit and the interval of readMeta's retries.
 const (
-	maxMetaReads = 100
-	metaPause    = time.Millisecond
+	maxMetaReads   = 100
+	metaRetryDelay = time.Millisecond
 )
 
 func (p *Snapshots) readRecord(v view) (meta Meta, ok bool, err error) {
@@ -233,11 +228,11 @@ func (p *Snapshots) readRecord(v view) (meta Meta, ok bool, err error) {
 	return meta, ok, err
 }
 
-// durable reads how far the state on the disk is, and tells the log.
+// durable returns the position of the flushed state, and advances the log's floor to it.
 func (p *Snapshots) durable() (Meta, error) {
 	meta, _, err := p.readMeta(onlyDurable)
 	if err == nil {
-		p.group.reached(position{meta.Index, meta.Term})
+		p.group.advanceFloor(position{meta.Index, meta.Term})
 	}
 	return meta, err
 }
@@ -268,7 +263,7 @@ func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
 	it, err := p.newIter(newest)
 	if err != nil {
 		p.stores.watch.end(slot)
-		return nil, nil, p.stores.fate.fail(fmt.Errorf("stream shard %d: %w", p.shard, err))
+		return nil, nil, p.stores.failure.fail(fmt.Errorf("stream shard %d: %w", p.shard, err))
 	}
 	meta, ok, err := p.firstRow(it)
 	if err == nil && !ok {
@@ -293,9 +288,9 @@ func (p *Snapshots) openLive() (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return snapshotMeta(liveID, meta), stream, nil
 }
 
-// settled checks that a snapshot of that index may stand on the flushed state:
-// between the two there may only be entries that never reach an FSM.
-func (p *Snapshots) settled(index uint64, flushed Meta) error {
+// checkFlushedCovers verifies that the flushed state can serve as the snapshot at index. Between the two there may only
+// be entries that raft never passes to the FSM, such as no-ops.
+func (p *Snapshots) checkFlushedCovers(index uint64, flushed Meta) error {
 	for i := flushed.Index + 1; i <= index; i++ {
 		var l raft.Log
 		if err := p.group.GetLog(i, &l); err != nil {
@@ -308,6 +303,7 @@ func (p *Snapshots) settled(index uint64, flushed Meta) error {
 	return nil
 }
 
-func isAnswer(err error) bool {
+// isExpectedError reports whether err is a normal result, as opposed to a failure of the store.
+func isExpectedError(err error) bool {
 	return errors.Is(err, raft.ErrLogNotFound) || errors.Is(err, ErrStale) || errors.Is(err, ErrClosed)
 }

@@ -9,28 +9,27 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// pieceBytes is how much of a table is written at once. Go aligns memory of this size to
-// pages, as a write past the kernel's cache demands.
-const pieceBytes = 256 << 10
+// bufferBytes is how much of a table is written at once. Go aligns allocations of this size to pages, which O_DIRECT
+// requires.
+const bufferBytes = 256 << 10
 
-type piece [pieceBytes]byte
+type writeBuffer [bufferBytes]byte
 
-// tableFS writes a store's tables in large pieces. Pebble writes them block by block, and each
-// such write costs the kernel a journal entry and small pages.
+// tableFS buffers the writes of a store's tables. Pebble writes block by block. Each such write costs the kernel a
+// journal entry and small page allocations, and those allocations would take a ninth of a busy machine's CPU time.
 //
-// Page allocation would then take a ninth of a busy machine's CPU time. The log's tables also bypass
-// the page cache. The state's do not, because readers want recent rows.
+// The log's tables also bypass the page cache. The state's do not, because recent rows are read often.
 type tableFS struct {
 	vfs.FS
 
-	pieces *sync.Pool
-	// uncached is for tables that are seldom read: they go past the kernel's cache
-	// where the file system can do that, and push nothing out of it.
+	buffers *sync.Pool
+	// uncached is for tables that are seldom read. If the file system supports it, their writes bypass the page cache,
+	// and so evict nothing from it.
 	uncached bool
 }
 
 func newTableFS(fs vfs.FS, uncached bool) tableFS {
-	return tableFS{FS: fs, uncached: uncached, pieces: &sync.Pool{New: func() any { return new(piece) }}}
+	return tableFS{FS: fs, uncached: uncached, buffers: &sync.Pool{New: func() any { return new(writeBuffer) }}}
 }
 
 // Create implements vfs.FS.
@@ -39,30 +38,30 @@ func (t tableFS) Create(name string, category vfs.DiskWriteCategory) (vfs.File, 
 	if err != nil || !strings.HasSuffix(name, ".sst") || f.Fd() == vfs.InvalidFd {
 		return f, err
 	}
-	room, _ := t.pieces.Get().(*piece)
-	return &tableFile{File: f, pieces: t.pieces, piece: room, direct: t.uncached && setDirect(f.Fd(), true) == nil}, nil
+	buffer, _ := t.buffers.Get().(*writeBuffer)
+	return &tableFile{File: f, buffers: t.buffers, buffer: buffer, direct: t.uncached && setDirect(f.Fd(), true) == nil}, nil
 }
 
 // Unwrap implements vfs.FS.
 func (t tableFS) Unwrap() vfs.FS { return t.FS }
 
-// tableFile is a table that is being written, from its beginning to its end.
+// tableFile is a table that is being written sequentially.
 type tableFile struct {
 	vfs.File
 
-	pieces *sync.Pool
-	piece  *piece // nil once the file is closed
-	filled int
-	direct bool  // writes go past the kernel's cache
-	err    error // the first of a write: the file has a hole from then on
+	buffers *sync.Pool
+	buffer  *writeBuffer // nil once the file is closed
+	filled  int
+	direct  bool  // writes bypass the page cache
+	err     error // the first write error; it is permanent, because the file is then missing data
 }
 
 // Write implements vfs.File.
 func (f *tableFile) Write(p []byte) (int, error) {
 	for rest := p; len(rest) > 0; {
-		n := copy(f.piece[f.filled:], rest)
+		n := copy(f.buffer[f.filled:], rest)
 		rest = rest[n:]
-		if f.filled += n; f.filled < pieceBytes {
+		if f.filled += n; f.filled < bufferBytes {
 			break
 		}
 		if err := f.flush(); err != nil {
@@ -72,20 +71,20 @@ func (f *tableFile) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// flush writes what has gathered.
+// flush writes the buffered bytes.
 func (f *tableFile) flush() error {
 	if f.filled > 0 && f.err == nil {
-		f.err = f.write(f.piece[:f.filled])
+		f.err = f.write(f.buffer[:f.filled])
 	}
 	f.filled = 0
 	return f.err
 }
 
-// write writes a piece. What the file system does not take directly, such as the
-// short one at the end, goes through its cache, and so does all behind it.
+// write writes one buffer. If direct I/O is impossible, as for the short last buffer, it uses the page cache for this
+// write and all later ones.
 func (f *tableFile) write(rest []byte) error {
 	if f.direct {
-		if len(rest) == pieceBytes {
+		if len(rest) == bufferBytes {
 			n, err := f.File.Write(rest)
 			if !errors.Is(err, syscall.EINVAL) {
 				return err
@@ -117,7 +116,7 @@ func (f *tableFile) SyncData() error {
 	return f.File.SyncData()
 }
 
-// SyncTo implements vfs.File. It is never a full sync, since the last piece has not been written.
+// SyncTo implements vfs.File. It never reports a full sync, because the buffered bytes have not been written.
 func (f *tableFile) SyncTo(length int64) (fullSync bool, err error) {
 	_, err = f.File.SyncTo(length)
 	return false, err
@@ -126,9 +125,9 @@ func (f *tableFile) SyncTo(length int64) (fullSync bool, err error) {
 // Close implements vfs.File.
 func (f *tableFile) Close() error {
 	err := f.flush()
-	if f.piece != nil {
-		f.pieces.Put(f.piece)
-		f.piece = nil
+	if f.buffer != nil {
+		f.buffers.Put(f.buffer)
+		f.buffer = nil
 	}
 	return errors.Join(err, f.File.Close())
 }

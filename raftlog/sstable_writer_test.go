@@ -16,14 +16,14 @@ import (
 
 // TestTablesAreWrittenWhole wants a real file system: others have no cache to go past.
 func TestTablesAreWrittenWhole(t *testing.T) {
-	want := make([]byte, 3*pieceBytes+1000)
+	want := make([]byte, 3*bufferBytes+1000)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(want)
 	for name, fs := range map[string]tableFS{
 		"cached":   newTableFS(vfs.Default, false),
 		"uncached": newTableFS(vfs.Default, true),
 		"refused":  newTableFS(failingOnce{vfs.Default, syscall.EINVAL}, true),
 	} {
-		for _, syncAt := range []int{0, 1, pieceBytes, 2*pieceBytes + 1, len(want)} {
+		for _, syncAt := range []int{0, 1, bufferBytes, 2*bufferBytes + 1, len(want)} {
 			path := filepath.Join(t.TempDir(), "1.sst")
 			f, err := fs.Create(path, vfs.WriteCategoryUnspecified)
 			if err != nil {
@@ -46,7 +46,7 @@ func TestTableWithAHoleIsNeverSynced(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, err := range []error{writeBlocks(f, make([]byte, 2*pieceBytes)), f.Sync(), f.SyncData(), f.Close()} {
+	for i, err := range []error{writeBlocks(f, make([]byte, 2*bufferBytes)), f.Sync(), f.SyncData(), f.Close()} {
 		if !errors.Is(err, syscall.ENOSPC) {
 			t.Errorf("call %d: %v, want the error of the write", i, err)
 		}
@@ -83,7 +83,7 @@ type failingFile struct {
 }
 
 func (f *failingFile) Write(p []byte) (int, error) {
-	if f.writes++; f.writes == 1 && len(p) == pieceBytes && (f.errno != syscall.EINVAL || setDirect(f.Fd(), true) == nil) {
+	if f.writes++; f.writes == 1 && len(p) == bufferBytes && (f.errno != syscall.EINVAL || setDirect(f.Fd(), true) == nil) {
 		return 0, &os.PathError{Op: "write", Err: f.errno}
 	}
 	return f.File.Write(p)

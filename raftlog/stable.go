@@ -8,8 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// stable is one shard's stable state in the log store, before the guard for
-// votes.
+// stable is one shard's stable state in the log store. [Group] wraps it in [Votes].
 type stable struct {
 	stores *Stores
 	shard  uint32
@@ -20,7 +19,7 @@ func (s *stable) Set(key, value []byte) error {
 	b := s.stores.log.NewBatch()
 	defer func() { _ = b.Close() }()
 	if err := b.Set(stableKey(s.shard, key), value, nil); err != nil {
-		return s.stores.fate.fail(fmt.Errorf("set %s of shard %d: %w", key, s.shard, err))
+		return s.stores.failure.fail(fmt.Errorf("set %s of shard %d: %w", key, s.shard, err))
 	}
 	return s.stores.commit(OpStable, b)
 }
@@ -58,7 +57,7 @@ func (s *stable) GetUint64(key []byte) (uint64, error) {
 	}
 	if len(value) != 8 {
 		err := fmt.Errorf("get %s of shard %d: %d bytes are no number", key, s.shard, len(value))
-		return 0, s.stores.fate.fail(err)
+		return 0, s.stores.failure.fail(err)
 	}
 	return binary.BigEndian.Uint64(value), nil
 }

@@ -22,7 +22,7 @@ const (
 	usageSamples = 256
 	// minSampleStride is the least number of bytes that one sample stands for.
 	minSampleStride = 128 << 10
-	// sampleWork is what a sample counts for as bulk work.
+	// sampleWork is the bulk work that is charged for one sample.
 	sampleWork = 200 * time.Microsecond
 	// sampleBuffers hold the blocks that an iterator uses at once: two of the index, and data before and after decompression.
 	sampleBuffers = 5
@@ -31,15 +31,15 @@ const (
 // StateUsage estimates what the tables of the state store hold, in bytes.
 type StateUsage struct {
 	Disk    uint64
-	Deleted uint64 // the part of Disk that rows have lost by being deleted or shortened
+	Deleted uint64 // the part of Disk that holds deleted rows, or the old values of shortened rows
 	Live    uint64 // the current rows, before compression
 }
 
-// StateUsage reads a sample of the rows on the disk, and looks up what has become of each. It writes
-// nothing, and must return before Close is called.
+// StateUsage reads a sample of the rows on disk, and compares each with its current value. It writes nothing, and must
+// return before Close is called.
 //
-// Pebble's own estimates do not serve here. They miss deletions that are still in memory, rows in
-// level 0, and rows that were emptied, as a recalled message is.
+// Pebble's own estimates are not accurate enough. They miss deletions that are still in memory, rows in level 0, and
+// rows that were emptied, such as a recalled message.
 func (s *Stores) StateUsage(ctx context.Context) (StateUsage, error) {
 	return s.usageOf(ctx, []byte{0}, aboveAllKeys())
 }
@@ -71,7 +71,7 @@ func (s *Stores) usageOf(ctx context.Context, first, last []byte) (_ StateUsage,
 		if unsampled += t.ApproximateSpanBytes; unsampled < p.stride {
 			continue
 		}
-		path := s.fs.PathJoin(s.fs.PathDir(s.stage), s.stateSide.name, t.BackingSSTNum.String()+".sst")
+		path := s.fs.PathJoin(s.fs.PathDir(s.stage), s.stateMonitor.name, t.BackingSSTNum.String()+".sst")
 		f, err := s.fs.Open(path)
 		if err == nil {
 			err = readTable(ctx, s, f, func(r *sstable.Reader) error { return p.sampleTable(ctx, r, t, unsampled/p.stride) })

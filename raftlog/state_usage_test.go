@@ -68,12 +68,12 @@ func TestReclaimingIsPaced(t *testing.T) {
 		db    *pebble.DB
 		guard *spaceGuard
 		pace  *pacing
-	}{{s.log, &s.logSide.space, s.logPacing()}, {s.state, &s.stateSide.space, s.statePacing()}} {
+	}{{s.log, &s.logMonitor.space, s.logPacing()}, {s.state, &s.stateMonitor.space, s.statePacing()}} {
 		if err := errors.Join(c.db.Set([]byte{1}, nil, pebble.NoSync), c.db.Flush(), c.db.Set([]byte{1}, nil, pebble.NoSync)); err != nil {
 			t.Fatal(err)
 		}
 		paced := false
-		observe = func() { paced = c.guard.pacing() && !c.pace.urgent() }
+		observe = func() { paced = c.guard.hasPacedWaiter() && !c.pace.urgent() }
 		if err := c.guard.compactPaced(t.Context(), c.db, []byte{0}, aboveAllKeys()); err != nil || !paced {
 			t.Errorf("compactPaced() = %v, paced: %t", err, paced)
 		}

@@ -19,8 +19,8 @@ import (
 // ErrFormat is the cause when the stores were written by a newer program.
 var ErrFormat = errors.New("raftlog: unknown format version")
 
-// ErrLogMissing is the cause when there is a state but no log: votes and
-// entries are gone, and going on would break promises made with them.
+// ErrLogMissing reports that the state store exists but the log store does not. Votes and acknowledged entries are
+// lost, so continuing would violate Raft's guarantees.
 var ErrLogMissing = errors.New("raftlog: the state store is there, the log store is not")
 
 // slowFactor is how many times WriteLimit a flush or an install may take.
@@ -63,25 +63,25 @@ const slowFactor = 6
 // TestWatchdog).
 type Stores struct {
 	opts    Options
-	fs      *recycling
-	stage   string // the directory of snapshots on their way in
+	fs      *recyclingFS
+	stage   string // the directory for incoming snapshots
 	created bool
 
-	log, state         *pebble.DB
-	stateOpts          *pebble.Options
-	logSide, stateSide side
-	cache              *blockCache
-	compactions        *compactions
-	pacer              *throttle.Limiter
+	log, state               *pebble.DB
+	stateOpts                *pebble.Options
+	logMonitor, stateMonitor storeMonitor
+	cache                    *blockCache
+	compactions              *compactions
+	pacer                    *throttle.Limiter
 
-	fate   *fate
-	watch  *watchdog
-	shared struct { // durable work that serves all who wait for it
+	failure *fatalState
+	watch   *watchdog
+	shared  struct { // flushes and syncs that concurrent callers share
 		flusher flusher
 		syncer  syncer
 	}
 	counters counters
-	errs     chan error    // cap 1: from Pebble's own goroutines, which hold its locks
+	errs     chan error    // capacity 1; errors from Pebble's goroutines, which hold its locks
 	closing  chan struct{} // closed when Close begins
 	closed   chan struct{} // closed when the stores are closed
 	running  sync.WaitGroup
@@ -91,13 +91,11 @@ type Stores struct {
 		groups    map[uint32]*Group
 		snapshots map[uint32]*Snapshots
 	}
-	recent atomic.Int64 // how many bytes of recent entries a shard may keep now
+	recent atomic.Int64 // the current limit of each shard's entry cache, in bytes
 }
 
-// Open opens the stores in dir/log and dir/state, and makes them if there are
-// none; a dir that it makes survives a power cut, one that is there already must
-// be synced by whoever made it. Snapshots that were on their way in when the
-// process ended are deleted.
+// Open opens the stores in dir/log and dir/state, and creates them if they do not exist. If Open creates dir, it also
+// syncs it. A caller that creates dir must sync it. Snapshots that an earlier process was still receiving are deleted.
 func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	opts = opts.withDefaults()
 	if err := opts.validate(); err != nil {
@@ -106,11 +104,11 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	tick := min(opts.WriteLimit/20, opts.StallLimit/4)
 	s := &Stores{
 		opts:        opts,
-		fs:          &recycling{FS: fs},
+		fs:          &recyclingFS{FS: fs},
 		stage:       fs.PathJoin(dir, "stage"),
 		cache:       newBlockCache(opts),
 		compactions: newCompactions(opts.Compactions),
-		fate:        newFate(opts.Fatal),
+		failure:     newFatalState(opts.Fatal),
 		watch:       newWatchdog(max(tick, time.Millisecond)),
 		errs:        make(chan error, 1),
 		closing:     make(chan struct{}),
@@ -120,35 +118,35 @@ func Open(dir string, fs vfs.FS, opts Options) (*Stores, error) {
 	s.recent.Store(int64(opts.RecentBytes))
 	s.pacer = throttle.NewLimiter(opts.Processors, s.counters.appends.Load)
 	s.shared.syncer.wake = make(chan struct{}, 1)
-	s.logSide.init("log", s)
-	s.stateSide.init("state", s)
-	if err := survive(func() error { return s.open(dir) }); err != nil {
+	s.logMonitor.init("log", s)
+	s.stateMonitor.init("state", s)
+	if err := catchFatal(func() error { return s.open(dir) }); err != nil {
 		s.cache.Unref()
 		return nil, fmt.Errorf("open stores in %s: %w", dir, err)
 	}
 	s.FitCache()
-	s.logSide.watched.Store(true)
-	s.stateSide.watched.Store(true)
-	s.compactions.pokeAll()
+	s.logMonitor.opened.Store(true)
+	s.stateMonitor.opened.Store(true)
+	s.compactions.wakeAll()
 	s.running.Go(s.run)
 	s.running.Go(func() { s.shared.syncer.run(s) })
 	return s, nil
 }
 
-func (s *side) init(name string, stores *Stores) {
-	s.name, s.logger, s.fate, s.errs = name, stores.opts.Logger, stores.fate, stores.errs
-	s.space.room = stores.opts.Room
+func (s *storeMonitor) init(name string, stores *Stores) {
+	s.name, s.logger, s.failure, s.errs = name, stores.opts.Logger, stores.failure, stores.errs
+	s.space.freeSpace = stores.opts.Room
 }
 
 func (s *Stores) open(dir string) (err error) {
 	logDir, stateDir := s.fs.PathJoin(dir, "log"), s.fs.PathJoin(dir, "state")
-	if !s.opts.ReadOnly { // who only reads gets what there is
-		if err := checkEnds(s.fs, dir); err != nil {
+	if !s.opts.ReadOnly { // a read-only open accepts a corrupt tail, and reads the rest
+		if err := checkTails(s.fs, dir); err != nil {
 			return err
 		}
 	}
-	// Pebble makes dir, and syncs the directories above what it makes, so it
-	// must come before anything of ours.
+	// Open Pebble before creating anything else in dir. Pebble creates dir, and syncs the parents only of directories
+	// that it has created itself.
 	s.log, err = pebble.Open(logDir, s.logOptions(s.fs))
 	if err != nil {
 		return fmt.Errorf("open log store: %w", err)
@@ -187,12 +185,12 @@ func (s *Stores) checkFormat(stateDir string) error {
 		return ErrLogMissing
 	}
 	s.created = true
-	// The flush ends the first write-ahead log, whose older form cannot show damage.
+	// The flush starts a new write-ahead log. The first one uses an older format, in which corruption cannot be
+	// detected.
 	return errors.Join(s.log.Set(formatKey(), []byte{formatVersion}, pebble.Sync), s.log.Flush())
 }
 
-// clearStage makes the stage directory and deletes what an earlier process has
-// left there.
+// clearStage creates the stage directory, and deletes the staged files of an earlier process.
 func (s *Stores) clearStage() error {
 	if err := s.fs.MkdirAll(s.stage, 0o755); err != nil {
 		return fmt.Errorf("make %s: %w", s.stage, err)
@@ -212,10 +210,8 @@ func (s *Stores) clearStage() error {
 	return nil
 }
 
-// State is the state store. It has no write-ahead log: a batch is committed
-// with pebble.NoSync, and is on the disk after [Stores.Flush] or whenever
-// Pebble has flushed it, always in the order of the commits. Whoever uses it
-// stops before Close.
+// State returns the state store. It has no write-ahead log, so batches are committed with pebble.NoSync. They reach the
+// disk in commit order, at the next [Stores.Flush] or automatic flush. Callers must stop using the store before Close.
 func (s *Stores) State() *pebble.DB { return s.state }
 
 // Pacer limits the node's bulk work while its logs are appended to. Outgoing snapshots use it too.
@@ -254,10 +250,10 @@ func (s *Stores) allGroups() []*Group {
 }
 
 // Err returns the error that was given to Options.Fatal, or nil.
-func (s *Stores) Err() error { return s.fate.err() }
+func (s *Stores) Err() error { return s.failure.err() }
 
-// Close waits for the work in flight, flushes the state and closes both stores.
-// The rafts, the states and the snapshot readers must be closed before.
+// Close waits for the operations in flight, flushes the state and closes both stores. The Raft instances, state
+// machines and snapshot readers must be closed first.
 func (s *Stores) Close() error {
 	idle, first := s.watch.close()
 	if !first {
@@ -267,10 +263,10 @@ func (s *Stores) Close() error {
 	<-idle
 	defer s.running.Wait()
 	defer close(s.closed)
-	if s.logSide.broken.Load() || s.stateSide.broken.Load() {
-		return s.fate.err() // Pebble has given up with its locks held
+	if s.logMonitor.broken.Load() || s.stateMonitor.broken.Load() {
+		return s.failure.err() // Pebble has failed with its locks held, so closing it would block
 	}
-	err := errors.Join(survive(s.flushBeforeClose), s.state.Close(), s.log.Close())
+	err := errors.Join(catchFatal(s.flushBeforeClose), s.state.Close(), s.log.Close())
 	s.cache.Unref()
 	return err
 }
@@ -281,15 +277,15 @@ func (s *Stores) flushBeforeClose() error {
 		return nil
 	}
 	select {
-	case <-s.fate.dead:
+	case <-s.failure.failed:
 		return nil
 	default:
 		return s.flushState()
 	}
 }
 
-// run looks after the stores: what takes too long, what Pebble reports, and
-// stalls.
+// run monitors the stores until they are closed. It handles timeouts, Pebble's background errors and write stalls, and
+// resumes paused compactions.
 func (s *Stores) run() {
 	ticker := time.NewTicker(s.watch.tick)
 	defer ticker.Stop()
@@ -299,15 +295,15 @@ func (s *Stores) run() {
 		case <-s.closed:
 			return
 		case err := <-s.errs:
-			_ = s.fate.fail(err)
+			_ = s.failure.fail(err)
 		case <-ticker.C:
-			if log, state := s.logSide.space.resume(), s.stateSide.space.resume(); log || state {
-				s.compactions.pokeAll()
+			if log, state := s.logMonitor.space.resume(), s.stateMonitor.space.resume(); log || state {
+				s.compactions.wakeAll()
 			}
 			if err := s.watch.advance(); err != nil {
-				_ = s.fate.fail(err)
+				_ = s.failure.fail(err)
 			}
-			logStalled, stateStalled := s.logSide.stall.advance(limit), s.stateSide.stall.advance(limit)
+			logStalled, stateStalled := s.logMonitor.stall.advance(limit), s.stateMonitor.stall.advance(limit)
 			if logStalled || stateStalled {
 				s.counters.stalls.Add(1)
 				s.opts.Logger.Warn("writes are held back", "log", logStalled, "state", stateStalled)
@@ -323,9 +319,9 @@ func (s *Stores) commit(op DiskOp, b *pebble.Batch) error {
 	return s.durably(op, s.opts.WriteLimit, func() error { return b.Commit(s.opts.faults.sync()) })
 }
 
-// durably does durable work: watched, counted, and with any error the end.
+// durably runs a durable operation under the watchdog, with the given time limit. Any error is fatal.
 func (s *Stores) durably(op DiskOp, limit time.Duration, work func() error) error {
-	if err := s.fate.err(); err != nil {
+	if err := s.failure.err(); err != nil {
 		return err
 	}
 	slot, err := s.watch.begin(op, limit)
@@ -334,17 +330,17 @@ func (s *Stores) durably(op DiskOp, limit time.Duration, work func() error) erro
 	}
 	defer s.watch.end(slot)
 	s.opts.Disk(op)
-	if err := survive(work); err != nil {
-		return s.fate.fail(fmt.Errorf("%s: %w", op, err))
+	if err := catchFatal(work); err != nil {
+		return s.failure.fail(fmt.Errorf("%s: %w", op, err))
 	}
 	s.opts.Disk(op)
-	return s.fate.err() // what came after the watchdog's verdict came too late
+	return s.failure.err() // the operation fails if the watchdog has fired meanwhile
 }
 
-// watched does work that Close must wait for. An error of the disk is the end; the
-// sentinels that only say "not there" are not.
+// watched runs an operation under the watchdog, so that Close waits for it. Any error is fatal unless isExpectedError
+// accepts it.
 func (s *Stores) watched(op DiskOp, work func() error) error {
-	if err := s.fate.err(); err != nil {
+	if err := s.failure.err(); err != nil {
 		return err
 	}
 	slot, err := s.watch.begin(op, s.opts.WriteLimit)
@@ -352,9 +348,9 @@ func (s *Stores) watched(op DiskOp, work func() error) error {
 		return err
 	}
 	defer s.watch.end(slot)
-	err = survive(work)
-	if err != nil && !isAnswer(err) {
-		return s.fate.fail(err)
+	err = catchFatal(work)
+	if err != nil && !isExpectedError(err) {
+		return s.failure.fail(err)
 	}
 	return err
 }

@@ -155,7 +155,7 @@ func TestNobodyGoesOnWhileTheProcessEnds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	go func() { _ = s.fate.fail(errors.New("the disk is broken")) }()
+	go func() { _ = s.failure.fail(errors.New("the disk is broken")) }()
 	if err := <-reason; err.Error() != "the disk is broken" {
 		t.Errorf("the reason is %v", err)
 	}

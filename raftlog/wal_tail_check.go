@@ -15,19 +15,21 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Pebble takes a bad chunk in its newest write-ahead log, or in its manifest, for a write that a power cut has torn,
-// and drops all that follows without a word. So the files are read first, for proof that the chunk had been synced.
-// They are blocks of chunks, little-endian, of which a manifest's lack the two numbers:
+// Pebble treats a bad chunk in its newest write-ahead log, or in its manifest, as a write torn by a power cut. It
+// silently drops everything after that chunk. So Open scans these files first, and reports corruption if a later chunk
+// proves that the bad one had been synced.
 //
-//	| checksum, 4 | length, 2 | type, 1 | number of the log, 4 | synced offset, 8 | payload |
+// The files consist of blocks of little-endian chunks. A manifest's chunks have no log number and no synced offset:
+//
+//	| checksum, 4 | length, 2 | type, 1 | log number, 4 | synced offset, 8 | payload |
 const (
 	chunkBlock            = 32 << 10
 	manifestHead, walHead = 7, 19
 	firstChunk            = 2 // types up to this one begin a record of a manifest
-	syncChunk             = 9 // those from here on have an offset: all but the ones in the first log of a store
+	syncChunk             = 9 // types from this one on have a synced offset; only a store's first log uses lower ones
 )
 
-// Ends returns the files of both stores that are appended to.
+// Ends returns the paths of the files that Pebble appends to: both manifests and the newest write-ahead log.
 func Ends(fs vfs.FS, dir string) (paths []string) {
 	for _, store := range []string{"log", "state"} {
 		// Whatever fails here fails again when the store is opened.
@@ -42,13 +44,13 @@ func Ends(fs vfs.FS, dir string) (paths []string) {
 	return paths
 }
 
-// logNumber is 0 for a file that is no write-ahead log.
+// logNumber returns the number of a write-ahead log, or 0 for any other file.
 func logNumber(name string) uint64 {
 	number, _ := strconv.ParseUint(strings.TrimSuffix(name, ".log"), 10, 64)
 	return number
 }
 
-func checkEnds(fs vfs.FS, dir string) error {
+func checkTails(fs vfs.FS, dir string) error {
 	for _, path := range Ends(fs, dir) {
 		f, err := fs.Open(path)
 		if err != nil {
@@ -64,9 +66,9 @@ func checkEnds(fs vfs.FS, dir string) error {
 }
 
 type chunkReader struct {
-	log    uint32   // 0: it reads a manifest
-	bad    int      // where the first bad chunk is; -1: nowhere
-	synced []uint64 // what good ones behind it say
+	log    uint32   // the log number, or 0 for a manifest
+	bad    int      // the offset of the first bad chunk, or -1
+	synced []uint64 // the distinct synced offsets in the good chunks after it
 }
 
 func (r *chunkReader) damaged(f io.Reader) bool {
@@ -79,12 +81,12 @@ func (r *chunkReader) damaged(f io.Reader) bool {
 		for at := 0; at+head <= size; {
 			chunk := block[at:min(size, at+head+int(binary.LittleEndian.Uint16(block[at+4:])))]
 			good := r.good(chunk)
-			if good && r.bad >= 0 && r.proves(chunk) {
+			if good && r.bad >= 0 && r.provesSynced(chunk) {
 				return true
 			}
 			if !good && r.bad >= 0 {
 				break
-			} // what an earlier log has left in the file
+			} // the rest of the block may be left over from a recycled log
 			if !good {
 				r.bad = base + at
 			}
@@ -101,10 +103,13 @@ func (r *chunkReader) good(chunk []byte) bool {
 	return sum == binary.LittleEndian.Uint32(chunk) && (r.log == 0 || chunk[6] >= syncChunk && r.log == binary.LittleEndian.Uint32(chunk[7:]))
 }
 
-// proves tells whether a good chunk was written after the bad one was synced. Each record of a manifest is synced before the
-// next. The offset in a log is too low once a block was full, but it still grows with each sync: and the second
-// one that ends behind the bad chunk has begun behind it.
-func (r *chunkReader) proves(chunk []byte) bool {
+// provesSynced reports whether a good chunk was written after the bad one had been synced.
+//
+// In a manifest, each record is synced before the next is written, so any later record is proof. In a log, a synced
+// offset beyond the bad chunk is proof. That offset is too low once a block has filled up, but it still grows with each
+// sync. So three distinct offsets are proof too: two syncs finished after the bad chunk was written, and the second of
+// them also began after it.
+func (r *chunkReader) provesSynced(chunk []byte) bool {
 	if r.log == 0 {
 		return chunk[6] <= firstChunk
 	}
