@@ -6,30 +6,30 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// cutCommit cuts the leader's commit index to the last entry that the append
-// names, as the raft paper has it. raft v1.8.0 compares it with the last entry the
-// follower has instead: entries of a deposed leader that lie beyond what
-// this append compared would be committed. It happens when an append without entries is
-// repeated late, or was made while the leader's commit index moved.
-func cutCommit(m *raft.AppendEntriesRequest) {
+// clampCommit limits the leader's commit index to the last entry that the request covers, as the Raft paper requires.
+// raft v1.8.0 limits it to the follower's last entry instead. That can commit entries of a deposed leader which this
+// request never compared. It happens when an append without entries is retransmitted late, or was built while the
+// leader's commit index advanced.
+func clampCommit(m *raft.AppendEntriesRequest) {
 	if mutant.On(mutant.CommitUnmatched) { // a planted bug, see package mutant
 		return
 	}
-	m.LeaderCommitIndex = min(m.LeaderCommitIndex, lastOf(m))
+	m.LeaderCommitIndex = min(m.LeaderCommitIndex, lastIndexOf(m))
 }
 
-// skipApplied removes from an append what this replica has applied, and tells
-// whether it changed anything.
+// skipApplied removes the entries that this replica has applied from an append, and reports whether it changed the
+// request.
 //
 //	leader's:  prev | entries ............... |
 //	ours:      ........ applied |
 //	passed on:                  | entries ... |   with previous index 0: raft compares nothing
 //
-// What is applied is committed, and every leader that raft accepts (it looks at
-// the term itself) has what is committed; so it matches and need not be compared. It
-// could not be: the entries may have been compacted, then raft refuses the
-// append, the leader walks back to a snapshot older than our state, and
-// installing that would make the state go back.
+// Applied entries are committed. Every current leader has all committed entries, and raft itself rejects leaders of old
+// terms. So these entries match, and need no comparison.
+//
+// A comparison could even fail, because the entries may have been compacted. Raft would then reject the append, and the
+// leader would back up until it sent a snapshot older than our state. Installing that snapshot would roll the state
+// back.
 func skipApplied(m *raft.AppendEntriesRequest, applied uint64) bool {
 	if mutant.On(mutant.AcceptOldSnapshot) { // a planted bug, see package mutant
 		return false
@@ -43,13 +43,13 @@ func skipApplied(m *raft.AppendEntriesRequest, applied uint64) bool {
 	return true
 }
 
-// isOld tells whether a snapshot holds nothing that this replica has not applied.
+// isOld reports whether this replica has already applied everything in a snapshot.
 func isOld(m *raft.InstallSnapshotRequest, applied uint64) bool {
 	return m.LastLogIndex <= applied && !mutant.On(mutant.AcceptOldSnapshot) // a planted bug, see package mutant
 }
 
-// asContact is the request that makes raft do with an old snapshot's leader
-// what it does with any leader: compare terms, follow, note the contact. It installs nothing.
-func asContact(m *raft.InstallSnapshotRequest) *raft.AppendEntriesRequest {
+// asHeartbeat converts the request for an old snapshot into a heartbeat. Raft then compares terms, follows the leader
+// and records the contact, but installs nothing.
+func asHeartbeat(m *raft.InstallSnapshotRequest) *raft.AppendEntriesRequest {
 	return &raft.AppendEntriesRequest{RPCHeader: m.RPCHeader, Term: m.Term}
 }

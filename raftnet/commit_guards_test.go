@@ -207,16 +207,16 @@ func TestAnswersOfOthersDoNotCount(t *testing.T) {
 		defer func() { _ = a.Close() }()
 		var ids []uint64
 		n.mu.receive["n2"] = func(_ wire.NodeID, frame []byte) {
-			_, id, err := head(frame)
+			_, id, err := parseHead(frame)
 			if err != nil {
 				t.Error(err)
 			}
 			ids = append(ids, id)
-			yes := appendYesNo(appendHead(nil, kindVoteAnswer, id), 3, true)
+			yes := appendYesNo(appendHead(nil, kindVoteResponse, id), 3, true)
 			_ = end{n, "n3"}.Send("n1", 1, bytes.Clone(yes), Now) // not asked
-			yes[1] = byte(kindPreVoteAnswer)
+			yes[1] = byte(kindPreVoteResponse)
 			_ = end{n, "n2"}.Send("n1", 1, bytes.Clone(yes), Now) // to another question
-			yes = appendYesNo(appendHead(nil, kindVoteAnswer, 1), 3, true)
+			yes = appendYesNo(appendHead(nil, kindVoteResponse, 1), 3, true)
 			_ = end{n, "n2"}.Send("n1", 1, yes, Now) // of another life
 		}
 		var resp raft.RequestVoteResponse

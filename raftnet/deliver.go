@@ -6,18 +6,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// deliver takes a frame from the network. It does not block: answers complete
-// requests, heartbeats go to raft's handler, other requests are queued.
+// deliver handles a frame from the network, without blocking. A response completes its request, a heartbeat may go
+// directly to raft's handler, and other requests are queued.
 func (t *Transport) deliver(from wire.NodeID, frame []byte) {
 	t.counters.received.Add(1)
-	generation, frame, err := addressee(frame)
+	generation, frame, err := splitGeneration(frame)
 	var k kind
 	var id uint64
 	if err == nil {
-		k, id, err = head(frame)
+		k, id, err = parseHead(frame)
 	}
-	if err == nil && k < kindAppendAnswer && generation != t.opts.Generation {
-		t.counters.misled.Add(1) // it is for what this node had before, or for what it has not yet
+	if err == nil && k < kindAppendResponse && generation != t.opts.Generation {
+		t.counters.wrongGeneration.Add(1) // the request is for an earlier or later generation of this replica
 		return
 	}
 	if err == nil {
@@ -64,16 +64,16 @@ func (t *Transport) dispatch(from wire.NodeID, k kind, id uint64, body []byte) e
 		}
 		t.server.chunkArrived(from, id, c)
 		return nil
-	case kindChunkTaken:
-		return t.chunkTaken(from, id, body)
+	case kindProgress:
+		return t.handleProgress(from, id, body)
 	default:
-		return t.answered(from, k, id, body)
+		return t.handleResponse(from, k, id, body)
 	}
 }
 
-// answered completes the request that an answer is for.
-func (t *Transport) answered(from wire.NodeID, k kind, id uint64, body []byte) error {
-	r := t.pending.answered(id, from, k)
+// handleResponse completes the pending request that a response belongs to.
+func (t *Transport) handleResponse(from wire.NodeID, k kind, id uint64, body []byte) error {
+	r := t.pending.takeForResponse(id, from, k)
 	if r == nil {
 		t.counters.late.Add(1)
 		return nil

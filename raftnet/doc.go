@@ -1,53 +1,50 @@
-// Package raftnet carries raft between nodes: it makes a raft.Transport for one
-// shard out of a [Network] that sends frames and may lose them.
+// Package raftnet carries Raft traffic between nodes. It implements a raft.Transport for one shard on top of a
+// [Network], which sends frames and may lose them.
 //
-// A request and its answer are two frames with one id. What is not answered is
-// sent again, so a lost frame costs a fraction of an election timeout and not
-// a broken pipeline. Ids begin at random, so that the answer to an earlier life of this node
-// is never taken for an answer to this one.
+// A request and its response are two frames with the same ID. A request without a response is retransmitted, so a lost
+// frame costs a fraction of an election timeout and does not break the pipeline. IDs start at a random value, so a
+// response to a request from before a restart is never matched with a new request.
 //
-// The way of a request through the node that gets it:
+// The path of a request through the receiving node:
 //
 //	Network ─ deliver ─┬─ queue ─ guard ─ Consumer() ─ raft's main goroutine
-//	                   └─ heartbeat while that writes its log: raft's handler, at once
+//	                   └─ heartbeat during a log write: directly to raft's handler
 //
-// Between the network and raft stand four guards against faults of raft v1.8.0:
+// Four guards between the network and raft work around bugs in raft v1.8.0:
 //
-//   - A follower never goes back. A snapshot not newer than what it has applied is
-//     answered with success and not installed; entries it has applied are skipped, and
-//     an append that begins before them matches, whatever was compacted.
-//   - A follower commits only what matched. The leader's commit index is cut to
-//     the last entry that the request names.
-//   - A term never goes back: raft's handler of heartbeats is called only while raft's
-//     main goroutine is inside its log; see [Gate].
-//   - A candidate is weighed by its term and its log alone, also by a replica that has
-//     not heard yet that it is a voter.
+//   - A follower's state never rolls back. A snapshot that is not newer than the applied state is acknowledged but not
+//     installed. Applied entries are skipped, and an append that begins before them matches even if they were
+//     compacted.
+//   - A follower commits only entries that matched the leader's. The leader's commit index is limited to the last entry
+//     that the request covers.
+//   - The term never decreases. Raft's heartbeat handler is called only while raft's main goroutine is inside a log
+//     write; see [Gate].
+//   - A candidate is judged only by its term and its log, even by a replica whose configuration does not yet list it as
+//     a voter.
 //
-// What always holds:
+// Invariants:
 //
-//   - A frame names no address: who sent it is known by the network, and an
-//     answer counts only if it comes from the node that was asked.
-//   - An answer counts only while it is younger than Options.Round, which is below
-//     raft's election timeout: so it proves that the sender was leader
-//     recently, and a read that rests on it is not stale.
-//   - No frame tells of entries as stored or committed that the sender has not synced; see [Disk].
-//   - deliver never blocks: queues are bounded, and beyond the bound frames are lost.
-//   - No lock is held while a frame is sent or raft is called, but the gate's,
-//     around a handler that touches no disk.
+//   - A frame contains no address. The network identifies the sender, and a response is accepted only from the node
+//     that the request was sent to.
+//   - A response is accepted only within Options.Round, which is shorter than raft's election timeout. So it proves
+//     that the requester was the leader recently, and a read that relies on it is not stale.
+//   - A frame never reports entries as stored or committed before its sender has synced them; see [Disk].
+//   - deliver never blocks. Queues are bounded, and excess frames are dropped.
+//   - No lock is held while a frame is sent or raft is called. The exception is the gate's lock, around a handler that
+//     does no disk I/O.
 //
 // # Upgrading Raft
 //
 // Each guard has a test that fails without it:
 //
-//   - skipApplied, and the refusal of old snapshots: TestFollowerNeverGoesBack,
-//     TestStaleSnapshotIsRefused, TestLossAndReordering.
-//   - cutCommit: TestCommitsOnlyWhatMatched.
-//   - [Gate]: TestHeartbeatsWaitForRaft, TestLeaderStaysWhileItSendsASnapshot,
-//     TestInstallOverConflictingEntries.
-//   - vouch: TestVoteForAVoterNeverHeardOf, TestRemovedServerWinsNoVote,
+//   - skipApplied, and the refusal of old snapshots: TestFollowerNeverGoesBack, TestStaleSnapshotIsRefused,
+//     TestLossAndReordering.
+//   - clampCommit: TestCommitsOnlyWhatMatched.
+//   - [Gate]: TestHeartbeatsWaitForRaft, TestLeaderStaysWhileItSendsASnapshot, TestInstallOverConflictingEntries.
+//   - substituteVoterID: TestVoteForAVoterNeverHeardOf, TestRemovedServerWinsNoVote,
 //     TestLeaderLostAfterAMoveThatOneMissed.
-//   - demotions, and a leader's transfer before it loses its own vote: TestDemotionWaitsForItsCommit,
+//   - demotions, and the leadership transfer before a leader is demoted: TestDemotionWaitsForItsCommit,
 //     TestMetaLeaderKeepsItsVote.
-//   - A snapshot's announcement takes the only install slot only once it is queued, or a lost one would
-//     hold it for ever: TestInstallIsAnnouncedAgain.
+//   - A snapshot's announcement takes the only install slot only after it has been queued. Otherwise a dropped
+//     announcement would hold the slot forever: TestInstallIsAnnouncedAgain.
 package raftnet

@@ -12,30 +12,28 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// An append:
+// The body of an append:
 //
 //	| header | term | previous index | previous term | commit index | count | entries |
 //
-// and each entry, whose index is one more than the one before it, the first
-// one's one more than the previous index:
+// Entries carry no index: they are numbered consecutively from previous index + 1. Each entry is:
 //
 //	| term | type, 1 | appended at, nanoseconds since 1970, 0: unknown | data | extensions |
 
-// entryBytes is more than an entry takes beside its data.
+// entryBytes is an upper bound on the encoded size of an entry, excluding its data and extensions.
 const entryBytes = 48
 
-// errGap is returned for an append whose entries are not consecutive. raft
-// does not make such.
+// errGap is returned for an append whose entries are not consecutive. raft never builds one.
 var errGap = errors.New("raftnet: entries are not consecutive")
 
-// isHeartbeat tells a heartbeat as raft sends it from an append.
+// isHeartbeat reports whether m is one of raft's heartbeats, rather than an append.
 func isHeartbeat(m *raft.AppendEntriesRequest) bool {
 	return m.PrevLogEntry == 0 && m.PrevLogTerm == 0 && len(m.Entries) == 0 && m.LeaderCommitIndex == 0
 }
 
-// cut leaves as many entries in the append as fit into the bytes, at least
-// one. raft reads from what is left how far the follower came.
-func cut(m *raft.AppendEntriesRequest, maxBytes int) {
+// limitEntries truncates the append to the entries that fit in maxBytes, but keeps at least one. raft computes the
+// follower's progress from the entries that remain in m.
+func limitEntries(m *raft.AppendEntriesRequest, maxBytes int) {
 	sum := 0
 	for i, e := range m.Entries {
 		sum += len(e.Data) + len(e.Extensions) + entryBytes
@@ -46,10 +44,10 @@ func cut(m *raft.AppendEntriesRequest, maxBytes int) {
 	}
 }
 
-// lastOf is the index at which an append ends.
-func lastOf(m *raft.AppendEntriesRequest) uint64 { return m.PrevLogEntry + uint64(len(m.Entries)) }
+// lastIndexOf returns the index of an append's last entry, or its previous index if it has no entries.
+func lastIndexOf(m *raft.AppendEntriesRequest) uint64 { return m.PrevLogEntry + uint64(len(m.Entries)) }
 
-// appendSize is at least the size of the append's frame.
+// appendSize returns an upper bound on the size of the append's frame.
 func appendSize(m *raft.AppendEntriesRequest) int {
 	n := headBytes + len(m.ID) + 64
 	for _, e := range m.Entries {
@@ -82,8 +80,8 @@ func appendAppend(b []byte, m *raft.AppendEntriesRequest) ([]byte, error) {
 	return b, nil
 }
 
-// append decodes an append that shares nothing with the body: raft keeps the
-// entries. One copy and one slice hold all of them.
+// append decodes an append. The result does not refer to body, because raft keeps the entries. All entries share one
+// copy of the bytes and one slice.
 func (s sender) append(body []byte) (*raft.AppendEntriesRequest, error) {
 	r := bin.NewReader(body)
 	m := &raft.AppendEntriesRequest{RPCHeader: s.header(r)}
@@ -120,7 +118,7 @@ func decodeEntry(r *bin.Reader, e *raft.Log, index uint64) {
 	case raft.LogAddPeerDeprecated, raft.LogRemovePeerDeprecated:
 		fallthrough
 	default:
-		// Deprecated, or of a newer raft: we could not apply it.
+		// The type is deprecated or comes from a newer raft, so this node could not apply it.
 		r.Fail(fmt.Errorf("%w: entry %d of type %d", errFrame, index, e.Type))
 	}
 }

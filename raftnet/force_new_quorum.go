@@ -16,44 +16,41 @@ type Stores struct {
 	Snapshots raft.SnapshotStore
 }
 
-// LeftBehind returns the servers without which a server is the only voter of its
-// group, if they are on the given nodes; none where another voter is left, or where
-// it has no vote. It is called before raft runs.
+// LeftBehind returns the group's servers on the lost nodes, provided that self is the only voter without them. It
+// returns nil if another voter survives, or if self is not a voter. Call it before raft starts.
 func LeftBehind(stores Stores, self Server, lost []wire.NodeID) ([]Server, error) {
-	now, _, err := newestConfiguration(stores.Log, stores.Snapshots)
+	config, _, err := newestConfiguration(stores.Log, stores.Snapshots)
 	if err != nil {
 		return nil, fmt.Errorf("find out who is in the group: %w", err)
 	}
-	votes := false
+	isVoter := false
 	var gone []Server
-	for _, s := range now.Servers {
+	for _, s := range config.Servers {
 		server := ServerOf(s.ID)
 		switch {
 		case server == self:
-			votes = s.Suffrage == raft.Voter
+			isVoter = s.Suffrage == raft.Voter
 		case slices.Contains(lost, server.Node):
 			gone = append(gone, server)
 		case s.Suffrage == raft.Voter:
 			return nil, nil
 		}
 	}
-	if !votes {
+	if !isVoter {
 		return nil, nil
 	}
 	return gone, nil
 }
 
-// aloneTerms is how far the term of who goes on alone is ahead of the last one that
-// it knows. No other server may have an entry of that term: raft would take the two
-// for the same. The others may have elected some leaders since, but never so many.
-const aloneTerms = 1 << 20
+// forcedTermJump is how far Survive raises the term. No other server may have an entry of the new term, or raft would
+// treat two different entries as identical. The other servers may have held some elections since, but never this many.
+const forcedTermJump = 1 << 20
 
-// Survive makes a server the only one of its group: it appends a configuration that
-// names it alone, and commands behind it, all in one write. It is called before raft
-// runs.
+// Survive makes self the only server of its group. In one write, it appends a configuration with only self, followed by
+// the commands. Call it before raft starts.
 //
-// What only the others had is lost. They must never come back with what they
-// had: together they would be a majority of the configuration that they know.
+// Entries that only the other servers had are lost. Those servers must never restart with their old data, because they
+// could form a majority of the old configuration.
 func Survive(stores Stores, self Server, commands ...[]byte) error {
 	_, end, err := newestConfiguration(stores.Log, stores.Snapshots)
 	if err != nil {
@@ -63,13 +60,13 @@ func Survive(stores Stores, self Server, commands ...[]byte) error {
 	if err != nil {
 		return fmt.Errorf("read the present term: %w", err)
 	}
-	term += aloneTerms
+	term += forcedTermJump
 	alone := raft.Configuration{Servers: []raft.Server{self.Raft(raft.Voter)}}
 	entries := []*raft.Log{{Index: end.Index + 1, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(alone)}}
 	for i, c := range commands {
 		entries = append(entries, &raft.Log{Index: end.Index + 2 + uint64(i), Term: term, Type: raft.LogCommand, Data: c})
 	}
-	// Raft wants no entry of a later term than the one it is in.
+	// Store the term first: Raft requires that no entry's term is above the current term.
 	if err := stores.Stable.SetUint64([]byte(currentTerm), term); err != nil {
 		return fmt.Errorf("begin a new term: %w", err)
 	}
@@ -79,11 +76,11 @@ func Survive(stores Stores, self Server, commands ...[]byte) error {
 	return nil
 }
 
-// currentTerm is raft's own name for the term that a server is in.
+// currentTerm is the key under which raft stores the current term.
 const currentTerm = "CurrentTerm"
 
-// newestConfiguration returns the last configuration that a server has, and the
-// entry at which its log ends, of which only index and term are sure.
+// newestConfiguration returns a server's latest configuration, and the last entry of its log. Only that entry's index
+// and term are always set.
 func newestConfiguration(log raft.LogStore, snapshots raft.SnapshotStore) (c raft.Configuration, end raft.Log, err error) {
 	list, err := snapshots.List()
 	if err != nil {

@@ -52,7 +52,7 @@ func TestSurvive(t *testing.T) {
 		t.Fatal(err)
 	}
 	term, err := store.GetUint64([]byte(currentTerm))
-	if err != nil || term < 7+aloneTerms || alone.Term != term || command.Term != term || string(command.Data) != "more" {
+	if err != nil || term < 7+forcedTermJump || alone.Term != term || command.Term != term || string(command.Data) != "more" {
 		t.Errorf("in term %d, %v, are entries of the terms %d and %d", term, err, alone.Term, command.Term)
 	}
 	if now := raft.DecodeConfiguration(alone.Data).Servers; len(now) != 1 || ServerOf(now[0].ID) != self {

@@ -10,16 +10,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A frame, numbers big-endian or uvarint:
+// The layout of a frame. Fixed-size numbers are big-endian, and the others are uvarints.
 //
-//	| version, 1 | kind, 1 | id, 8 | what the kind has |
+//	| version, 1 | kind, 1 | id, 8 | body |
 //
-// The id is the sender's of a request, and the request's in an answer.
+// The sender of a request chooses the id, and the response repeats it.
 //
-// A request to a node that has lost a disk is of version 2 and ends with the
-// generation of the store that it is for:
+// A request to a node that has lost a disk has version 2. It ends with the generation of the store that it is meant
+// for:
 //
-//	| 2 | kind, 1 | id, 8 | what the kind has | generation, 4 |
+//	| 2 | kind, 1 | id, 8 | body | generation, 4 |
 const (
 	version          = 1
 	versionAddressed = 2
@@ -27,26 +27,25 @@ const (
 	generationBytes  = 4
 )
 
-// kind is what a frame is. Kinds are part of the protocol: add at the end,
-// never renumber.
+// kind is the type of a frame. Kinds are part of the protocol: add at the end, never renumber.
 type kind uint8
 
 const (
-	kindHeartbeat      kind = 1 + iota // append without previous entry, entries and commit index
-	kindAppend                         // append
-	kindVote                           // request for a vote
-	kindPreVote                        // question whether there would be a vote
-	kindTimeoutNow                     // demand to become candidate
-	kindInstall                        // announcement of a snapshot
-	kindChunk                          // piece of a snapshot
-	kindAppendAnswer                   // to a heartbeat or append
-	kindVoteAnswer                     // to a vote
-	kindPreVoteAnswer                  // to a pre-vote
-	kindTimeoutNowDone                 // to a timeout now
-	kindInstallAnswer                  // to an announced snapshot, after its last chunk
-	kindChunkTaken                     // how far the pieces of a snapshot have come
-	kindError                          // to any request: raft's error as text
-	kindEnd                            // below it are all kinds
+	kindHeartbeat          kind = 1 + iota // append without previous entry, entries and commit index
+	kindAppend                             // request to append entries
+	kindVote                               // request for a vote
+	kindPreVote                            // request for a pre-vote
+	kindTimeoutNow                         // request to start an election now
+	kindInstall                            // announcement of a snapshot
+	kindChunk                              // chunk of a snapshot
+	kindAppendResponse                     // response to a heartbeat or an append
+	kindVoteResponse                       // response to kindVote
+	kindPreVoteResponse                    // response to kindPreVote
+	kindTimeoutNowResponse                 // response to kindTimeoutNow
+	kindInstallResponse                    // response to kindInstall, after the last chunk
+	kindProgress                           // progress report on a snapshot's chunks
+	kindError                              // response to any request: raft's error as text
+	kindEnd                                // one past the last kind
 )
 
 // Limits of what a frame from another node may hold.
@@ -57,7 +56,7 @@ const (
 	maxChunk     = 1 << 20
 )
 
-// errFrame is the cause when a frame is not one of ours.
+// errFrame reports a malformed frame.
 var errFrame = errors.New("raftnet: malformed frame")
 
 // appendHead begins a frame.
@@ -65,8 +64,8 @@ func appendHead(b []byte, k kind, id uint64) []byte {
 	return binary.BigEndian.AppendUint64(append(b, version, byte(k)), id)
 }
 
-// address makes a frame one for a store of that generation.
-func address(frame []byte, generation uint32) []byte {
+// addGeneration marks a frame as meant for the given generation of the receiver's store.
+func addGeneration(frame []byte, generation uint32) []byte {
 	if generation == 1 {
 		return frame
 	}
@@ -74,9 +73,8 @@ func address(frame []byte, generation uint32) []byte {
 	return binary.BigEndian.AppendUint32(frame, generation)
 }
 
-// addressee returns for which generation a frame is, and the frame as it is
-// without an address.
-func addressee(frame []byte) (generation uint32, plain []byte, err error) {
+// splitGeneration returns the generation that a frame is meant for, and the frame without that suffix.
+func splitGeneration(frame []byte) (generation uint32, plain []byte, err error) {
 	if len(frame) == 0 || frame[0] != versionAddressed {
 		return 1, frame, nil
 	}
@@ -90,8 +88,8 @@ func addressee(frame []byte) (generation uint32, plain []byte, err error) {
 	return generation, frame[:end], nil
 }
 
-// head reads what every frame begins with.
-func head(frame []byte) (k kind, id uint64, err error) {
+// parseHead decodes the kind and the ID at the start of a frame.
+func parseHead(frame []byte) (k kind, id uint64, err error) {
 	switch {
 	case len(frame) < headBytes:
 		return 0, 0, fmt.Errorf("%w: %d bytes", errFrame, len(frame))
@@ -103,13 +101,13 @@ func head(frame []byte) (k kind, id uint64, err error) {
 	return kind(frame[1]), binary.BigEndian.Uint64(frame[2:]), nil
 }
 
-// sender is who sent a frame, as the network knows it.
+// sender decodes the requests of one node. The network has identified that node.
 type sender struct {
-	addr []byte // shared by all that is decoded from it; never changed
+	addr []byte // shared by all decoded requests; must not be modified
 }
 
-// appendHeader writes raft's header without the address: the network knows the
-// node, and a server's id is its address.
+// appendHeader encodes raft's header without the address. The network identifies the node, and a server's address
+// equals its ID.
 //
 //	| protocol version, 1 | server id, empty for the node's first store |
 func appendHeader(b []byte, h raft.RPCHeader) []byte {
@@ -227,17 +225,16 @@ func (s sender) install(body []byte) (*raft.InstallSnapshotRequest, error) {
 	return m, nil
 }
 
-// isConfiguration tells whether raft can decode the configuration: it panics
-// if it can not.
+// isConfiguration reports whether raft can decode b as a configuration. raft panics on a malformed one.
 func isConfiguration(b []byte) (ok bool) {
 	defer func() { ok = recover() == nil }()
 	raft.DecodeConfiguration(b)
 	return true
 }
 
-// Answer to a heartbeat or append: | term | last index | flags, 1 |, flags: 1 success, 2 no back-off.
+// Response to a heartbeat or append: | term | last index | flags, 1 |, flags: 1 success, 2 no back-off.
 
-func appendAppendAnswer(b []byte, m *raft.AppendEntriesResponse) []byte {
+func appendAppendResponse(b []byte, m *raft.AppendEntriesResponse) []byte {
 	b = bin.AppendUvarint(b, m.Term)
 	b = bin.AppendUvarint(b, m.LastLog)
 	var flags byte
@@ -250,7 +247,7 @@ func appendAppendAnswer(b []byte, m *raft.AppendEntriesResponse) []byte {
 	return append(b, flags)
 }
 
-func decodeAppendAnswer(body []byte, m *raft.AppendEntriesResponse) error {
+func decodeAppendResponse(body []byte, m *raft.AppendEntriesResponse) error {
 	r := bin.NewReader(body)
 	*m = raft.AppendEntriesResponse{Term: r.Uvarint(), LastLog: r.Uvarint()}
 	flags := r.Byte()
@@ -261,7 +258,7 @@ func decodeAppendAnswer(body []byte, m *raft.AppendEntriesResponse) error {
 	return r.Close()
 }
 
-// Answer to a vote, pre-vote or snapshot: | term | yes, 1 |.
+// Response to a vote, pre-vote or snapshot: | term | yes, 1 |.
 
 func appendYesNo(b []byte, term uint64, yes bool) []byte {
 	return bin.AppendBool(bin.AppendUvarint(b, term), yes)
@@ -273,15 +270,15 @@ func decodeYesNo(body []byte) (term uint64, yes bool, err error) {
 	return term, yes, r.Close()
 }
 
-// Piece of a snapshot: | number, from 1 | state, 1 | data |.
+// Chunk of a snapshot: | number, from 1 | state, 1 | data |.
 
-// chunkState says whether a piece is followed by others.
+// chunkState says whether more chunks follow.
 type chunkState uint8
 
 const (
 	chunkMore  chunkState = iota // others follow
 	chunkLast                    // this is the last
-	chunkAbort                   // the sender can not go on
+	chunkAbort                   // the sender has aborted the transfer
 )
 
 type chunk struct {
@@ -296,7 +293,7 @@ func appendChunk(b []byte, c chunk) []byte {
 	return append(b, c.data...)
 }
 
-// decodeChunk returns a piece that shares the body.
+// decodeChunk decodes a chunk. Its data refers to body.
 func decodeChunk(body []byte) (chunk, error) {
 	r := bin.NewReader(body)
 	c := chunk{number: r.Uvarint(), state: chunkState(r.Byte()), data: r.Rest()}
@@ -309,13 +306,13 @@ func decodeChunk(body []byte) (chunk, error) {
 	return c, nil
 }
 
-// How far a snapshot has come: | next to be taken by raft | next to arrive |.
+// Progress of a snapshot: | next chunk for raft to consume | next chunk to arrive |.
 
-func appendTaken(b []byte, taken, arrived uint64) []byte {
+func appendProgress(b []byte, taken, arrived uint64) []byte {
 	return bin.AppendUvarint(bin.AppendUvarint(b, taken), arrived)
 }
 
-func decodeTaken(body []byte) (taken, arrived uint64, err error) {
+func decodeProgress(body []byte) (taken, arrived uint64, err error) {
 	r := bin.NewReader(body)
 	taken, arrived = r.Uvarint(), r.Uvarint()
 	if taken == 0 || arrived < taken {

@@ -47,16 +47,16 @@ func goldenFrames(t testing.TB) []struct {
 			RPCHeader: h, SnapshotVersion: 1, Term: 300, LastLogIndex: 1000, LastLogTerm: 299, ConfigurationIndex: 7, Configuration: conf,
 		})},
 		{"chunk", appendChunk(appendHead(nil, kindChunk, 6), chunk{number: 200, state: chunkLast, data: []byte("end")})},
-		{"append-answer", encodeAnswer(2, raft.RPCResponse{Response: &raft.AppendEntriesResponse{Term: 300, LastLog: 1003, Success: true, NoRetryBackoff: true}})},
-		{"vote-answer", encodeAnswer(3, raft.RPCResponse{Response: &raft.RequestVoteResponse{Term: 301, Granted: true}})},
-		{"pre-vote-answer", encodeAnswer(4, raft.RPCResponse{Response: &raft.RequestPreVoteResponse{Term: 301}})},
-		{"timeout-now-answer", encodeAnswer(5, raft.RPCResponse{Response: &raft.TimeoutNowResponse{}})},
-		{"install-answer", encodeAnswer(6, raft.RPCResponse{Response: &raft.InstallSnapshotResponse{Term: 300, Success: true}})},
-		{"chunk-taken", appendTaken(appendHead(nil, kindChunkTaken, 6), 190, 200)},
-		{"vote-between-second-stores", address(appendVote(appendHead(nil, kindVote, 8), &raft.RequestVoteRequest{
+		{"append-answer", encodeResponse(2, raft.RPCResponse{Response: &raft.AppendEntriesResponse{Term: 300, LastLog: 1003, Success: true, NoRetryBackoff: true}})},
+		{"vote-answer", encodeResponse(3, raft.RPCResponse{Response: &raft.RequestVoteResponse{Term: 301, Granted: true}})},
+		{"pre-vote-answer", encodeResponse(4, raft.RPCResponse{Response: &raft.RequestPreVoteResponse{Term: 301}})},
+		{"timeout-now-answer", encodeResponse(5, raft.RPCResponse{Response: &raft.TimeoutNowResponse{}})},
+		{"install-answer", encodeResponse(6, raft.RPCResponse{Response: &raft.InstallSnapshotResponse{Term: 300, Success: true}})},
+		{"chunk-taken", appendProgress(appendHead(nil, kindProgress, 6), 190, 200)},
+		{"vote-between-second-stores", addGeneration(appendVote(appendHead(nil, kindVote, 8), &raft.RequestVoteRequest{
 			RPCHeader: raft.RPCHeader{ProtocolVersion: 3, ID: second, Addr: second}, Term: 301, LastLogIndex: 1000, LastLogTerm: 299,
 		}), 2)},
-		{"error", encodeAnswer(7, raft.RPCResponse{Error: errUnknown})},
+		{"error", encodeResponse(7, raft.RPCResponse{Error: errUnknown})},
 	}
 }
 
@@ -89,7 +89,7 @@ func TestFramesRoundTrip(t *testing.T) {
 
 // recode decodes a frame and encodes what it found.
 func recode(frame []byte) ([]byte, error) {
-	generation, frame, err := addressee(frame)
+	generation, frame, err := splitGeneration(frame)
 	if err != nil {
 		return nil, err
 	}
@@ -97,11 +97,11 @@ func recode(frame []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return address(again, generation), nil
+	return addGeneration(again, generation), nil
 }
 
 func recodePlain(frame []byte) ([]byte, error) {
-	k, id, err := head(frame)
+	k, id, err := parseHead(frame)
 	if err != nil {
 		return nil, err
 	}
@@ -131,16 +131,16 @@ func recodePlain(frame []byte) ([]byte, error) {
 	case kindChunk:
 		c, err := decodeChunk(body)
 		return finish(err, func() []byte { return appendChunk(b, c) })
-	case kindAppendAnswer:
+	case kindAppendResponse:
 		var m raft.AppendEntriesResponse
-		err := decodeAppendAnswer(body, &m)
-		return finish(err, func() []byte { return appendAppendAnswer(b, &m) })
-	case kindVoteAnswer, kindPreVoteAnswer, kindInstallAnswer:
+		err := decodeAppendResponse(body, &m)
+		return finish(err, func() []byte { return appendAppendResponse(b, &m) })
+	case kindVoteResponse, kindPreVoteResponse, kindInstallResponse:
 		term, yes, err := decodeYesNo(body)
 		return finish(err, func() []byte { return appendYesNo(b, term, yes) })
-	case kindChunkTaken:
-		taken, arrived, err := decodeTaken(body)
-		return finish(err, func() []byte { return appendTaken(b, taken, arrived) })
+	case kindProgress:
+		taken, arrived, err := decodeProgress(body)
+		return finish(err, func() []byte { return appendProgress(b, taken, arrived) })
 	default:
 		return append(b, body...), nil
 	}
@@ -185,7 +185,7 @@ func TestCutLeavesWhatFits(t *testing.T) {
 		for range tt.count {
 			m.Entries = append(m.Entries, &raft.Log{Data: make([]byte, tt.size)})
 		}
-		if cut(m, tt.limit); len(m.Entries) != tt.want {
+		if limitEntries(m, tt.limit); len(m.Entries) != tt.want {
 			t.Errorf("cut %d entries of %d bytes to %d: %d left, want %d", tt.count, tt.size, tt.limit, len(m.Entries), tt.want)
 		}
 	}

@@ -10,9 +10,9 @@ import (
 
 var errNoSpace = errors.New("raftnet: the disk has no room for the snapshot")
 
-// Space decides what a follower writes to its disk. A refused request gets no answer, so the leader
-// repeats it as if it were lost. Heartbeats, votes and appends without commands always pass: a
-// group on full disks can still elect a leader, confirm reads and change its members.
+// Space decides whether a follower has the disk space for a request. A refused request gets no response, so the leader
+// retransmits it as if it were lost. Heartbeats, votes and appends without commands always pass, so a group with full
+// disks can still elect a leader, confirm reads and change its members.
 type Space interface {
 	// AdmitEntries reports whether commands of this total size may be appended.
 	AdmitEntries(bytes int) bool
@@ -28,7 +28,7 @@ func (unlimitedSpace) AdmitEntries(int) bool { return true }
 // AdmitSnapshot implements Space.
 func (unlimitedSpace) AdmitSnapshot() bool { return true }
 
-// admits reports whether there is room for an append.
+// admits reports whether there is disk space for an append.
 func (s *server) admits(m *raft.AppendEntriesRequest) bool {
 	bytes := 0
 	for _, e := range m.Entries {

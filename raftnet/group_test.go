@@ -339,10 +339,10 @@ func TestInstallsAreLimited(t *testing.T) {
 		results := make(chan error, 2)
 		answers := map[wire.NodeID]int{}
 		n.mu.lose = func(from, _ wire.NodeID, k kind) bool {
-			if k == kindInstallAnswer {
+			if k == kindInstallResponse {
 				answers[from]++
 			}
-			return k == kindInstallAnswer && answers[from] == 1
+			return k == kindInstallResponse && answers[from] == 1
 		}
 		for _, id := range []wire.NodeID{"n2", "n3"} {
 			follower := New(id, 1, end{n, id}, Options{Installs: limit})
@@ -420,7 +420,7 @@ func TestInstallIsAnnouncedAgain(t *testing.T) {
 			if err := install(second); err != nil {
 				t.Errorf("once raft takes requests, from %s: %v", second, err)
 			}
-			if !limit.take() {
+			if !limit.tryAcquire() {
 				t.Error("the place is not given back")
 			}
 		})

@@ -12,24 +12,23 @@ import (
 // IdleHeartbeat is the interval of heartbeats to a follower for which [Options.Idle] is true.
 const IdleHeartbeat = 5 * time.Second
 
-// A follower that does not vote never starts an election, so it needs heartbeats only to know who leads.
-// Raft also repeats its commit index to each follower every CommitTimeout. A group with many such
-// followers would load its leader with both.
+// A non-voter never starts an election, so it needs heartbeats only to learn who the leader is. Raft also repeats its
+// commit index to each follower every CommitTimeout. With many non-voters, both kinds of message would load the leader.
 //
-// A follower that has restarted knows neither, and has a new connection. So only what it has
-// acknowledged on its present connection counts.
+// A follower that has restarted has lost the leader and the commit index, and has a new connection. So only
+// acknowledgements on its current connection count.
 
-// heartbeatAcks has, for each follower whose last heartbeat has succeeded, when that was sent.
+// heartbeatAcks maps each follower whose last heartbeat succeeded to the time when that heartbeat was sent.
 type heartbeatAcks struct{ sent sync.Map }
 
-// idleSince reports whether a follower may be left alone, having acknowledged something at a time.
+// idleSince reports whether a follower is idle, and has stayed connected since it acknowledged a request sent at acked.
 func (t *Transport) idleSince(to wire.NodeID, acked time.Time) bool {
 	connected, idle := t.opts.Idle(ServerOf(to))
 	return idle && acked.After(connected)
 }
 
-// paceHeartbeat delays a heartbeat to an idle follower, and then sends it. Delaying is always safe,
-// while a made-up response would count as a confirmation of the leadership.
+// paceHeartbeat delays a heartbeat to an idle follower, and then sends it. A delay is always safe. A fabricated
+// response would not be, because raft would count it as a confirmation of its leadership.
 func (t *Transport) paceHeartbeat(to wire.NodeID, term uint64, send func() (ok bool, _ error)) error {
 	if t.opts.Idle == nil {
 		_, err := send()
@@ -52,8 +51,8 @@ func (t *Transport) paceHeartbeat(to wire.NodeID, term uint64, send func() (ok b
 	return err
 }
 
-// repeatsItself reports whether an append would tell an idle follower nothing new.
-func (p *pipeline) repeatsItself(args *raft.AppendEntriesRequest) bool {
+// isRedundant reports whether an append to an idle follower only repeats what the follower has acknowledged.
+func (p *pipeline) isRedundant(args *raft.AppendEntriesRequest) bool {
 	if p.t.opts.Idle == nil || len(args.Entries) > 0 {
 		return false
 	}
@@ -69,16 +68,16 @@ type ackedAppend struct {
 	index, commit uint64
 }
 
-func ackOf(f *flight) ackedAppend {
+func ackOf(f *appendFuture) ackedAppend {
 	if !f.resp.Success {
 		return ackedAppend{}
 	}
-	return ackedAppend{sent: f.start, index: lastOf(f.args), commit: f.args.LeaderCommitIndex}
+	return ackedAppend{sent: f.start, index: lastIndexOf(f.args), commit: f.args.LeaderCommitIndex}
 }
 
-// skipped is the future of an append that was not sent. Raft never gets it as a response.
-func skipped(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) *flight {
-	f := &flight{args: args, resp: resp, start: time.Now(), over: make(chan struct{})}
-	close(f.over)
+// skipped returns a completed future for an append that was not sent. Raft never receives it from Consumer.
+func skipped(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) *appendFuture {
+	f := &appendFuture{args: args, resp: resp, start: time.Now(), done: make(chan struct{})}
+	close(f.done)
 	return f
 }

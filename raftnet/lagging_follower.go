@@ -6,41 +6,42 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// A busy leader's spare follower is one without which entries are committed. It gets its entries
-// in fewer, larger appends, which saves it and the leader most of their rounds. To raft that is a
-// slow link, so nothing but time is at stake: when the follower is needed after all, commands
-// wait for the end of its pause.
+// A busy leader's spare follower is one that the quorum does not need: entries commit without it. The leader pauses
+// between appends to that follower, and so sends it fewer, larger ones. That saves both of them most of their round
+// trips.
 //
-// That takes up to two pauses, also for a leadership transfer. Large appends are not delayed, because
-// Raft sends what does not fit into one append only with the next entry, or after CommitTimeout.
+// To raft this looks like a slow link, so it affects only latency. If the follower is needed after all, commands wait
+// for up to two pauses, and so does a leadership transfer. Large appends are not delayed, because Raft sends the
+// entries that do not fit into one append only with the next entry, or after CommitTimeout.
 
 const (
-	// sparePause is how long a spare follower goes without an append, give or take a half.
+	// sparePause is the length of one pause. Pauses end at multiples of it, so a pause can be up to 50% shorter or
+	// longer.
 	sparePause = 16 * time.Millisecond
-	// sparePauses is how many pauses may follow each other, until as many entries have gathered.
+	// sparePauses is the maximum number of consecutive pauses. They also stop once that many entries are waiting.
 	sparePauses = 6
-	// spareTime is how long it stays spare at most: another may have become the slower one.
+	// spareTime is the longest time that a follower stays spare. By then another follower may be the slower one.
 	spareTime = time.Second
 	// spareEntries is half of what raft puts into an append at most.
 	spareEntries = 32
 )
 
-// spareState belongs to the goroutine that raft sends a pipeline's appends from.
+// spareState is used only by the raft goroutine that sends a pipeline's appends.
 type spareState struct {
-	until time.Time // zero: the follower is not known to be spare
-	heavy bool      // until then it has no pauses
+	until time.Time // when the follower stops being spare; zero if it is not spare
+	heavy bool      // an append was large, so there are no more pauses in this period
 }
 
-// offerSpare makes a follower the spare one if an append that it has just answered was
-// committed on its way. There is one at most: two might wait for each other.
+// offerSpare makes this follower the spare one if the append that it has just acknowledged was committed while in
+// flight. There is at most one spare follower, because pausing two could leave the leader without a quorum.
 func (p *pipeline) offerSpare(args *raft.AppendEntriesRequest) {
 	t := p.t
-	if last := lastOf(args); t.opts.Busy != nil && last > args.LeaderCommitIndex && last <= t.opts.Applied() {
+	if last := lastIndexOf(args); t.opts.Busy != nil && last > args.LeaderCommitIndex && last <= t.opts.Applied() {
 		t.spare.CompareAndSwap(nil, p)
 	}
 }
 
-// pause keeps raft from sending a spare follower the append after this one.
+// pause blocks raft's sending goroutine if the follower is spare, which delays the next append.
 func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 	t, now := p.t, time.Now()
 	if t.spare.Load() != p {
@@ -49,30 +50,31 @@ func (p *pipeline) pause(args *raft.AppendEntriesRequest) {
 	if p.spare.until.IsZero() {
 		p.spare.until = now.Add(spareTime)
 	}
-	// What does not fit one append raft sends only with the next entry, or after its CommitTimeout.
+	// Do not pause after a large append. Raft sends entries that overflow one append only with the next entry, or after
+	// CommitTimeout.
 	p.spare.heavy = p.spare.heavy || len(args.Entries) > spareEntries || appendSize(args) > t.opts.MaxAppendBytes/4
 	switch {
 	case now.After(p.spare.until), !t.opts.Busy():
 	case p.spare.heavy:
 		return
-	case p.unneededAfter(args):
+	case p.pauseWhileSpare(args):
 		return
 	}
 	p.spare = spareState{}
 	t.spare.CompareAndSwap(p, nil)
 }
 
-// unneededAfter pauses, and reports whether the others have committed more than was sent here.
+// pauseWhileSpare pauses, and reports whether entries beyond this append were committed without this follower.
 //
-// At a moderate rate one pause gathers only one entry. So more pauses follow a small append, unless
-// an entry stays uncommitted for a whole pause, or two pauses pass without a new one.
-func (p *pipeline) unneededAfter(args *raft.AppendEntriesRequest) bool {
-	opts, sent := &p.t.opts, lastOf(args)
+// At a moderate rate, only one entry accumulates in one pause. So more pauses follow a small append, unless an entry
+// stays uncommitted for a whole pause, or two pauses pass without a new entry.
+func (p *pipeline) pauseWhileSpare(args *raft.AppendEntriesRequest) bool {
+	opts, sent := &p.t.opts, lastIndexOf(args)
 	if opts.LastIndex == nil || appendSize(args) > opts.MaxAppendBytes/16 {
 		p.sleep()
 		return opts.Applied() > sent
 	}
-	earlier, before := uint64(0), sent // the log's end when the last two pauses began
+	earlier, before := uint64(0), sent // the log's last index at the start of each of the last two pauses
 	for range sparePauses {
 		p.sleep()
 		last := opts.LastIndex()
@@ -87,7 +89,7 @@ func (p *pipeline) unneededAfter(args *raft.AppendEntriesRequest) bool {
 	return opts.Applied() > sent
 }
 
-// sleep waits for one pause. Those of all shards end together, so that their appends share writes and syncs.
+// sleep waits for one pause. The pauses of all shards end together, so that their appends share writes and syncs.
 func (p *pipeline) sleep() {
 	now := time.Now()
 	timer := time.NewTimer(now.Add(sparePause).Round(sparePause).Sub(now))

@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// link is what the two sides of a Transport share, the one that asks and the one
-// that is asked: the way to the network, the term, and the end.
+// link is the state that the client and server sides of a Transport share: the network, the highest known term, and the
+// shutdown signal.
 type link struct {
 	self     wire.NodeID
 	shard    wire.ShardID
 	net      Network
 	opts     Options
-	term     atomic.Uint64 // the highest term in which this node knows of a leader or a vote
+	term     atomic.Uint64 // the highest term in which this node has seen a leader or requested a vote
 	counters counters
 
 	closing struct {
@@ -30,8 +30,7 @@ func newLink(self wire.NodeID, shard wire.ShardID, network Network, opts Options
 	return &link{self: self, shard: shard, net: network, opts: opts, closed: make(chan struct{})}
 }
 
-// shut stops receiving and wakes who waits; it returns false if that was done
-// before.
+// shut stops receiving and wakes all waiters. It returns false if the link was already shut.
 func (l *link) shut() bool {
 	l.closing.Lock()
 	first := !l.closing.closed
@@ -44,11 +43,11 @@ func (l *link) shut() bool {
 	return first
 }
 
-// send hands a frame to the network. Who it is for is a server's address for a
-// request, and a node's id for an answer.
+// send passes a frame to the network. The destination is a server's address for a request, and a node's ID for a
+// response.
 func (l *link) send(to wire.NodeID, frame []byte, u Urgency) error {
 	server := ServerOf(to)
-	err := l.net.Send(server.Node, l.shard, address(frame, server.Generation), u)
+	err := l.net.Send(server.Node, l.shard, addGeneration(frame, server.Generation), u)
 	if err != nil {
 		l.counters.unsent.Add(1)
 		return fmt.Errorf("send to %s: %w", server.Node, err)
@@ -57,8 +56,7 @@ func (l *link) send(to wire.NodeID, frame []byte, u Urgency) error {
 	return nil
 }
 
-// sawTerm notes a term in which this node acts or knows of a leader. A
-// pre-vote's is none yet.
+// sawTerm raises the highest known term. It is not called for pre-votes, whose term is only a proposal.
 func (l *link) sawTerm(term uint64) {
 	for {
 		seen := l.term.Load()

@@ -9,36 +9,33 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Gate stands between a replica's log and its transport: it knows what raft's
-// main goroutine is doing, and what raft believes of its log.
+// Gate connects a replica's log with its transport. It tracks whether raft's main goroutine is inside a write, and
+// which last index raft has cached for the log.
 //
-// It lets heartbeats be answered while that goroutine writes the log or receives
-// a snapshot. A replica with a slow disk would else look for a new leader, or lose
-// the followers that have one; and a leader whose only other follower is being sent
-// a snapshot would step down.
+// It lets the transport respond to heartbeats while that goroutine writes the log or receives a snapshot. Otherwise a
+// slow disk would cause needless elections, and a leader would step down while its only reachable follower receives a
+// snapshot.
 //
-// raft 1.8.0 offers a handler for heartbeats that may be called at any time, and
-// handles them with the same function as its main goroutine does, without a
-// lock. While the main goroutine writes a term to its disk, as a candidate or
-// because of a newer leader, the handler of an older heartbeat may do so too: the
-// one that is done last wins, the term goes back, and the replica can lead in a
-// term in which another one has led. So the handler is called only while the
-// main goroutine is known to be where it changes no term, and
-// only for the term that it has accepted, which makes the handler write nothing.
+// raft 1.8.0 offers a heartbeat handler that may be called at any time. The handler runs the same function as the main
+// goroutine, without a lock. So both can write a term at once: the main goroutine as a candidate or for a newer leader,
+// and the handler for an older heartbeat. The last write wins, so the term can decrease, and the replica can then lead
+// in a term that already had a leader.
 //
-// For the rest see forget.
+// The handler is therefore called only while the main goroutine is in code that cannot change the term. It is also
+// called only for the term that raft has already accepted, so it writes nothing.
+//
+// Gate also corrects raft's cached last index after a snapshot install: see resetLastIndex.
 type Gate struct {
 	mu   sync.Mutex
 	open bool
 
-	log    raft.LogStore
-	last   atomic.Uint64 // the end of the log as raft believes it to be
-	ending atomic.Uint64 // while forget is under way, where the log ends; else 0
+	log        raft.LogStore
+	last       atomic.Uint64 // the last index that raft has cached for the log
+	resetIndex atomic.Uint64 // the snapshot's index while resetLastIndex runs; otherwise 0
 }
 
-// during calls f if the gate is open, and holds up its end until f has
-// returned. It tells whether it did.
-func (g *Gate) during(f func()) bool {
+// ifOpen calls f if the gate is open, and reports whether it did. The gate cannot close until f returns.
+func (g *Gate) ifOpen(f func()) bool {
 	if g == nil {
 		return false
 	}
@@ -50,7 +47,7 @@ func (g *Gate) during(f func()) bool {
 	return g.open
 }
 
-// set opens the gate or shuts it. Only raft's main goroutine does.
+// set opens or closes the gate. Only raft's main goroutine calls it.
 func (g *Gate) set(open bool) {
 	if g == nil {
 		return
@@ -60,10 +57,9 @@ func (g *Gate) set(open bool) {
 	g.open = open
 }
 
-// Log returns a log store that tells the gate what raft does with it. It must be
-// the one that raft is given. Of the interfaces that raft looks for in a log store, it
-// passes on raft.MonotonicLogStore; what else the store can do is asked of the
-// store itself.
+// Log wraps a log store, so that the gate can observe raft's use of it. Raft must be given the wrapper. Of raft's
+// optional log store interfaces, the wrapper forwards only raft.MonotonicLogStore. Call any other method on the store
+// itself.
 func (g *Gate) Log(log raft.LogStore) (raft.LogStore, error) {
 	last, err := log.LastIndex()
 	if err != nil {
@@ -74,9 +70,9 @@ func (g *Gate) Log(log raft.LogStore) (raft.LogStore, error) {
 	return gatedLog{log, g}, nil
 }
 
-// ghosts tells whether raft counts on entries after an installed snapshot that
-// the log does not have.
-func (g *Gate) ghosts(installed uint64) bool {
+// lastIndexIsStale reports whether raft's cached last index refers to entries after an installed snapshot that the log
+// no longer has.
+func (g *Gate) lastIndexIsStale(installed uint64) bool {
 	if g == nil || g.log == nil || g.last.Load() <= installed {
 		return false
 	}
@@ -84,19 +80,20 @@ func (g *Gate) ghosts(installed uint64) bool {
 	return err == nil && last < g.last.Load()
 }
 
-// forget calls show, which is to show raft an append of one entry: the last that
-// an installed snapshot covers.
+// resetLastIndex corrects raft's cached last index after a snapshot install. The callback must pass raft an append with
+// one entry: the last one that the snapshot covers.
 //
-// A log that contradicts an installed snapshot is cleared. raft 1.8.0 does that,
-// but goes on believing in its last entry: it looks for those before it, does not find them, refuses
-// all that the leader sends, and weighs votes by an entry that is gone. An append that
-// contradicts an entry makes raft drop it with all after it, and believe in the
-// last entry of the append. So raft finds an entry of no term here, and what it then writes is not
-// written: the state has it.
-func (g *Gate) forget(installed uint64, show func()) {
-	g.ending.Store(installed)
-	defer g.ending.Store(0)
-	show()
+// A log that conflicts with an installed snapshot is cleared. raft 1.8.0 does that, but keeps its cached last entry. It
+// then fails to find the earlier entries, rejects every append, and judges candidates by an entry that no longer
+// exists.
+//
+// An append that conflicts with an entry makes raft delete from that entry on, and cache the append's last entry. So
+// during the callback, the log reports an entry with term 0 at the snapshot's index, to force a conflict. The resulting
+// deletion and write are skipped, because the log is already cleared and the state includes that entry.
+func (g *Gate) resetLastIndex(installed uint64, sendAppend func()) {
+	g.resetIndex.Store(installed)
+	defer g.resetIndex.Store(0)
+	sendAppend()
 }
 
 type gatedLog struct {
@@ -115,7 +112,7 @@ func (l gatedLog) IsMonotonic() bool {
 
 // GetLog implements raft.LogStore.
 func (l gatedLog) GetLog(index uint64, log *raft.Log) error {
-	if index != 0 && index == l.gate.ending.Load() {
+	if index != 0 && index == l.gate.resetIndex.Load() {
 		*log = raft.Log{Index: index}
 		return nil
 	}
@@ -124,8 +121,8 @@ func (l gatedLog) GetLog(index uint64, log *raft.Log) error {
 
 // DeleteRange implements raft.LogStore.
 func (l gatedLog) DeleteRange(first, last uint64) error {
-	if first != 0 && first == l.gate.ending.Load() {
-		return nil // they are gone
+	if first != 0 && first == l.gate.resetIndex.Load() {
+		return nil // the entries are already deleted
 	}
 	return l.LogStore.DeleteRange(first, last)
 }
@@ -136,9 +133,9 @@ func (l gatedLog) StoreLogs(logs []*raft.Log) error {
 		return nil
 	}
 	last := logs[len(logs)-1].Index
-	if last != l.gate.ending.Load() {
+	if last != l.gate.resetIndex.Load() {
 		l.gate.set(true)
-		defer l.gate.set(mutant.On(mutant.OpenGate)) // false, but for a planted bug: see package mutant
+		defer l.gate.set(mutant.On(mutant.OpenGate)) // false, unless a bug is planted: see package mutant
 		if err := l.LogStore.StoreLogs(logs); err != nil {
 			return err
 		}

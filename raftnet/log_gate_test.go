@@ -19,11 +19,11 @@ func (l peekingLog) StoreLogs([]*raft.Log) error {
 
 func TestGateIsOpenOnlyInsideAWrite(t *testing.T) {
 	g, inside := &Gate{}, false
-	log, err := g.Log(peekingLog{raft.NewInmemStore(), func() { inside = g.during(func() {}) }})
+	log, err := g.Log(peekingLog{raft.NewInmemStore(), func() { inside = g.ifOpen(func() {}) }})
 	if err != nil || log.StoreLog(&raft.Log{Index: 1}) != nil {
 		t.Fatal("no write", err)
 	}
-	if after := g.during(func() {}); !inside || after {
+	if after := g.ifOpen(func() {}); !inside || after {
 		t.Errorf("open inside: %t, afterwards: %t", inside, after)
 	}
 }

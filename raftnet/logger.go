@@ -10,10 +10,9 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// Logger hands raft's warnings and errors to a slog.Logger. What raft says of
-// nodes that are away, over and over, is a debugging matter: who leads and who
-// does not answer is said once, by others. Raft's arguments are indexes, node
-// ids and errors, never data of an entry.
+// Logger forwards raft's warnings and errors to a slog.Logger. Raft's repeated messages about unreachable nodes are
+// logged at debug level, because other components log each leader change and each unreachable node once. Raft's log
+// arguments are indexes, node IDs and errors, never the data of an entry.
 func Logger(to *slog.Logger) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: "raft", Level: hclog.Warn, Output: io.Discard})
 	l.RegisterSink(raftSink{to})
@@ -29,7 +28,7 @@ func (s raftSink) Accept(_ string, level hclog.Level, message string, args ...an
 	switch {
 	case level < hclog.Warn:
 		return
-	case ofAbsence(message):
+	case isRoutine(message):
 		to = slog.LevelDebug
 	case level >= hclog.Error:
 		to = slog.LevelWarn
@@ -44,14 +43,13 @@ func (s raftSink) Accept(_ string, level hclog.Level, message string, args ...an
 	s.to.LogAttrs(context.Background(), to, "raft says", attrs...)
 }
 
-// ofAbsence tells whether raft only says that another node did not answer, or
-// that there was an election because of it.
-func ofAbsence(message string) bool {
+// isRoutine reports whether a message is about an unreachable or lagging node, or about a resulting election.
+func isRoutine(message string) bool {
 	for _, about := range []string{
 		"failed to heartbeat", "failed to make request", "failed to appendEntries", "failed to contact", "failed to pipeline",
 		"heartbeat timeout reached", "Election timeout reached", "appendEntries rejected", "rejecting", "aborting pipeline",
 		"not part of stable configuration", // a follower without a vote, between two heartbeats
-		"failed to get log",                // it sends a snapshot instead
+		"failed to get log",                // raft sends a snapshot instead
 	} {
 		if strings.Contains(message, about) {
 			return true

@@ -9,77 +9,72 @@ import (
 // Options tune a Transport. The zero value is ready to use, but without the
 // guards: a production replica sets Applied, Members and Gate.
 type Options struct {
-	// Applied returns the index of the last entry that this replica has
-	// applied, never below its last snapshot and never falling. It is called
-	// for each request from a leader, so it must be cheap. Nil: no guard
-	// against going back.
+	// Applied returns the index of the last entry that this replica has applied. It is never below the last snapshot,
+	// and never decreases. It is called for each request from a leader, so it must be cheap. If nil, nothing prevents a
+	// rollback of the state.
 	Applied func() uint64
 
-	// Members returns the group's members as this replica's raft has them, or none while it does not run.
-	// It is called for each request of a candidate. Nil: a replica that has missed a change of
-	// voters refuses the new ones.
+	// Members returns the members in this replica's raft configuration, or none while raft is not running. It is called
+	// for each vote or pre-vote request. If nil, a replica that has missed a configuration change rejects the new
+	// voters as candidates.
 	Members func() []Member
 
-	// Generation is which of its stores the node has; see [Server]. Default 1.
+	// Generation is the generation of the node's store; see [Server]. Default 1.
 	Generation uint32
 
-	// Gate lets heartbeats past a replica that waits for its disk or receives a
-	// snapshot, and keeps raft from counting on entries that an install took out of
-	// its log; raft must be given its Log. Nil: heartbeats wait, and such a replica
-	// refuses all entries.
+	// Gate lets a replica respond to heartbeats while it waits for its disk or receives a snapshot. It also corrects
+	// raft's cached last index when an install clears the log. Raft must be given the store that [Gate.Log] returns. If
+	// nil, heartbeats wait in the queue, and a replica whose log was cleared rejects all appends.
 	Gate *Gate
 
 	// Disk must be set if the log does not wait for its syncs.
 	Disk Disk
 
-	// Space keeps a follower from filling its disk. Nil: it writes all that it is sent.
+	// Space keeps a follower from filling its disk. If nil, a follower writes everything that it receives.
 	Space Space
 
-	// Busy tells whether rounds follow each other closely. While they do, one follower that the
-	// majority does not need gets its entries a little later. It wants Applied. Nil: all
-	// get them at once.
+	// Busy reports whether appends follow each other closely. While they do, one follower that the quorum does not need
+	// gets its entries slightly later, in larger batches. It requires Applied. If nil, no follower is delayed.
 	Busy func() bool
 
-	// LastIndex returns the end of this replica's log. With it, that follower waits longer
-	// while entries are few and are committed without it. Nil: it does not.
+	// LastIndex returns the last index of this replica's log. If it is set, the delayed follower waits longer while few
+	// entries arrive and they commit without it.
 	LastIndex func() uint64
 
-	// Idle reports whether a follower needs a heartbeat only every [IdleHeartbeat], and no repeats of the commit
-	// index, and since when it has been connected. It must be false for voters. Nil: it never is true.
+	// Idle reports whether a follower is idle, and when its current connection was made. An idle follower gets a
+	// heartbeat only every [IdleHeartbeat], and no repeats of the commit index. A voter must never be idle. If nil, no
+	// follower is idle.
 	Idle func(follower Server) (connected time.Time, idle bool)
 
-	// Installs bounds how many snapshots this node receives at once; its
-	// transports share it. Default: one of its own, of 1.
+	// Installs bounds how many snapshots this node receives at once. The node's transports share it. Default: a limit
+	// of 1 for this transport alone.
 	Installs *Limiter
 
-	// Round is how long an answer counts after its request was first sent. It must be
-	// below raft's HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and
-	// TimeoutNow fail after one round; appends begin a new one. Default 900 ms.
+	// Round is how long a response is accepted after its request was first sent. It must be below raft's
+	// HeartbeatTimeout and ElectionTimeout. Heartbeats, votes and TimeoutNow fail after one round. An append is retried
+	// with a new ID. Default 900 ms.
 	Round time.Duration
 
-	// Timeout is how long an append is repeated before raft is told that it
-	// failed. Long, because raft waits up to 10 s after a row of failures.
-	// Default 30 s.
+	// Timeout is how long an append is retransmitted before the failure is reported to raft. It is long, because raft
+	// backs off for up to 10 s after consecutive failures. Default 30 s.
 	Timeout time.Duration
 
-	// MaxInFlight is how many appends a pipeline has under way; beyond it
-	// raft waits. Default 8.
+	// MaxInFlight is how many appends a pipeline may have in flight. At the limit, raft blocks. Default 8.
 	MaxInFlight int
 
 	// MaxAppendBytes bounds the entries of one append; the rest goes with
 	// the next one. A larger entry travels alone. Default 1 MiB.
 	MaxAppendBytes int
 
-	// MaxQueued and MaxQueuedBytes bound the requests that wait for raft;
-	// beyond them requests are lost, to be sent again. Default 128 and 16 MiB.
+	// MaxQueued and MaxQueuedBytes bound the queue of requests for raft. Further requests are dropped, and their
+	// senders retransmit them. Default 128 and 16 MiB.
 	MaxQueued      int
 	MaxQueuedBytes int64
 
-	// InstallIdle is how long either side of a snapshot's transfer waits for
-	// a sign of life from the other. Default 5 s.
+	// InstallIdle is how long either side of a snapshot transfer waits for a frame from the other. Default 5 s.
 	InstallIdle time.Duration
 
-	// Logger takes the transport's log. Default: nothing is logged.
+	// Logger receives the transport's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
@@ -129,15 +124,15 @@ type Limiter struct {
 	free atomic.Int64
 }
 
-// NewLimiter returns a Limiter of n.
+// NewLimiter returns a Limiter that allows n snapshots at once.
 func NewLimiter(n int) *Limiter {
 	l := &Limiter{}
 	l.free.Store(int64(n))
 	return l
 }
 
-// take takes one of the places, if there is one.
-func (l *Limiter) take() bool {
+// tryAcquire takes a slot if one is free, and reports whether it did.
+func (l *Limiter) tryAcquire() bool {
 	if l.free.Add(-1) >= 0 {
 		return true
 	}
@@ -145,28 +140,28 @@ func (l *Limiter) take() bool {
 	return false
 }
 
-func (l *Limiter) give() { l.free.Add(1) }
+func (l *Limiter) release() { l.free.Add(1) }
 
 // Metrics counts what a Transport did since it was made.
 type Metrics struct {
 	Sent     uint64 // frames handed to the network
 	Unsent   uint64 // frames the network refused
 	Received uint64 // frames from other nodes
-	Repeated uint64 // requests sent again for want of an answer
-	Late     uint64 // answers that nobody waited for any more
+	Repeated uint64 // requests retransmitted for lack of a response
+	Late     uint64 // responses whose request was no longer pending
 	Dropped  uint64 // requests lost because the queue was full
 	Invalid  uint64 // frames that could not be decoded
-	Skipped  uint64 // snapshots and appends that the guard against going back changed
-	Misled   uint64 // requests for another store of this node than the one it has
+	Skipped  uint64 // snapshots and appends that were skipped or trimmed because they were already applied
+	Misled   uint64 // requests for another generation of this node's store
 }
 
 type counters struct {
-	sent, unsent, received, repeated, late, dropped, invalid, skipped, misled atomic.Uint64
+	sent, unsent, received, repeated, late, dropped, invalid, skipped, wrongGeneration atomic.Uint64
 }
 
 func (c *counters) metrics() Metrics {
 	return Metrics{
 		Sent: c.sent.Load(), Unsent: c.unsent.Load(), Received: c.received.Load(), Repeated: c.repeated.Load(),
-		Late: c.late.Load(), Dropped: c.dropped.Load(), Invalid: c.invalid.Load(), Skipped: c.skipped.Load(), Misled: c.misled.Load(),
+		Late: c.late.Load(), Dropped: c.dropped.Load(), Invalid: c.invalid.Load(), Skipped: c.skipped.Load(), Misled: c.wrongGeneration.Load(),
 	}
 }

@@ -7,24 +7,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// request is what waits for an answer.
+// request is an outgoing request that awaits its response.
 type request struct {
-	to     wire.NodeID // given as a server's address
-	answer kind        // that is wanted; kindError is taken too
+	to       wire.NodeID // a server's address; add reduces it to the node's ID
+	response kind        // the expected kind; kindError is accepted too
 
-	// decode reads the answer, and done tells of the end. Of the many that
-	// may want to end a request, only the one that took it from the table calls them.
+	// decode decodes the response, and done reports the result. Several goroutines may try to complete a request. Only
+	// the one that removes it from the table calls these.
 	decode func(body []byte) error
 	done   func(error)
 
-	// taken is told how far a snapshot has come; nil for other requests.
-	taken func(taken, arrived uint64)
+	// onProgress receives the progress reports of a snapshot. It is nil for other requests.
+	onProgress func(taken, arrived uint64)
 
-	// repeat sends the request again at once; nil if it is not to be hurried.
+	// repeat retransmits the request immediately. It is nil unless [Transport.Hurry] applies to the request.
 	repeat func(id uint64)
 }
 
-// pending is the table of requests that wait for an answer.
+// pending is the table of requests that await a response.
 type pending struct {
 	mu struct {
 		sync.Mutex
@@ -36,24 +36,24 @@ type pending struct {
 
 func (p *pending) open() {
 	p.mu.byID = map[uint64]*request{}
-	p.mu.next = rand.Uint64() // the answer to an earlier life's request must not fit
+	p.mu.next = rand.Uint64() // so that a response to a request from before a restart matches no ID
 }
 
-// add enters a request and returns its id, or false after close.
+// add registers a request and returns its ID. It returns false after close.
 func (p *pending) add(r *request) (uint64, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.mu.closed {
 		return 0, false
 	}
-	r.to = ServerOf(r.to).Node // whose answer it is, the request's id tells
+	r.to = ServerOf(r.to).Node // responses come from nodes; the request's ID identifies the server
 	p.mu.next++
 	p.mu.byID[p.mu.next] = r
 	return p.mu.next, true
 }
 
-// renew gives a request a new id: answers to the old one do not count any more. It
-// returns false if the request has been taken.
+// renew gives a request a new ID, so that responses to the old one are ignored. It returns false if the request is no
+// longer in the table.
 func (p *pending) renew(id uint64) (uint64, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -67,7 +67,7 @@ func (p *pending) renew(id uint64) (uint64, bool) {
 	return p.mu.next, true
 }
 
-// take removes a request; nil if another has taken it.
+// take removes and returns a request. It returns nil if the request was already removed.
 func (p *pending) take(id uint64) *request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -76,20 +76,19 @@ func (p *pending) take(id uint64) *request {
 	return r
 }
 
-// answered removes the request that an answer from a node is for; nil if
-// nobody waits for it.
-func (p *pending) answered(id uint64, from wire.NodeID, k kind) *request {
+// takeForResponse removes and returns the request that matches a response's ID, sender and kind, or returns nil.
+func (p *pending) takeForResponse(id uint64, from wire.NodeID, k kind) *request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r := p.mu.byID[id]
-	if r == nil || r.to != from || r.answer != k && k != kindError {
+	if r == nil || r.to != from || r.response != k && k != kindError {
 		return nil
 	}
 	delete(p.mu.byID, id)
 	return r
 }
 
-// get returns a request and leaves it.
+// get returns the request with that ID and destination, without removing it.
 func (p *pending) get(id uint64, from wire.NodeID) *request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -100,7 +99,7 @@ func (p *pending) get(id uint64, from wire.NodeID) *request {
 	return r
 }
 
-// hurried returns the requests that are to be repeated at once.
+// hurried returns the requests that [Transport.Hurry] retransmits.
 func (p *pending) hurried() map[uint64]*request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -113,18 +112,18 @@ func (p *pending) hurried() map[uint64]*request {
 	return found
 }
 
-// reopen takes requests again after close, but not when all is over.
-func (p *pending) reopen(over <-chan struct{}) {
+// reopen accepts requests again after close, unless the transport itself is closed.
+func (p *pending) reopen(closed <-chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	select {
-	case <-over:
+	case <-closed:
 	default:
 		p.mu.byID, p.mu.closed = map[uint64]*request{}, false
 	}
 }
 
-// close ends all requests with the error, and refuses new ones.
+// close fails all requests with err, and rejects new ones.
 func (p *pending) close(err error) {
 	p.mu.Lock()
 	all := p.mu.byID

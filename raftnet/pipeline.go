@@ -11,24 +11,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// errPipeline is returned by a pipeline that is closed or has given up; raft
-// then goes on without it, and later begins another.
+// errPipeline is returned by a pipeline that was closed or has timed out. raft then continues without pipelining, and
+// later opens a new pipeline.
 var errPipeline = errors.New("raftnet: pipeline ended")
 
-// pipeline sends appends to one follower without waiting for each answer. It
-// repeats them, in order, until they are answered. One that is given up is not handed
-// back to raft, which would take that for a contact with the follower:
-// the next append fails instead.
+// pipeline sends appends to one follower without waiting for each response. It retransmits them, in order, until their
+// responses arrive. An append that times out is not returned to raft, which would count it as contact with the
+// follower. The next AppendEntries call fails instead.
 type pipeline struct {
 	t     *Transport
 	to    wire.NodeID
-	slots chan struct{}          // Options.MaxInFlight appends under way
-	done  chan raft.AppendFuture // answered; has room for more than can be under way
-	ended chan struct{}          // closed or given up
+	slots chan struct{}          // a semaphore that limits the appends in flight to Options.MaxInFlight
+	done  chan raft.AppendFuture // completed appends; its capacity exceeds Options.MaxInFlight
+	ended chan struct{}          // closed when the pipeline ends
 	spare spareState
 	mu    struct {
 		sync.Mutex
-		flying []*flight // in the order of sending
+		flying []*appendFuture // in the order of sending
 		acked  ackedAppend
 		timer  *time.Timer
 		armed  bool
@@ -36,18 +35,18 @@ type pipeline struct {
 	}
 }
 
-// flight is an append that is under way: raft's future.
-type flight struct {
+// appendFuture is an append in flight. It implements raft.AppendFuture.
+type appendFuture struct {
 	args  *raft.AppendEntriesRequest
 	resp  *raft.AppendEntriesResponse
 	start time.Time
 	err   error
-	over  chan struct{} // closed with the answer
+	done  chan struct{} // closed when the response arrives
 
-	// Under the pipeline's lock:
+	// Guarded by the pipeline's lock:
 	id    uint64
-	sent  time.Time // last
-	round time.Time // began
+	sent  time.Time // the latest transmission
+	round time.Time // when the current ID was assigned
 }
 
 var _ raft.AppendPipeline = (*pipeline)(nil)
@@ -57,22 +56,22 @@ func (t *Transport) AppendEntriesPipeline(_ raft.ServerID, target raft.ServerAdd
 	return &pipeline{
 		t: t, to: wire.NodeID(target),
 		slots: make(chan struct{}, t.opts.MaxInFlight),
-		// raft's decoder takes them at once. Should it lag behind by more than this, AppendEntries fails.
+		// raft drains this channel promptly. If it falls further behind than this, AppendEntries fails.
 		done:  make(chan raft.AppendFuture, 4*t.opts.MaxInFlight),
 		ended: make(chan struct{}),
 	}, nil
 }
 
-// Consumer returns the channel of answered appends.
+// Consumer returns the channel of completed appends.
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 
-// AppendEntries sends an append, and waits while too many are under way, or the follower is spare. It
-// may shorten it: what is left in args is what was sent.
+// AppendEntries sends an append. It blocks while too many are in flight, and during the pauses of a spare follower. It
+// may truncate args.Entries to the entries that it sends.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if p.t.demoted.holds(p.to, args) {
+	if p.t.demoted.withholds(p.to, args) {
 		return nil, errUncommitted
 	}
-	if p.repeatsItself(args) {
+	if p.isRedundant(args) {
 		return skipped(args, resp), nil
 	}
 	select {
@@ -83,11 +82,11 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	case p.slots <- struct{}{}:
 	}
 	p.t.sawTerm(args.Term)
-	cut(args, p.t.opts.MaxAppendBytes)
+	limitEntries(args, p.t.opts.MaxAppendBytes)
 	holdCommit(args, p.t.opts.Disk)
 	now := time.Now()
-	f := &flight{args: args, resp: resp, start: now, sent: now, round: now, over: make(chan struct{})}
-	id, err := p.launch(f)
+	f := &appendFuture{args: args, resp: resp, start: now, sent: now, round: now, done: make(chan struct{})}
+	id, err := p.register(f)
 	if err != nil {
 		<-p.slots
 		return nil, err
@@ -97,9 +96,9 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 		return nil, err
 	}
 	if mutant.On(mutant.AckBeforeCommit) { // a planted bug, see package mutant
-		early := &raft.AppendEntriesResponse{Term: args.Term, LastLog: lastOf(args), Success: true}
+		early := &raft.AppendEntriesResponse{Term: args.Term, LastLog: lastIndexOf(args), Success: true}
 		select {
-		case p.done <- &flight{args: args, resp: early, start: now}:
+		case p.done <- &appendFuture{args: args, resp: early, start: now}:
 		default:
 		}
 	}
@@ -107,17 +106,17 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	return f, nil
 }
 
-// launch enters the append among those under way and returns its first id.
-func (p *pipeline) launch(f *flight) (uint64, error) {
+// register adds the append to those in flight, and returns its first ID.
+func (p *pipeline) register(f *appendFuture) (uint64, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.mu.ended || len(p.done)+len(p.mu.flying) >= cap(p.done) {
 		return 0, errPipeline
 	}
 	id, ok := p.t.pending.add(&request{
-		to: p.to, answer: kindAppendAnswer,
-		decode: func(body []byte) error { return p.t.decodeAppendAnswer(body, f.resp) },
-		done:   func(err error) { p.land(f, err) },
+		to: p.to, response: kindAppendResponse,
+		decode: func(body []byte) error { return p.t.decodeAppendResponse(body, f.resp) },
+		done:   func(err error) { p.complete(f, err) },
 	})
 	if !ok {
 		return 0, ErrClosed
@@ -137,8 +136,8 @@ func (p *pipeline) launch(f *flight) (uint64, error) {
 
 func (p *pipeline) repeatAfter() time.Duration { return p.t.opts.Round / 3 }
 
-// land hands an answered append to raft.
-func (p *pipeline) land(f *flight, err error) {
+// complete passes an append to raft once its response has arrived.
+func (p *pipeline) complete(f *appendFuture, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.mu.ended {
@@ -156,14 +155,14 @@ func (p *pipeline) land(f *flight, err error) {
 	}
 	p.mu.acked = ackOf(f)
 	p.offerSpare(f.args)
-	close(f.over)
+	close(f.done)
 	if !mutant.On(mutant.AckBeforeCommit) || !f.resp.Success && len(p.done) < cap(p.done) { // a planted bug, see package mutant
-		p.done <- f // launch left room
+		p.done <- f // never blocks: register checked the capacity
 	}
 	<-p.slots
 }
 
-// repeat sends again what has waited too long. It runs on the timer.
+// repeat retransmits the overdue appends. It runs on the timer's goroutine.
 func (p *pipeline) repeat() {
 	now := time.Now()
 	p.mu.Lock()
@@ -186,10 +185,9 @@ func (p *pipeline) repeat() {
 	}
 }
 
-// overdueLocked returns copies of the appends to be sent again, with the ids
-// that they have now.
-func (p *pipeline) overdueLocked(now time.Time) []flight {
-	var again []flight
+// overdueLocked returns copies of the appends to retransmit, with their current IDs.
+func (p *pipeline) overdueLocked(now time.Time) []appendFuture {
+	var again []appendFuture
 	for _, f := range p.mu.flying {
 		if now.Sub(f.sent) < p.repeatAfter()/2 {
 			continue
@@ -197,17 +195,17 @@ func (p *pipeline) overdueLocked(now time.Time) []flight {
 		if now.Sub(f.round) >= p.t.opts.Round {
 			id, ok := p.t.pending.renew(f.id)
 			if !ok {
-				continue // it is being answered now
+				continue // its response is being handled right now
 			}
 			f.id, f.round = id, now
 		}
 		f.sent = now
-		again = append(again, flight{id: f.id, args: f.args})
+		again = append(again, appendFuture{id: f.id, args: f.args})
 	}
 	return again
 }
 
-// Close ends the pipeline: what is under way is not waited for.
+// Close ends the pipeline, without waiting for the appends in flight.
 func (p *pipeline) Close() error {
 	p.end()
 	return nil
@@ -231,17 +229,17 @@ func (p *pipeline) end() {
 	p.mu.flying = nil
 }
 
-// Start returns when the append was sent first.
-func (f *flight) Start() time.Time { return f.start }
+// Start returns when the append was first sent.
+func (f *appendFuture) Start() time.Time { return f.start }
 
-// Request returns the append, as far as it was sent.
-func (f *flight) Request() *raft.AppendEntriesRequest { return f.args }
+// Request returns the append, with only the entries that were sent.
+func (f *appendFuture) Request() *raft.AppendEntriesRequest { return f.args }
 
-// Response returns the answer, once Error has returned nil.
-func (f *flight) Response() *raft.AppendEntriesResponse { return f.resp }
+// Response returns the response. It is valid once Error has returned nil.
+func (f *appendFuture) Response() *raft.AppendEntriesResponse { return f.resp }
 
-// Error waits for the answer and returns its error.
-func (f *flight) Error() error {
-	<-f.over
+// Error waits for the response and returns its error.
+func (f *appendFuture) Error() error {
+	<-f.done
 	return f.err
 }

@@ -20,10 +20,10 @@ type Step uint8
 // The steps.
 const (
 	Nothing Step = iota
-	Remove       // a server whose data are gone
-	Admit        // a new one, to be sent everything, without a vote
-	Promote      // to a voter
-	Demote       // a voter, who keeps its data for now
+	Remove       // remove a server that has lost its data, or a non-voter that is no longer wanted
+	Admit        // add a new server as a non-voter
+	Promote      // make a non-voter a voter
+	Demote       // make a voter a non-voter, which keeps its data for now
 )
 
 // String returns the step's name.
@@ -31,20 +31,20 @@ func (s Step) String() string {
 	return [...]string{"nothing", "remove", "admit", "promote", "demote"}[min(s, Demote)]
 }
 
-// Toward returns the next change that brings a group closer to the members that it should
-// have. Each is right whenever it is made, and again, so the leader may change between any two.
-// This is the way of a node that has lost its disk:
+// Toward returns the next change that moves a group's members toward want. Each change is safe at any time and can be
+// repeated, so the leader may change between any two. These are the steps for a node n3 that has lost its disk, and
+// returns as generation 2:
 //
 //	{n1 n2 n3}  Remove  {n1 n2}  Admit  {n1 n2 (n3·2)}  Promote  {n1 n2 n3·2}
 //
-// Ready tells whether a server answers and has caught up. Only such a one gets a vote, and
-// a vote is taken only while a majority of the other voters is ready.
+// ready reports whether a server is reachable and has caught up. Only a ready server is promoted. A voter is demoted
+// only while a majority of the other voters is ready.
 func Toward(members, want []Member, ready func(Server) bool) Change {
 	for _, m := range members {
 		i := slices.IndexFunc(want, func(w Member) bool { return w.Node == m.Node })
 		switch {
 		case i >= 0 && m.Generation > want[i].Generation:
-			return Change{} // what is wanted is out of date
+			return Change{} // want is out of date
 		case i >= 0 && m.Generation < want[i].Generation, i < 0 && !m.Voter:
 			return Change{Remove, m.Server}
 		}
@@ -53,7 +53,7 @@ func Toward(members, want []Member, ready func(Server) bool) Change {
 		return c
 	}
 	for _, m := range Surplus(members, want) {
-		if canSpare(members, m, ready) {
+		if canDemote(members, m, ready) {
 			return Change{Demote, m.Server}
 		}
 	}
@@ -73,29 +73,29 @@ func grow(members, want []Member, ready func(Server) bool) Change {
 	return Change{}
 }
 
-// Surplus returns the members that have a vote and should have none.
+// Surplus returns the voters that want does not list as voters.
 func Surplus(members, want []Member) []Member {
 	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Voter || slices.Contains(want, m) })
 }
 
-func canSpare(members []Member, one Member, ready func(Server) bool) bool {
-	voters, there := 0, 0
+func canDemote(members []Member, one Member, ready func(Server) bool) bool {
+	voters, readyVoters := 0, 0
 	for _, m := range members {
 		if m.Voter && m != one {
 			voters++
 			if ready(m.Server) {
-				there++
+				readyVoters++
 			}
 		}
 	}
-	return there > voters/2
+	return readyVoters > voters/2
 }
 
 // changeTimeout bounds how long a change waits for the one before it.
 const changeTimeout = 5 * time.Second
 
-// Make has the change committed by a leader. It does not hang: a leader that
-// loses its majority steps down and answers.
+// Make commits the change through the leader r. It cannot hang, because a leader that loses its quorum steps down and
+// returns an error.
 func (c Change) Make(r *raft.Raft) error {
 	s := c.Server.Raft(raft.Voter)
 	var future raft.IndexFuture

@@ -12,20 +12,20 @@ import (
 type incoming struct {
 	from    wire.NodeID
 	id      uint64
-	command any      // raft's request
-	stream  *arrival // of an install
+	command any               // raft's request
+	stream  *incomingSnapshot // set for a snapshot install
 	bytes   int64
-	soon    bool // its answer may wait, as a heartbeat's
+	soon    bool // the response may be delayed, as for a heartbeat
 }
 
-// beats is what the way of heartbeats needs.
-type beats struct {
+// heartbeatState is the state of the fast path for heartbeats.
+type heartbeatState struct {
 	handler atomic.Pointer[func(raft.RPC)]
-	term    atomic.Uint64 // the last in which raft has accepted a leader
+	term    atomic.Uint64 // the latest term in which raft has accepted a leader
 }
 
-// set sets raft's handler; nil: there is none.
-func (b *beats) set(handler func(raft.RPC)) {
+// set sets raft's heartbeat handler; nil removes it.
+func (b *heartbeatState) set(handler func(raft.RPC)) {
 	if handler == nil {
 		b.handler.Store(nil)
 		return
@@ -33,23 +33,21 @@ func (b *beats) set(handler func(raft.RPC)) {
 	b.handler.Store(&handler)
 }
 
-// server is the side of a Transport that is asked: it hands what other nodes
-// want of this replica to raft, and sends the answers.
+// server is the receiving side of a Transport. It passes the requests of other nodes to raft, and sends the responses.
 type server struct {
 	*link
-	consumer chan raft.RPC // raft's main goroutine takes from it
-	queue    chan incoming // requests that wait for it; Options.MaxQueued
-	queued   atomic.Int64  // bytes in queue
-	beats    beats
-	arrivals arrivals
+	consumer   chan raft.RPC // read by raft's main goroutine
+	queue      chan incoming // requests that wait for raft; at most Options.MaxQueued
+	queued     atomic.Int64  // bytes in queue
+	heartbeats heartbeatState
+	snapshots  incomingSnapshots
 }
 
 func newServer(l *link) *server {
 	return &server{link: l, consumer: make(chan raft.RPC), queue: make(chan incoming, l.opts.MaxQueued)}
 }
 
-// enqueue queues a request for raft, unless it could not be decoded or too
-// much waits already.
+// enqueue offers a request to raft's queue if err, its decoding error, is nil. It returns err.
 func (s *server) enqueue(q incoming, err error) error {
 	if err == nil {
 		s.offer(q)
@@ -57,8 +55,7 @@ func (s *server) enqueue(q incoming, err error) error {
 	return err
 }
 
-// offer queues a request for raft, or drops it if too much waits already. It
-// tells whether it did queue it.
+// offer queues a request for raft, or drops it if the queue is full. It reports whether the request was queued.
 func (s *server) offer(q incoming) bool {
 	if s.queued.Add(q.bytes) <= s.opts.MaxQueuedBytes || q.bytes == 0 {
 		select {
@@ -72,36 +69,34 @@ func (s *server) offer(q incoming) bool {
 	return false
 }
 
-// heartbeat queues a heartbeat like every other request. Only while raft's main
-// goroutine is inside a write the heartbeat goes to raft's handler at once, so
-// that a slow store does not look like a dead leader: see [Gate].
+// heartbeat normally queues a heartbeat like any other request. While raft's main goroutine is inside a write, it calls
+// raft's handler directly instead, so that a slow disk does not cause an election: see [Gate].
 func (s *server) heartbeat(from wire.NodeID, id uint64, m *raft.AppendEntriesRequest, urgent bool) error {
-	if m.Term == s.beats.term.Load() && s.opts.Gate.during(func() { s.handleHeartbeat(from, id, m, urgent) }) {
+	if m.Term == s.heartbeats.term.Load() && s.opts.Gate.ifOpen(func() { s.handleHeartbeat(from, id, m, urgent) }) {
 		return nil
 	}
 	return s.enqueue(incoming{from: from, id: id, command: m, soon: !urgent}, nil)
 }
 
 func (s *server) handleHeartbeat(from wire.NodeID, id uint64, m *raft.AppendEntriesRequest, urgent bool) {
-	handler := s.beats.handler.Load()
+	handler := s.heartbeats.handler.Load()
 	if handler == nil {
 		return
 	}
-	answer := make(chan raft.RPCResponse, 1) // raft answers before the handler returns
-	(*handler)(raft.RPC{Command: m, RespChan: answer})
+	response := make(chan raft.RPCResponse, 1) // raft responds before the handler returns
+	(*handler)(raft.RPC{Command: m, RespChan: response})
 	select {
-	case a := <-answer:
+	case a := <-response:
 		u := Soon
 		if urgent {
 			u = Now
 		}
-		s.answer(from, id, a, u)
+		s.respond(from, id, a, u)
 	default: // raft is shutting down
 	}
 }
 
-// run hands the queued requests to raft, one after the other, and sends the
-// answers.
+// run passes the queued requests to raft, one at a time, and sends the responses.
 func (s *server) run() {
 	for {
 		select {
@@ -121,14 +116,14 @@ func (s *server) serveOne(q incoming) {
 	}
 	switch m := q.command.(type) {
 	case *raft.RequestVoteRequest:
-		s.vouch(&m.RPCHeader)
+		s.substituteVoterID(&m.RPCHeader)
 	case *raft.RequestPreVoteRequest:
-		s.vouch(&m.RPCHeader)
+		s.substituteVoterID(&m.RPCHeader)
 	}
 	m, appends := q.command.(*raft.AppendEntriesRequest)
-	promises := appends && !isHeartbeat(m) // a heartbeat says nothing of entries
-	if promises {
-		cutCommit(m)
+	acksEntries := appends && !isHeartbeat(m) // the response to a heartbeat acknowledges no entries
+	if acksEntries {
+		clampCommit(m)
 		if skipApplied(m, s.opts.Applied()) {
 			s.counters.skipped.Add(1)
 		}
@@ -137,22 +132,22 @@ func (s *server) serveOne(q incoming) {
 			return
 		}
 	}
-	a, ok := s.ask(raft.RPC{Command: q.command})
+	a, ok := s.callRaft(raft.RPC{Command: q.command})
 	if !ok {
 		return
 	}
 	if resp, ok := a.Response.(*raft.AppendEntriesResponse); appends && ok && a.Error == nil && resp.Term == m.Term {
-		s.beats.term.Store(m.Term)
+		s.heartbeats.term.Store(m.Term)
 		s.sawTerm(m.Term)
 	}
-	if promises {
-		holdAnswer(s.opts.Disk, func() { s.answer(q.from, q.id, a, Now) })
+	if acksEntries {
+		holdResponse(s.opts.Disk, func() { s.respond(q.from, q.id, a, Now) })
 		return
 	}
-	s.answer(q.from, q.id, a, q.urgency())
+	s.respond(q.from, q.id, a, q.urgency())
 }
 
-// urgency returns how soon the request must be answered.
+// urgency returns how soon the response must be sent.
 func (q *incoming) urgency() Urgency {
 	if q.soon {
 		return Soon
@@ -160,30 +155,30 @@ func (q *incoming) urgency() Urgency {
 	return Now
 }
 
-// ask hands a request to raft's main goroutine and waits for its answer; false
-// when the transport is closed.
-func (s *server) ask(rpc raft.RPC) (raft.RPCResponse, bool) {
-	answer := make(chan raft.RPCResponse, 1) // raft must not wait for us
-	rpc.RespChan = answer
+// callRaft passes a request to raft's main goroutine, and waits for the response. It returns false if the transport is
+// closed.
+func (s *server) callRaft(rpc raft.RPC) (raft.RPCResponse, bool) {
+	response := make(chan raft.RPCResponse, 1) // buffered, so that raft never blocks
+	rpc.RespChan = response
 	select {
 	case s.consumer <- rpc:
 	case <-s.closed:
 		return raft.RPCResponse{}, false
 	}
 	select {
-	case a := <-answer:
+	case a := <-response:
 		return a, true
 	case <-s.closed:
 		return raft.RPCResponse{}, false
 	}
 }
 
-// answer sends raft's answer to a request. What is lost will be asked again.
-func (s *server) answer(to wire.NodeID, id uint64, a raft.RPCResponse, u Urgency) {
-	_ = s.send(to, encodeAnswer(id, a), u)
+// respond sends raft's response. If the response is lost, the sender retransmits the request.
+func (s *server) respond(to wire.NodeID, id uint64, a raft.RPCResponse, u Urgency) {
+	_ = s.send(to, encodeResponse(id, a), u)
 }
 
-func encodeAnswer(id uint64, a raft.RPCResponse) []byte {
+func encodeResponse(id uint64, a raft.RPCResponse) []byte {
 	b := make([]byte, 0, headBytes+24)
 	if a.Error != nil {
 		text := a.Error.Error()
@@ -191,15 +186,15 @@ func encodeAnswer(id uint64, a raft.RPCResponse) []byte {
 	}
 	switch m := a.Response.(type) {
 	case *raft.AppendEntriesResponse:
-		return appendAppendAnswer(appendHead(b, kindAppendAnswer, id), m)
+		return appendAppendResponse(appendHead(b, kindAppendResponse, id), m)
 	case *raft.RequestVoteResponse:
-		return appendYesNo(appendHead(b, kindVoteAnswer, id), m.Term, m.Granted)
+		return appendYesNo(appendHead(b, kindVoteResponse, id), m.Term, m.Granted)
 	case *raft.RequestPreVoteResponse:
-		return appendYesNo(appendHead(b, kindPreVoteAnswer, id), m.Term, m.Granted)
+		return appendYesNo(appendHead(b, kindPreVoteResponse, id), m.Term, m.Granted)
 	case *raft.InstallSnapshotResponse:
-		return appendYesNo(appendHead(b, kindInstallAnswer, id), m.Term, m.Success)
+		return appendYesNo(appendHead(b, kindInstallResponse, id), m.Term, m.Success)
 	case *raft.TimeoutNowResponse:
-		return appendHead(b, kindTimeoutNowDone, id)
+		return appendHead(b, kindTimeoutNowResponse, id)
 	default:
 		return append(appendHead(b, kindError, id), "unknown answer"...)
 	}

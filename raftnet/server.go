@@ -10,20 +10,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Server is a raft server: a node with one of its stores. A node that lost its
-// disk comes back as another server, so that nothing which the lost one had voted
-// or acknowledged is expected of it.
+// Server is a raft server: a node together with one generation of its store. A node that has lost its disk rejoins as a
+// different server, so the group does not rely on the votes and acknowledgements that were lost with the disk.
 type Server struct {
 	Node       wire.NodeID
 	Generation uint32 // of the store; 1 is the node's first
 }
 
-// generationMark stands between a node's id and a generation above 1. No id has
-// a control character.
+// generationMark separates a node's ID from a generation above 1. It is unambiguous, because no ID contains a control
+// character.
 const generationMark = "\x1f"
 
-// name is the server's id and its address: the node's id alone for its first
-// store, as it was before there were others.
+// name returns the string that is both the server's ID and its address. For generation 1 it is the plain node ID, which
+// is compatible with configurations that predate generations.
 func (s Server) name() string {
 	if s.Generation <= 1 {
 		return string(s.Node)
@@ -31,7 +30,7 @@ func (s Server) name() string {
 	return string(s.Node) + generationMark + strconv.FormatUint(uint64(s.Generation), 10)
 }
 
-// Raft returns the server as it stands in a configuration.
+// Raft returns the server as an element of a raft configuration.
 func (s Server) Raft(suffrage raft.ServerSuffrage) raft.Server {
 	return raft.Server{Suffrage: suffrage, ID: raft.ServerID(s.name()), Address: raft.ServerAddress(s.name())}
 }
@@ -39,7 +38,7 @@ func (s Server) Raft(suffrage raft.ServerSuffrage) raft.Server {
 // ID returns the server's id.
 func (s Server) ID() raft.ServerID { return raft.ServerID(s.name()) }
 
-// ServerOf reads the id or the address of a server.
+// ServerOf parses a server's ID or address.
 func ServerOf[T ~string](name T) Server {
 	node, number, marked := strings.Cut(string(name), generationMark)
 	if !marked {
@@ -47,20 +46,19 @@ func ServerOf[T ~string](name T) Server {
 	}
 	generation, err := strconv.ParseUint(number, 10, 32)
 	if err != nil {
-		generation = 0 // no server has it
+		generation = 0 // matches no server
 	}
 	return Server{Node: wire.NodeID(node), Generation: uint32(generation)}
 }
 
-// Member is a server with its part in a group.
+// Member is a server and its voting status in a group.
 type Member struct {
 	Server
 
 	Voter bool
 }
 
-// Members returns a group's members as a replica has them now, which may not be
-// committed yet.
+// Members returns the members in a replica's latest configuration, which may not be committed yet.
 func Members(r *raft.Raft) ([]Member, error) {
 	future := r.GetConfiguration()
 	if err := future.Error(); err != nil {
@@ -77,7 +75,7 @@ func MembersOf(c raft.Configuration) (all []Member) {
 	return all
 }
 
-// Founding returns the configuration of a group that begins with these voters, as raft writes it.
+// Founding returns the encoded bootstrap configuration of a group with these voters.
 func Founding(voters []Server) []byte {
 	var c raft.Configuration
 	for _, s := range voters {

@@ -13,23 +13,23 @@ import (
 )
 
 var (
-	errGivenUp = errors.New("raftnet: the sender gave the snapshot up")
+	errAborted = errors.New("raftnet: the sender gave the snapshot up")
 	errSilent  = errors.New("raftnet: the sender of the snapshot is silent")
 	errUnknown = errors.New("raftnet: no such snapshot is being received")
 )
 
-// arrivals is what a transport knows of snapshots that come in: one at a time.
-type arrivals struct {
+// incomingSnapshots tracks the snapshots that a transport receives, one at a time.
+type incomingSnapshots struct {
 	sync.Mutex
-	current *arrival
-	last    struct { // the one before, for senders that lost its answer
+	current *incomingSnapshot
+	last    struct { // the previous transfer, in case its sender has missed the response
 		from   wire.NodeID
 		id     uint64
-		answer []byte // a frame
+		answer []byte // the encoded frame
 	}
 }
 
-func (a *arrivals) stop() {
+func (a *incomingSnapshots) stop() {
 	a.Lock()
 	current := a.current
 	a.Unlock()
@@ -38,24 +38,24 @@ func (a *arrivals) stop() {
 	}
 }
 
-// arrival is a snapshot on its way in. raft reads it as a stream.
-type arrival struct {
+// incomingSnapshot is a snapshot that is being received. raft reads it as a stream.
+type incomingSnapshot struct {
 	s    *server
 	from wire.NodeID
 	id   uint64
 	req  *raft.InstallSnapshotRequest
 
-	chunks  chan chunk // in order; window of them may wait
+	chunks  chan chunk // in order; its capacity is window
 	stopped chan struct{}
 	stop    sync.Once
 	mu      struct {
 		sync.Mutex
-		taken   uint64        // the next that raft will take
-		arrived uint64        // the next that is missing
-		early   [window]chunk // that came before it, chunk n at n % window
+		taken   uint64        // the next chunk that raft will consume
+		arrived uint64        // the first chunk that has not arrived
+		early   [window]chunk // chunks that arrived out of order, chunk n at n % window
 	}
 
-	// Of the goroutine that reads:
+	// Used only by the goroutine that calls Read:
 	begun  bool
 	rest   []byte
 	size   int64
@@ -63,31 +63,32 @@ type arrival struct {
 	err    error
 }
 
-// beginInstall accepts the announcement of a snapshot, or lets it be repeated
-// until there is room.
+// beginInstall handles the announcement of a snapshot. If there is no free install slot or no disk space, it sends no
+// response, and the sender repeats the announcement.
 func (s *server) beginInstall(from wire.NodeID, id uint64, m *raft.InstallSnapshotRequest) {
-	a := &arrival{
+	a := &incomingSnapshot{
 		s: s, from: from, id: id, req: m,
 		chunks:  make(chan chunk, window),
 		stopped: make(chan struct{}),
 	}
 	a.mu.taken, a.mu.arrived = 1, 1
 
-	room := s.opts.Space.AdmitSnapshot()
-	s.arrivals.Lock()
-	current, last := s.arrivals.current, s.arrivals.last
+	hasSpace := s.opts.Space.AdmitSnapshot()
+	s.snapshots.Lock()
+	current, last := s.snapshots.current, s.snapshots.last
 	known := current != nil && current.id == id && current.from == from
 	finished := last.id == id && last.from == from
-	accepted := !known && !finished && current == nil && room && s.opts.Installs.take()
+	accepted := !known && !finished && current == nil && hasSpace && s.opts.Installs.tryAcquire()
 	if accepted {
-		// Only what raft will be given is accepted: nothing else ends an arrival.
+		// Accept the transfer only if it is queued for raft. Otherwise nothing would ever finish it and release its
+		// slot.
 		if accepted = s.offer(incoming{from: from, id: id, command: m, stream: a}); accepted {
-			s.arrivals.current = a
+			s.snapshots.current = a
 		} else {
-			s.opts.Installs.give()
+			s.opts.Installs.release()
 		}
 	}
-	s.arrivals.Unlock()
+	s.snapshots.Unlock()
 
 	switch {
 	case known:
@@ -97,39 +98,38 @@ func (s *server) beginInstall(from wire.NodeID, id uint64, m *raft.InstallSnapsh
 	case accepted:
 		a.report()
 	case current != nil && m.Term >= current.req.Term:
-		current.cancel() // its leader began anew, or is leader no more
+		current.cancel() // the leader has restarted the transfer, or has been replaced
 	}
 }
 
-// chunkArrived hands a chunk to the snapshot it belongs to.
+// chunkArrived passes a chunk to the snapshot that it belongs to.
 func (s *server) chunkArrived(from wire.NodeID, id uint64, c chunk) {
-	s.arrivals.Lock()
-	current, last := s.arrivals.current, s.arrivals.last
-	s.arrivals.Unlock()
+	s.snapshots.Lock()
+	current, last := s.snapshots.current, s.snapshots.last
+	s.snapshots.Unlock()
 	switch {
 	case current != nil && current.id == id && current.from == from:
 		current.put(c)
 	case last.id == id && last.from == from:
 		_ = s.send(from, bytes.Clone(last.answer), Now)
 	case c.state != chunkAbort:
-		s.answer(from, id, raft.RPCResponse{Error: errUnknown}, Now)
+		s.respond(from, id, raft.RPCResponse{Error: errUnknown}, Now)
 	}
 }
 
-// serveInstall lets raft install a snapshot, unless it is older than what this
-// replica has applied.
+// serveInstall lets raft install a snapshot, unless this replica has already applied everything in it.
 func (s *server) serveInstall(q incoming) {
 	var a raft.RPCResponse
 	var ok bool
 	if isOld(q.stream.req, s.opts.Applied()) {
 		s.counters.skipped.Add(1)
-		a, ok = s.ask(raft.RPC{Command: asContact(q.stream.req)})
+		a, ok = s.callRaft(raft.RPC{Command: asHeartbeat(q.stream.req)})
 		if m, is := a.Response.(*raft.AppendEntriesResponse); is {
 			a.Response = &raft.InstallSnapshotResponse{Term: m.Term, Success: m.Success}
 		}
 	} else {
-		a, ok = s.ask(raft.RPC{Command: q.stream.req, Reader: q.stream})
-		ok = ok && s.settleLog(q.stream.req)
+		a, ok = s.callRaft(raft.RPC{Command: q.stream.req, Reader: q.stream})
+		ok = ok && s.repairLastIndex(q.stream.req)
 	}
 	if !ok {
 		a.Error = ErrClosed
@@ -137,23 +137,23 @@ func (s *server) serveInstall(q incoming) {
 	q.stream.finish(a)
 }
 
-// settleLog sees to it that raft does not count on entries that an install has
-// taken out of its log; see [Gate]. Nothing else reaches raft before, and the
-// leader does not hear of the install. It returns false when the transport is closed.
-func (s *server) settleLog(m *raft.InstallSnapshotRequest) bool {
+// repairLastIndex corrects raft's cached last index if an install has cleared the log; see [Gate]. It runs before any
+// other request reaches raft, and before the leader gets the install's response. It returns false if the transport is
+// closed.
+func (s *server) repairLastIndex(m *raft.InstallSnapshotRequest) bool {
 	term := m.Term
-	for s.opts.Gate.ghosts(m.LastLogIndex) {
+	for s.opts.Gate.lastIndexIsStale(m.LastLogIndex) {
 		last := &raft.Log{Index: m.LastLogIndex, Term: m.LastLogTerm, Type: raft.LogNoop}
 		var a raft.RPCResponse
 		ok := false
-		s.opts.Gate.forget(m.LastLogIndex, func() {
-			a, ok = s.ask(raft.RPC{Command: &raft.AppendEntriesRequest{RPCHeader: m.RPCHeader, Term: term, Entries: []*raft.Log{last}}})
+		s.opts.Gate.resetLastIndex(m.LastLogIndex, func() {
+			a, ok = s.callRaft(raft.RPC{Command: &raft.AppendEntriesRequest{RPCHeader: m.RPCHeader, Term: term, Entries: []*raft.Log{last}}})
 		})
 		if !ok {
 			return false
 		}
-		// This replica may have begun to stand for election: then it is told so in that
-		// term, and stays a follower.
+		// This replica may have started an election and raised its term. The next attempt uses that term, so raft
+		// accepts the append and becomes a follower.
 		if resp, is := a.Response.(*raft.AppendEntriesResponse); is {
 			term = max(term, resp.Term)
 		}
@@ -161,26 +161,24 @@ func (s *server) settleLog(m *raft.InstallSnapshotRequest) bool {
 	return true
 }
 
-// finish ends the arrival and sends the answer, which is kept for a sender
-// that asks again.
-func (a *arrival) finish(answer raft.RPCResponse) {
+// finish ends the transfer and sends the response. It keeps the response in case the sender retransmits.
+func (a *incomingSnapshot) finish(response raft.RPCResponse) {
 	a.cancel()
-	frame := encodeAnswer(a.id, answer)
+	frame := encodeResponse(a.id, response)
 	s := a.s
-	s.arrivals.Lock()
-	s.arrivals.current = nil
-	s.arrivals.last.from, s.arrivals.last.id, s.arrivals.last.answer = a.from, a.id, frame
-	s.arrivals.Unlock()
-	s.opts.Installs.give()
+	s.snapshots.Lock()
+	s.snapshots.current = nil
+	s.snapshots.last.from, s.snapshots.last.id, s.snapshots.last.answer = a.from, a.id, frame
+	s.snapshots.Unlock()
+	s.opts.Installs.release()
 	_ = s.send(a.from, bytes.Clone(frame), Now)
 }
 
-// cancel ends the stream: raft's read fails.
-func (a *arrival) cancel() { a.stop.Do(func() { close(a.stopped) }) }
+// cancel ends the stream, so that raft's next read fails.
+func (a *incomingSnapshot) cancel() { a.stop.Do(func() { close(a.stopped) }) }
 
-// put takes a chunk from the network, if it lies in the window, and hands on
-// to raft what is complete up to there.
-func (a *arrival) put(c chunk) {
+// put stores a chunk from the network if it is within the window. It then passes all consecutive chunks to raft.
+func (a *incomingSnapshot) put(c chunk) {
 	if c.state == chunkAbort {
 		a.cancel()
 		return
@@ -192,7 +190,7 @@ func (a *arrival) put(c chunk) {
 		a.mu.early[c.number%window] = c
 	}
 	for a.mu.early[a.mu.arrived%window].number == a.mu.arrived {
-		a.chunks <- a.mu.early[a.mu.arrived%window] // does not wait: at most window are not taken
+		a.chunks <- a.mu.early[a.mu.arrived%window] // never blocks: at most window chunks are unconsumed
 		a.mu.early[a.mu.arrived%window] = chunk{}
 		a.mu.arrived++
 	}
@@ -202,23 +200,23 @@ func (a *arrival) put(c chunk) {
 	}
 }
 
-// report tells the sender how far it has come.
-func (a *arrival) report() {
+// report sends the transfer's progress to the sender.
+func (a *incomingSnapshot) report() {
 	a.mu.Lock()
 	taken, arrived := a.mu.taken, a.mu.arrived
 	a.mu.Unlock()
-	_ = a.s.send(a.from, appendTaken(appendHead(nil, kindChunkTaken, a.id), taken, arrived), Now)
+	_ = a.s.send(a.from, appendProgress(appendHead(nil, kindProgress, a.id), taken, arrived), Now)
 }
 
-// Read gives raft the next bytes of the snapshot. With the last of them it
-// sets the request's size, which raft compares after it has read all.
+// Read returns the next bytes of the snapshot. On the last chunk it sets the request's Size, which raft checks after it
+// has read everything.
 //
-// raft has accepted the leader's term when it begins to read, and changes none
-// until it has answered: so long heartbeats go past it.
-func (a *arrival) Read(p []byte) (int, error) {
+// When raft begins to read, it has accepted the leader's term, and it does not change the term until it responds. So
+// the gate is open for heartbeats during that time.
+func (a *incomingSnapshot) Read(p []byte) (int, error) {
 	if !a.begun {
 		a.begun = true
-		a.s.beats.term.Store(a.req.Term)
+		a.s.heartbeats.term.Store(a.req.Term)
 		a.s.opts.Gate.set(true)
 	}
 	for len(a.rest) == 0 {
@@ -233,7 +231,7 @@ func (a *arrival) Read(p []byte) (int, error) {
 }
 
 // next waits for the next chunk.
-func (a *arrival) next() {
+func (a *incomingSnapshot) next() {
 	if !a.s.opts.Space.AdmitSnapshot() {
 		a.err = errNoSpace
 		return
@@ -255,7 +253,7 @@ func (a *arrival) next() {
 			a.req.Size, a.err = a.size, io.EOF
 		}
 	case <-a.stopped:
-		a.err = errGivenUp
+		a.err = errAborted
 	case <-idle.C:
 		a.err = errSilent
 	case <-a.s.closed:
@@ -263,9 +261,9 @@ func (a *arrival) next() {
 	}
 }
 
-// WriteTo writes the whole stream. raft calls it only to throw away what it
-// did not read, right before it answers; then the rest is not waited for.
-func (a *arrival) WriteTo(w io.Writer) (int64, error) {
+// WriteTo writes the whole stream. raft calls it only to discard the unread rest, right before it responds. In that
+// case WriteTo closes the gate and cancels the transfer, instead of waiting for the rest.
+func (a *incomingSnapshot) WriteTo(w io.Writer) (int64, error) {
 	if w == io.Discard {
 		a.s.opts.Gate.set(false)
 		a.cancel()

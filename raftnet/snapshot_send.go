@@ -12,36 +12,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A snapshot goes as an announcement, which the other side accepts, and then as
-// chunks with numbers, of which at most window are not yet taken by the other
-// side's raft. What is lost is sent again from there on. The last chunk says
-// that it is, so the sender need not know the size.
+// A snapshot is sent as an announcement, which the receiver must accept, and then as numbered chunks. At most window
+// chunks may be sent but not yet consumed by the receiver's raft. After a loss, the sender retransmits from the first
+// missing chunk. The last chunk is marked, so the sender does not need the size in advance.
 const (
 	chunkBytes = 64 << 10
 	window     = 8
 )
 
-// departure is a snapshot on its way to another node.
-type departure struct {
+// outgoingSnapshot is a snapshot that is being sent to another node.
+type outgoingSnapshot struct {
 	t    *Transport
 	to   wire.NodeID
 	id   uint64
 	args *raft.InstallSnapshotRequest
 	data io.Reader
 
-	answered chan error
-	moved    chan struct{} // progress changed; one hint is enough
+	result   chan error
+	moved    chan struct{} // capacity 1; signals a progress report
 	progress struct {
 		sync.Mutex
-		taken   uint64    // the next that raft there will take; 0 before the announcement was accepted
-		arrived uint64    // the next that is missing there
-		heard   time.Time // the last sign of life
-		moved   time.Time // the last time that either grew
+		taken   uint64    // the next chunk that the receiver's raft will consume; 0 until the announcement is accepted
+		arrived uint64    // the first chunk that the receiver lacks
+		heard   time.Time // when the last progress report arrived
+		moved   time.Time // when taken or arrived last increased
 	}
 
 	sent  uint64              // chunks sent at least once
-	ended bool                // the last of them is the snapshot's last
-	kept  [window]chunkBuffer // chunk n at n % window, until it is taken
+	ended bool                // the snapshot's last chunk has been sent
+	kept  [window]chunkBuffer // chunk n at n % window, until the receiver consumes it
 }
 
 type chunkBuffer struct {
@@ -54,21 +53,21 @@ func (t *Transport) InstallSnapshot(_ raft.ServerID, target raft.ServerAddress, 
 	resp *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
 	t.sawTerm(args.Term)
-	d := &departure{
+	d := &outgoingSnapshot{
 		t: t, to: wire.NodeID(target), args: args, data: data,
-		answered: make(chan error, 1), // whoever takes the request must not wait for us
-		moved:    make(chan struct{}, 1),
+		result: make(chan error, 1), // buffered, so that completing the request never blocks
+		moved:  make(chan struct{}, 1),
 	}
 	d.progress.heard = time.Now()
 	d.progress.moved = d.progress.heard
 	id, ok := t.pending.add(&request{
-		to: d.to, answer: kindInstallAnswer, taken: d.note,
+		to: d.to, response: kindInstallResponse, onProgress: d.recordProgress,
 		decode: func(body []byte) (err error) {
 			*resp = raft.InstallSnapshotResponse{}
 			resp.Term, resp.Success, err = decodeYesNo(body)
 			return err
 		},
-		done: func(err error) { d.answered <- err },
+		done: func(err error) { d.result <- err },
 	})
 	if !ok {
 		return ErrClosed
@@ -76,19 +75,19 @@ func (t *Transport) InstallSnapshot(_ raft.ServerID, target raft.ServerAddress, 
 	d.id = id
 	err := d.run()
 	switch {
-	case errors.Is(err, errAnswered):
-		return <-d.answered
+	case errors.Is(err, errResponded):
+		return <-d.result
 	case t.pending.take(id) == nil:
-		return <-d.answered // it is being answered now
+		return <-d.result // the response is being handled right now
 	}
 	d.send(chunk{number: d.sent + 1, state: chunkAbort})
 	return fmt.Errorf("send snapshot at %d to %s: %w", args.LastLogIndex, d.to, err)
 }
 
-// errAnswered ends run when the answer has come.
-var errAnswered = errors.New("raftnet: answered")
+// errResponded ends run when the response has arrived.
+var errResponded = errors.New("raftnet: answered")
 
-func (d *departure) note(taken, arrived uint64) {
+func (d *outgoingSnapshot) recordProgress(taken, arrived uint64) {
 	d.progress.Lock()
 	d.progress.heard = time.Now()
 	if taken > d.progress.taken || arrived > d.progress.arrived {
@@ -103,15 +102,15 @@ func (d *departure) note(taken, arrived uint64) {
 	}
 }
 
-// taken returns the next chunk that raft there will take.
-func (d *departure) taken() uint64 {
+// taken returns the next chunk that the receiver's raft will consume.
+func (d *outgoingSnapshot) taken() uint64 {
 	d.progress.Lock()
 	defer d.progress.Unlock()
 	return d.progress.taken
 }
 
-// run sends until the answer has come or there is no hope of one.
-func (d *departure) run() error {
+// run sends the snapshot until the response arrives or the transfer fails.
+func (d *outgoingSnapshot) run() error {
 	d.announce()
 	tick := time.NewTicker(d.t.opts.Round / 9)
 	defer tick.Stop()
@@ -120,9 +119,9 @@ func (d *departure) run() error {
 			return err
 		}
 		select {
-		case err := <-d.answered:
-			d.answered <- err
-			return errAnswered
+		case err := <-d.result:
+			d.result <- err
+			return errResponded
 		case <-d.moved:
 		case now := <-tick.C:
 			if err := d.repeat(now); err != nil {
@@ -132,12 +131,12 @@ func (d *departure) run() error {
 	}
 }
 
-func (d *departure) announce() {
+func (d *outgoingSnapshot) announce() {
 	_ = d.t.send(d.to, appendInstall(appendHead(nil, kindInstall, d.id), d.args), Now)
 }
 
-// advance sends new chunks as far as the window reaches.
-func (d *departure) advance() error {
+// advance sends as many new chunks as the window allows.
+func (d *outgoingSnapshot) advance() error {
 	taken := d.taken()
 	for taken > 0 && !d.ended && d.sent+1 < taken+window {
 		d.sent++
@@ -158,9 +157,9 @@ func (d *departure) advance() error {
 	return nil
 }
 
-// repeat sends again what seems to be lost; if nothing does, but the other side
-// is silent, a chunk that it has, to hear that it lives.
-func (d *departure) repeat(now time.Time) error {
+// repeat retransmits the announcement or the chunks that seem to be lost. If nothing is missing but the receiver is
+// silent, it sends a duplicate chunk to trigger a progress report.
+func (d *outgoingSnapshot) repeat(now time.Time) error {
 	d.progress.Lock()
 	taken, arrived := d.progress.taken, d.progress.arrived
 	silent, stuck := now.Sub(d.progress.heard), now.Sub(d.progress.moved)
@@ -186,19 +185,19 @@ func (d *departure) repeat(now time.Time) error {
 	return nil
 }
 
-func (d *departure) send(c chunk) {
+func (d *outgoingSnapshot) send(c chunk) {
 	b := make([]byte, 0, headBytes+len(c.data)+16)
 	_ = d.t.send(d.to, appendChunk(appendHead(b, kindChunk, d.id), c), Now)
 }
 
-// chunkTaken tells a departure how far it has come.
-func (t *Transport) chunkTaken(from wire.NodeID, id uint64, body []byte) error {
-	taken, arrived, err := decodeTaken(body)
+// handleProgress passes a progress report to its outgoing snapshot.
+func (t *Transport) handleProgress(from wire.NodeID, id uint64, body []byte) error {
+	taken, arrived, err := decodeProgress(body)
 	if err != nil {
 		return err
 	}
-	if r := t.pending.get(id, from); r != nil && r.taken != nil {
-		r.taken(taken, arrived)
+	if r := t.pending.get(id, from); r != nil && r.onProgress != nil {
+		r.onProgress(taken, arrived)
 		return nil
 	}
 	t.counters.late.Add(1)

@@ -16,20 +16,20 @@ import (
 // ErrClosed is returned by requests after Close.
 var ErrClosed = errors.New("raftnet: transport closed")
 
-// ErrNoAnswer is returned when a node did not answer in time.
+// ErrNoAnswer is returned when a node does not respond in time.
 var ErrNoAnswer = errors.New("raftnet: no answer")
 
-// ErrStale is returned when a request is given up because its term is over.
+// ErrStale is returned when a request is abandoned because a newer term has begun.
 var ErrStale = errors.New("raftnet: term is over")
 
-// Transport is one shard's raft.Transport. A server's address names its node,
-// which the network resolves, and the node's store; see [Server]. It asks other nodes itself; what they ask of
-// this one, its server takes.
+// Transport is one shard's raft.Transport. It sends the outgoing requests, and its server handles the incoming ones. A
+// server's address consists of a node ID, which the network resolves, and the generation of the node's store; see
+// [Server].
 type Transport struct {
 	*link
 	server  *server
 	pending pending
-	hurry   atomic.Int64             // strong reads that wait
+	hurry   atomic.Int64             // the number of waiting strong reads and leadership transfers
 	spare   atomic.Pointer[pipeline] // of the spare follower
 	demoted demotions
 	acks    heartbeatAcks
@@ -41,8 +41,7 @@ var (
 	_ raft.WithClose   = (*Transport)(nil)
 )
 
-// New returns the transport of a node's replica of a shard, which receives
-// from now on. Close ends it.
+// New returns the transport for a node's replica of a shard. It receives frames from now until Close.
 func New(self wire.NodeID, shard wire.ShardID, network Network, opts Options) *Transport {
 	l := newLink(self, shard, network, opts.withDefaults())
 	t := &Transport{link: l, server: newServer(l)}
@@ -52,26 +51,26 @@ func New(self wire.NodeID, shard wire.ShardID, network Network, opts Options) *T
 	return t
 }
 
-// Close ends all requests with ErrClosed and receives no more. raft calls it when it is
-// shut down; called before, it spares the shutdown waiting for answers.
+// Close fails all pending requests with ErrClosed, and stops receiving. raft calls it on shutdown. Calling it earlier
+// keeps the shutdown from waiting for responses.
 func (t *Transport) Close() error {
 	if t.shut() {
 		t.pending.close(ErrClosed)
-		t.server.arrivals.stop()
+		t.server.snapshots.stop()
 	}
 	t.tasks.Wait()
 	return nil
 }
 
-// Pause ends all requests with ErrClosed, and refuses new ones until Resume. A raft that is
-// shut down to be replaced would else wait for answers of nodes that are gone.
+// Pause fails all pending requests with ErrClosed, and rejects new ones until Resume. Without it, a raft instance that
+// is being replaced would wait for responses from dead nodes before it shuts down.
 func (t *Transport) Pause() { t.pending.close(ErrClosed) }
 
-// Resume ends that, unless the transport was closed.
+// Resume undoes Pause, unless the transport was closed.
 func (t *Transport) Resume() { t.pending.reopen(t.closed) }
 
-// Hurry adds n to the count of strong reads and leadership transfers that wait. While there are any,
-// heartbeats and their answers are not held back, and the spare follower's pauses are not extended.
+// Hurry adds n to the count of waiting strong reads and leadership transfers. While the count is positive, heartbeats
+// and their responses are not delayed, and the spare follower's pauses are not extended.
 func (t *Transport) Hurry(n int) {
 	after := t.hurry.Add(int64(n))
 	if after <= 0 || after-int64(n) > 0 {
@@ -82,8 +81,8 @@ func (t *Transport) Hurry(n int) {
 	}
 }
 
-// Campaign has this replica stand for election now. It is for a new group, which would
-// otherwise wait for a leader that it never had.
+// Campaign makes this replica start an election now. It is for a new group, which would otherwise wait for the election
+// timeout.
 func (t *Transport) Campaign() {
 	t.server.offer(incoming{from: t.self, command: &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}})
 }
@@ -106,46 +105,46 @@ func (t *Transport) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte 
 func (t *Transport) DecodePeer(b []byte) raft.ServerAddress { return raft.ServerAddress(b) }
 
 // SetHeartbeatHandler sets what is called with heartbeats, on the network's goroutine.
-func (t *Transport) SetHeartbeatHandler(handler func(raft.RPC)) { t.server.beats.set(handler) }
+func (t *Transport) SetHeartbeatHandler(handler func(raft.RPC)) { t.server.heartbeats.set(handler) }
 
-// AppendEntries sends an append or a heartbeat and waits for the answer. It may
-// shorten the append: what is left in args is what was sent.
+// AppendEntries sends an append or a heartbeat, and waits for the response. It may truncate args.Entries to the entries
+// that it sends.
 func (t *Transport) AppendEntries(_ raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest,
 	resp *raft.AppendEntriesResponse,
 ) error {
 	t.sawTerm(args.Term)
-	decode := func(body []byte) error { return t.decodeAppendAnswer(body, resp) }
+	decode := func(body []byte) error { return t.decodeAppendResponse(body, resp) }
 	if isHeartbeat(args) {
 		return t.paceHeartbeat(wire.NodeID(target), args.Term, func() (bool, error) {
 			err := t.call(&call{
-				to: wire.NodeID(target), answer: kindAppendAnswer, decode: decode,
+				to: wire.NodeID(target), response: kindAppendResponse, decode: decode,
 				repeat: t.opts.Round / 6, timeout: t.opts.Round, hurried: true,
 				send: func(id uint64) error { return t.sendHeartbeat(wire.NodeID(target), id, args, t.hurry.Load() > 0) },
 			})
 			return err == nil && resp.Success, err
 		})
 	}
-	cut(args, t.opts.MaxAppendBytes)
+	limitEntries(args, t.opts.MaxAppendBytes)
 	holdCommit(args, t.opts.Disk)
-	if t.demoted.holds(wire.NodeID(target), args) {
+	if t.demoted.withholds(wire.NodeID(target), args) {
 		return errUncommitted
 	}
 	return t.call(&call{
-		to: wire.NodeID(target), answer: kindAppendAnswer, decode: decode,
+		to: wire.NodeID(target), response: kindAppendResponse, decode: decode,
 		repeat: t.opts.Round / 3, timeout: t.opts.Timeout, term: args.Term,
 		send: func(id uint64) error { return t.sendAppend(wire.NodeID(target), id, args) },
 	})
 }
 
-// ConfirmTerm sends one follower a heartbeat at once, and reports whether it answered in the same term.
-// Only the replica that was elected in the term may call it. A lost heartbeat is not repeated.
+// ConfirmTerm sends one follower an urgent heartbeat, and reports whether it responded in the same term. Only the
+// replica that was elected in the term may call it. A lost heartbeat is not retransmitted.
 func (t *Transport) ConfirmTerm(follower raft.ServerID, term uint64) bool {
 	to, self := wire.NodeID(follower), []byte(t.LocalAddr()) // a server's id is also its address
 	args := raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: self, Addr: self}, Term: term}
 	var resp raft.AppendEntriesResponse
 	err := t.call(&call{
-		to: to, answer: kindAppendAnswer, repeat: t.opts.Round / 6, // with no timeout, it ends in place of the first repeat
-		decode: func(body []byte) error { return t.decodeAppendAnswer(body, &resp) },
+		to: to, response: kindAppendResponse, repeat: t.opts.Round / 6, // timeout is 0, so the call fails instead of retransmitting
+		decode: func(body []byte) error { return t.decodeAppendResponse(body, &resp) },
 		send:   func(id uint64) error { return t.sendHeartbeat(to, id, &args, true) },
 	})
 	return err == nil && resp.Term == term
@@ -161,38 +160,38 @@ func (t *Transport) sendHeartbeat(to wire.NodeID, id uint64, args *raft.AppendEn
 }
 
 func (t *Transport) sendAppend(to wire.NodeID, id uint64, args *raft.AppendEntriesRequest) error {
-	room := frames.Get().(*[]byte)
-	defer frames.Put(room)
-	b, err := appendAppend(appendHead(slices.Grow((*room)[:0], appendSize(args)), kindAppend, id), args)
+	buffer := frames.Get().(*[]byte)
+	defer frames.Put(buffer)
+	b, err := appendAppend(appendHead(slices.Grow((*buffer)[:0], appendSize(args)), kindAppend, id), args)
 	if err != nil {
 		return err
 	}
-	*room = b
+	*buffer = b
 	return t.send(to, b, Now)
 }
 
-// frames is the memory in which appends are encoded.
+// frames is a pool of buffers for encoding appends.
 var frames = sync.Pool{New: func() any { return new([]byte) }} //nolint:gochecknoglobals // a pool
 
-func (t *Transport) decodeAppendAnswer(body []byte, resp *raft.AppendEntriesResponse) error {
-	err := decodeAppendAnswer(body, resp)
+func (t *Transport) decodeAppendResponse(body []byte, resp *raft.AppendEntriesResponse) error {
+	err := decodeAppendResponse(body, resp)
 	if err == nil {
 		t.sawTerm(resp.Term)
 	}
 	return err
 }
 
-// RequestVote asks for a vote and waits for the answer.
+// RequestVote requests a vote and waits for the response.
 func (t *Transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, args *raft.RequestVoteRequest,
 	resp *raft.RequestVoteResponse,
 ) error {
 	t.sawTerm(args.Term)
 	repeat := t.opts.Round / 3
-	if args.LeadershipTransfer { // commands wait, and the other replicas of a new shard may be just opening
+	if args.LeadershipTransfer { // retry quickly: commands are waiting, and a new shard's other replicas may still be opening
 		repeat = t.opts.Round / 100
 	}
 	return t.call(&call{
-		to: wire.NodeID(target), answer: kindVoteAnswer, repeat: repeat, timeout: t.opts.Round,
+		to: wire.NodeID(target), response: kindVoteResponse, repeat: repeat, timeout: t.opts.Round,
 		decode: func(body []byte) (err error) {
 			*resp = raft.RequestVoteResponse{}
 			resp.Term, resp.Granted, err = decodeYesNo(body)
@@ -204,12 +203,12 @@ func (t *Transport) RequestVote(_ raft.ServerID, target raft.ServerAddress, args
 	})
 }
 
-// RequestPreVote asks whether there would be a vote and waits for the answer.
+// RequestPreVote requests a pre-vote and waits for the response.
 func (t *Transport) RequestPreVote(_ raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest,
 	resp *raft.RequestPreVoteResponse,
 ) error {
 	return t.call(&call{
-		to: wire.NodeID(target), answer: kindPreVoteAnswer, repeat: t.opts.Round / 3, timeout: t.opts.Round,
+		to: wire.NodeID(target), response: kindPreVoteResponse, repeat: t.opts.Round / 3, timeout: t.opts.Round,
 		decode: func(body []byte) (err error) {
 			*resp = raft.RequestPreVoteResponse{}
 			resp.Term, resp.Granted, err = decodeYesNo(body)
@@ -221,13 +220,13 @@ func (t *Transport) RequestPreVote(_ raft.ServerID, target raft.ServerAddress, a
 	})
 }
 
-// TimeoutNow tells a node to become candidate. It is sent once: a second one
-// that comes late would start a second election.
+// TimeoutNow makes a node start an election. It is sent only once, because a delayed duplicate would start a second
+// election.
 func (t *Transport) TimeoutNow(_ raft.ServerID, target raft.ServerAddress, args *raft.TimeoutNowRequest,
 	resp *raft.TimeoutNowResponse,
 ) error {
 	return t.call(&call{
-		to: wire.NodeID(target), answer: kindTimeoutNowDone, repeat: t.opts.Round, timeout: t.opts.Round,
+		to: wire.NodeID(target), response: kindTimeoutNowResponse, repeat: t.opts.Round, timeout: t.opts.Round,
 		decode: func([]byte) error { *resp = raft.TimeoutNowResponse{}; return nil },
 		send: func(id uint64) error {
 			return t.send(wire.NodeID(target), appendTimeoutNow(appendHead(nil, kindTimeoutNow, id), args), Now)
@@ -235,23 +234,23 @@ func (t *Transport) TimeoutNow(_ raft.ServerID, target raft.ServerAddress, args 
 	})
 }
 
-// call is a request for whose answer the caller waits.
+// call is a synchronous request.
 type call struct {
-	to      wire.NodeID
-	answer  kind
-	decode  func(body []byte) error
-	send    func(id uint64) error
-	repeat  time.Duration // between two sends
-	timeout time.Duration
-	term    uint64 // not 0: give up when this term is over
-	hurried bool   // repeat at once when strong reads begin to wait
+	to       wire.NodeID
+	response kind
+	decode   func(body []byte) error
+	send     func(id uint64) error
+	repeat   time.Duration // the interval between retransmissions
+	timeout  time.Duration
+	term     uint64 // if not 0, the call is abandoned once a newer term begins
+	hurried  bool   // retransmit immediately when strong reads begin to wait
 }
 
-// call sends a request until it is answered. What the network refuses is lost
-// like what it loses; only a request that can not be written ends the call.
+// call retransmits a request until the response arrives or the call is overdue. A send error counts as a lost frame,
+// except that a request which cannot be encoded fails immediately.
 func (t *Transport) call(c *call) error {
-	done := make(chan error, 1) // whoever takes the request must not wait for us
-	r := &request{to: c.to, answer: c.answer, decode: c.decode, done: func(err error) { done <- err }}
+	done := make(chan error, 1) // buffered, so that completing the request never blocks
+	r := &request{to: c.to, response: c.response, decode: c.decode, done: func(err error) { done <- err }}
 	if c.hurried {
 		r.repeat = func(id uint64) { _ = c.send(id) }
 	}
@@ -277,7 +276,7 @@ func (t *Transport) call(c *call) error {
 				if t.pending.take(id) != nil {
 					return err
 				}
-				return <-done // it is being answered now
+				return <-done // the response is being handled right now
 			}
 			if now.Sub(round) >= t.opts.Round {
 				round = now
@@ -292,7 +291,7 @@ func (t *Transport) call(c *call) error {
 	}
 }
 
-// overdue says why a call that has waited that long is given up, or nil.
+// overdue returns an error if the call has timed out or its term has ended.
 func (t *Transport) overdue(c *call, waited time.Duration) error {
 	switch {
 	case waited >= c.timeout:

@@ -6,29 +6,29 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Disk is a log whose entries raft can read before they are synced. The transport sees to
-// it that no other node relies on them until then.
+// Disk is a log whose entries raft can read before they are synced. The transport ensures that no other node relies on
+// them until then.
 type Disk interface {
-	// Synced returns how far the entries up to an index are on the disk.
+	// Synced returns the highest index, at most the given one, up to which all entries are on disk.
 	Synced(index uint64) uint64
-	// AfterSync calls f once all entries that the log has now are on the disk.
+	// AfterSync calls f once all entries that are now in the log are on disk.
 	AfterSync(f func())
 }
 
-// holdCommit cuts a leader's commit index to what its disk has. Raft counts the leader among those
-// that have an entry as soon as it is written, so beyond that its majority may be one short.
+// holdCommit limits the commit index that a leader announces to the entries that it has synced. Raft counts the
+// leader's own copy as soon as it is written, so an unsynced entry may be one copy short of a quorum.
 func holdCommit(m *raft.AppendEntriesRequest, disk Disk) {
 	if disk != nil && !mutant.On(mutant.CommitBeforeSync) { // a planted bug, see package mutant
 		m.LeaderCommitIndex = disk.Synced(m.LeaderCommitIndex)
 	}
 }
 
-// holdAnswer has a follower answer an append after its sync. That goes for one which wrote nothing, too: it
-// may repeat entries that are still on their way to the disk.
-func holdAnswer(disk Disk, answer func()) {
+// holdResponse delays a follower's response to an append until its log is synced. This also applies to an append that
+// wrote nothing, because it may repeat entries that are not synced yet.
+func holdResponse(disk Disk, respond func()) {
 	if disk == nil || mutant.On(mutant.AnswerBeforeSync) { // a planted bug, see package mutant
-		answer()
+		respond()
 		return
 	}
-	disk.AfterSync(answer)
+	disk.AfterSync(respond)
 }
