@@ -20,37 +20,37 @@ import (
 const (
 	// MaxLife is how long a token may be valid after it was issued.
 	MaxLife = 24 * time.Hour
-	// leeway is how far clocks of clients may be off.
+	// leeway is the tolerated clock skew of token issuers.
 	leeway = time.Minute
 )
 
-// ErrRefused is returned for every token that does not sign in. The wrapped
-// cause is for the node's own log, not for the client.
+// ErrRefused is returned for every rejected token. The wrapped cause is for the node's own log, not for the client.
 var ErrRefused = errors.New("auth: refused")
 
-// errWithdrawn refuses a session token that rests on a key which is not good any more.
-var errWithdrawn = fmt.Errorf("%w: a key that signed the session in is withdrawn", ErrRefused)
+// errKeyRevoked rejects a session token that depends on a revoked key.
+var errKeyRevoked = fmt.Errorf("%w: a key that signed the session in is withdrawn", ErrRefused)
 
-// Identity is what a token proves.
+// Identity is the authenticated content of a token.
 type Identity struct {
 	App    wire.AppID
 	User   wire.UserID   // empty: the app itself
-	Device string        // the only device that the token signs in; empty: any
-	Issued time.Time     // not before the user's "valid after", or the token is void
-	Signer cluster.KeyID // of the app's key that signed him in
+	Device string        // the only device that may use the token; empty: any
+	Issued time.Time     // the token is revoked if this is before the user's "valid after" time
+	Signer cluster.KeyID // the key that signed the original access token
 
-	// Through is the master keys whose session tokens have brought him here.
+	// Through lists the master keys that signed the session tokens leading to this one.
 	Through []cluster.KeyID
 
-	Platform    string    // of the device; empty: as the client says
-	Expires     time.Time // when the app's token expires; a session token outlives that
-	Login       int64     // of a session token: the login that it belongs to; 0 in older ones
-	Fingerprint uint64    // of an app's token; 0 for a session token
-	LoggedIn    int64     // of an app's token: when the user logged in to the back end, in milliseconds; 0: it does not say
+	Platform    string    // the device's platform; empty: the client states it
+	Expires     time.Time // expiry of the access token; a session token stays valid after it
+	Login       int64     // session tokens only: the login that the token belongs to; 0 in older tokens
+	Fingerprint uint64    // identifies an access token; 0 for a session token
+	LoggedIn    int64     // access tokens only: when the user logged in to the back end, in Unix milliseconds; 0: unknown
 }
 
-// Credential returns what decides whether the token is revoked. Tokens carry seconds, so one from
-// the second of a sign-out counts as newer, unless its login or fingerprint is known.
+// Credential returns the fields that decide whether the token is revoked. Token times have a resolution of one second.
+// A token issued in the same second as a sign-out therefore counts as newer, unless its login or fingerprint identifies
+// it.
 func (id *Identity) Credential() state.Credential {
 	return state.Credential{Device: id.Device, Login: id.Login, IssuedAt: id.Issued.Unix()*1000 + 999, Token: id.Fingerprint, LoggedIn: id.LoggedIn}
 }
@@ -58,16 +58,16 @@ func (id *Identity) Credential() state.Credential {
 type claims struct {
 	jwt.RegisteredClaims
 
-	Use     string          `json:"use,omitempty"` // "session" in a session token, "lean" in one of that dialect
+	Use     string          `json:"use,omitempty"` // "session" in a session token, "lean" in a LeanMessage session token
 	Device  string          `json:"dev,omitempty"`
-	Signer  cluster.KeyID   `json:"key,omitempty"` // of a session: the app's key that signed it in
-	Through []cluster.KeyID `json:"via,omitempty"` // of a session: the master keys that its tokens were signed with, this one's too
+	Signer  cluster.KeyID   `json:"key,omitempty"` // session tokens only: the key that signed the original access token
+	Through []cluster.KeyID `json:"via,omitempty"` // session tokens only: the master keys that signed this token and its predecessors
 
-	Platform  any   `json:"platform,omitempty"` // counts if it is a string: back ends have had claims of that name
-	Login     int64 `json:"lgn,omitempty"`      // of a session
-	AppExpiry int64 `json:"aex,omitempty"`      // of a session: when the app's token expires, in seconds
+	Platform  any   `json:"platform,omitempty"` // ignored unless it is a string, because back ends may already use this claim name
+	Login     int64 `json:"lgn,omitempty"`      // session tokens only
+	AppExpiry int64 `json:"aex,omitempty"`      // session tokens only: expiry of the access token, in Unix seconds
 
-	LoggedIn *float64 `json:"login_ms,omitempty"` // of an app's token, see [Identity.LoggedIn]
+	LoggedIn *float64 `json:"login_ms,omitempty"` // access tokens only; see [Identity.LoggedIn]
 
 	fingerprint uint64
 }
@@ -75,28 +75,28 @@ type claims struct {
 // useSession marks a token that a node has issued.
 const useSession = "session"
 
-// Verify checks a token for the app with those keys at the given time.
+// Verify checks an access token or a session token against an app's keys at the given time.
 func Verify(app wire.AppID, keys Keys, token string, now time.Time) (Identity, error) {
 	var causes error
-	for _, way := range keys.ways() {
-		c, err := parse(app, way.secret, token, now)
-		if errors.Is(err, jwt.ErrTokenExpired) { // and signed with this key
+	for _, key := range keys.tokenKeys() {
+		c, err := parse(app, key.secret, token, now)
+		if errors.Is(err, jwt.ErrTokenExpired) { // the signature matched this key
 			return Identity{}, fmt.Errorf("%w: %w: %w", ErrRefused, ErrExpired, err)
 		}
 		if err != nil {
 			causes = errors.Join(causes, err)
 			continue
 		}
-		if c.Use != way.use {
+		if c.Use != key.use {
 			return Identity{}, fmt.Errorf("%w: a token for %q signed by another key", ErrRefused, c.Use)
 		}
-		if way.use == "" {
-			c.Signer, c.Through = cluster.Secret(way.secret).ID(), nil
+		if key.use == "" {
+			c.Signer, c.Through = cluster.Secret(key.secret).ID(), nil
 			c.Login, c.AppExpiry, c.fingerprint = 0, 0, c.fingerprintOf(token)
-		} else if c.cameThrough(way.by); !keys.Has(c.Signer, c.Through...) {
-			return Identity{}, errWithdrawn
+		} else if c.addSigningMaster(key.master); !keys.Has(c.Signer, c.Through...) {
+			return Identity{}, errKeyRevoked
 		}
-		return c.identity(app, way.by != "")
+		return c.identity(app, key.master != "")
 	}
 	if keys.signedByPublicKey(app, token, now) {
 		causes = ErrPublicKey
@@ -116,16 +116,16 @@ func (c *claims) fingerprintOf(token string) uint64 {
 	return binary.BigEndian.Uint64(sum[:]) | 1
 }
 
-// cameThrough notes that a session token is signed with that master key, whatever it
-// says itself.
-func (c *claims) cameThrough(master string) {
+// addSigningMaster adds the master key that verified a session token to Through. The token's own list is not enough,
+// because a holder of that key could omit it.
+func (c *claims) addSigningMaster(master string) {
 	if len(c.Through) == 0 {
-		c.Through = []cluster.KeyID{0} // an older token
+		c.Through = []cluster.KeyID{0} // an older token: 0 is the app's original master key
 	}
 	c.Through = withKey(c.Through, master)
 }
 
-// withKey returns a list of keys with one more, each of them once.
+// withKey returns ids plus the id of secret, sorted and without duplicates.
 func withKey(ids []cluster.KeyID, secret string) []cluster.KeyID {
 	all := append([]cluster.KeyID{cluster.Secret(secret).ID()}, ids...)
 	slices.Sort(all)
@@ -181,9 +181,8 @@ func (c *claims) identity(app wire.AppID, master bool) (Identity, error) {
 	}, nil
 }
 
-// Issue makes a session token: it signs the identity in again, on any node,
-// until [MaxLife] after the app's token was issued. It does not outlive that by
-// being renewed.
+// Issue creates a session token, with which the identity can sign in again on any node. It expires [MaxLife] after the
+// original access token was issued. Renewing it does not extend that time.
 func Issue(id Identity, keys Keys) (string, error) {
 	c := claims{
 		RegisteredClaims: jwt.RegisteredClaims{

@@ -1,26 +1,23 @@
-// Package auth says who a client is.
+// Package auth authenticates clients.
 //
-// A client signs in with a JSON Web Token, signed with HMAC-SHA-256 by its
-// app's key, signing key or master key: subject the user, audience the app, an expiry at
-// most a day ahead. An app key that is public (see [KeyIsPublic]) signs nothing. A token of the master key without a subject is the app
-// itself, which may do everything in it. A node answers with a session token, signed with a key
-// derived from the app's master key, so that every node can verify it and none
-// has to remember it.
+// A client signs in with an access token: a JSON Web Token signed with HMAC-SHA-256 by the app key, a signing key or
+// the master key. Its subject is the user, its audience is the app, and it is valid for at most a day. A public app key
+// (see [KeyIsPublic]) cannot sign tokens. A token that is signed by the master key and has no subject authenticates the
+// app itself, with full access.
 //
-// An app may have several keys of each kind at a time. The present ones sign; all
-// of them verify. Whoever has a master key can make session tokens too, and write
-// into them what he likes. So a session rests on the key that is said to have
-// signed its user in, and on each master key whose session tokens have brought him
-// here: a token names them all, a node adds the one that the token was signed with,
-// and hands the list on. When one of them is withdrawn, the session ends, and
-// its tokens are refused.
+// The node responds with a session token. It is signed with a key derived from the app's master key, so every node can
+// verify it and none has to store it.
 //
-// Older session tokens do not name all of them. They were made when an app had
-// one key and one master key, those that it began with, so they count as resting on
-// these. They are good until one of the two is withdrawn; then the client signs in
-// anew, as after a day.
+// An app may have several keys of each kind. The current keys sign, and all keys verify. Anybody with a master key can
+// forge session tokens with any content. So a session depends on the key that signed its access token, and on every
+// master key that signed one of its session tokens. A session token lists these keys. The node that verifies it adds
+// the key that actually signed it, and copies the list into the next token. When any listed key is revoked, the session
+// ends and its tokens are refused.
 //
-// What always holds: only HS256 is accepted, a token is good for one app and
-// one user, and a wrong signature and an unknown app are refused alike. [Explain]
-// names only the flaws that the token itself shows.
+// Older session tokens do not list all their keys. They date from when an app had only its original app key and master
+// key, so they are taken to depend on those two. Once either is revoked, the client must sign in again, as it does
+// after a day.
+//
+// Invariants: only HS256 is accepted, a token is valid for one app and one user, and a wrong signature is
+// indistinguishable from an unknown app. [Explain] reports only flaws that are visible in the token itself.
 package auth

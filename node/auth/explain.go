@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// claimTypes lists the claims that [Verify] decodes, with what to say when one has the wrong type.
+// claimTypes lists the claims that [Verify] decodes, with the message for a value of the wrong type.
 var claimTypes = []struct { //nolint:gochecknoglobals // a constant table
 	names []string
 	want  string
@@ -24,12 +24,11 @@ var claimTypes = []struct { //nolint:gochecknoglobals // a constant table
 	{[]string{"use", "key", "via", "lgn", "aex"}, "is reserved: rename it"},
 }
 
-// maxSeconds is in the year 5138. A later time was meant as milliseconds.
+// maxSeconds is a Unix time in the year 5138. A larger value must be in milliseconds.
 const maxSeconds = 1e11
 
-// Explain says why [Verify] has refused a token, in words for the client that named the app. It sees
-// neither keys nor apps, so it reveals only the node's time. A token without a visible flaw must have
-// the wrong key or an unknown app.
+// Explain returns a message for the client about why [Verify] refused a token. It has no access to keys or apps, so it
+// reveals only the node's time. A token without a visible flaw must have the wrong key or an unknown app.
 func Explain(app wire.AppID, token string, now time.Time) string {
 	c, flaw := readUnverified(token)
 	if flaw != "" {
@@ -109,7 +108,8 @@ func (c *claims) timeFlaw(now time.Time) string {
 	return ""
 }
 
-// loginFlaw refuses a time of login in the wrong unit. One in the future would outlive every kick.
+// loginFlaw describes a login time that is in the wrong unit or in the future. A future login time would survive every
+// forced sign-out.
 func (c *claims) loginFlaw() string {
 	switch {
 	case c.LoggedIn == nil || c.IssuedAt == nil:

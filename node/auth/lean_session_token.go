@@ -11,25 +11,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// useLean marks the token of a session of the LeanMessage dialect.
+// useLean marks a session token of the LeanMessage protocol.
 const useLean = "lean"
 
-// ErrExpired is returned, as well as ErrRefused, for a token that was good once.
+// ErrExpired is returned, together with ErrRefused, for a correctly signed token that has expired.
 var ErrExpired = errors.New("auth: expired")
 
-// LeanSession is what the token of a session of the LeanMessage dialect
-// remembers: its client comes back with it, to any node, and says nothing else.
+// LeanSession is the content of a LeanMessage session token. A client can resume its session on any node with the token
+// alone.
 type LeanSession struct {
 	App    wire.AppID
 	User   wire.UserID
 	Tag    string
 	Device string
-	Login  int64         // of the device; 0 in older tokens
-	Bitmap int64         // what its client understands; -1: the token does not say
-	Issued time.Time     // to the millisecond; not before the user's "valid after", or the token is void
-	Signer cluster.KeyID // of the master key that signed the user in; 0: none had to
+	Login  int64         // the device's login; 0 in older tokens
+	Bitmap int64         // the client's feature flags; -1: not in the token
+	Issued time.Time     // millisecond resolution; the token is revoked if this is before the user's "valid after" time
+	Signer cluster.KeyID // the master key that signed the login; 0: no signature was required
 
-	// Through is the master keys whose tokens have brought him here.
+	// Through lists the master keys that signed the session tokens leading to this one.
 	Through []cluster.KeyID
 }
 
@@ -38,11 +38,11 @@ type leanClaims struct {
 
 	Tag    string `json:"tag,omitempty"`
 	Bitmap *int64 `json:"cb,omitempty"`
-	Millis int64  `json:"ms"` // of the issue: a token's own times are seconds
+	Millis int64  `json:"ms"` // issue time in milliseconds; the standard claims have only seconds
 }
 
-// IssueLean makes the token of a session, which is good for the time given, at
-// most [MaxLife]. Without a master key there is none.
+// IssueLean creates a LeanMessage session token that is valid for life, at most [MaxLife]. It fails if the app has no
+// master key.
 func IssueLean(s LeanSession, keys Keys, life time.Duration) (string, error) {
 	secret := sessionKey(keys.MasterKey)
 	if secret == "" {
@@ -70,17 +70,16 @@ func IssueLean(s LeanSession, keys Keys, life time.Duration) (string, error) {
 	return token, nil
 }
 
-// VerifyLean checks the token of a session for the app with those keys at the
-// given time.
+// VerifyLean checks a LeanMessage session token against an app's keys at the given time.
 func VerifyLean(app wire.AppID, keys Keys, token string, now time.Time) (LeanSession, error) {
 	c := &leanClaims{}
 	var err error
 	for _, master := range keys.MasterKeys() {
 		*c = leanClaims{}
 		err = parseInto(c, app, sessionKey(master), token, now)
-		c.cameThrough(master)
+		c.addSigningMaster(master)
 		if err == nil || errors.Is(err, jwt.ErrTokenExpired) {
-			break // an expired one is of this key too
+			break // an expiry error also means that the signature matched
 		}
 	}
 	switch {
@@ -91,7 +90,7 @@ func VerifyLean(app wire.AppID, keys Keys, token string, now time.Time) (LeanSes
 	case c.Use != useLean:
 		return LeanSession{}, fmt.Errorf("%w: a token for %q", ErrRefused, c.Use)
 	case !keys.HasLean(c.Signer, c.Through...):
-		return LeanSession{}, errWithdrawn
+		return LeanSession{}, errKeyRevoked
 	}
 	id, err := c.identity(app, false)
 	if err != nil {

@@ -18,8 +18,8 @@ const (
 	// SettingKeyPublic is the setting that declares an app's key public.
 	SettingKeyPublic = "key.public"
 
-	// signSettings is the prefix of the settings that require signatures in the LeanMessage
-	// dialect. An app that uses one ships its key inside its clients.
+	// signSettings is the prefix of the settings that require signatures in the LeanMessage protocol. An app that uses
+	// one ships its key inside its clients.
 	signSettings = "leanmessage.sign."
 )
 

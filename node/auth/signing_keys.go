@@ -8,19 +8,19 @@ import (
 	"github.com/quorate/quorate/cluster"
 )
 
-// Keys are what an app signs with.
+// Keys holds the keys that sign and verify an app's tokens.
 type Keys struct {
-	Key, MasterKey string // the present ones
+	Key, MasterKey string // the current keys
 
-	// Older ones are good until they are withdrawn.
+	// Older keys stay valid until they are revoked.
 	OlderKeys, OlderMasterKeys []string
-	// FirstGone and FirstMasterGone say that the keys with which the app began are
-	// withdrawn. Session tokens that do not name their keys may be of those.
+	// FirstGone and FirstMasterGone report that the app's original key or master key is revoked. Session tokens that do
+	// not list their keys may depend on those.
 	FirstGone, FirstMasterGone bool
 
 	// SigningKeys sign users' tokens and do nothing else.
 	SigningKeys []string
-	// Public says that Key and OlderKeys are in every client. They then sign no token.
+	// Public reports that Key and OlderKeys ship in every client. Tokens signed with them are then refused.
 	Public bool
 }
 
@@ -48,14 +48,13 @@ func SameKeys(a, b *cluster.App) bool {
 	return slices.Equal(a.Keys(), b.Keys()) && KeyIsPublic(a.Settings) == KeyIsPublic(b.Settings)
 }
 
-// appKeys returns all valid app keys, the present one first.
+// appKeys returns all valid app keys, the current one first.
 func (k Keys) appKeys() []string { return append([]string{k.Key}, k.OlderKeys...) }
 
-// MasterKeys returns all master keys that are good, the present one first.
+// MasterKeys returns all valid master keys, the current one first.
 func (k Keys) MasterKeys() []string { return append([]string{k.MasterKey}, k.OlderMasterKeys...) }
 
-// IsMaster tells whether a secret is one of the master keys. How long it takes
-// does not say which one is nearly so.
+// IsMaster reports whether a secret is one of the master keys. It compares with all of them in constant time.
 func (k Keys) IsMaster(secret string) bool {
 	is := false
 	for _, master := range k.MasterKeys() {
@@ -64,31 +63,31 @@ func (k Keys) IsMaster(secret string) bool {
 	return is
 }
 
-// way is a way to sign a token.
-type way struct {
+// tokenKey is a secret that may have signed a token.
+type tokenKey struct {
 	secret string
-	use    string // what such a token says that it is for
-	by     string // the master key that the secret is, or is derived from; empty: none
+	use    string // the "use" claim that such a token must have
+	master string // the master key that secret equals or is derived from; empty: none
 }
 
-func (k Keys) ways() []way {
+func (k Keys) tokenKeys() []tokenKey {
 	signers := k.SigningKeys
 	if !k.Public {
 		signers = append(k.appKeys(), signers...)
 	}
-	var ways []way
+	var all []tokenKey
 	for _, secret := range signers {
-		ways = append(ways, way{secret: secret})
+		all = append(all, tokenKey{secret: secret})
 	}
 	for _, secret := range k.MasterKeys() {
-		ways = append(ways, way{secret: secret, by: secret}, way{secret: sessionKey(secret), use: useSession, by: secret})
+		all = append(all, tokenKey{secret: secret, master: secret}, tokenKey{secret: sessionKey(secret), use: useSession, master: secret})
 	}
-	return ways
+	return all
 }
 
-// Has tells whether all keys are good that a session rests on: the one that signed
-// its user in, and the master keys whose session tokens have brought him here. 0 is
-// the one with which the app began: older tokens do not name theirs.
+// Has reports whether all keys that a session depends on are still valid. Signer signed its access token, and through
+// lists the master keys that signed its session tokens. The id 0 stands for the app's original key, because older
+// tokens do not list their keys.
 func (k Keys) Has(signer cluster.KeyID, through ...cluster.KeyID) bool {
 	if signer == 0 {
 		return !k.FirstGone && !k.Public && k.hasMasters(through)
@@ -96,11 +95,11 @@ func (k Keys) Has(signer cluster.KeyID, through ...cluster.KeyID) bool {
 	return k.HasLean(signer, through...)
 }
 
-// HasLean is the same for a session of the LeanMessage dialect, where signer 0
-// is none: not every app wants one.
+// HasLean is like [Keys.Has] for a LeanMessage session. Here signer 0 means no key, because login signatures are
+// optional.
 func (k Keys) HasLean(signer cluster.KeyID, through ...cluster.KeyID) bool {
-	signed := func(w way) bool { return w.use == "" && cluster.Secret(w.secret).ID() == signer }
-	return (signer == 0 || slices.ContainsFunc(k.ways(), signed)) && k.hasMasters(through)
+	signed := func(w tokenKey) bool { return w.use == "" && cluster.Secret(w.secret).ID() == signer }
+	return (signer == 0 || slices.ContainsFunc(k.tokenKeys(), signed)) && k.hasMasters(through)
 }
 
 func (k Keys) hasMasters(ids []cluster.KeyID) bool {
@@ -113,8 +112,8 @@ func (k Keys) hasMasters(ids []cluster.KeyID) bool {
 	})
 }
 
-// MasterOf returns the master key that an identity rests on, to sign something else for
-// the same user: that ends with the key too. There is none when it rests on several.
+// MasterOf returns the one master key that an identity depends on. Anything signed with it for the same user is then
+// revoked together with the identity. Ok is false if the identity depends on any other key.
 func (k Keys) MasterOf(id Identity) (secret string, ok bool) {
 	masters := k.MasterKeys()
 	for i, secret := range masters {

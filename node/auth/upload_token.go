@@ -12,22 +12,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Upload is the leave to bring the content of one file.
+// Upload is a permission to upload the content of one file.
 type Upload struct {
 	App   wire.AppID
-	File  string // id of its object
+	File  string // id of the file's object
 	Until time.Time
 }
 
-// IssueUpload writes a leave down, as a text that a URL can have:
+// IssueUpload encodes a permission as a URL-safe token:
 //
 //	file.until.signature
 func IssueUpload(u Upload, keys Keys) string {
 	return fmt.Sprintf("%s.%d.%s", u.File, u.Until.Unix(), u.sign(keys.MasterKey))
 }
 
-// ReadUpload says what a text of IssueUpload allows at a time. It is refused unless one of
-// the app's master keys has signed it.
+// ReadUpload verifies a token from [IssueUpload] and returns its permission. The token must be signed by one of the
+// app's master keys, and must not have expired.
 func ReadUpload(app wire.AppID, text string, keys Keys, now time.Time) (Upload, error) {
 	file, rest, _ := strings.Cut(text, ".")
 	until, signature, _ := strings.Cut(rest, ".")
@@ -46,8 +46,8 @@ func ReadUpload(app wire.AppID, text string, keys Keys, now time.Time) (Upload, 
 	return u, nil
 }
 
-// sign signs with a key of its own, derived from a master key: nothing else that the
-// master key signs is a leave.
+// sign uses a dedicated key derived from a master key, so that no other signature by the master key is a valid upload
+// token.
 func (u Upload) sign(master string) string {
 	derived := hmac.New(sha256.New, []byte(master))
 	derived.Write([]byte("quorate upload 1"))

@@ -10,103 +10,109 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Who has an account, if somebody else has named his phone or his mailbox there.
+// Anybody can put any phone number or e-mail address on an account. This file decides who controls the account once the
+// real owner of such an address appears.
 
-// owned tells whether the user of an account has shown that an address is his: with a
-// session, or because he has come in by it.
-func owned(o *data.Object, column string) bool {
+// isProven reports whether the account's user has proved that they own an address, either by verifying it while signed
+// in or by signing in with it. A verification without a session does not count.
+func isProven(o *data.Object, column string) bool {
 	clicked := o.Secrets[secretClicked+column]
 	return string(o.Columns[verifiedColumn(column)]) == "true" && (clicked == nil || string(clicked) != string(o.Columns[column]))
 }
 
-// doubted tells whether an address was of somebody who may not be the account's user any more: it
-// opens nothing until he shows that it is his.
-func doubted(o *data.Object, column string) bool {
-	doubt := o.Secrets[secretDoubted+column]
-	return doubt != nil && string(doubt) == string(o.Columns[column]) && !owned(o, column)
+// isDisputed reports whether an address was proved by somebody who may no longer be the account's user. A disputed
+// address gives no access until the current user proves it again.
+func isDisputed(o *data.Object, column string) bool {
+	doubt := o.Secrets[secretDisputed+column]
+	return doubt != nil && string(doubt) == string(o.Columns[column]) && !isProven(o, column)
 }
 
-// phoneIsTheirs signs in somebody who has shown that the account's phone is his. A password
-// that comes with it may show that the account is his, too.
-func (p *People) phoneIsTheirs(ctx context.Context, v *Visit, o *data.Object, password string) (*User, error) {
-	if owned(o, columnPhone) {
+// signInByPhone signs in a caller who has proved that they own the account's phone number. A session or the right
+// password also proves that they are the account's current user.
+func (p *People) signInByPhone(ctx context.Context, v *Visit, o *data.Object, password string) (*User, error) {
+	if isProven(o, columnPhone) {
 		return signedIn(o), nil
 	}
 	known := v.By.User == o.ID
 	if !known && password != "" {
-		switch proven, err := p.prove(ctx, v, o, password); {
+		switch proven, err := p.verifyPassword(ctx, v, o, password); {
 		case err == nil:
 			o, known = proven, true
 		case errors.Is(err, ErrBusy):
 			return nil, err
-		case errors.Is(err, ErrPassword) && doubted(o, columnPhone):
-			return nil, errAnother
+		case errors.Is(err, ErrPassword) && isDisputed(o, columnPhone):
+			return nil, errDifferentUser
 		}
 	}
-	if !known && doubted(o, columnPhone) {
+	if !known && isDisputed(o, columnPhone) {
 		return nil, ErrDoubted
 	}
 	d := newDraft()
-	d.moveIn(o, columnPhone, known)
-	o, err := p.save(ctx, v, o.ID, d, same(columnPhone, textOf(o.Columns[columnPhone])))
+	d.takeOver(o, columnPhone, known)
+	o, err := p.save(ctx, v, o.ID, d, whereEquals(columnPhone, textOf(o.Columns[columnPhone])))
 	if err != nil {
 		return nil, err
 	}
 	return signedIn(o), nil
 }
 
-// errAnother says of somebody who has shown a doubted phone that his password is not the account's.
-var errAnother = fmt.Errorf("%w", ErrDoubted)
+// errDifferentUser means that the caller has proved a disputed phone number, but sent a password that is not the
+// account's.
+var errDifferentUser = fmt.Errorf("%w", ErrDoubted)
 
-// release takes a doubted phone from an account, for somebody who has shown that it is his and wants an
-// account of his own. Whoever has come into this one by its mailbox keeps the rest.
-func (p *People) release(ctx context.Context, v *Visit, o *data.Object) error {
+// releasePhone removes a disputed phone number from an account, so that its owner can create a new account with it. The
+// user who took over the old account by e-mail keeps everything else.
+func (p *People) releasePhone(ctx context.Context, v *Visit, o *data.Object) error {
 	d := newDraft()
 	d.remove(columnPhone)
-	d.secrets[secretDoubted+columnPhone] = json.RawMessage("null")
-	doubted, _ := json.Marshal(map[string]any{columnPhone: o.Columns[columnPhone], columnPhoneVerified: false}) // JSON already
-	_, err := p.save(ctx, v, o.ID, d, doubted)
+	d.secrets[secretDisputed+columnPhone] = json.RawMessage("null")
+	stillDisputed, _ := json.Marshal(map[string]any{columnPhone: o.Columns[columnPhone], columnPhoneVerified: false}) // already valid JSON
+	_, err := p.save(ctx, v, o.ID, d, stillDisputed)
 	if errors.Is(err, data.ErrCondition) || errors.Is(err, ErrNoUser) {
-		return nil // it is not there any more, or has been shown by the account's user
+		return nil // the number is gone, or the account's user has verified it meanwhile
 	}
 	return err
 }
 
-// moveIn notes that somebody comes into an account by an address. If he is the first, and
-// not known to be its user, nobody else gets in any more as before: not by password, session
-// or a login elsewhere, and not by the other address. Only a phone that has its owner stays
-// when a mailbox is shown: many sign up by phone, and never verify their mailbox. But others
-// name a mailbox that is not theirs, and wait for its owner to come. So the phone is doubted:
-// it opens the account again when somebody has shown it who knows the new password.
-func (d *draft) moveIn(o *data.Object, column string, known bool) {
-	d.shown(column)
-	if known || owned(o, column) {
+// takeOver records that a caller has gained access to an account through one of its addresses. Known means that the
+// caller has also proved to be the account's user.
+//
+// If neither the caller is known nor the address was proved before, all other access is revoked: the password, the
+// sessions, the third-party logins and the other address.
+//
+// There is one exception. A proven phone number stays on an account that is taken over by e-mail, because many users
+// sign up by phone and never verify their e-mail address. But an attacker may also register a victim's e-mail address
+// and wait for the victim to arrive. So the number becomes disputed: it gives access again only after somebody proves
+// it who also knows the new password.
+func (d *draft) takeOver(o *data.Object, column string, known bool) {
+	d.markProven(column)
+	if known || isProven(o, column) {
 		return
 	}
 	for name := range o.Secrets {
-		if name == secretPassword || strings.HasPrefix(name, secretThird+".") {
+		if name == secretPassword || strings.HasPrefix(name, secretAuthData+".") {
 			d.secrets[name] = json.RawMessage("null")
 		}
 	}
-	d.ends = true
-	d.remove(columnThirds)
-	if d.password == "" { // else he is given a session with it
-		d.renew(newText(tokenDigits))
+	d.endSessions = true
+	d.remove(columnAuthDigests)
+	if d.password == "" { // with a new password, saveWithPassword renews the token
+		d.renew(randomString(tokenDigits))
 	}
 	other := columnEmail
 	if column == columnEmail {
 		other = columnPhone
 	}
 	d.set(verifiedColumn(other), json.RawMessage("false"))
-	if other == columnEmail || !owned(o, other) {
+	if other == columnEmail || !isProven(o, other) {
 		d.remove(other)
 	} else {
-		d.secrets[secretDoubted+other] = o.Columns[other]
+		d.secrets[secretDisputed+other] = o.Columns[other]
 	}
 }
 
-// shown notes that an address is the user's.
-func (d *draft) shown(column string) {
+// markProven records that the account's user owns an address.
+func (d *draft) markProven(column string) {
 	d.set(verifiedColumn(column), json.RawMessage("true"))
-	d.secrets[secretClicked+column], d.secrets[secretDoubted+column] = json.RawMessage("null"), json.RawMessage("null")
+	d.secrets[secretClicked+column], d.secrets[secretDisputed+column] = json.RawMessage("null"), json.RawMessage("null")
 }

@@ -49,7 +49,7 @@ func TestOwnerOfPhone(t *testing.T) {
 		}, ""},
 		"verified, then login": {func(w *world, codes *People, _ *User, code string) error {
 			verified := codes.VerifyCode(t.Context(), w.v, code)
-			w.now += codePause.Milliseconds()
+			w.now += codeInterval.Milliseconds()
 			sent := codes.SendCode(t.Context(), w.v, phone, ToLogIn, nil)
 			_, err := w.LogIn(t.Context(), w.v, &Proof{Phone: phone, Code: w.code()})
 			return errors.Join(verified, sent, err)
@@ -60,7 +60,7 @@ func TestOwnerOfPhone(t *testing.T) {
 		}, all},
 		"with the session": {func(w *world, codes *People, eve *User, code string) error {
 			verified := codes.VerifyCode(t.Context(), w.as(eve), code)
-			w.now += codePause.Milliseconds()
+			w.now += codeInterval.Milliseconds()
 			sent := codes.SendCode(t.Context(), w.v, phone, ToLogIn, nil)
 			_, err := w.LogIn(t.Context(), w.v, &Proof{Phone: phone, Code: w.code()})
 			return errors.Join(verified, sent, err)
@@ -101,7 +101,7 @@ func TestOwnerOfBoth(t *testing.T) {
 	if err := errors.Join(sent, codes.ResetPassword(t.Context(), w.v, "", w.code(), "mine")); err != nil {
 		t.Fatal(err)
 	}
-	w.now += codePause.Milliseconds()
+	w.now += codeInterval.Milliseconds()
 	if got := w.getsIn(eve); got != "mail " {
 		t.Errorf("she gets in by %q", got)
 	}
@@ -117,7 +117,7 @@ func TestOwnerOfBoth(t *testing.T) {
 		},
 		"verifying it": func(w *world) error { return w.VerifyCode(t.Context(), w.v, send(ToVerify)) },
 		"asking for a code": func(w *world) error {
-			w.now += codePause.Milliseconds()
+			w.now += codeInterval.Milliseconds()
 			return w.SendCode(t.Context(), w.v, phone, ToLogIn, nil)
 		},
 	} {
@@ -152,14 +152,14 @@ func TestOwnerOfMailbox(t *testing.T) {
 	if err := codes.VerifyCode(t.Context(), w.v, w.code()); err != nil {
 		t.Fatal(err)
 	}
-	w.now += codePause.Milliseconds()
+	w.now += codeInterval.Milliseconds()
 	if got := w.getsIn(eve); got != "password session wechat mail " {
 		t.Errorf("after the click she gets in by %q", got)
 	}
 	if err := codes.ResetPassword(t.Context(), w.v, "", w.code(), "mine"); err != nil {
 		t.Fatal(err)
 	}
-	w.now += codePause.Milliseconds()
+	w.now += codeInterval.Milliseconds()
 	if got := w.getsIn(eve); got != "mail " {
 		t.Errorf("after the new password she gets in by %q", got)
 	}

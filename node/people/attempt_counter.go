@@ -14,57 +14,58 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Tries are counted where all nodes see them: at the leader of the shard of whom they are about,
-// in memory. With another leader they begin anew. While nobody leads, each node counts for itself.
+// Attempts are counted cluster-wide, in the memory of one node: the leader of the shard that the account or address
+// hashes to. The counts restart from zero when the leader changes. While the leader is unreachable, each node counts
+// locally.
 
-// Counts brings a question to the [Counter] of the node that counts for a name of an app.
+// Counts sends an encoded query to the [Counter] of the node that is responsible for a name in an app.
 type Counts func(ctx context.Context, app wire.AppID, name string, question []byte) (answer []byte, err error)
 
-// Counter counts tries and rate limits for all nodes.
+// Counter counts attempts and enforces rate limits for the whole cluster.
 type Counter struct {
-	tries  *tries
-	limits *ratelimit.Table
+	attempts *attemptTable
+	limits   *ratelimit.Table
 }
 
-// NewCounter returns a Counter that has counted nothing. Millis is the time in milliseconds since 1970.
+// NewCounter returns an empty Counter. Millis returns the Unix time in milliseconds.
 func NewCounter(millis func() int64) *Counter {
-	return &Counter{newTries(millis), ratelimit.NewTable(millis)}
+	return &Counter{newAttemptTable(millis), ratelimit.NewTable(millis)}
 }
 
-// countQuestion is a try that begins, or one that has ended.
-type countQuestion struct {
+// countQuery begins an attempt or, if Ended is set, reports its outcome.
+type countQuery struct {
 	Tallies []tally `json:"tallies"`
 	Ended   outcome `json:"ended,omitempty"`
 
-	Limit *limitQuery `json:"limit,omitempty"` // in place of a try
+	Limit *limitQuery `json:"limit,omitempty"` // if set, this is a rate limit query and not an attempt
 }
 
-// countAnswer refuses a try, if anything is in it.
-type countAnswer struct {
-	Locked int64 `json:"locked,omitempty"` // for so many milliseconds
+// countResult is the response to a countQuery. The zero value allows the attempt.
+type countResult struct {
+	Locked int64 `json:"locked,omitempty"` // remaining lockout, in milliseconds
 	Busy   bool  `json:"busy,omitempty"`
 
-	// Limit answers a limitQuery. A node of an earlier release leaves it out.
+	// Limit is the result of a limitQuery. Nodes of earlier releases omit it.
 	Limit *limitResult `json:"limit,omitempty"`
 }
 
 const (
 	maxTallies = 8
 	maxKey     = 64
-	// countPatience is how long a node waits for the one that counts.
-	countPatience = 2 * time.Second
+	// countTimeout is how long a node waits for the counting node.
+	countTimeout = 2 * time.Second
 )
 
-// errCount is returned for a question that no node asks.
+// errCount is returned for a malformed query.
 var errCount = errors.New("people: a malformed question about tries")
 
-// CountQuery takes a try or a rate limit to the [Counter] of a shard's leader.
-var CountQuery = query.NewKind("login_attempts", query.LoginAttemptsJSON, query.JSON[countQuestion](), query.JSON[countAnswer]()).WithBinary(query.LoginAttempts) //nolint:gochecknoglobals // a kind of query
+// CountQuery sends an attempt or a rate limit operation to the [Counter] of a shard's leader.
+var CountQuery = query.NewKind("login_attempts", query.LoginAttemptsJSON, query.JSON[countQuery](), query.JSON[countResult]()).WithBinary(query.LoginAttempts) //nolint:gochecknoglobals // a kind of query
 
-// Answer answers a question that came through [Counts].
-func (c *Counter) Answer(question []byte) ([]byte, error) {
-	var q countQuestion
-	if json.Unmarshal(question, &q) != nil {
+// Answer handles an encoded query that was sent through [Counts].
+func (c *Counter) Answer(request []byte) ([]byte, error) {
+	var q countQuery
+	if json.Unmarshal(request, &q) != nil {
 		return nil, errCount
 	}
 	a, err := c.Count(q)
@@ -75,7 +76,7 @@ func (c *Counter) Answer(question []byte) ([]byte, error) {
 }
 
 // Count is the handler of [CountQuery].
-func (c *Counter) Count(q countQuestion) (a countAnswer, _ error) {
+func (c *Counter) Count(q countQuery) (a countResult, _ error) {
 	if len(q.Tallies) > maxTallies || slices.ContainsFunc(q.Tallies, func(one tally) bool { return len(one.Key) > maxKey }) {
 		return a, errCount
 	}
@@ -85,58 +86,61 @@ func (c *Counter) Count(q countQuestion) (a countAnswer, _ error) {
 		}
 		a.Limit = &limitResult{q.Limit.apply(c.limits)}
 	} else if q.Ended != "" {
-		c.tries.end(q.Tallies, q.Ended)
-	} else if err := c.tries.begin(q.Tallies); err != nil {
+		c.attempts.end(q.Tallies, q.Ended)
+	} else if err := c.attempts.begin(q.Tallies); err != nil {
 		a.Busy = true
 		if locked, ok := errors.AsType[*LockedError](err); ok {
-			a = countAnswer{Locked: max(locked.After.Milliseconds(), 1)}
+			a = countResult{Locked: max(locked.After.Milliseconds(), 1)}
 		}
 	}
 	return a, nil
 }
 
-// try is something that somebody tries, with a part for each place where it is counted.
-type try struct {
+// pendingAttempt is an attempt in progress, such as a password check. It has one part for each subject that it is
+// counted against.
+type pendingAttempt struct {
 	people *People
 	app    wire.AppID
-	parts  []part
+	parts  []attemptPart
 }
 
-type part struct {
+// attemptPart holds the counters of one subject, which are all on the same node.
+type attemptPart struct {
 	name    string
 	tallies []tally
-	here    bool // no other node counts it
+	local   bool // counted on this node
 }
 
-// begin refuses a try where too many have failed. What it lets through has an end.
-func (p *People) begin(ctx context.Context, app wire.AppID, bounds []bound) (*try, error) {
-	t := &try{people: p, app: app}
-	for _, b := range bounds {
-		if n := len(t.parts); n == 0 || t.parts[n-1].name != b.at {
-			t.parts = append(t.parts, part{name: b.at, here: p.countsAlone()})
+// beginAttempt starts an attempt, or refuses it if any of its limits is reached. Limits with the same subject must be
+// adjacent. On success the caller must call end.
+func (p *People) beginAttempt(ctx context.Context, app wire.AppID, limits []failureLimit) (*pendingAttempt, error) {
+	t := &pendingAttempt{people: p, app: app}
+	for _, b := range limits {
+		if n := len(t.parts); n == 0 || t.parts[n-1].name != b.subject {
+			t.parts = append(t.parts, attemptPart{name: b.subject, local: p.countsLocally()})
 		}
 		last := &t.parts[len(t.parts)-1]
-		last.tallies = append(last.tallies, tally{Key: digest(string(app), b.at, b.more)[:maxKey/2], Most: b.most})
+		last.tallies = append(last.tallies, tally{Key: digest(string(app), b.subject, b.subkey)[:maxKey/2], Most: b.maxFailures})
 	}
 	errs := make([]error, len(t.parts))
-	t.each(func(i int, one *part) { errs[i] = t.beginPart(ctx, one) })
+	t.each(func(i int, one *attemptPart) { errs[i] = t.beginPart(ctx, one) })
 	err := errors.Join(errs...)
 	if err == nil {
 		return t, nil
 	}
-	let := t.parts[:0]
+	begun := t.parts[:0]
 	for i := range t.parts {
 		if errs[i] == nil {
-			let = append(let, t.parts[i])
+			begun = append(begun, t.parts[i])
 		}
 	}
-	t.parts = let
-	t.end(ctx, tryUndone)
+	t.parts = begun
+	t.end(ctx, attemptAborted)
 	return nil, err
 }
 
-// each does something for all parts at once.
-func (t *try) each(do func(i int, one *part)) {
+// each runs do for all parts concurrently, and waits for them.
+func (t *pendingAttempt) each(do func(i int, one *attemptPart)) {
 	var all sync.WaitGroup
 	for i := range t.parts {
 		all.Go(func() { do(i, &t.parts[i]) })
@@ -144,12 +148,12 @@ func (t *try) each(do func(i int, one *part)) {
 	all.Wait()
 }
 
-func (t *try) beginPart(ctx context.Context, one *part) error {
-	if !one.here {
-		a, err := t.ask(ctx, one, "")
+func (t *pendingAttempt) beginPart(ctx context.Context, one *attemptPart) error {
+	if !one.local {
+		a, err := t.send(ctx, one, "")
 		switch {
 		case err != nil:
-			one.here = true
+			one.local = true
 		case a.Locked > 0:
 			return &LockedError{After: time.Duration(a.Locked) * time.Millisecond}
 		case a.Busy:
@@ -158,43 +162,43 @@ func (t *try) beginPart(ctx context.Context, one *part) error {
 			return nil
 		}
 	}
-	return t.people.tries.begin(one.tallies)
+	return t.people.attempts.begin(one.tallies)
 }
 
-// end says how the try has ended, also when whoever tried has gone.
-func (t *try) end(ctx context.Context, how outcome) {
-	t.each(func(i int, one *part) {
+// end reports the attempt's outcome, even if ctx is canceled.
+func (t *pendingAttempt) end(ctx context.Context, how outcome) {
+	t.each(func(i int, one *attemptPart) {
 		how := how
-		if i > 0 && how == tryPassed {
-			how = tryUndone // what others have failed at stays
+		if i > 0 && how == attemptPassed {
+			how = attemptAborted // success does not clear the failures of the other subjects
 		}
-		if one.here {
-			t.people.tries.end(one.tallies, how)
+		if one.local {
+			t.people.attempts.end(one.tallies, how)
 			return
 		}
-		_, _ = t.ask(context.WithoutCancel(ctx), one, how) // if nobody leads any more, all begins anew
+		_, _ = t.send(context.WithoutCancel(ctx), one, how) // if the leader is gone, its counts are gone too
 	})
 }
 
-func (t *try) ask(ctx context.Context, one *part, ended outcome) (countAnswer, error) {
-	return t.people.queryCounter(ctx, t.app, one.name, countQuestion{Tallies: one.tallies, Ended: ended})
+func (t *pendingAttempt) send(ctx context.Context, one *attemptPart, ended outcome) (countResult, error) {
+	return t.people.queryCounter(ctx, t.app, one.name, countQuery{Tallies: one.tallies, Ended: ended})
 }
 
-func (p *People) countsAlone() bool { return p.opts.Counts == nil && p.opts.Queries == nil }
+func (p *People) countsLocally() bool { return p.opts.Counts == nil && p.opts.Queries == nil }
 
-// queryCounter sends a query to the node that counts for a name.
-func (p *People) queryCounter(ctx context.Context, app wire.AppID, name string, q countQuestion) (countAnswer, error) {
-	ctx, cancel := context.WithTimeout(ctx, countPatience)
+// queryCounter sends a query to the node that is responsible for a name.
+func (p *People) queryCounter(ctx context.Context, app wire.AppID, name string, q countQuery) (countResult, error) {
+	ctx, cancel := context.WithTimeout(ctx, countTimeout)
 	defer cancel()
 	if p.opts.Queries != nil {
 		return query.One(ctx, *p.opts.Queries, CountQuery, query.To(app, "", name), q)
 	}
-	var a countAnswer
-	question, err := json.Marshal(q)
+	var a countResult
+	request, err := json.Marshal(q)
 	if err != nil {
 		return a, fmt.Errorf("write a question about tries: %w", err)
 	}
-	answer, err := p.opts.Counts(ctx, app, name, question)
+	answer, err := p.opts.Counts(ctx, app, name, request)
 	if err != nil {
 		return a, err
 	}

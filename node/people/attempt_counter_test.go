@@ -51,8 +51,8 @@ func TestCountedTogether(t *testing.T) {
 			t.Errorf("at node %d after six wrong ones: %v, want it locked", i, err)
 		}
 	}
-	for _, one := range c.tries.all {
-		if one.trying != 0 {
+	for _, one := range c.attempts.all {
+		if one.inFlight != 0 {
 			t.Errorf("somebody still tries: %+v", one)
 		}
 	}
@@ -72,17 +72,17 @@ func TestCountedAnyway(t *testing.T) {
 	all, c, _ := counted(t, 1)
 	w := all[0]
 	ctx, leave := context.WithCancel(t.Context())
-	one, err := w.begin(ctx, "app", w.v.bounds("ann"))
+	one, err := w.beginAttempt(ctx, "app", w.v.loginLimits("ann"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	leave()
-	one.end(ctx, tryFailed)
-	if len(c.tries.all) != 3 {
-		t.Errorf("it remembers %v", c.tries.all)
+	one.end(ctx, attemptFailed)
+	if len(c.attempts.all) != 3 {
+		t.Errorf("it remembers %v", c.attempts.all)
 	}
-	for key, one := range c.tries.all {
-		if one.failed != 1 || one.trying != 0 {
+	for key, one := range c.attempts.all {
+		if one.failed != 1 || one.inFlight != 0 {
 			t.Errorf("%s: %+v", key, one)
 		}
 	}
@@ -91,17 +91,17 @@ func TestCountedAnyway(t *testing.T) {
 // TestLostTries: tries whose ends nobody tells, since their node has died, keep nobody out for long.
 func TestLostTries(t *testing.T) {
 	w := newWorld(t)
-	bounds := []bound{{"ann", "", 1}}
-	for range atATime {
-		if _, err := w.begin(t.Context(), "app", bounds); err != nil {
+	bounds := []failureLimit{{"ann", "", 1}}
+	for range inFlightFactor {
+		if _, err := w.beginAttempt(t.Context(), "app", bounds); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := w.begin(t.Context(), "app", bounds); !errors.Is(err, ErrBusy) {
+	if _, err := w.beginAttempt(t.Context(), "app", bounds); !errors.Is(err, ErrBusy) {
 		t.Errorf("one more: %v", err)
 	}
-	w.now += tryTime.Milliseconds()
-	if _, err := w.begin(t.Context(), "app", bounds); err != nil {
+	w.now += attemptTimeout.Milliseconds()
+	if _, err := w.beginAttempt(t.Context(), "app", bounds); err != nil {
 		t.Errorf("after a while: %v", err)
 	}
 }
@@ -114,8 +114,8 @@ func FuzzCounter(f *testing.F) {
 		if _, err := c.Answer(question); err != nil && !errors.Is(err, errCount) {
 			t.Error(err)
 		}
-		if len(c.tries.all) > maxTallies {
-			t.Errorf("it remembers %d", len(c.tries.all))
+		if len(c.attempts.all) > maxTallies {
+			t.Errorf("it remembers %d", len(c.attempts.all))
 		}
 	})
 }

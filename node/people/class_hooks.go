@@ -14,24 +14,24 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Hooks are the app's hooks for accounts, for one request. A method that returns a context returns
-// the one in which the write also queues the event for its after-hook.
+// Hooks calls the app's account hooks for one request. Some methods return a context. A write made with that context
+// also queues the event for its after-hook.
 type Hooks interface {
 	// BeforeCreate is [classes.Classes.BeforeCreate].
 	BeforeCreate(ctx context.Context, changes []data.Change) (context.Context, classes.Edits, error)
 	// BeforeWrite is [classes.Classes.BeforeWrite].
 	BeforeWrite(ctx context.Context, p *classes.Pending) (context.Context, error)
-	// AuthData refuses logins at other platforms, or returns what is to be used in their place; nil: there is no such hook.
+	// AuthData rejects third-party logins, or returns the logins to use instead. It returns nil if the app has no such
+	// hook.
 	AuthData(ctx context.Context, logins json.RawMessage) (json.RawMessage, error)
-	// Verified is for the write that marks a phone number or an e-mail address as verified.
+	// Verified returns the context for the write that marks a phone number or an e-mail address as verified.
 	Verified(ctx context.Context, at data.Place, phone bool) (context.Context, error)
 }
 
-// ForHook is an account as hooks get it: with its session and its logins, never with its password hash.
+// ForHook returns an account as hooks see it: with its session token and logins, but never its password hash.
 func ForHook(o *data.Object) *User { return signedIn(o) }
 
-// onAuthData passes the logins of a draft through their hook. What it returns is then verified like
-// what a client sends.
+// onAuthData passes a draft's logins through the app's hook. The hook's result is then verified like a client's input.
 func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 	if v.Hooks == nil || len(d.logins) == 0 {
 		return nil
@@ -40,13 +40,13 @@ func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 	for _, l := range d.logins {
 		all[l.platform] = l.data
 	}
-	sent, _ := json.Marshal(all) // it was read as JSON
+	sent, _ := json.Marshal(all) // already valid JSON
 	answer, err := v.Hooks.AuthData(ctx, sent)
 	if err != nil || answer == nil {
 		return err
 	}
 	changed := newDraft()
-	if err := changed.third("", answer); err != nil || len(changed.logins) == 0 {
+	if err := changed.readAuthData("", answer); err != nil || len(changed.logins) == 0 {
 		return invalid("onAuthData must return authData with at least one platform")
 	}
 	for _, l := range changed.logins {
@@ -58,16 +58,16 @@ func (v *Visit) onAuthData(ctx context.Context, d *draft) error {
 	return nil
 }
 
-// checkHookedIDs refuses a login that only onAuthData checks if it has several ids, and the one that
-// finds the account is the client's. The hook may have checked another one.
+// checkHookedIDs applies when onAuthData is a login's only check. It refuses a login that has several ids if the id
+// used for the account lookup came from the client, because the hook may have checked a different one.
 func (v *Visit) checkHookedIDs(sent json.RawMessage, l *login) error {
 	if _, weChat := v.Settings.WeChat.App(l.platform); weChat || v.By.Node || v.Settings.ThirdParty != door.ThirdPartyTrusted {
 		return nil
 	}
-	var before, after ids
-	_, _ = json.Unmarshal(sent, &before), json.Unmarshal(l.data, &after) // then they have none
-	claimed, _ := before.own()
-	if id, all := after.own(); all > 1 && id == claimed {
+	var before, after loginFields
+	_, _ = json.Unmarshal(sent, &before), json.Unmarshal(l.data, &after) // invalid data has no ids
+	claimed, _ := before.primaryID()
+	if id, all := after.primaryID(); all > 1 && id == claimed {
 		return invalid("the data of %s have several ids: send only the one that onAuthData checks", l.platform)
 	}
 	return nil
@@ -83,7 +83,7 @@ func (v *Visit) beforeSave(ctx context.Context, d *draft) (context.Context, erro
 	if err != nil || len(edits) == 0 {
 		return ctx, err
 	}
-	delete(edits, columnThird) // that is for onAuthData
+	delete(edits, columnAuthData) // only onAuthData may change logins
 	if !v.By.Node {
 		delete(edits, columnEmailVerified)
 		delete(edits, columnPhoneVerified)
@@ -97,7 +97,7 @@ func (v *Visit) beforeSave(ctx context.Context, d *draft) (context.Context, erro
 func (d *draft) loginChanges() []data.Change {
 	var changes []data.Change
 	for _, name := range slices.Sorted(maps.Keys(d.secrets)) {
-		if !strings.HasPrefix(name, secretThird+".") {
+		if !strings.HasPrefix(name, secretAuthData+".") {
 			continue
 		}
 		change := data.Change{Path: name, Op: jsonop.Set, Value: d.secrets[name]}
@@ -109,8 +109,7 @@ func (d *draft) loginChanges() []data.Change {
 	return changes
 }
 
-// beforeUpdate passes a change of an account through its hook. Of a new password the hook learns only
-// that there is one.
+// beforeUpdate passes an account update through its hook. The hook sees that the password changes, but not its value.
 func (v *Visit) beforeUpdate(ctx context.Context, id string, d *draft, condition json.RawMessage) (context.Context, error) {
 	changes := slices.Concat(d.changes, d.loginChanges())
 	if d.password != "" {
@@ -128,7 +127,7 @@ func (v *Visit) beforeWrite(ctx context.Context, p *classes.Pending) (context.Co
 	if v.Hooks == nil {
 		return ctx, nil
 	}
-	p.By = node()
+	p.By = asNode()
 	ctx, err := v.Hooks.BeforeWrite(ctx, p)
 	if errors.Is(err, data.ErrNotFound) {
 		err = ErrNoUser

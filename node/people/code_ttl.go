@@ -14,7 +14,8 @@ const (
 // ErrBadTTL is returned when a request for an SMS code has a ttl that cannot be honoured.
 var ErrBadTTL = errors.New("ttl must be a number of minutes, at least 1")
 
-// maxPhoneCodeLife is LeanCloud's. Any client chooses the ttl, also one who wants time to guess another user's code.
+// maxPhoneCodeLife matches LeanCloud's limit. The ttl needs a cap because the client chooses it, and an attacker could
+// use a long one to guess another user's code.
 const maxPhoneCodeLife = 30 * time.Minute
 
 // requestedLife returns how long an SMS code is valid. Apps send the minutes as a number or as a

@@ -7,15 +7,14 @@
 // (wechat.go) and mail through SMTP (mail.go) are built in. The app's own server sends other codes
 // and verifies other logins; see webhook.go.
 //
-// What always holds:
+// Invariants:
 //
-//   - Passwords, session tokens and third-party credentials are secrets of the object. Its
-//     columns hold only their digests, for lookups, and these are never returned.
-//   - A password change ends all the user's sessions, including messaging sessions, and
-//     returns a new one.
-//   - Anybody can claim an address. The first to prove it by signing in with it revokes all other
-//     access to the account, unless they also show the password or a session; see account_takeover.go. A phone
-//     that was proven earlier opens the account again once its owner has shown the new password.
-//   - Only a few passwords are hashed at a time, which bounds the memory that takes.
+//   - Passwords, session tokens and third-party credentials are stored as secrets of the object. Its columns hold only
+//     their digests, for lookups, and the digests are never returned.
+//   - A password change ends all the user's sessions, including messaging sessions, and returns a new one.
+//   - Anybody can claim an address. The first sign-in with it revokes all other access to the account, unless the
+//     caller also has the password or a session. A phone number that was proved earlier gives access again once its
+//     owner has also presented the new password. See account_takeover.go.
+//   - Only a few passwords are hashed at a time, which bounds memory use.
 //   - Failed logins are counted across all nodes, in bounded memory; see attempt_counter.go.
 package people

@@ -13,27 +13,27 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// draft is a change of an account, or a new one.
+// draft collects the changes that create or update an account.
 type draft struct {
 	changes []data.Change
 	unique  []string
 	secrets map[string]json.RawMessage
-	updated int64 // when the account is said to have changed; 0: now
+	updated int64 // update time to store; 0: now
 
-	id       string        // of a new account; empty: the store makes one
-	defaults []data.Change // of a new account, which go before its changes
+	id       string        // id of a new account; empty: the store generates one
+	defaults []data.Change // default values of a new account, applied before changes
 
-	ends     bool     // whoever is signed in is signed out of messaging, too
-	brought  bool     // from elsewhere: addresses may be as they were taken there
-	named    bool     // it has a username
-	password string   // not yet hashed
-	logins   []*login // elsewhere, not yet vouched for
-	left     []string // platforms that the account has nothing to do with any more
+	endSessions bool     // saving also ends the user's messaging sessions
+	imported    bool     // the account is imported, so malformed addresses are accepted
+	named       bool     // the draft sets a username
+	password    string   // not yet hashed
+	logins      []*login // third-party logins to verify and link
+	unlinked    []string // platforms to unlink
 }
 
 func newDraft() *draft { return &draft{secrets: map[string]json.RawMessage{}} }
 
-// claim sets a column to a text that no other account can have.
+// claim sets a column to a string that must be unique among the app's accounts.
 func (d *draft) claim(path, text string) {
 	d.set(path, jsonOf(text))
 	d.unique = append(d.unique, path)
@@ -47,8 +47,8 @@ func (d *draft) remove(path string) {
 	d.changes = append(d.changes, data.Change{Path: path, Op: jsonop.Delete})
 }
 
-// readDraft reads columns of an account as the app sends them, values and operations.
-// What nobody may set is left out; what only the app's server may set, master says.
+// readDraft parses the columns of a request, which are values or update operations. It skips read-only columns. The
+// verification flags are skipped too, unless master is set.
 func readDraft(columns map[string]json.RawMessage, master bool) (*draft, error) {
 	d := newDraft()
 	return d, d.read(columns, master)
@@ -67,11 +67,11 @@ func (d *draft) read(columns map[string]json.RawMessage, master bool) error {
 				err = d.column(path, columns[path])
 			}
 		case columnName, columnEmail, columnPhone:
-			err = d.name(path, columns[path])
+			err = d.readIdentifier(path, columns[path])
 		case "password":
 			err = json.Unmarshal(columns[path], &d.password)
-		case columnThird:
-			err = d.third(inside, columns[path])
+		case columnAuthData:
+			err = d.readAuthData(inside, columns[path])
 		default:
 			err = d.column(path, columns[path])
 		}
@@ -82,7 +82,7 @@ func (d *draft) read(columns map[string]json.RawMessage, master bool) error {
 	return nil
 }
 
-// ignored tells whether a column is left out of whatever request sends it.
+// ignored reports whether a column is skipped in every request.
 func ignored(column string) bool {
 	return slices.Contains([]string{"objectId", "createdAt", "updatedAt", "sessionToken", "smsCode", "salt"}, column) || IsHidden(column)
 }

@@ -6,23 +6,23 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Moving is an account with all that it takes to go on elsewhere, as [People.Bring] reads it:
-// also the hash of its password, its session, and who it is at other platforms.
+// Moving returns an account for export, in the form that [People.Bring] imports. It includes the password hash, the
+// session token and the third-party logins.
 func Moving(o *data.Object) *User {
 	u := signedIn(o)
 	if hash := o.Secrets[secretPassword]; hash != nil {
 		u.Columns[secretPassword] = hash
 	} else if hash := o.Columns[columnBcrypt]; hash != nil && o.Secrets[secretEnded] == nil {
-		// If the sessions were ended, the account may have a new owner: see draft.moveIn.
+		// If the sessions were ended, the account may have a new owner: see draft.takeOver.
 		u.Columns[columnBcrypt] = hash
 	}
 	for _, column := range []string{columnEmail, columnPhone} {
-		if !owned(o, column) {
+		if !isProven(o, column) {
 			u.Columns[verifiedColumn(column)] = json.RawMessage("false")
 		}
 	}
-	if doubted(o, columnPhone) {
-		u.Columns[columnPhoneDoubted] = json.RawMessage("true")
+	if isDisputed(o, columnPhone) {
+		u.Columns[columnPhoneDisputed] = json.RawMessage("true")
 	}
 	return u
 }

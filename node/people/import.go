@@ -16,15 +16,15 @@ type Brought int
 
 // The outcomes.
 const (
-	BroughtIn Brought = iota // it was not there
-	Changed                  // it was there, and the row has replaced or completed it
-	Newer                    // it was changed here since, or not at all, and stays as it is
+	BroughtIn Brought = iota // the account was created
+	Changed                  // the account existed, and the row updated it
+	Newer                    // the stored account is newer or identical, and was left unchanged
 )
 
-// Bring imports an account as LeanCloud exports it, with its id and times. Its password
-// and its session go on working, if the export has them. A newer row replaces the columns of an
-// account that is there. The password, the session, third-party logins and the ACL come from the
-// latest row that has them: the REST API gives accounts without them, and the console with them.
+// Bring imports an account from a LeanCloud export, keeping its id and timestamps. Its password and session keep
+// working if the export includes them. A newer row replaces the columns of an existing account. The password, session,
+// third-party logins and ACL come from the latest row that has them, because LeanCloud's console exports them and its
+// REST API does not.
 func (p *People) Bring(ctx context.Context, v *Visit, columns map[string]json.RawMessage) (Brought, error) {
 	row, err := merge.ReadRow(v.at(""), columns)
 	if err != nil {
@@ -67,10 +67,10 @@ func PrepareImport(row *merge.Row) error {
 	if err := errors.Join(prepareNames(row), preparePassword(row), prepareLogins(row)); err != nil {
 		return err
 	}
-	if string(row.Values[columnPhoneDoubted]) == "true" && row.Values[columnPhone] != nil {
-		row.Values[columnPhoneDoubted] = row.Values[columnPhone] // as it is stored
+	if string(row.Values[columnPhoneDisputed]) == "true" && row.Values[columnPhone] != nil {
+		row.Values[columnPhoneDisputed] = row.Values[columnPhone] // the secret stores the disputed number
 	} else {
-		delete(row.Values, columnPhoneDoubted)
+		delete(row.Values, columnPhoneDisputed)
 	}
 	return nil
 }
@@ -84,11 +84,11 @@ func dropEmpty(row *merge.Row, column string) {
 }
 
 func prepareNames(row *merge.Row) error {
-	check := &draft{brought: true}
+	check := &draft{imported: true}
 	for _, column := range []string{columnName, columnEmail, columnPhone} {
 		value := row.Values[column]
 		if value != nil && string(value) != "null" {
-			if err := check.name(column, value); err != nil {
+			if err := check.readIdentifier(column, value); err != nil {
 				return invalid("%s: %w", column, err)
 			}
 		}
@@ -134,14 +134,14 @@ func prepareBcrypt(row *merge.Row) {
 	}
 }
 
-// preparePassword replaces the digest and its salt by the hash as it is stored.
+// preparePassword converts the exported digest and salt to the stored hash format.
 func preparePassword(row *merge.Row) error {
 	sum, salt := textOf(row.Values[secretPassword]), textOf(row.Values["salt"])
 	if delete(row.Values, "salt"); sum == "" {
 		dropEmpty(row, secretPassword)
 		return nil
 	}
-	hash, err := broughtHash(salt, sum)
+	hash, err := importedHash(salt, sum)
 	if err != nil {
 		return err
 	}
@@ -153,15 +153,15 @@ func preparePassword(row *merge.Row) error {
 	return nil
 }
 
-// prepareLogins leaves in authData the platforms that the account is linked to.
+// prepareLogins validates authData and drops the platforms that the account is not linked to.
 func prepareLogins(row *merge.Row) error {
-	value := row.Values[columnThird]
+	value := row.Values[columnAuthData]
 	if value == nil || string(value) == "null" {
 		return nil
 	}
 	d := newDraft()
-	if err := d.third("", value); err != nil {
-		return invalid("%s: %w", columnThird, err)
+	if err := d.readAuthData("", value); err != nil {
+		return invalid("%s: %w", columnAuthData, err)
 	}
 	linked := merge.Values{}
 	for _, l := range d.logins {
@@ -172,6 +172,6 @@ func prepareLogins(row *merge.Row) error {
 		}
 		linked[l.platform] = l.data
 	}
-	row.Values[columnThird], _ = json.Marshal(linked) // it was read as JSON
+	row.Values[columnAuthData], _ = json.Marshal(linked) // already valid JSON
 	return nil
 }

@@ -14,23 +14,23 @@ import (
 // it matches, the password has not been changed here.
 const secretRehashed = "rehashed"
 
-// ImportRules say how rows are merged into accounts. Unlisted is as in [Options].
+// ImportRules returns the rules for merging imported rows into accounts. For unlisted, see [Options].
 func ImportRules(unlisted bool) merge.Rules {
 	return merge.Rules{
-		Optional: []string{secretPassword, secretToken, columnThird},
+		Optional: []string{secretPassword, secretToken, columnAuthData},
 		Choose: map[string]merge.Chooser{
-			secretPassword: choosePassword, columnThird: uniteLogins, columnEmailVerified: eitherTrue, columnPhoneVerified: eitherTrue,
+			secretPassword: choosePassword, columnAuthData: uniteLogins, columnEmailVerified: eitherTrue, columnPhoneVerified: eitherTrue,
 		},
 		Defaults: func() merge.Values { // an account without a session could not sign in
-			return merge.Values{secretToken: jsonOf(newText(tokenDigits)), columnThird: json.RawMessage("{}")}
+			return merge.Values{secretToken: jsonOf(randomString(tokenDigits)), columnAuthData: json.RawMessage("{}")}
 		},
-		Keyed:        []string{columnThird},
+		Keyed:        []string{columnAuthData},
 		Describes:    map[string]string{columnEmailVerified: columnEmail, columnPhoneVerified: columnPhone},
-		Secret:       []string{secretPassword, secretToken, columnThird, columnBcrypt},
+		Secret:       []string{secretPassword, secretToken, columnAuthData, columnBcrypt},
 		Obsolete:     []string{columnBcrypt},
 		DeletionWins: true,
 		Unique:       uniqueColumn,
-		Derived:      []string{columnSession, columnThirds},
+		Derived:      []string{columnSession, columnAuthDigests},
 		Read:         readImported,
 		Write: func(s *data.Save, o *data.Object, changes merge.Values) error {
 			if o == nil && unlisted {
@@ -45,16 +45,16 @@ func uniqueColumn(path string) string {
 	switch {
 	case path == columnName || path == columnEmail || path == columnPhone:
 		return path
-	case strings.HasPrefix(path, columnThirds+".") && !shared(path):
-		return columnThird
+	case strings.HasPrefix(path, columnAuthDigests+".") && !isUnionPath(path):
+		return columnAuthData
 	default:
 		return ""
 	}
 }
 
-// importedSecrets maps the columns of a row that are stored as one secret each to that secret.
+// importedSecrets maps a column of an imported row to the secret that stores it.
 var importedSecrets = map[string]string{ //nolint:gochecknoglobals // a table
-	secretPassword: secretPassword, secretToken: secretToken, columnPhoneDoubted: secretDoubted + columnPhone,
+	secretPassword: secretPassword, secretToken: secretToken, columnPhoneDisputed: secretDisputed + columnPhone,
 }
 
 func readImported(o *data.Object, row *merge.Row, here *merge.Stored) {
@@ -64,11 +64,11 @@ func readImported(o *data.Object, row *merge.Row, here *merge.Stored) {
 			here.Values[column] = value
 		}
 	}
-	if here.Values[columnThird] = own(o).Columns[columnThird]; here.Values[columnThird] == nil {
-		here.Values[columnThird] = json.RawMessage("{}")
+	if here.Values[columnAuthData] = ownerView(o).Columns[columnAuthData]; here.Values[columnAuthData] == nil {
+		here.Values[columnAuthData] = json.RawMessage("{}")
 	}
-	// An earlier release made up the session of an account that came without a password. If the
-	// account was edited since, the session may have been renewed on purpose.
+	// Earlier releases generated a session token for an account that was imported without a password. The row may
+	// replace that token. But if the account was edited since, the token may have been renewed on purpose.
 	here.Fallback[secretToken] = o.Secrets[secretPassword] == nil && (row.Values[secretPassword] != nil || o.Updated <= row.Updated)
 
 	hash, ended := textOf(o.Secrets[secretPassword]), o.Secrets[secretEnded] != nil
@@ -84,7 +84,7 @@ func readImported(o *data.Object, row *merge.Row, here *merge.Stored) {
 
 func writeImported(s *data.Save, o *data.Object, changes merge.Values) error {
 	d := newDraft()
-	d.brought = true
+	d.imported = true
 	if token := changes[secretToken]; token != nil {
 		d.renew(textOf(token))
 	}
@@ -94,8 +94,8 @@ func writeImported(s *data.Save, o *data.Object, changes merge.Values) error {
 			delete(changes, column)
 		}
 	}
-	if logins, ok := changes[columnThird]; ok {
-		delete(changes, columnThird)
+	if logins, ok := changes[columnAuthData]; ok {
+		delete(changes, columnAuthData)
 		if err := d.replaceLogins(o, logins); err != nil {
 			return err
 		}
@@ -105,12 +105,12 @@ func writeImported(s *data.Save, o *data.Object, changes merge.Values) error {
 	return nil
 }
 
-// replaceLogins gives an account, which is nil if it is new, exactly these third-party logins.
+// replaceLogins replaces all third-party logins of the account o, which is nil for a new account.
 func (d *draft) replaceLogins(o *data.Object, logins json.RawMessage) error {
 	if o != nil {
-		d.remove(columnThirds)
+		d.remove(columnAuthDigests)
 		for name := range o.Secrets {
-			if strings.HasPrefix(name, secretThird+".") {
+			if strings.HasPrefix(name, secretAuthData+".") {
 				d.secrets[name] = json.RawMessage("null")
 			}
 		}
@@ -118,14 +118,14 @@ func (d *draft) replaceLogins(o *data.Object, logins json.RawMessage) error {
 	if logins == nil {
 		return nil
 	}
-	if err := d.third("", logins); err != nil {
-		return invalid("%s: %w", columnThird, err)
+	if err := d.readAuthData("", logins); err != nil {
+		return invalid("%s: %w", columnAuthData, err)
 	}
 	for _, l := range d.logins {
-		if err := d.keep(l); err != nil && !errors.Is(err, ErrNoThirdID) {
+		if err := d.addLogin(l); err != nil && !errors.Is(err, ErrNoThirdID) {
 			return err
 		}
-		d.secrets[secretThird+"."+l.platform] = l.data // also if nobody can sign in with it
+		d.secrets[secretAuthData+"."+l.platform] = l.data // keep it even if it has no id to sign in with
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func choosePassword(a, b json.RawMessage) (json.RawMessage, bool) {
 	}
 }
 
-// uniteLogins keeps the platforms of both.
+// uniteLogins returns the union of two authData objects.
 func uniteLogins(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
 	all, others := merge.Values{}, merge.Values{}
 	_, _ = json.Unmarshal(a, &all), json.Unmarshal(b, &others) // both are objects
@@ -151,11 +151,11 @@ func uniteLogins(a, b json.RawMessage) (chosen json.RawMessage, conflict bool) {
 		all[platform], differs = merge.Fuller(all[platform], login)
 		conflict = conflict || differs
 	}
-	chosen, _ = json.Marshal(all) // it was read as JSON
+	chosen, _ = json.Marshal(all) // already valid JSON
 	return chosen, conflict
 }
 
-// eitherTrue prefers true, because false is also what a row without the column gets.
+// eitherTrue prefers true, because false may only mean that a row lacked the column.
 func eitherTrue(a, b json.RawMessage) (json.RawMessage, bool) {
 	if string(b) == "true" {
 		return b, false

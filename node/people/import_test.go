@@ -30,7 +30,7 @@ func TestBring(t *testing.T) {
 		}
 	}
 	hash := func() string {
-		o, err := w.store.Get(t.Context(), w.v.at("55a47496e4b05001a7732c5f"), node())
+		o, err := w.store.Get(t.Context(), w.v.at("55a47496e4b05001a7732c5f"), asNode())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,7 +54,7 @@ func TestBring(t *testing.T) {
 	if u := w.mustSignUp(weixin); u.New {
 		t.Error("his login elsewhere is nobody's")
 	}
-	if _, err := w.Change(t.Context(), &Visit{App: "app", By: node()}, "55a47496e4b05001a7732c5f", columns(t, `{"age":8}`), nil); err != nil {
+	if _, err := w.Change(t.Context(), &Visit{App: "app", By: asNode()}, "55a47496e4b05001a7732c5f", columns(t, `{"age":8}`), nil); err != nil {
 		t.Fatal(err)
 	}
 	if what, err := bring(exported); what != Newer || err != nil {
@@ -74,7 +74,7 @@ func TestBring(t *testing.T) {
 // not in the place of a new one.
 func TestBringPassword(t *testing.T) {
 	w := newWorld(t)
-	v := &Visit{App: w.v.App, By: node()}
+	v := &Visit{App: w.v.App, By: asNode()}
 	without := columns(t, exported)
 	delete(without, "password")
 	delete(without, "sessionToken")

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/node/door"
 )
 
-// Proof is what somebody signs in with: one of the names, and the password or a code that
-// was sent to his phone.
+// Proof holds login credentials: a username, e-mail address or phone number, and either the password or a code that was
+// sent to the phone.
 type Proof struct {
 	Name     string `json:"username"`
 	Email    string `json:"email"`
@@ -19,7 +19,7 @@ type Proof struct {
 	Code     string `json:"smsCode"`
 }
 
-// LogIn returns the user who somebody proves to be.
+// LogIn checks the credentials and returns the signed-in user.
 func (p *People) LogIn(ctx context.Context, v *Visit, proof *Proof) (*User, error) {
 	column, name := columnName, proof.Name
 	switch {
@@ -31,7 +31,7 @@ func (p *People) LogIn(ctx context.Context, v *Visit, proof *Proof) (*User, erro
 	default:
 		return nil, ErrNoName
 	}
-	o, err := p.holder(ctx, v, column, name)
+	o, err := p.findByUnique(ctx, v, column, name)
 	if err != nil {
 		return nil, err
 	}
@@ -39,9 +39,9 @@ func (p *People) LogIn(ctx context.Context, v *Visit, proof *Proof) (*User, erro
 		if err := p.CheckCode(ctx, v, name, proof.Code); err != nil {
 			return nil, err
 		}
-		return p.phoneIsTheirs(ctx, v, o, proof.Password)
+		return p.signInByPhone(ctx, v, o, proof.Password)
 	}
-	if o, err = p.prove(ctx, v, o, proof.Password); err != nil {
+	if o, err = p.verifyPassword(ctx, v, o, proof.Password); err != nil {
 		return nil, err
 	}
 	if v.Settings.VerifyEmail == door.VerifyRequired && unverifiedEmail(o.Columns) != "" {
@@ -50,45 +50,45 @@ func (p *People) LogIn(ctx context.Context, v *Visit, proof *Proof) (*User, erro
 	return signedIn(o), nil
 }
 
-// prove checks the password of an account, and returns the account. It replaces a hash
-// that is not made as it is today.
-func (p *People) prove(ctx context.Context, v *Visit, o *data.Object, password string) (*data.Object, error) {
+// verifyPassword checks an account's password and returns the account. It upgrades a hash that uses an outdated
+// algorithm or cost.
+func (p *People) verifyPassword(ctx context.Context, v *Visit, o *data.Object, password string) (*data.Object, error) {
 	if password == "" {
 		return nil, ErrNoPassword
 	}
-	try, err := p.begin(ctx, v.App, v.passwordBounds(o))
+	try, err := p.beginAttempt(ctx, v.App, v.passwordLimits(o))
 	if err != nil {
 		return nil, err
 	}
-	right, old, err := p.hashes.is(ctx, textOf(o.Secrets[secretPassword]), password)
+	right, old, err := p.hasher.verify(ctx, textOf(o.Secrets[secretPassword]), password)
 	switch {
 	case err != nil:
-		try.end(ctx, tryUndone)
+		try.end(ctx, attemptAborted)
 		return nil, err
 	case !right:
-		try.end(ctx, tryFailed)
+		try.end(ctx, attemptFailed)
 		return nil, ErrPassword
 	}
-	try.end(ctx, tryPassed)
+	try.end(ctx, attemptPassed)
 	if old {
 		return p.rehash(ctx, v, o, password)
 	}
 	return o, nil
 }
 
-// rehash stores another hash of the same password. If that cannot be done now, it is at the
-// next login.
+// rehash stores a new hash of the same password. If that fails, the next login tries again.
 func (p *People) rehash(ctx context.Context, v *Visit, o *data.Object, password string) (*data.Object, error) {
-	hash, err := p.hashes.hash(ctx, password)
+	hash, err := p.hasher.hash(ctx, password)
 	if err != nil {
-		return o, nil //nolint:nilerr // the user has proved who he is
+		return o, nil //nolint:nilerr // the password was correct
 	}
 	d := newDraft()
 	d.secrets[secretPassword], d.updated = jsonOf(hash), o.Updated
 	if !strings.HasPrefix(textOf(o.Secrets[secretPassword]), argonPrefix) {
 		d.secrets[secretRehashed] = jsonOf(digest(hash))
 	}
-	// Whoever changes the password changes the session too, and that must stay.
+	// Do not overwrite a concurrent password change. Such a change also renews the session token, so require the token
+	// to be unchanged.
 	same := []byte(`{"` + columnSession + `":` + string(o.Columns[columnSession]) + `}`)
 	changed, err := p.save(ctx, v, o.ID, d, same)
 	switch {

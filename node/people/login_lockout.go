@@ -11,101 +11,104 @@ import (
 )
 
 const (
-	// lockTime is for how long nobody is let try any more, after the last try.
+	// lockTime is how long a lockout lasts after the last failure.
 	lockTime = 15 * time.Minute
-	// tryTime is longer than any try: one of which nobody has said how it ended did not end.
-	tryTime = time.Minute
-	// maxTried bounds what is remembered: beyond it, the lower half of the counts is forgotten.
-	maxTried = 1 << 16
+	// attemptTimeout is longer than any attempt. An attempt without an outcome by then is considered abandoned.
+	attemptTimeout = time.Minute
+	// maxCounters bounds the number of counters. When it is reached, the lower half of the counts is evicted.
+	maxCounters = 1 << 16
 )
 
-// bound is how often something may fail: a try is counted under each of its bounds.
-type bound struct {
-	at   string // whose it is: bounds of one account, or of one address, are counted in one place
-	more string // what divides them
-	most int
+// failureLimit is the number of failures that causes a lockout. An attempt counts against each of its limits.
+type failureLimit struct {
+	subject     string // an account or an address; all limits of a subject are counted on the same node
+	subkey      string // distinguishes the counters of one subject
+	maxFailures int
 }
 
-// tally is a bound as it is counted.
+// tally is a failureLimit as it is sent to the counting node, with a hashed key.
 type tally struct {
 	Key  string `json:"key"`
 	Most int    `json:"most"`
 }
 
-// outcome is how a try has ended.
+// outcome is the result of an attempt.
 type outcome string
 
 // The outcomes.
 const (
-	tryFailed outcome = "failed"
-	tryPassed outcome = "passed" // who it was begins anew, in the first of the bounds
-	tryUndone outcome = "undone" // nobody knows whether it would have failed
+	attemptFailed  outcome = "failed"
+	attemptPassed  outcome = "passed" // resets the failure count of the first limit
+	attemptAborted outcome = "undone" // counts as neither failure nor success
 )
 
-// tries remembers what has failed of late.
-type tries struct {
+// attemptTable counts recent failures and attempts in progress, by key.
+type attemptTable struct {
 	now func() int64
 
 	mu  sync.Mutex
-	all map[string]tried
+	all map[string]attemptCount
 }
 
-type tried struct {
-	failed int
-	trying int   // of which nobody knows yet whether they fail
-	last   int64 // that failed
-	began  int64 // the last try
+type attemptCount struct {
+	failed      int
+	inFlight    int   // attempts in progress
+	lastFailure int64 // Unix milliseconds
+	began       int64 // start of the latest attempt, in Unix milliseconds
 }
 
-func newTries(now func() int64) *tries { return &tries{now: now, all: map[string]tried{}} }
+func newAttemptTable(now func() int64) *attemptTable {
+	return &attemptTable{now: now, all: map[string]attemptCount{}}
+}
 
-// atATime is how many times as many as may fail may be tried at a time: nobody gets around
-// the bounds by trying many at once, and one account may serve many people.
-const atATime = 5
+// inFlightFactor limits concurrent attempts to this multiple of the failure limit. Without a cap, parallel guesses
+// would bypass the lockout. The cap is generous because many people may share one account.
+const inFlightFactor = 5
 
-// begin refuses a try where too many have failed. What it lets through ends with end.
-func (t *tries) begin(tallies []tally) error {
+// begin starts an attempt, or refuses it if too many have failed or are in progress. On success the caller must call
+// end.
+func (t *attemptTable) begin(tallies []tally) error {
 	now := t.now()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, b := range tallies {
 		switch one := t.all[b.Key]; {
-		case one.failed >= b.Most && !one.over(now):
-			return &LockedError{After: time.Duration(one.last-now)*time.Millisecond + lockTime}
-		case one.trying >= b.Most*atATime && !one.lost(now):
+		case one.failed >= b.Most && !one.expired(now):
+			return &LockedError{After: time.Duration(one.lastFailure-now)*time.Millisecond + lockTime}
+		case one.inFlight >= b.Most*inFlightFactor && !one.abandoned(now):
 			return ErrBusy
 		}
 	}
-	t.makeRoom(now)
+	t.evict(now)
 	for _, b := range tallies {
 		one := t.all[b.Key]
-		if one.over(now) {
+		if one.expired(now) {
 			one.failed = 0
 		}
-		if one.lost(now) {
-			one.trying = 0
+		if one.abandoned(now) {
+			one.inFlight = 0
 		}
-		one.trying, one.began = one.trying+1, now
+		one.inFlight, one.began = one.inFlight+1, now
 		t.all[b.Key] = one
 	}
 	return nil
 }
 
-// end notes how a try has ended.
-func (t *tries) end(tallies []tally, how outcome) {
+// end records the outcome of an attempt.
+func (t *attemptTable) end(tallies []tally, how outcome) {
 	now := t.now()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for i, b := range tallies {
 		one := t.all[b.Key]
-		one.trying = max(one.trying-1, 0) // it may have been forgotten
+		one.inFlight = max(one.inFlight-1, 0) // the counter may have been evicted
 		switch {
-		case how == tryFailed:
-			one.failed, one.last = one.failed+1, now
-		case how == tryPassed && i == 0:
+		case how == attemptFailed:
+			one.failed, one.lastFailure = one.failed+1, now
+		case how == attemptPassed && i == 0:
 			one.failed = 0
 		}
-		if one.failed+one.trying == 0 {
+		if one.failed+one.inFlight == 0 {
 			delete(t.all, b.Key)
 			continue
 		}
@@ -113,50 +116,52 @@ func (t *tries) end(tallies []tally, how outcome) {
 	}
 }
 
-func (t tried) over(now int64) bool { return now-t.last >= lockTime.Milliseconds() }
+func (t attemptCount) expired(now int64) bool { return now-t.lastFailure >= lockTime.Milliseconds() }
 
-// lost tells whether nobody will say any more how the tries end.
-func (t tried) lost(now int64) bool { return now-t.began >= tryTime.Milliseconds() }
+// abandoned reports whether the attempts in progress have timed out.
+func (t attemptCount) abandoned(now int64) bool { return now-t.began >= attemptTimeout.Milliseconds() }
 
-// makeRoom forgets the lowest counts first. To erase a count of n, a client has to fail n times
-// under each of maxTried/2 other keys within lockTime.
-func (t *tries) makeRoom(now int64) {
-	if len(t.all) < maxTried {
+// evict shrinks a full table, dropping the lowest counts first. To erase a count of n, a client has to fail n times
+// under each of maxCounters/2 other keys within lockTime.
+func (t *attemptTable) evict(now int64) {
+	if len(t.all) < maxCounters {
 		return
 	}
-	maps.DeleteFunc(t.all, func(_ string, one tried) bool { return one.over(now) && (one.trying == 0 || one.lost(now)) })
+	maps.DeleteFunc(t.all, func(_ string, one attemptCount) bool {
+		return one.expired(now) && (one.inFlight == 0 || one.abandoned(now))
+	})
 	type count struct {
 		key string
 		n   int
 	}
 	counts := make([]count, 0, len(t.all))
 	for key, one := range t.all {
-		counts = append(counts, count{key, one.failed + one.trying})
+		counts = append(counts, count{key, one.failed + one.inFlight})
 	}
 	slices.SortFunc(counts, func(a, b count) int { return cmp.Compare(a.n, b.n) })
-	for _, c := range counts[:max(len(counts)-maxTried/2, 0)] {
+	for _, c := range counts[:max(len(counts)-maxCounters/2, 0)] {
 		delete(t.all, c.key)
 	}
 }
 
-// bounds are those of tries to be somebody: a user who mistypes his password is not to be
-// locked out by strangers who guess it elsewhere, so his address has its own count.
-func (v *Visit) bounds(account string) []bound {
+// loginLimits returns the failure limits for signing in to an account. The strictest limit is per account and client
+// address, so that a few wrong guesses from elsewhere do not lock the user out.
+func (v *Visit) loginLimits(account string) []failureLimit {
 	if v.From == "" {
-		return []bound{{account, "", 6}}
+		return []failureLimit{{account, "", 6}}
 	}
-	return []bound{{account, v.From, 6}, {account, "", 60}, {"from " + v.From, "", 300}}
+	return []failureLimit{{account, v.From, 6}, {account, "", 60}, {"from " + v.From, "", 300}}
 }
 
-// passwordBounds counts the failures of an account for its current password. A reset therefore
-// unlocks the account, and gives nobody another guess at a password that is still valid.
-func (v *Visit) passwordBounds(o *data.Object) []bound {
+// passwordLimits is like loginLimits, but counts the account's failures per password. A reset therefore unlocks the
+// account, and gives nobody another guess at a password that is still valid.
+func (v *Visit) passwordLimits(o *data.Object) []failureLimit {
 	account := "user " + o.ID
-	bounds := v.bounds(account)
-	for i := range bounds {
-		if bounds[i].at == account {
-			bounds[i].more += string(o.Secrets[secretPassword])
+	limits := v.loginLimits(account)
+	for i := range limits {
+		if limits[i].subject == account {
+			limits[i].subkey += string(o.Secrets[secretPassword])
 		}
 	}
-	return bounds
+	return limits
 }

@@ -8,12 +8,12 @@ import (
 
 // TestFloodKeepsLocks: failing once under many names does not unlock one that has failed often.
 func TestFloodKeepsLocks(t *testing.T) {
-	all := newTries(func() int64 { return 1 << 40 })
+	all := newAttemptTable(func() int64 { return 1 << 40 })
 	fail := func(key string) error {
 		one := []tally{{Key: key, Most: 5}}
 		err := all.begin(one)
 		if err == nil {
-			all.end(one, tryFailed)
+			all.end(one, attemptFailed)
 		}
 		return err
 	}
@@ -21,10 +21,10 @@ func TestFloodKeepsLocks(t *testing.T) {
 	for i := range 5 * locked {
 		_ = fail(fmt.Sprint("locked", i%locked))
 	}
-	for i := range 2 * maxTried {
+	for i := range 2 * maxCounters {
 		_ = fail(fmt.Sprint(i))
 	}
-	if len(all.all) > maxTried {
+	if len(all.all) > maxCounters {
 		t.Errorf("it remembers %d counts", len(all.all))
 	}
 	for i := range locked {

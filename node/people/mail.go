@@ -14,18 +14,18 @@ import (
 	"github.com/quorate/quorate/node/internal/mailer"
 )
 
-// The paths of the pages that links in mails lead to. Mails that were sent depend on them.
+// The paths of the pages that e-mails link to. Do not change them: e-mails that were already sent contain them.
 const (
 	VerifyPage = "/1.1/mail/{app}/verify/{code}"
 	ResetPage  = "/1.1/mail/{app}/reset/{code}"
 )
 
-// newEmailTimeout bounds a verification mail that nobody has requested, so that the sign-up is answered in time.
+// newEmailTimeout limits the time to send an automatic verification e-mail, so that sign-up responds in time.
 const newEmailTimeout = 5 * time.Second
 
 // mailTo sends a code to the address of a user.
 func (p *People) mailTo(ctx context.Context, v *Visit, u *User, purpose Purpose) error {
-	s, settings := sent{Column: columnEmail, To: textOf(u.Columns[columnEmail])}, &v.Settings.Mail
+	s, settings := sentCode{Column: columnEmail, To: textOf(u.Columns[columnEmail])}, &v.Settings.Mail
 	if settings.Server == "" {
 		err := p.delegateCode(ctx, v, s, purpose, map[string]any{"user": u.ID})
 		if errors.Is(err, ErrNoServer) {
@@ -71,8 +71,8 @@ func unverifiedEmail(columns map[string]json.RawMessage) string {
 	return textOf(columns[columnEmail])
 }
 
-// verifyNewEmail sends the verification mail for an address that a stored draft has set, if the app wants that.
-// The change stands if the mail fails, and the user can request another one.
+// verifyNewEmail sends a verification e-mail if the saved draft set a new address and the app's settings require it.
+// The change stands if sending fails, and the user can request another e-mail.
 func (p *People) verifyNewEmail(ctx context.Context, v *Visit, d *draft, u *User) {
 	wanted := v.Settings.VerifyEmail == door.VerifyAlways || v.Settings.VerifyEmail == door.VerifyRequired
 	if !wanted || d.textAt(columnEmail) == "" || unverifiedEmail(u.Columns) == "" {
@@ -99,20 +99,20 @@ func (p *People) MailedTo(ctx context.Context, v *Visit, code string, purpose Pu
 	return s.To, nil
 }
 
-// findMailedCode finds a valid code that was mailed. Such a code is too long to guess, so failures are not
-// counted, and those who guess SMS codes cannot lock it.
-func (p *People) findMailedCode(ctx context.Context, v *Visit, code string) (*data.Object, *sent, error) {
+// findMailedCode looks up a valid e-mail code. Such a code is too long to guess, so failures are not counted. A lockout
+// for guessing SMS codes therefore does not affect it.
+func (p *People) findMailedCode(ctx context.Context, v *Visit, code string) (*data.Object, *sentCode, error) {
 	if len(code) != mailCodeDigits {
 		return nil, nil, ErrCode
 	}
-	o, err := p.store.Holder(ctx, data.Place{App: v.App, Class: codeClass}, "code", v.codeDigest(code), node())
+	o, err := p.store.Holder(ctx, data.Place{App: v.App, Class: codeClass}, "code", v.codeDigest(code), asNode())
 	if errors.Is(err, data.ErrNotFound) {
 		return nil, nil, ErrCode
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	var s sent
+	var s sentCode
 	if json.Unmarshal(o.Secrets["about"], &s) != nil || s.Until < p.opts.Millis() {
 		return nil, nil, ErrCode
 	}
@@ -120,12 +120,12 @@ func (p *People) findMailedCode(ctx context.Context, v *Visit, code string) (*da
 }
 
 // takeMailedCode uses up a code that was mailed.
-func (p *People) takeMailedCode(ctx context.Context, v *Visit, code string) (*sent, error) {
+func (p *People) takeMailedCode(ctx context.Context, v *Visit, code string) (*sentCode, error) {
 	o, s, err := p.findMailedCode(ctx, v, code)
 	if err == nil {
 		err = p.takeCode(ctx, v, o, code)
 	}
-	if errors.Is(err, data.ErrNotFound) || errors.Is(err, data.ErrCondition) { // another request was first
+	if errors.Is(err, data.ErrNotFound) || errors.Is(err, data.ErrCondition) { // a concurrent request used it first
 		err = ErrCode
 	}
 	return s, err

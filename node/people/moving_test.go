@@ -12,11 +12,11 @@ import (
 func (w *world) move(id string) *world {
 	w.t.Helper()
 	to := newWorld(w.t)
-	o, err := w.store.Get(w.t.Context(), w.v.at(id), node())
+	o, err := w.store.Get(w.t.Context(), w.v.at(id), asNode())
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	if _, err := to.Bring(w.t.Context(), &Visit{App: "app", By: node()}, exportOf(o)); err != nil {
+	if _, err := to.Bring(w.t.Context(), &Visit{App: "app", By: asNode()}, exportOf(o)); err != nil {
 		w.t.Fatal(err)
 	}
 	return to
@@ -35,13 +35,13 @@ func exportOf(o *data.Object) map[string]json.RawMessage {
 // logins elsewhere go on working, whether anybody has signed in here or not.
 func TestMoving(t *testing.T) {
 	from, to := newWorld(t), newWorld(t)
-	by := &Visit{App: "app", By: node()}
+	by := &Visit{App: "app", By: asNode()}
 	if _, err := from.Bring(t.Context(), by, columns(t, exported)); err != nil {
 		t.Fatal(err)
 	}
 	eve := from.mustSignUp(waiting)
 	for _, id := range []string{eve.ID, "55a47496e4b05001a7732c5f"} {
-		o, err := from.store.Get(t.Context(), by.at(id), node())
+		o, err := from.store.Get(t.Context(), by.at(id), asNode())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,14 +11,15 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// phones are numbers as people and apps write them, without spaces.
-var phones = regexp.MustCompile(`^\+?[0-9][0-9-]{3,23}$`)
+// phonePattern matches a phone number: digits and hyphens, with an optional leading plus.
+var phonePattern = regexp.MustCompile(`^\+?[0-9][0-9-]{3,23}$`)
 
-// maxName is how long a name or an address of a user can be, in bytes.
+// maxName is the maximum length of a username, e-mail address or phone number, in bytes.
 const maxName = 255
 
-// name reads a value that one account has alone.
-func (d *draft) name(path string, value json.RawMessage) error {
+// readIdentifier parses a change of the username, e-mail address or phone number. Each must be unique. Changing an
+// address resets its verification.
+func (d *draft) readIdentifier(path string, value json.RawMessage) error {
 	if strings.Contains(path, ".") {
 		return errors.New("it is a text, and has nothing in it")
 	}
@@ -26,12 +27,12 @@ func (d *draft) name(path string, value json.RawMessage) error {
 	if err != nil {
 		return err
 	}
-	var name string // of null and of no value, none
+	var name string // stays empty for null and for a deletion
 	if change.Op != jsonop.Delete && (change.Op != jsonop.Set || json.Unmarshal(change.Value, &name) != nil) {
 		return errors.New("want a text")
 	}
 	err = checkName(path, name)
-	if d.brought && (errors.Is(err, ErrBadEmail) || errors.Is(err, ErrBadPhone)) {
+	if d.imported && (errors.Is(err, ErrBadEmail) || errors.Is(err, ErrBadPhone)) {
 		err = nil
 	}
 	if err != nil {
@@ -53,7 +54,7 @@ func (d *draft) name(path string, value json.RawMessage) error {
 	return nil
 }
 
-// checkName says what is wrong with a name or an address. A user needs no address.
+// checkName validates a username, e-mail address or phone number. Only the username is required.
 func checkName(column, name string) error {
 	switch {
 	case column == columnName && name == "":
@@ -64,7 +65,7 @@ func checkName(column, name string) error {
 		return fmt.Errorf("it has %d bytes, want at most %d", len(name), maxName)
 	case column == columnEmail && name != "" && !strings.Contains(strings.Trim(name, "@"), "@"):
 		return ErrBadEmail
-	case column == columnPhone && name != "" && !phones.MatchString(name):
+	case column == columnPhone && name != "" && !phonePattern.MatchString(name):
 		return ErrBadPhone
 	default:
 		return nil

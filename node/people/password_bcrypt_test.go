@@ -20,7 +20,7 @@ func TestBcryptSignIn(t *testing.T) {
 		w := newWorld(t)
 		row["objectId"], row["createdAt"], row["updatedAt"] = jsonOf("a"), jsonOf("2020-01-01T00:00:00Z"), jsonOf("2020-01-01T00:00:00Z")
 		importRow := func() *data.Object {
-			if _, err := w.Bring(t.Context(), &Visit{App: w.v.App, By: node()}, row); err != nil {
+			if _, err := w.Bring(t.Context(), &Visit{App: w.v.App, By: asNode()}, row); err != nil {
 				t.Fatal(err)
 			}
 			o, err := w.get(t.Context(), w.v, "a")
@@ -66,10 +66,10 @@ func TestPrepareBcrypt(t *testing.T) {
 			t.Errorf("%+v: notes %q", c, notes)
 		}
 	}
-	if _, err := broughtHash("", with("$2a$14")); !errors.Is(err, ErrInvalid) {
+	if _, err := importedHash("", with("$2a$14")); !errors.Is(err, ErrInvalid) {
 		t.Errorf("an expensive hash in the column password: %v", err)
 	}
-	if _, _, err := newHashes(1).is(t.Context(), with("$2a$14"), "U*U"); !errors.Is(err, errHash) {
+	if _, _, err := newHasher(1).verify(t.Context(), with("$2a$14"), "U*U"); !errors.Is(err, errHash) {
 		t.Errorf("an expensive stored hash: %v", err)
 	}
 }
@@ -87,11 +87,11 @@ func TestExportOfBcryptColumn(t *testing.T) {
 func TestImportMovesBcryptColumn(t *testing.T) {
 	w, d := newWorld(t), newDraft()
 	d.set(columnBcrypt, jsonOf(bcryptHash))
-	if _, err := w.store.Save(t.Context(), &data.Save{Place: w.v.at("a"), By: node(), Mode: data.Create, Changes: d.changes, Created: 1000, Updated: 1000}); err != nil {
+	if _, err := w.store.Save(t.Context(), &data.Save{Place: w.v.at("a"), By: asNode(), Mode: data.Create, Changes: d.changes, Created: 1000, Updated: 1000}); err != nil {
 		t.Fatal(err)
 	}
 	row := columns(t, `{"objectId":"a","createdAt":"1970-01-01T00:00:01Z","updatedAt":"1970-01-01T00:00:01Z","bcryptPassword":"`+bcryptHash+`"}`)
-	if _, err := w.Bring(t.Context(), &Visit{App: w.v.App, By: node()}, row); err != nil {
+	if _, err := w.Bring(t.Context(), &Visit{App: w.v.App, By: asNode()}, row); err != nil {
 		t.Fatal(err)
 	}
 	if o, err := w.get(t.Context(), w.v, "a"); err != nil || o.Columns[columnBcrypt] != nil || textOf(o.Secrets[secretPassword]) != bcryptHash {

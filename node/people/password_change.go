@@ -17,10 +17,10 @@ func (p *People) ChangePassword(ctx context.Context, v *Visit, id, old, next str
 	if err != nil {
 		return nil, err
 	}
-	if _, err := p.prove(ctx, v, o, old); err != nil {
+	if _, err := p.verifyPassword(ctx, v, o, old); err != nil {
 		return nil, err
 	}
 	d := newDraft()
-	d.password, d.ends = next, true
-	return p.finish(ctx, v, id, d, nil)
+	d.password, d.endSessions = next, true
+	return p.saveWithPassword(ctx, v, id, d, nil)
 }

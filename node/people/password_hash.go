@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/node/internal/passwordcost"
 )
 
-// The cost of a password's hash: as RFC 9106 and OWASP have it for servers with many users.
+// Password hashing parameters. The cost follows RFC 9106 and OWASP's advice for servers with many users.
 const (
 	hashPasses  = 2
 	hashThreads = 1
@@ -26,11 +26,11 @@ const (
 	hashWork    = 50_000_000 // in the units of package budget
 
 	maxPassword = 1 << 10 // bytes
-	maxWaiting  = 64      // passwords that wait, for each that is being hashed
+	maxWaiting  = 64      // queued requests per hashing slot
 )
 
-// Hashes are stored as texts that begin with how they were made. The second kind comes
-// from LeanCloud, and is replaced when its user signs in.
+// A stored hash begins with a prefix that names its algorithm. LeanCloud hashes are imported, and are replaced when
+// their user signs in.
 const (
 	argonPrefix = "$argon2id$"
 	leanPrefix  = "$leancloud$"
@@ -38,35 +38,35 @@ const (
 
 var errHash = errors.New("people: a stored hash is not readable")
 
-// hashes bounds how many passwords are hashed at the same time.
-type hashes struct {
-	turns   chan struct{} // as many as may be hashed at a time
+// hasher hashes and verifies passwords, with bounded concurrency.
+type hasher struct {
+	slots   chan struct{} // semaphore; its capacity is the concurrency limit
 	waiting atomic.Int64
 }
 
-func newHashes(most int) *hashes { return &hashes{turns: make(chan struct{}, most)} }
+func newHasher(most int) *hasher { return &hasher{slots: make(chan struct{}, most)} }
 
-// turn waits until something may be hashed.
-func (h *hashes) turn(ctx context.Context) (done func(), err error) {
-	if h.waiting.Add(1) > int64(cap(h.turns)*(maxWaiting+1)) {
+// acquire waits for a hashing slot. It returns ErrBusy if the queue is full or ctx ends.
+func (h *hasher) acquire(ctx context.Context) (done func(), err error) {
+	if h.waiting.Add(1) > int64(cap(h.slots)*(maxWaiting+1)) {
 		h.waiting.Add(-1)
 		return nil, ErrBusy
 	}
 	select {
-	case h.turns <- struct{}{}:
-		return func() { <-h.turns; h.waiting.Add(-1) }, nil
+	case h.slots <- struct{}{}:
+		return func() { <-h.slots; h.waiting.Add(-1) }, nil
 	case <-ctx.Done():
 		h.waiting.Add(-1)
 		return nil, ErrBusy
 	}
 }
 
-// hash returns what is stored of a new password.
-func (h *hashes) hash(ctx context.Context, password string) (string, error) {
+// hash returns the hash to store for a new password.
+func (h *hasher) hash(ctx context.Context, password string) (string, error) {
 	if err := checkPassword(password); err != nil {
 		return "", err
 	}
-	done, err := h.turn(ctx)
+	done, err := h.acquire(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -79,13 +79,13 @@ func (h *hashes) hash(ctx context.Context, password string) (string, error) {
 	return fmt.Sprintf("%sv=%d$m=%d,t=%d,p=%d$%s$%s", argonPrefix, argon2.Version, passwordcost.MemoryKiB(), hashPasses, hashThreads, text(salt[:]), text(sum)), nil
 }
 
-// is tells whether a password is the one that a hash was made of, and whether the hash is
-// to be replaced. An account without a password has none that is right.
-func (h *hashes) is(ctx context.Context, stored, password string) (right, old bool, err error) {
+// verify reports whether a password matches a stored hash, and whether the hash is outdated and should be replaced. No
+// password matches an empty hash.
+func (h *hasher) verify(ctx context.Context, stored, password string) (right, old bool, err error) {
 	if stored == "" || password == "" || len(password) > maxPassword {
 		return false, false, nil
 	}
-	done, err := h.turn(ctx)
+	done, err := h.acquire(ctx)
 	if err != nil {
 		return false, false, err
 	}
@@ -102,7 +102,7 @@ func (h *hashes) is(ctx context.Context, stored, password string) (right, old bo
 	return isArgon(stored, password)
 }
 
-// argon is a hash as it is stored, with what it was made with.
+// argon is a parsed Argon2id hash with its parameters.
 type argon struct {
 	memory, passes, threads uint32
 	salt, sum               []byte
@@ -121,7 +121,7 @@ func readArgon(stored string) (*argon, error) {
 	if err := errors.Join(noVersion, noCost, noSalt, noSum); err != nil {
 		return nil, fmt.Errorf("%w: %w", errHash, err)
 	}
-	const most = 4 // times the present cost: what somebody has brought in must not eat the node
+	const most = 4 // multiple of the standard cost; an imported hash must not exhaust the node
 	if version != argon2.Version || memory > most*passwordcost.StandardKiB || passes == 0 || passes > most*hashPasses || threads == 0 || threads > most || len(sum) == 0 || len(sum) > 2*hashBytes {
 		return nil, errHash
 	}
@@ -137,9 +137,9 @@ func isArgon(stored, password string) (right, old bool, err error) {
 	return subtle.ConstantTimeCompare(got, a.sum) == 1, a.memory < passwordcost.MemoryKiB() || a.passes < hashPasses, nil
 }
 
-// broughtHash is what is stored of a password that was brought in: LeanCloud exports a
-// digest, and a cluster the whole hash.
-func broughtHash(salt, sum string) (string, error) {
+// importedHash returns the hash to store for an imported password. LeanCloud exports a digest and a salt, while Quorate
+// exports the complete hash.
+func importedHash(salt, sum string) (string, error) {
 	if rest, ok := strings.CutPrefix(sum, leanPrefix); ok {
 		_, err := isLean(rest, "")
 		return sum, unreadable(err)
@@ -164,11 +164,10 @@ func unreadable(err error) error {
 	return nil
 }
 
-// leanRounds is how often LeanCloud hashes a digest again.
+// leanRounds is the number of extra SHA-512 rounds in a LeanCloud hash.
 const leanRounds = 512
 
-// leanHash is what is stored of a password that comes from LeanCloud: its salt, and the
-// digest that an export has in base64.
+// leanHash builds the stored form of a LeanCloud password from its exported salt and base64 digest.
 func leanHash(salt, sum string) (string, error) {
 	b, err := base64.StdEncoding.DecodeString(sum)
 	if err != nil || len(b) != sha512.Size {

@@ -17,10 +17,10 @@ var golden = []string{
 }
 
 func TestHashes(t *testing.T) {
-	h := newHashes(1)
+	h := newHasher(1)
 	for i, stored := range golden {
-		right, old, err := h.is(t.Context(), stored, "secret")
-		wrong, _, _ := h.is(t.Context(), stored, "Secret")
+		right, old, err := h.verify(t.Context(), stored, "secret")
+		wrong, _, _ := h.verify(t.Context(), stored, "Secret")
 		if err != nil || !right || wrong || old != (i == 0) {
 			t.Errorf("%s: right %v, wrong %v, old %v, %v", stored, right, wrong, old, err)
 		}
@@ -32,7 +32,7 @@ func TestHashes(t *testing.T) {
 	if _, err := h.hash(t.Context(), strings.Repeat("x", maxPassword+1)); !errors.Is(err, ErrInvalid) {
 		t.Errorf("a long password: %v", err)
 	}
-	if right, _, err := h.is(t.Context(), "", "secret"); right || err != nil {
+	if right, _, err := h.verify(t.Context(), "", "secret"); right || err != nil {
 		t.Errorf("no password is right: %v, %v", right, err)
 	}
 }
@@ -40,8 +40,8 @@ func TestHashes(t *testing.T) {
 // TestStorm: of very many who sign in at a time most are told at once to come back.
 func TestStorm(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		h := newHashes(1)
-		done, err := h.turn(t.Context())
+		h := newHasher(1)
+		done, err := h.acquire(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -50,7 +50,7 @@ func TestStorm(t *testing.T) {
 		ended := make(chan error)
 		for range maxWaiting + 10 {
 			go func() {
-				_, err := h.turn(ctx)
+				_, err := h.acquire(ctx)
 				ended <- err
 			}()
 		}
@@ -79,7 +79,7 @@ func FuzzHash(f *testing.F) {
 		if len(stored) > 400 {
 			return
 		}
-		if right, _, err := newHashes(1).is(t.Context(), stored, "another"); right && err == nil {
+		if right, _, err := newHasher(1).verify(t.Context(), stored, "another"); right && err == nil {
 			t.Errorf("%q is of every password", stored)
 		}
 	})

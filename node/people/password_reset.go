@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// ResetPassword gives a user another password, who has a code that was sent to him. Phone
-// may be empty.
+// ResetPassword sets a new password for the user that the code was sent to. Phone may be empty.
 func (p *People) ResetPassword(ctx context.Context, v *Visit, phone, code, password string) error {
 	if password == "" {
 		return ErrNoPassword
@@ -19,33 +18,33 @@ func (p *People) ResetPassword(ctx context.Context, v *Visit, phone, code, passw
 			return err
 		}
 	}
-	s, err := p.codeOf(ctx, v, phone, code)
+	s, err := p.takeCodeFor(ctx, v, phone, code)
 	if err != nil {
 		return err
 	}
-	o, err := p.holder(ctx, v, s.Column, s.To)
+	o, err := p.findByUnique(ctx, v, s.Column, s.To)
 	if err != nil {
 		return err
 	}
-	if v.By.User != o.ID && doubted(o, s.Column) {
+	if v.By.User != o.ID && isDisputed(o, s.Column) {
 		return ErrDoubted
 	}
 	d := newDraft()
-	d.password, d.ends = password, true
-	d.moveIn(o, s.Column, v.By.User == o.ID)
-	_, err = p.finish(ctx, v, o.ID, d, same(s.Column, s.To))
+	d.password, d.endSessions = password, true
+	d.takeOver(o, s.Column, v.By.User == o.ID)
+	_, err = p.saveWithPassword(ctx, v, o.ID, d, whereEquals(s.Column, s.To))
 	return err
 }
 
-// ResetUnlinks reports whether a reset from the mail's page would remove third-party logins
-// of the account with this address: see [draft.moveIn].
+// ResetUnlinks reports whether a password reset by e-mail would remove third-party logins from the account with this
+// address: see [draft.takeOver].
 func (p *People) ResetUnlinks(ctx context.Context, v *Visit, email string) (bool, error) {
-	o, err := p.holder(ctx, v, columnEmail, email)
-	if err != nil || owned(o, columnEmail) {
+	o, err := p.findByUnique(ctx, v, columnEmail, email)
+	if err != nil || isProven(o, columnEmail) {
 		return false, err
 	}
 	for name := range o.Secrets {
-		if platform, ok := strings.CutPrefix(name, secretThird+"."); ok && platform != anonymous {
+		if platform, ok := strings.CutPrefix(name, secretAuthData+"."); ok && platform != anonymous {
 			return true, nil
 		}
 	}

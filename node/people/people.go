@@ -21,46 +21,47 @@ import (
 // Class is the class of accounts.
 const Class = "_User"
 
-// People is the accounts of all apps. Its methods may be called from any goroutine.
+// People manages the accounts of all apps. It is safe for concurrent use.
 type People struct {
 	store    data.Store
 	opts     Options
-	hashes   *hashes
-	tries    *tries
-	limits   *ratelimit.Table // used while no other node counts
-	sessions *sessions
+	hasher   *hasher
+	attempts *attemptTable
+	limits   *ratelimit.Table // used when the counting node is unreachable, or there is none
+	sessions *sessionCache
 	weChat   *wechat.Client
 	smtp     *mailer.Sender
 }
 
-// Options are what accounts stand on.
+// Options holds the dependencies and settings of [People].
 type Options struct {
-	// Millis is the time in milliseconds since 1970.
+	// Millis returns the Unix time in milliseconds.
 	Millis func() int64
-	// Ask asks an app's server something. Nil: there is no way to any.
+	// Ask posts a request to an app's webhook. Nil: webhooks are unavailable.
 	Ask Asks
 	// Dialer connects to WeChat and to SMTP servers. Nil: only public addresses are reached.
 	Dialer *outbound.Dialer
-	// Ended is called when all sessions of an account are over: those in which it speaks and
-	// listens must end, too. Nil: there are none.
+	// Ended is called when all sessions of an account are revoked. It must end the user's messaging sessions too. It
+	// may be nil.
 	Ended func(ctx context.Context, app wire.AppID, id string)
-	// Since tells by the clock of their shard when those sessions last had to end. Nil: nobody knows.
+	// Since returns when the user's messaging sessions were last revoked, by their shard's clock. It may be nil.
 	Since func(ctx context.Context, app wire.AppID, id string) (int64, error)
-	// Counts finds the node that counts tries for all nodes. Nil: this one counts for itself.
+	// Counts reaches the node that counts attempts for the cluster. If it and Queries are nil, attempts are counted
+	// locally.
 	Counts Counts
-	// Queries takes the place of Counts in a node.
+	// Queries, if set, is used instead of Counts. A node sets it.
 	Queries *query.Client
-	// Unlisted says of accounts that are brought in that no role has them in a list of its own, as roles
-	// had once: then they say themselves that they are in none.
+	// Unlisted promises that no role stores imported accounts in a member list of its own, as older roles did. New
+	// imported accounts are then marked with [data.SecretRoles], like accounts that sign up.
 	Unlisted bool
-	// Hashing is how many passwords are hashed at the same time, with 19 MiB each. Default:
-	// a quarter of Go's threads; up to 64 times as many wait, and the next one is refused.
+	// Hashing is the number of passwords hashed concurrently, at 19 MiB each. The default is a quarter of GOMAXPROCS.
+	// Up to 64 times as many requests wait, and further ones are refused.
 	Hashing int
-	// Logger takes why an app's server was of no help. Default: nothing is logged.
+	// Logger receives failures of webhooks, e-mail and WeChat, and rate limit refusals. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
-// New returns the accounts in a store.
+// New returns a People that keeps its accounts in store.
 func New(store data.Store, opts Options) *People {
 	if opts.Hashing == 0 {
 		opts.Hashing = max(1, runtime.GOMAXPROCS(0)/4)
@@ -72,25 +73,25 @@ func New(store data.Store, opts Options) *People {
 		opts.Dialer = outbound.New()
 	}
 	return &People{
-		store: store, opts: opts, hashes: newHashes(opts.Hashing), tries: newTries(opts.Millis), limits: ratelimit.NewTable(opts.Millis), sessions: &sessions{users: map[session]string{}},
+		store: store, opts: opts, hasher: newHasher(opts.Hashing), attempts: newAttemptTable(opts.Millis), limits: ratelimit.NewTable(opts.Millis), sessions: &sessionCache{users: map[session]string{}},
 		weChat: wechat.New(opts.Dialer, opts.Millis), smtp: mailer.NewSender(opts.Dialer.DialContext, nil),
 	}
 }
 
-// Visit is somebody who wants something of an app's accounts.
+// Visit describes one request: the app, its settings and the caller.
 type Visit struct {
 	App      wire.AppID
-	AppName  string // for mails
+	AppName  string // shown in e-mails
 	Settings door.UserSettings
-	Secret   string     // the app's master key, which signs what its server is asked
-	By       data.Asker // who it is
-	From     string     // the address that he has; empty: not known
-	Rules    Rules      // of the class of accounts; nil: none
+	Secret   string     // the app's master key, which signs webhook requests
+	By       data.Asker // the caller
+	From     string     // the client's network address; empty: unknown
+	Rules    Rules      // permissions of the account class; nil: none
 	Hooks    Hooks      // nil: none are called
 }
 
-// Why something is not done. What the store refuses comes as it is, but for values that
-// are taken: see [data.TakenError].
+// Errors of account operations. Errors of the store are passed through. A duplicate unique value is reported as a
+// [data.TakenError].
 var (
 	ErrNoUser      = errors.New("there is no such user")
 	ErrPassword    = errors.New("the password is wrong")
@@ -120,7 +121,7 @@ var ErrBlankName = fmt.Errorf("%w: it is blank", ErrNoName)
 // ErrUnverified refuses a login by password, see [door.VerifyRequired].
 var ErrUnverified = errors.New("the e-mail address is not verified")
 
-// LockedError refuses somebody who has failed too often.
+// LockedError reports a lockout after too many failed attempts. After is the remaining time.
 type LockedError struct{ After time.Duration }
 
 func (e *LockedError) Error() string {
@@ -131,23 +132,23 @@ func invalid(format string, args ...any) error {
 	return fmt.Errorf("%w: "+format, append([]any{ErrInvalid}, args...)...)
 }
 
-// node is who the accounts' own work is done as.
-func node() data.Asker { return data.Asker{Node: true} }
+// asNode returns the privileged caller that this package uses to access the store.
+func asNode() data.Asker { return data.Asker{Node: true} }
 
 func (v *Visit) at(id string) data.Place { return data.Place{App: v.App, Class: Class, ID: id} }
 
-// holder returns the account with a value that no other one has.
-func (p *People) holder(ctx context.Context, v *Visit, column, value string) (*data.Object, error) {
-	o, err := p.store.Holder(ctx, v.at(""), column, value, node())
+// findByUnique returns the account that has a value in a unique column.
+func (p *People) findByUnique(ctx context.Context, v *Visit, column, value string) (*data.Object, error) {
+	o, err := p.store.Holder(ctx, v.at(""), column, value, asNode())
 	if errors.Is(err, data.ErrNotFound) {
 		return nil, ErrNoUser
 	}
 	return o, err
 }
 
-// ended tells that all sessions of an account are over, unless the change that ends them was
-// refused. Of one without an answer nobody knows.
-func (p *People) ended(ctx context.Context, v *Visit, id string, err error) {
+// notifySessionsEnded calls [Options.Ended] after a write that revokes an account's sessions, unless the write was
+// refused. Err is the write's result. After a [wire.Error] the write may have been applied, so the call is made.
+func (p *People) notifySessionsEnded(ctx context.Context, v *Visit, id string, err error) {
 	_, unknown := errors.AsType[*wire.Error](err)
 	if p.opts.Ended != nil && (err == nil || unknown) {
 		p.opts.Ended(ctx, v.App, id)
@@ -155,7 +156,7 @@ func (p *People) ended(ctx context.Context, v *Visit, id string, err error) {
 }
 
 func (p *People) get(ctx context.Context, v *Visit, id string) (*data.Object, error) {
-	o, err := p.store.Get(ctx, v.at(id), node())
+	o, err := p.store.Get(ctx, v.at(id), asNode())
 	if errors.Is(err, data.ErrNotFound) {
 		return nil, ErrNoUser
 	}

@@ -151,9 +151,9 @@ func TestLogIn(t *testing.T) {
 // lock nobody out.
 func TestManyAtATime(t *testing.T) {
 	w := newWorld(t)
-	begin := func() (*try, error) { return w.begin(t.Context(), "app", w.v.bounds("ann")) }
-	var all []*try
-	for range w.v.bounds("ann")[0].most * atATime {
+	begin := func() (*pendingAttempt, error) { return w.beginAttempt(t.Context(), "app", w.v.loginLimits("ann")) }
+	var all []*pendingAttempt
+	for range w.v.loginLimits("ann")[0].maxFailures * inFlightFactor {
 		one, err := begin()
 		if err != nil {
 			t.Fatal(err)
@@ -164,15 +164,15 @@ func TestManyAtATime(t *testing.T) {
 		t.Errorf("one more: %v, want %v", err, ErrBusy)
 	}
 	for _, one := range all {
-		one.end(t.Context(), tryPassed)
+		one.end(t.Context(), attemptPassed)
 	}
 	last, err := begin()
 	if err != nil {
 		t.Fatalf("after they have passed: %v", err)
 	}
-	last.end(t.Context(), tryUndone)
-	if len(w.tries.all) != 0 {
-		t.Errorf("it remembers %v", w.tries.all)
+	last.end(t.Context(), attemptAborted)
+	if len(w.attempts.all) != 0 {
+		t.Errorf("it remembers %v", w.attempts.all)
 	}
 }
 
@@ -281,7 +281,7 @@ func FuzzDraft(f *testing.F) {
 			return
 		}
 		for _, change := range d.changes {
-			if column, _, _ := strings.Cut(change.Path, "."); column == columnSession || column == columnThirds || column == "password" {
+			if column, _, _ := strings.Cut(change.Path, "."); column == columnSession || column == columnAuthDigests || column == "password" {
 				t.Errorf("%s writes %s", text, change.Path)
 			}
 		}

@@ -9,10 +9,11 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// ByPhone signs in the user of a phone number, who has a code that was sent there. If nobody
-// has the number, there is a new account then, of the other columns. Another number among
-// them is passed over: nobody has shown that it is his. There is a new account, too, if the number is doubted
-// and a password comes with it that is not the account's: who has come in by the mailbox was somebody else.
+// ByPhone signs a user in with a code that was sent to their phone. If no account has the number, it creates one from
+// columns. A phone number in columns is ignored, because it has not been proved.
+//
+// It also creates an account if the number is disputed and columns has a password that is not the existing account's.
+// In that case a different person took over the existing account by e-mail.
 func (p *People) ByPhone(ctx context.Context, v *Visit, phone, code string, columns map[string]json.RawMessage) (*User, error) {
 	if err := p.checkSignUpCode(ctx, v, phone, code); err != nil {
 		return nil, err
@@ -21,16 +22,16 @@ func (p *People) ByPhone(ctx context.Context, v *Visit, phone, code string, colu
 	maps.Copy(sent, columns)
 	sent[columnPhone] = jsonOf(phone)
 	for {
-		o, err := p.holder(ctx, v, columnPhone, phone)
+		o, err := p.findByUnique(ctx, v, columnPhone, phone)
 		if err == nil {
-			u, err := p.phoneIsTheirs(ctx, v, o, textOf(sent["password"]))
-			if !errors.Is(err, errAnother) {
+			u, err := p.signInByPhone(ctx, v, o, textOf(sent["password"]))
+			if !errors.Is(err, errDifferentUser) {
 				return u, err
 			}
-			if err := p.admit(ctx, v, newDraft(), sent); err != nil { // the account keeps the number if no other one can have it
+			if err := p.authorizeSignUp(ctx, v, newDraft(), sent); err != nil { // release the number only if the sign-up is allowed
 				return nil, err
 			}
-			if err := p.release(ctx, v, o); err != nil {
+			if err := p.releasePhone(ctx, v, o); err != nil {
 				return nil, err
 			}
 			continue
@@ -40,7 +41,7 @@ func (p *People) ByPhone(ctx context.Context, v *Visit, phone, code string, colu
 		}
 		u, err := p.signUpByPhone(ctx, v, phone, sent)
 		if taken, ok := errors.AsType[*data.TakenError](err); ok && taken.Column == columnPhone && ctx.Err() == nil {
-			continue // the same user, at the same moment
+			continue // a concurrent request created the account
 		}
 		return u, err
 	}
@@ -56,7 +57,7 @@ func (p *People) signUpByPhone(ctx context.Context, v *Visit, phone string, colu
 	}
 	d.claim(columnPhone, phone)
 	d.set(columnPhoneVerified, json.RawMessage("true"))
-	if err := p.admit(ctx, v, d, columns); err != nil {
+	if err := p.authorizeSignUp(ctx, v, d, columns); err != nil {
 		return nil, err
 	}
 	if err := p.link(ctx, v, d); err != nil {

@@ -12,10 +12,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The rate limits on sign-ups and codes hold across the cluster. Like tries, they are counted in
-// the memory of one shard leader, and by each node for itself while that leader is unreachable.
+// The rate limits on sign-ups and codes are cluster-wide. Like login attempts, they are counted in the memory of one
+// shard leader. While that leader is unreachable, each node counts locally.
 
-const codePause = time.Minute // between two codes for one address
+const codeInterval = time.Minute // minimum time between two codes for one address
 
 // These errors come with a [ratelimit.ExceededError].
 var (
@@ -59,22 +59,22 @@ func (q *limitQuery) apply(table *ratelimit.Table) *ratelimit.ExceededError {
 	}
 }
 
-// usage is one sign-up or one code, as its rate limit counts it.
+// usage is the charge of one sign-up or one code against its rate limit.
 type usage struct {
 	people  *People
 	request ratelimit.Request
-	local   bool // this node counts it
+	local   bool // counted on this node
 }
 
 func newUsage(p *People, v *Visit, limit door.RateLimit) *usage {
-	u := &usage{people: p, local: p.countsAlone()}
+	u := &usage{people: p, local: p.countsLocally()}
 	if !v.By.Node {
 		u.request = ratelimit.Request{Limit: limit.Limit, App: string(v.App), Address: v.From, Amount: 1}
 	}
 	return u
 }
 
-// count applies an operation where the limit is counted, and logs a refusal.
+// count applies an operation on the counting node, or locally if that fails. It logs a refusal.
 func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError {
 	if u.request.Limit.Off() {
 		return nil
@@ -82,7 +82,7 @@ func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError 
 	query := &limitQuery{op, u.request}
 	var refusal *ratelimit.ExceededError
 	if !u.local {
-		a, err := u.people.queryCounter(ctx, wire.AppID(u.request.App), u.request.Limit.Name, countQuestion{Limit: query})
+		a, err := u.people.queryCounter(ctx, wire.AppID(u.request.App), u.request.Limit.Name, countQuery{Limit: query})
 		if u.local = err != nil || a.Limit == nil; !u.local {
 			refusal = a.Limit.Refusal
 		}
@@ -96,7 +96,7 @@ func (u *usage) count(ctx context.Context, op limitOp) *ratelimit.ExceededError 
 	return refusal
 }
 
-// refund gives the app back what was taken for a request that certainly had no effect.
+// refund returns the app's share of the charge. Use it only if the request certainly had no effect.
 func (u *usage) refund(ctx context.Context) {
 	_ = u.count(context.WithoutCancel(ctx), limitRefund) // a refund is never refused
 }
@@ -117,11 +117,11 @@ func createWithinLimit(ctx context.Context, p *People, v *Visit, d *draft) (*Use
 	return u, err
 }
 
-// checkSignUpCode is Check for a code that may create an account. If the rate limit would refuse
-// the account, the code stays valid for a retry.
+// checkSignUpCode is CheckCode for a code that may create an account. If the rate limit would refuse the account, the
+// code stays valid for a retry.
 func (p *People) checkSignUpCode(ctx context.Context, v *Visit, phone, code string) error {
 	if counted := newUsage(p, v, v.Settings.SignUps); phone != "" && !counted.request.Limit.Off() {
-		if _, err := p.holder(ctx, v, columnPhone, phone); errors.Is(err, ErrNoUser) {
+		if _, err := p.findByUnique(ctx, v, columnPhone, phone); errors.Is(err, ErrNoUser) {
 			if refusal := counted.count(ctx, limitCheck); refusal != nil {
 				return fmt.Errorf("%w: %w", ErrTooManySignUps, refusal)
 			}
@@ -130,14 +130,14 @@ func (p *People) checkSignUpCode(ctx context.Context, v *Visit, phone, code stri
 	return p.CheckCode(ctx, v, phone, code)
 }
 
-// countCode counts a code against the limits of its recipient, the client address and the app.
-// A code that one of them refuses counts against none.
+// countCode counts a code against the limits of its recipient, the client address and the app. If any limit refuses the
+// code, it counts against none.
 func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, error) {
-	sending := []bound{{"sent " + to, "", 5}}
+	sending := []failureLimit{{"sent " + to, "", 5}}
 	if v.From != "" && !v.Settings.Codes.AddressSet {
-		sending = append(sending, bound{"sent from " + v.From, "", 100})
+		sending = append(sending, failureLimit{"sent from " + v.From, "", 100})
 	}
-	try, err := p.begin(ctx, v.App, sending)
+	try, err := p.beginAttempt(ctx, v.App, sending)
 	if _, locked := errors.AsType[*LockedError](err); locked {
 		return nil, fmt.Errorf("%w: %w", ErrTooManyCodes, err)
 	}
@@ -146,9 +146,9 @@ func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, er
 	}
 	counted := newUsage(p, v, v.Settings.Codes)
 	if refusal := counted.count(ctx, limitTake); refusal != nil {
-		try.end(ctx, tryUndone)
+		try.end(ctx, attemptAborted)
 		return nil, fmt.Errorf("%w: %w", ErrTooManyCodes, refusal)
 	}
-	try.end(ctx, tryFailed) // each is counted: it costs the app money, and somebody his peace
+	try.end(ctx, attemptFailed) // every code counts: it costs the app money and disturbs the recipient
 	return counted, nil
 }

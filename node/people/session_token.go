@@ -16,11 +16,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tokenDigits is how long a session token is, in letters and digits: 128 bits.
+// tokenDigits is the length of a session token in base-36 digits, which gives 128 bits.
 const tokenDigits = 25
 
-// newText returns random lower-case letters and digits.
-func newText(digits int) string {
+// randomString returns random lower-case letters and digits.
+func randomString(digits int) string {
 	const alphabet = "0123456789abcdefghijklmnopqrstuvwxyz"
 	text := make([]byte, digits)
 	for i := range text {
@@ -33,7 +33,8 @@ func newText(digits int) string {
 	return string(text)
 }
 
-// digest is what stands for a secret that nobody can guess.
+// digest returns the hex SHA-256 of its length-prefixed parts. It is unsalted, so it hides only secrets that cannot be
+// guessed.
 func digest(parts ...string) string {
 	h := sha256.New()
 	for _, part := range parts {
@@ -47,7 +48,7 @@ func digest(parts ...string) string {
 	return hex.EncodeToString(h.Sum(nil))
 }
 
-// Session returns the user of a session's token.
+// Session returns the user that a session token belongs to.
 func (p *People) Session(ctx context.Context, v *Visit, token string) (*User, error) {
 	o, err := p.Account(ctx, v, token)
 	if err != nil {
@@ -56,8 +57,8 @@ func (p *People) Session(ctx context.Context, v *Visit, token string) (*User, er
 	return signedIn(o), nil
 }
 
-// Account returns the whole account of a session's user, for the node itself. Whose a session
-// was is remembered, and whether it still is his is asked each time.
+// Account returns the account that a session token belongs to, including its secrets, for the node's own use. The
+// account's id is cached, but the token is checked against the store on every call.
 func (p *People) Account(ctx context.Context, v *Visit, token string) (*data.Object, error) {
 	if token == "" {
 		return nil, ErrNoUser
@@ -72,50 +73,50 @@ func (p *People) Account(ctx context.Context, v *Visit, token string) (*data.Obj
 			return o, nil
 		}
 	}
-	o, err := p.holder(ctx, v, columnSession, sum)
+	o, err := p.findByUnique(ctx, v, columnSession, sum)
 	if err == nil {
-		p.sessions.note(v.App, sum, o.ID)
+		p.sessions.put(v.App, sum, o.ID)
 	}
 	return o, err
 }
 
-// sessions remembers whose sessions were.
-type sessions struct {
+// sessionCache maps session tokens to user ids. Entries may be stale.
+type sessionCache struct {
 	mu    sync.Mutex
-	users map[session]string // ids
+	users map[session]string // values are user ids
 }
 
 type session struct {
 	app    wire.AppID
-	digest string // of its token
+	digest string // digest of the session token
 }
 
-// mostSessions is how many sessions are remembered, with some 200 bytes each.
-const mostSessions = 50_000
+// maxCachedSessions bounds the cache, at about 200 bytes per entry. A full cache is cleared.
+const maxCachedSessions = 50_000
 
-func (s *sessions) user(app wire.AppID, digest string) string {
+func (s *sessionCache) user(app wire.AppID, digest string) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.users[session{app, digest}]
 }
 
-func (s *sessions) note(app wire.AppID, digest, user string) {
+func (s *sessionCache) put(app wire.AppID, digest, user string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.users) >= mostSessions {
+	if len(s.users) >= maxCachedSessions {
 		clear(s.users)
 	}
 	s.users[session{app, digest}] = user
 }
 
-// Refresh ends all sessions of a user, and returns him with the token of a new one.
+// Refresh ends all sessions of a user, and returns the user with a new session token.
 func (p *People) Refresh(ctx context.Context, v *Visit, id string) (*User, error) {
-	if err := v.may(id); err != nil {
+	if err := v.checkOwner(id); err != nil {
 		return nil, err
 	}
 	d := newDraft()
-	d.renew(newText(tokenDigits))
-	d.ends = true
+	d.renew(randomString(tokenDigits))
+	d.endSessions = true
 	o, err := p.save(ctx, v, id, d, nil)
 	if err != nil {
 		return nil, err
@@ -123,15 +124,15 @@ func (p *People) Refresh(ctx context.Context, v *Visit, id string) (*User, error
 	return signedIn(o), nil
 }
 
-// may tells whether a visitor may change an account.
-func (v *Visit) may(id string) error {
+// checkOwner returns ErrSession unless the caller is the account's user or has the master key.
+func (v *Visit) checkOwner(id string) error {
 	if v.By.Node || v.By.User != "" && v.By.User == id {
 		return nil
 	}
 	return ErrSession
 }
 
-// renew gives the account another session's token, which ends all others.
+// renew replaces the account's session token, which invalidates the old one.
 func (d *draft) renew(token string) {
 	d.secrets[secretToken] = jsonOf(token)
 	d.claim(columnSession, digest(token))
@@ -139,15 +140,15 @@ func (d *draft) renew(token string) {
 
 // save changes an account, if the condition holds.
 func (p *People) save(ctx context.Context, v *Visit, id string, d *draft, condition json.RawMessage) (*data.Object, error) {
-	if d.ends {
-		d.secrets[secretEnded] = json.RawMessage(strconv.FormatInt(p.nextEnd(ctx, v, id), 10))
+	if d.endSessions {
+		d.secrets[secretEnded] = json.RawMessage(strconv.FormatInt(p.nextRevocationTime(ctx, v, id), 10))
 	}
 	o, err := p.store.Save(ctx, &data.Save{
-		Place: v.at(id), By: node(), Mode: data.Update, Changes: d.changes, Secrets: d.secrets, Unique: d.unique, Where: condition, Token: newToken(),
+		Place: v.at(id), By: asNode(), Mode: data.Update, Changes: d.changes, Secrets: d.secrets, Unique: d.unique, Where: condition, Token: newToken(),
 		Updated: d.updated,
 	})
-	if d.ends {
-		p.ended(ctx, v, id, err)
+	if d.endSessions {
+		p.notifySessionsEnded(ctx, v, id, err)
 	}
 	if errors.Is(err, data.ErrNotFound) {
 		return nil, ErrNoUser
@@ -155,9 +156,10 @@ func (p *People) save(ctx context.Context, v *Visit, id string, d *draft, condit
 	return o, err
 }
 
-// nextEnd is the value of [User.Ended] if the sessions end now. Clocks differ, so it is just after the last end
-// that their shard knows; only if that does not answer, it is by the clock of this node.
-func (p *People) nextEnd(ctx context.Context, v *Visit, id string) int64 {
+// nextRevocationTime returns the value of [User.Ended] for a revocation that happens now. Clocks differ between nodes,
+// so it is one millisecond after the last revocation that the user's shard has recorded. If the shard does not respond,
+// it is this node's time.
+func (p *People) nextRevocationTime(ctx context.Context, v *Visit, id string) int64 {
 	if p.opts.Since != nil {
 		if last, err := p.opts.Since(ctx, v.App, id); err == nil {
 			return last + 1
@@ -166,5 +168,5 @@ func (p *People) nextEnd(ctx context.Context, v *Visit, id string) int64 {
 	return p.opts.Millis()
 }
 
-// newToken makes it harmless that a change is sent again on its way.
-func newToken() kernel.Token { return kernel.Token{Random: newText(tokenDigits)} }
+// newToken returns an idempotency key, which makes it safe to resend a write.
+func newToken() kernel.Token { return kernel.Token{Random: randomString(tokenDigits)} }

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// SignUp makes an account of columns as the app sends them. Who comes with a login from
-// elsewhere that an account has is signed in there; if there is none and existing is set,
-// nobody is.
+// SignUp creates an account from a request's columns. If they include a third-party login that belongs to an account,
+// it signs in to that account instead. With existing set, it never creates an account and returns [ErrNoUser] if there
+// is none.
 func (p *People) SignUp(ctx context.Context, v *Visit, columns map[string]json.RawMessage, existing bool) (*User, error) {
 	d, err := readDraft(columns, v.By.Node)
 	if err != nil {
@@ -30,50 +30,50 @@ func (p *People) SignUp(ctx context.Context, v *Visit, columns map[string]json.R
 		return nil, err
 	}
 	for {
-		o, err := p.known(ctx, v, d)
+		o, err := p.findByLogins(ctx, v, d)
 		if err != nil {
 			return nil, err
 		}
 		if o != nil {
-			return p.comeBack(ctx, v, o, d)
+			return p.signInExisting(ctx, v, o, d)
 		}
 		if existing {
 			return nil, ErrNoUser
 		}
-		if err := p.admit(ctx, v, d, columns); err != nil {
+		if err := p.authorizeSignUp(ctx, v, d, columns); err != nil {
 			return nil, err
 		}
 		u, err := createWithinLimit(ctx, p, v, d)
-		if taken, ok := errors.AsType[*data.TakenError](err); ok && strings.HasPrefix(taken.Column, columnThirds+".") && ctx.Err() == nil {
-			continue // the same user, at the same moment
+		if taken, ok := errors.AsType[*data.TakenError](err); ok && strings.HasPrefix(taken.Column, columnAuthDigests+".") && ctx.Err() == nil {
+			continue // a concurrent request created the account
 		}
 		return u, err
 	}
 }
 
-// create makes the account that is drafted.
+// create stores a draft as a new account.
 func (p *People) create(ctx context.Context, v *Visit, d *draft) (*User, error) {
 	ctx, err := v.beforeSave(ctx, d)
 	if err != nil {
 		return nil, err
 	}
-	if err := p.secure(ctx, d); err != nil {
+	if err := p.hashPassword(ctx, d); err != nil {
 		return nil, err
 	}
 	made := *d
 	made.changes = slices.Concat(d.defaults, d.changes)
 	if !d.named {
-		made.claim(columnName, newText(tokenDigits))
+		made.claim(columnName, randomString(tokenDigits))
 	}
 	for _, column := range []string{columnEmailVerified, columnPhoneVerified} {
 		if made.textAt(column) == "" && !made.has(column) {
 			made.set(column, json.RawMessage("false"))
 		}
 	}
-	made.renew(newText(tokenDigits))
-	made.secrets[data.SecretRoles] = json.RawMessage("true") // he is in none
+	made.renew(randomString(tokenDigits))
+	made.secrets[data.SecretRoles] = json.RawMessage("true") // a new user has no roles
 	o, err := p.store.Save(ctx, &data.Save{
-		Place: v.at(d.id), By: node(), Mode: data.Create, Changes: made.changes, Secrets: made.secrets, Unique: made.unique, Token: newToken(),
+		Place: v.at(d.id), By: asNode(), Mode: data.Create, Changes: made.changes, Secrets: made.secrets, Unique: made.unique, Token: newToken(),
 	})
 	if err != nil {
 		return nil, err
@@ -92,12 +92,12 @@ func (d *draft) has(path string) bool {
 	return false
 }
 
-// secure hashes the password of a draft, if it has one.
-func (p *People) secure(ctx context.Context, d *draft) error {
+// hashPassword hashes the draft's password, if it has one.
+func (p *People) hashPassword(ctx context.Context, d *draft) error {
 	if d.password == "" {
 		return nil
 	}
-	hash, err := p.hashes.hash(ctx, d.password)
+	hash, err := p.hasher.hash(ctx, d.password)
 	if err != nil {
 		return err
 	}
@@ -105,54 +105,55 @@ func (p *People) secure(ctx context.Context, d *draft) error {
 	return nil
 }
 
-// comeBack signs in who has a login elsewhere, and keeps what the platform says by now.
-func (p *People) comeBack(ctx context.Context, v *Visit, o *data.Object, d *draft) (*User, error) {
-	news := newDraft()
+// signInExisting signs in the account that a third-party login belongs to, and stores any changed login data.
+func (p *People) signInExisting(ctx context.Context, v *Visit, o *data.Object, d *draft) (*User, error) {
+	update := newDraft()
 	for name, value := range d.secrets {
-		if strings.HasPrefix(name, secretThird+".") && string(o.Secrets[name]) != string(value) {
-			news.secrets[name] = value
+		if strings.HasPrefix(name, secretAuthData+".") && string(o.Secrets[name]) != string(value) {
+			update.secrets[name] = value
 		}
 	}
-	if len(news.secrets) == 0 {
+	if len(update.secrets) == 0 {
 		return signedIn(o), nil
 	}
-	if err := p.claimLogins(ctx, v, o, d, news); err != nil {
+	if err := p.claimLogins(ctx, v, o, d, update); err != nil {
 		return nil, err
 	}
-	if d.hasThirdParty() && (o.Secrets[secretThird+"."+anonymous] != nil || news.secrets[secretThird+"."+anonymous] != nil) {
-		news.unlink(anonymous)
+	if d.hasThirdParty() && (o.Secrets[secretAuthData+"."+anonymous] != nil || update.secrets[secretAuthData+"."+anonymous] != nil) {
+		update.unlink(anonymous)
 	}
-	ctx, err := v.beforeUpdate(ctx, o.ID, news, nil)
+	ctx, err := v.beforeUpdate(ctx, o.ID, update, nil)
 	if err != nil {
 		return nil, err
 	}
-	o, err = p.save(ctx, v, o.ID, news, nil)
+	o, err = p.save(ctx, v, o.ID, update, nil)
 	if err != nil {
 		return nil, err
 	}
 	return signedIn(o), nil
 }
 
-// claimLogins has the account of a returning user found by the ids in d. A unionid stays with
-// another account that has it, and so does the openid of a user who is led to their main account.
-func (p *People) claimLogins(ctx context.Context, v *Visit, o *data.Object, d, news *draft) error {
+// claimLogins adds the login ids in d to update, so that they find the returning user's account o. It skips a unionid
+// or a WeChat openid that belongs to another account. An openid can do so when the unionid led to the user's main
+// account.
+func (p *People) claimLogins(ctx context.Context, v *Visit, o *data.Object, d, update *draft) error {
 	weChat := slices.ContainsFunc(d.logins, func(l *login) bool { return l.weChat })
-	for _, place := range d.digests() {
-		if place == columnThirds+"."+anonymous && d.hasThirdParty() {
+	for _, path := range d.digestPaths() {
+		if path == columnAuthDigests+"."+anonymous && d.hasThirdParty() {
 			continue
 		}
-		if shared(place) || weChat {
-			switch other, err := p.holder(ctx, v, place, d.textAt(place)); {
-			case err == nil && other.ID != o.ID: // they have an account for each of the apps
-				if shared(place) {
-					delete(news.secrets, secretThird+strings.TrimPrefix(place, columnThirds))
+		if isUnionPath(path) || weChat {
+			switch other, err := p.findByUnique(ctx, v, path, d.textAt(path)); {
+			case err == nil && other.ID != o.ID: // the user has a separate account for each app
+				if isUnionPath(path) {
+					delete(update.secrets, secretAuthData+strings.TrimPrefix(path, columnAuthDigests))
 				}
 				continue
 			case err != nil && !errors.Is(err, ErrNoUser):
 				return err
 			}
 		}
-		news.claim(place, d.textAt(place))
+		update.claim(path, d.textAt(path))
 	}
 	return nil
 }

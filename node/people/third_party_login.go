@@ -16,54 +16,55 @@ import (
 	"github.com/quorate/quorate/node/door"
 )
 
-// anonymous is the platform of users without a name: an app makes up a long id, and who
-// knows it is that user.
+// anonymous is the platform name of anonymous logins. The client generates a long id, and anybody who knows the id can
+// sign in as that user.
 const anonymous = "anonymous"
 
-// minAnonymous is how long such an id must be.
+// minAnonymous is the minimum length of an anonymous id.
 const minAnonymous = 16
 
-// login is who somebody is at another platform.
+// login is a user's identity at a third-party platform.
 type login struct {
 	platform string
-	data     json.RawMessage // as the app gets it back
+	data     json.RawMessage // the platform's entry in authData
 
-	weChat bool   // its platform is one of users.wechat.*, and its unionid follows LeanCloud's rules
+	weChat bool   // the platform is configured in users.wechat.*, so its unionid follows LeanCloud's rules
 	alias  string // another confirmed id under which the platform's login may be stored
 }
 
-// hasThirdParty tells whether the draft has a login that is not anonymous.
+// hasThirdParty reports whether the draft has a login that is not anonymous.
 func (d *draft) hasThirdParty() bool {
 	return slices.ContainsFunc(d.logins, func(l *login) bool { return l.platform != anonymous })
 }
 
-// endAnonymous takes the anonymous login from the account, also if the client has sent it again.
+// endAnonymous unlinks the anonymous login, even if the client has sent it again.
 func (d *draft) endAnonymous() {
 	d.logins = slices.DeleteFunc(d.logins, func(l *login) bool { return l.platform == anonymous })
-	d.left = append(d.left, anonymous)
+	d.unlinked = append(d.unlinked, anonymous)
 }
 
-// isResent tells whether a change only repeats a login of the account that cannot be verified
-// again. SDKs for Java send all of authData with each new login, expired tokens included.
+// isResent reports whether l only repeats a stored login that cannot be verified again. The Java SDKs send all of
+// authData with each new login, including expired tokens.
 func (v *Visit) isResent(o *data.Object, l *login) bool {
 	if _, weChat := v.Settings.WeChat.App(l.platform); !weChat && !strings.HasPrefix(l.platform, "_") {
 		return false
 	}
 	var stored, sent any
-	return json.Unmarshal(o.Secrets[secretThird+"."+l.platform], &stored) == nil && json.Unmarshal(l.data, &sent) == nil && reflect.DeepEqual(stored, sent)
+	return json.Unmarshal(o.Secrets[secretAuthData+"."+l.platform], &stored) == nil && json.Unmarshal(l.data, &sent) == nil && reflect.DeepEqual(stored, sent)
 }
 
-var platforms = regexp.MustCompile(`^[A-Za-z0-9_]{1,64}$`)
+var platformPattern = regexp.MustCompile(`^[A-Za-z0-9_]{1,64}$`)
 
-// third reads logins elsewhere: of one platform, or an object with those of several.
-func (d *draft) third(platform string, value json.RawMessage) error {
+// readAuthData parses the login of one platform. If platform is empty, value is an object that maps platforms to
+// logins.
+func (d *draft) readAuthData(platform string, value json.RawMessage) error {
 	if platform == "" {
 		var all map[string]json.RawMessage
 		if err := json.Unmarshal(value, &all); err != nil || all["__op"] != nil {
 			return errors.New("want an object with the platforms' data")
 		}
 		for _, platform := range slices.Sorted(maps.Keys(all)) {
-			if err := d.third(platform, all[platform]); err != nil {
+			if err := d.readAuthData(platform, all[platform]); err != nil {
 				return err
 			}
 		}
@@ -71,58 +72,58 @@ func (d *draft) third(platform string, value json.RawMessage) error {
 	}
 	var one map[string]json.RawMessage
 	switch err := json.Unmarshal(value, &one); {
-	case !platforms.MatchString(platform):
+	case !platformPattern.MatchString(platform):
 		return fmt.Errorf("%q is no name of a platform", platform)
 	case err != nil:
 		return fmt.Errorf("the data of %s are no object", platform)
 	case one == nil || textOf(one["__op"]) == "Delete":
-		d.left = append(d.left, platform)
+		d.unlinked = append(d.unlinked, platform)
 	default:
 		d.logins = append(d.logins, &login{platform: platform, data: value})
 	}
 	return nil
 }
 
-// ids are what the data of a platform say about who it is. Their names count only as they
-// are written here: the app's server checks no others.
-type ids map[string]anyText
+// loginFields holds the fields of a login, including its ids. It is a map so that names match case-sensitively: the
+// app's server checks only the exact names.
+type loginFields map[string]stringOrNumber
 
-// anyText is a text, or a number that stands for one.
-type anyText string
+// stringOrNumber decodes a JSON string or a non-negative number as a string. Other values decode as empty.
+type stringOrNumber string
 
 // UnmarshalJSON implements json.Unmarshaler.
-func (t *anyText) UnmarshalJSON(b []byte) error {
+func (t *stringOrNumber) UnmarshalJSON(b []byte) error {
 	var text string
 	if json.Unmarshal(b, &text) != nil && len(b) > 0 && strings.ContainsRune("0123456789", rune(b[0])) {
 		text = string(b)
 	}
-	*t = anyText(text)
+	*t = stringOrNumber(text)
 	return nil
 }
 
-// own is the id at the platform; all is how many different ones the data have.
-func (i ids) own() (id string, all int) {
+// primaryID returns the user's id at the platform, preferring uid, then openid, then id. A count above 1 means that
+// these fields disagree.
+func (i loginFields) primaryID() (id string, count int) {
 	for _, name := range []string{"id", "openid", "uid"} {
 		if i[name] != "" && string(i[name]) != id {
-			id, all = string(i[name]), all+1
+			id, count = string(i[name]), count+1
 		}
 	}
-	return id, all
+	return id, count
 }
 
-// digests are by what an account is found that has the login, with the places where they
-// stand.
+// digests returns the lookup digests of the login, keyed by the column path that stores each.
 func (l *login) digests() (map[string]string, error) {
-	var i ids
+	var i loginFields
 	if err := json.Unmarshal(l.data, &i); err != nil {
 		return nil, invalid("the data of %s: %w", l.platform, err)
 	}
 	all := map[string]string{}
-	if id, _ := i.own(); id != "" {
-		all[columnThirds+"."+l.platform] = digest(l.platform, id)
+	if id, _ := i.primaryID(); id != "" {
+		all[columnAuthDigests+"."+l.platform] = digest(l.platform, id)
 	}
-	if platform, union := string(i["platform"]), string(i["unionid"]); union != "" && l.platform != anonymous && platforms.MatchString(platform) {
-		all[columnThirds+"."+unionOf(platform)] = digest(unionOf(platform), union)
+	if platform, union := string(i["platform"]), string(i["unionid"]); union != "" && l.platform != anonymous && platformPattern.MatchString(platform) {
+		all[columnAuthDigests+"."+unionOf(platform)] = digest(unionOf(platform), union)
 	}
 	if len(all) == 0 {
 		return nil, fmt.Errorf("%w: %s wants uid, openid or id", ErrNoThirdID, l.platform)
@@ -130,20 +131,19 @@ func (l *login) digests() (map[string]string, error) {
 	return all, nil
 }
 
-// link puts logins into the draft, after somebody has vouched for them, and takes out
-// those that are over.
+// link applies the draft's unlinks, then verifies and adds its logins.
 func (p *People) link(ctx context.Context, v *Visit, d *draft) error {
 	if err := v.onAuthData(ctx, d); err != nil {
 		return err
 	}
-	for _, platform := range d.left {
+	for _, platform := range d.unlinked {
 		d.unlink(platform)
 	}
 	for _, l := range d.logins {
-		if err := p.vouch(ctx, v, l); err != nil {
+		if err := p.verifyLogin(ctx, v, l); err != nil {
 			return err
 		}
-		if err := d.keep(l); err != nil {
+		if err := d.addLogin(l); err != nil {
 			return err
 		}
 	}
@@ -151,42 +151,42 @@ func (p *People) link(ctx context.Context, v *Visit, d *draft) error {
 }
 
 func (d *draft) unlink(platform string) {
-	d.remove(columnThirds + "." + platform)
-	d.secrets[secretThird+"."+platform] = json.RawMessage("null")
+	d.remove(columnAuthDigests + "." + platform)
+	d.secrets[secretAuthData+"."+platform] = json.RawMessage("null")
 }
 
-// keep notes a login that somebody has vouched for.
-func (d *draft) keep(l *login) error {
+// addLogin adds a verified login to the draft.
+func (d *draft) addLogin(l *login) error {
 	digests, err := l.digests()
 	if err != nil {
 		return err
 	}
 	union := l.union()
-	for _, place := range slices.Sorted(maps.Keys(digests)) {
-		if place == union.place() && (l.weChat && !union.main || d.brought && union.secondary) {
-			continue // several accounts can have this unionid, and only the main one is found by it
+	for _, path := range slices.Sorted(maps.Keys(digests)) {
+		if path == union.path() && (l.weChat && !union.main || d.imported && union.secondary) {
+			continue // several accounts can share this unionid, and it finds only the main one
 		}
-		if !d.has(place) { // logins of one person at two apps of a platform share one
-			d.claim(place, digests[place])
+		if !d.has(path) { // a user's logins at two apps of one platform share the unionid
+			d.claim(path, digests[path])
 		}
 	}
-	d.secrets[secretThird+"."+l.platform] = l.data
+	d.secrets[secretAuthData+"."+l.platform] = l.data
 	if l.weChat && union.main {
 		d.secrets[union.secret()] = json.RawMessage(`{"uid":` + string(jsonOf(union.id)) + `}`)
 	}
 	return nil
 }
 
-// vouch checks a login elsewhere as the app wants it.
-func (p *People) vouch(ctx context.Context, v *Visit, l *login) error {
+// verifyLogin verifies a third-party login as the app's settings require.
+func (p *People) verifyLogin(ctx context.Context, v *Visit, l *login) error {
 	app, weChat := v.Settings.WeChat.App(l.platform)
 	switch {
 	case weChat:
 		return p.verifyWithWeChat(ctx, v, app, l)
 	case l.platform == anonymous:
-		var i ids
+		var i loginFields
 		err := json.Unmarshal(l.data, &i)
-		if id, _ := i.own(); err != nil || len(id) < minAnonymous {
+		if id, _ := i.primaryID(); err != nil || len(id) < minAnonymous {
 			return invalid("the id of an anonymous user wants %d characters or more", minAnonymous)
 		}
 		return nil
@@ -199,7 +199,7 @@ func (p *People) vouch(ctx context.Context, v *Visit, l *login) error {
 	case v.Settings.ThirdParty != door.ThirdPartyAsked:
 		return ErrThirdClosed
 	}
-	status, answer, err := p.ask(ctx, v, map[string]any{"event": "login", "platform": l.platform, "authData": l.data})
+	status, answer, err := p.callWebhook(ctx, v, map[string]any{"event": "login", "platform": l.platform, "authData": l.data})
 	if err != nil {
 		return err
 	}
@@ -213,17 +213,18 @@ func (p *People) vouch(ctx context.Context, v *Visit, l *login) error {
 		l.data = better.Data
 		return nil
 	}
-	return l.narrow()
+	return l.keepVerifiedID()
 }
 
-// narrow leaves in a login what the app's server has checked if it says only that it holds:
-// one id. Nobody need know that a unionid is one, too.
-func (l *login) narrow() error {
-	var i ids
+// keepVerifiedID handles a login that the app's server accepted without returning authData. Only one id can be assumed
+// checked, so a login with several ids is refused. The unionid is dropped, because the server may not know that it also
+// identifies an account.
+func (l *login) keepVerifiedID() error {
+	var i loginFields
 	if err := json.Unmarshal(l.data, &i); err != nil {
 		return invalid("the data of %s: %w", l.platform, err)
 	}
-	if _, all := i.own(); all > 1 {
+	if _, all := i.primaryID(); all > 1 {
 		return invalid("the data of %s have several ids: send the one that the app's server checks", l.platform)
 	}
 	if _, ok := i["unionid"]; !ok {
@@ -238,9 +239,9 @@ func (l *login) narrow() error {
 	return err
 }
 
-// known returns the account of a login, if there is one: that of the app's own id before that
-// of an id that apps share. WeChat logins have an order of their own, and go first.
-func (p *People) known(ctx context.Context, v *Visit, d *draft) (*data.Object, error) {
+// findByLogins returns the account of one of the draft's logins, or nil. WeChat logins are tried first, in the order of
+// weChatAccount. For other logins, per-app ids take precedence over unionids.
+func (p *People) findByLogins(ctx context.Context, v *Visit, d *draft) (*data.Object, error) {
 	for _, l := range d.logins {
 		if !l.weChat {
 			continue
@@ -249,19 +250,19 @@ func (p *People) known(ctx context.Context, v *Visit, d *draft) (*data.Object, e
 			return o, err
 		}
 	}
-	places := d.digests()
-	slices.SortStableFunc(places, func(a, b string) int {
+	paths := d.digestPaths()
+	slices.SortStableFunc(paths, func(a, b string) int {
 		switch {
-		case shared(a) == shared(b):
+		case isUnionPath(a) == isUnionPath(b):
 			return 0
-		case shared(b):
+		case isUnionPath(b):
 			return -1
 		default:
 			return 1
 		}
 	})
-	for _, place := range places {
-		o, err := p.holder(ctx, v, place, d.textAt(place))
+	for _, path := range paths {
+		o, err := p.findByUnique(ctx, v, path, d.textAt(path))
 		if !errors.Is(err, ErrNoUser) {
 			return o, err
 		}
@@ -269,14 +270,14 @@ func (p *People) known(ctx context.Context, v *Visit, d *draft) (*data.Object, e
 	return nil, nil
 }
 
-// digests are the places of those in the draft.
-func (d *draft) digests() []string {
-	return slices.DeleteFunc(slices.Clone(d.unique), func(place string) bool { return !strings.HasPrefix(place, columnThirds+".") })
+// digestPaths returns the column paths of the login digests that the draft sets.
+func (d *draft) digestPaths() []string {
+	return slices.DeleteFunc(slices.Clone(d.unique), func(path string) bool { return !strings.HasPrefix(path, columnAuthDigests+".") })
 }
 
-func (d *draft) textAt(place string) string {
+func (d *draft) textAt(path string) string {
 	for _, change := range d.changes {
-		if change.Path == place {
+		if change.Path == path {
 			return textOf(change.Value)
 		}
 	}

@@ -9,8 +9,7 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Change changes an account as the app wants it, if the condition holds. When the password
-// is among it, the user has the token of a new session.
+// Change updates an account if the condition holds. If it sets the password, the returned user has a new session token.
 func (p *People) Change(ctx context.Context, v *Visit, id string, columns map[string]json.RawMessage, condition json.RawMessage) (*User, error) {
 	if err := v.mayUpdate(ctx, id, columns, condition); err != nil {
 		return nil, err
@@ -19,13 +18,13 @@ func (p *People) Change(ctx context.Context, v *Visit, id string, columns map[st
 	if err != nil {
 		return nil, err
 	}
-	if len(d.left)+len(d.logins) > 0 || d.password != "" || d.has(columnEmail) || d.has(columnPhone) {
+	if len(d.unlinked)+len(d.logins) > 0 || d.password != "" || d.has(columnEmail) || d.has(columnPhone) {
 		o, err := p.get(ctx, v, id)
 		if err != nil {
 			return nil, err
 		}
-		// With a first password nobody is shut out: who has just signed up goes on talking.
-		d.ends = d.password != "" && o.Secrets[secretPassword] != nil
+		// Setting the first password keeps messaging sessions, so that a new user stays connected.
+		d.endSessions = d.password != "" && o.Secrets[secretPassword] != nil
 		d.skipSameAddresses(o)
 		if err := p.relink(ctx, v, o, d); err != nil {
 			return nil, err
@@ -35,22 +34,23 @@ func (p *People) Change(ctx context.Context, v *Visit, id string, columns map[st
 	if err != nil {
 		return nil, err
 	}
-	u, err := p.finish(hooked, v, id, d, condition)
+	u, err := p.saveWithPassword(hooked, v, id, d, condition)
 	if err == nil {
 		p.verifyNewEmail(ctx, v, d, u)
 	}
 	return u, err
 }
 
-// skipSameAddresses keeps an address verified that a profile form sends again. It drops the write of the
-// address too, so that a concurrent change cannot pair this address with another one's verification.
+// skipSameAddresses drops writes that leave an address unchanged, so that resubmitting a profile form does not reset
+// its verification. Dropping only the reset would be unsafe: after a concurrent change, this address could inherit
+// another address's verification.
 func (d *draft) skipSameAddresses(o *data.Object) {
 	for _, column := range []string{columnEmail, columnPhone} {
 		if address := d.textAt(column); address == "" || address != textOf(o.Columns[column]) {
 			continue
 		}
 		at := slices.IndexFunc(d.changes, func(c data.Change) bool { return c.Path == column })
-		d.changes = slices.Delete(d.changes, at-1, at+1) // draft.name resets the verification just before
+		d.changes = slices.Delete(d.changes, at-1, at+1) // readIdentifier put the verification reset just before it
 		d.unique = slices.DeleteFunc(d.unique, func(path string) bool { return path == column })
 	}
 }
@@ -58,7 +58,7 @@ func (d *draft) skipSameAddresses(o *data.Object) {
 // relink changes the logins of an account as the draft says. A user with another way to sign
 // in is no longer anonymous, and the anonymous id no longer opens the account.
 func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft) error {
-	changed := len(d.left)+len(d.logins) > 0
+	changed := len(d.unlinked)+len(d.logins) > 0
 	if d.hasThirdParty() || d.named && d.password != "" && len(d.logins) == 0 {
 		d.endAnonymous()
 	}
@@ -67,19 +67,19 @@ func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft)
 		return err
 	}
 	if changed {
-		d.endShared(o)
+		d.dropUnusedUnionIDs(o)
 	}
 	return nil
 }
 
-// finish stores a change. A new password ends all sessions.
-func (p *People) finish(ctx context.Context, v *Visit, id string, d *draft, condition json.RawMessage) (*User, error) {
+// saveWithPassword saves a draft. If the draft has a new password, it hashes it and renews the session token.
+func (p *People) saveWithPassword(ctx context.Context, v *Visit, id string, d *draft, condition json.RawMessage) (*User, error) {
 	renewed := d.password != ""
-	if err := p.secure(ctx, d); err != nil {
+	if err := p.hashPassword(ctx, d); err != nil {
 		return nil, err
 	}
 	if renewed {
-		d.renew(newText(tokenDigits))
+		d.renew(randomString(tokenDigits))
 	}
 	o, err := p.save(ctx, v, id, d, condition)
 	if err != nil {
@@ -88,17 +88,17 @@ func (p *People) finish(ctx context.Context, v *Visit, id string, d *draft, cond
 	if renewed {
 		return signedIn(o), nil
 	}
-	return own(o), nil
+	return ownerView(o), nil
 }
 
-// Get returns an account as far as the visitor may know it.
+// Get returns the parts of an account that the caller may see.
 func (p *People) Get(ctx context.Context, v *Visit, id string) (*User, error) {
-	if v.may(id) == nil {
+	if v.checkOwner(id) == nil {
 		o, err := p.get(ctx, v, id)
 		if err != nil {
 			return nil, err
 		}
-		return own(o), nil
+		return ownerView(o), nil
 	}
 	o, err := p.store.Get(ctx, v.at(id), v.By)
 	if errors.Is(err, data.ErrNotFound) {
@@ -110,7 +110,7 @@ func (p *People) Get(ctx context.Context, v *Visit, id string) (*User, error) {
 	return Shown(o, &v.By, v.Settings.Contacts), nil
 }
 
-// Delete ends an account, if the condition holds.
+// Delete deletes an account, if the condition holds.
 func (p *People) Delete(ctx context.Context, v *Visit, id string, condition json.RawMessage) error {
 	if err := v.mayDelete(ctx, id, condition); err != nil {
 		return err
@@ -119,8 +119,8 @@ func (p *People) Delete(ctx context.Context, v *Visit, id string, condition json
 	if err != nil {
 		return err
 	}
-	err = p.store.Delete(ctx, v.at(id), node(), condition)
-	p.ended(ctx, v, id, err)
+	err = p.store.Delete(ctx, v.at(id), asNode(), condition)
+	p.notifySessionsEnded(ctx, v, id, err)
 	if errors.Is(err, data.ErrNotFound) {
 		return ErrNoUser
 	}

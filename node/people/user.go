@@ -2,56 +2,57 @@ package people
 
 import "encoding/json"
 
-// The columns that accounts have beside those of the app.
+// The built-in columns of an account.
 const (
 	columnName          = "username"
 	columnEmail         = "email"
 	columnPhone         = "mobilePhoneNumber"
 	columnEmailVerified = "emailVerified"
 	columnPhoneVerified = "mobilePhoneVerified"
-	columnThird         = "authData" // logins elsewhere: told, never stored as a column
+	columnAuthData      = "authData" // third-party logins; appears in the API, but is stored as secrets
 
-	columnSession = "sessionDigest" // of the token
-	columnThirds  = "authDigests"   // of who one is elsewhere, by platform
+	columnSession     = "sessionDigest" // digest of the session token
+	columnAuthDigests = "authDigests"   // digests of third-party ids, by platform
 
 	// columnBcrypt is a password hash in an imported row. Releases up to 0.3.0 stored it as a column.
 	columnBcrypt = "bcryptPassword"
 
-	columnPhoneDoubted = "mobilePhoneDoubted" // only in what moves elsewhere: see account_takeover.go
+	columnPhoneDisputed = "mobilePhoneDoubted" // only in exports and imports; see account_takeover.go
 )
 
 // The secrets of an account.
 const (
 	secretPassword = "password"
 	secretToken    = "sessionToken"
-	secretThird    = "authData" // and a platform: "authData.weixin"
-	secretClicked  = "clicked." // and the column of an address: it was verified, and nobody has come in by it yet
+	secretAuthData = "authData" // prefix, followed by a platform: "authData.weixin"
+	secretClicked  = "clicked." // prefix, followed by a column: the address was verified without a session, and not yet used to sign in
 	secretEnded    = "ended"    // see User.Ended
-	secretDoubted  = "doubted." // and the column of an address: it was a way in before somebody else came, see account_takeover.go
+	secretDisputed = "doubted." // prefix, followed by a column: the address is disputed, see account_takeover.go
 )
 
-// User is an account as it may be told.
+// User is an account as it is returned to a caller.
 type User struct {
 	ID               string
 	Created, Updated int64                      // milliseconds since 1970
 	Columns          map[string]json.RawMessage // without digests and secrets
 
-	// Token is of the user's session. It is for himself alone, and empty for others.
+	// Token is the user's session token. It is empty unless the caller is signed in as this user.
 	Token string
-	// New says that the account was made just now.
+	// New reports that this request created the account.
 	New bool
-	// Ended is 0 if his sessions never were ended all together. Else those of messaging must have ended
-	// then or later, by the clock of their shard, in milliseconds since 1970. Only he himself is told.
+	// Ended is when all of the user's sessions were last revoked, or 0 if never. It is in Unix milliseconds, by the
+	// clock of the user's shard. Messaging sessions must have been revoked at that time or later. Like Token, it is set
+	// only for the user themselves.
 	Ended int64
 }
 
 func textOf(value json.RawMessage) string {
 	var text string
-	_ = json.Unmarshal(value, &text) // what is no text is none
+	_ = json.Unmarshal(value, &text) // a value that is not a string yields ""
 	return text
 }
 
 func jsonOf(text string) json.RawMessage {
-	b, _ := json.Marshal(text) // a text can always be written
+	b, _ := json.Marshal(text) // encoding a string cannot fail
 	return b
 }

@@ -20,9 +20,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Purpose is what a code is for. The app's server is told it, and writes a text that fits;
-// whoever has the code has the phone or the mailbox, whatever it was for. Only the link in a
-// verification mail that a node sends is of no use for a reset.
+// Purpose is the reason for sending a code. The app's server receives it to choose the message text. It does not
+// restrict the code, since any code proves ownership of its address. The one exception is a verification e-mail that a
+// node sends itself: its code cannot reset a password.
 type Purpose string
 
 // The purposes.
@@ -31,7 +31,7 @@ const (
 	ToResetPassword Purpose = "reset-password"
 	ToVerify        Purpose = "verify"
 	ToChangePhone   Purpose = "change-phone"
-	ToCheck         Purpose = "check" // something of the app's own, or signing up
+	ToCheck         Purpose = "check" // sign-up, or a check defined by the app
 )
 
 const (
@@ -39,26 +39,27 @@ const (
 
 	phoneCodeDigits = 6
 	mailCodeDigits  = 32
-	codeDraws       = 20 // until a code is found that nobody else has
+	maxCodeAttempts = 20 // attempts to generate a code that is not in use
 )
 
-// sent is a code that somebody should have by now.
-type sent struct {
+// sentCode describes a verification code that was sent.
+type sentCode struct {
 	Column string `json:"column"` // columnPhone or columnEmail
 	To     string `json:"to"`
-	From   string `json:"from"` // whence it was asked for
+	From   string `json:"from"` // network address of the client that requested it
 	Until  int64  `json:"until"`
 
 	VerifyOnly bool `json:"verifyOnly,omitempty"` // it cannot reset a password
 
-	life time.Duration // of a code for a phone
+	life time.Duration // lifetime of an SMS code
 }
 
 func (v *Visit) codeAt(column, to string) data.Place {
 	return data.Place{App: v.App, Class: codeClass, ID: digest(column, to)[:32]}
 }
 
-// CodesOf returns where the codes for an account's e-mail address and phone number are, if any were sent.
+// CodesOf returns the locations of the code objects for an account's e-mail address and phone number. The objects may
+// not exist.
 func CodesOf(app wire.AppID, account *data.Object) (places []data.Place) {
 	for _, column := range []string{columnEmail, columnPhone} {
 		var to string
@@ -69,51 +70,52 @@ func CodesOf(app wire.AppID, account *data.Object) (places []data.Place) {
 	return places
 }
 
-// codeDigest is by what a code is found. A short one could be guessed from a plain digest.
+// codeDigest returns the lookup key of a code. It is an HMAC, because a short code could be brute-forced from a plain
+// hash.
 func (v *Visit) codeDigest(code string) string {
 	mac := hmac.New(sha256.New, []byte(v.Secret))
 	_, _ = mac.Write([]byte("code " + code))
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// SendCode has the app's server send a code to a phone, whose user must be known unless the
-// code is to check something or to change the number. More is what the app has said besides.
+// SendCode sends a code to a phone through the app's webhook. The number must belong to an account, unless the purpose
+// is [ToCheck] or [ToChangePhone]. More holds extra request fields to forward to the webhook.
 func (p *People) SendCode(ctx context.Context, v *Visit, phone string, purpose Purpose, more map[string]json.RawMessage) error {
 	switch {
 	case phone == "":
 		return ErrNoPhone
-	case !phones.MatchString(phone):
+	case !phonePattern.MatchString(phone):
 		return ErrBadPhone
 	}
 	life, err := requestedLife(more["ttl"])
 	if err != nil {
 		return err
 	}
-	question := map[string]any{}
+	request := map[string]any{}
 	for name, value := range more {
-		if !ownWord(name) {
-			question[name] = value
+		if !isReservedField(name) {
+			request[name] = value
 		}
 	}
 	if purpose != ToCheck && purpose != ToChangePhone {
-		o, err := p.holder(ctx, v, columnPhone, phone)
+		o, err := p.findByUnique(ctx, v, columnPhone, phone)
 		if errors.Is(err, ErrNoUser) {
 			return ErrNoPhoneUser
 		}
 		if err != nil {
 			return err
 		}
-		if purpose != ToVerify && doubted(o, columnPhone) {
+		if purpose != ToVerify && isDisputed(o, columnPhone) {
 			return ErrDoubted
 		}
-		question["user"] = o.ID
+		request["user"] = o.ID
 	}
-	return p.delegateCode(ctx, v, sent{Column: columnPhone, To: phone, life: life}, purpose, question)
+	return p.delegateCode(ctx, v, sentCode{Column: columnPhone, To: phone, life: life}, purpose, request)
 }
 
-// ownWord tells whether something that is said with a code is said by the node alone. Some
-// servers take one spelling for another.
-func ownWord(name string) bool {
+// isReservedField reports whether only the node may set a field of the webhook request. It ignores case, as some
+// servers do.
+func isReservedField(name string) bool {
 	return slices.ContainsFunc([]string{"app", "event", "purpose", "code", "ttl", "user", columnPhone, columnEmail}, func(own string) bool {
 		return strings.EqualFold(name, own)
 	})
@@ -124,40 +126,40 @@ func (p *People) MailCode(ctx context.Context, v *Visit, email string, purpose P
 	if email == "" {
 		return ErrNoEmail
 	}
-	o, err := p.holder(ctx, v, columnEmail, email)
+	o, err := p.findByUnique(ctx, v, columnEmail, email)
 	if errors.Is(err, ErrNoUser) {
 		return ErrNoEmailUser
 	}
 	if err != nil {
 		return err
 	}
-	return p.mailTo(ctx, v, whole(o), purpose)
+	return p.mailTo(ctx, v, baseView(o), purpose)
 }
 
 // delegateCode sends a code through the app's webhook.
-func (p *People) delegateCode(ctx context.Context, v *Visit, s sent, purpose Purpose, question map[string]any) error {
+func (p *People) delegateCode(ctx context.Context, v *Visit, s sentCode, purpose Purpose, request map[string]any) error {
 	if v.Settings.Webhook == "" {
 		return ErrNoServer
 	}
 	return p.issueCode(ctx, v, s, func(code string, life time.Duration, counted *usage) error {
-		question["event"], question["purpose"], question["code"], question["ttl"], question[s.Column] = "code", purpose, code, int(life/time.Second), s.To
-		status, _, err := p.ask(ctx, v, question)
+		request["event"], request["purpose"], request["code"], request["ttl"], request[s.Column] = "code", purpose, code, int(life/time.Second), s.To
+		status, _, err := p.callWebhook(ctx, v, request)
 		if err == nil && (status < http.StatusOK || status >= http.StatusMultipleChoices) {
-			counted.refund(ctx) // or requests that fail the app's captcha would use up its limit
+			counted.refund(ctx) // otherwise requests that fail the app's captcha would use up its limit
 			err = fmt.Errorf("%w: the app's server has answered with status %d", ErrNotSent, status)
 		}
 		return err
 	})
 }
 
-// issueCode stores a new code within the rate limits, and keeps it if it is delivered.
-func (p *People) issueCode(ctx context.Context, v *Visit, s sent, deliver func(code string, life time.Duration, counted *usage) error) error {
+// issueCode checks the rate limits, stores a new code and delivers it. It deletes the code if delivery fails.
+func (p *People) issueCode(ctx context.Context, v *Visit, s sentCode, deliver func(code string, life time.Duration, counted *usage) error) error {
 	now, at := p.opts.Millis(), v.codeAt(s.Column, s.To)
-	last, err := p.store.Get(ctx, at, node())
+	last, err := p.store.Get(ctx, at, asNode())
 	if err != nil && !errors.Is(err, data.ErrNotFound) {
 		return err
 	}
-	if last != nil && now-last.Updated < codePause.Milliseconds() {
+	if last != nil && now-last.Updated < codeInterval.Milliseconds() {
 		return ErrTooSoon
 	}
 	counted, err := p.countCode(ctx, v, s.To)
@@ -169,27 +171,27 @@ func (p *People) issueCode(ctx context.Context, v *Visit, s sent, deliver func(c
 		life, digits = mailCodeLife, mailCodeDigits
 	}
 	s.From, s.Until = v.From, now+life.Milliseconds()
-	code, err := p.drawCode(ctx, v, &s, digits)
+	code, err := p.generateCode(ctx, v, &s, digits)
 	if err != nil {
 		return err
 	}
 	if err = deliver(code, life, counted); err != nil {
-		// Else the next one is refused for a minute. The delivery may have used up ctx.
+		// Delete the code, or a retry would be refused for a minute. The delivery may have exhausted ctx.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 		defer cancel()
-		_ = p.store.Delete(ctx, at, node(), nil)
+		_ = p.store.Delete(ctx, at, asNode(), nil)
 	}
 	return err
 }
 
-// drawCode stores a code that nobody else has, and returns it.
-func (p *People) drawCode(ctx context.Context, v *Visit, s *sent, digits int) (string, error) {
+// generateCode stores and returns a random code that is unique in the app.
+func (p *People) generateCode(ctx context.Context, v *Visit, s *sentCode, digits int) (string, error) {
 	about, err := json.Marshal(s)
 	if err != nil {
 		return "", fmt.Errorf("write down a code: %w", err)
 	}
-	for range codeDraws {
-		code := newText(digits)
+	for range maxCodeAttempts {
+		code := randomString(digits)
 		if digits == phoneCodeDigits {
 			n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
 			if err != nil {
@@ -198,7 +200,7 @@ func (p *People) drawCode(ctx context.Context, v *Visit, s *sent, digits int) (s
 			code = fmt.Sprintf("%0*d", digits, n.Int64())
 		}
 		_, err = p.store.Save(ctx, &data.Save{
-			Place: v.codeAt(s.Column, s.To), By: node(), Mode: data.Upsert, Unique: []string{"code"}, Token: newToken(),
+			Place: v.codeAt(s.Column, s.To), By: asNode(), Mode: data.Upsert, Unique: []string{"code"}, Token: newToken(),
 			Changes: []data.Change{
 				{Path: "code", Op: jsonop.Set, Value: jsonOf(v.codeDigest(code))},
 				{Path: "ACL", Op: jsonop.Set, Value: json.RawMessage("{}")},
@@ -212,40 +214,40 @@ func (p *People) drawCode(ctx context.Context, v *Visit, s *sent, digits int) (s
 	return "", ErrBusy
 }
 
-// CheckCode takes a code that was sent to a phone. It is good once.
+// CheckCode checks and consumes a code that was sent to a phone. A code works only once.
 func (p *People) CheckCode(ctx context.Context, v *Visit, phone, code string) error {
 	if phone == "" {
 		return ErrNoPhone
 	}
-	try, err := p.begin(ctx, v.App, v.bounds("code "+phone))
+	try, err := p.beginAttempt(ctx, v.App, v.loginLimits("code "+phone))
 	if err != nil {
 		return err
 	}
-	o, err := p.store.Get(ctx, v.codeAt(columnPhone, phone), node())
+	o, err := p.store.Get(ctx, v.codeAt(columnPhone, phone), asNode())
 	if err == nil {
 		err = p.takeCode(ctx, v, o, code)
 	}
-	return triedCode(ctx, try, err)
+	return endCodeAttempt(ctx, try, err)
 }
 
-// triedCode says how it ended that somebody has tried a code.
-func triedCode(ctx context.Context, t *try, err error) error {
+// endCodeAttempt records the outcome of a code check, and returns the error for the caller.
+func endCodeAttempt(ctx context.Context, t *pendingAttempt, err error) error {
 	switch {
 	case err == nil:
-		t.end(ctx, tryPassed)
+		t.end(ctx, attemptPassed)
 		return nil
 	case errors.Is(err, data.ErrNotFound), errors.Is(err, data.ErrCondition), errors.Is(err, ErrCode):
-		t.end(ctx, tryFailed)
+		t.end(ctx, attemptFailed)
 		return ErrCode
 	default:
-		t.end(ctx, tryUndone)
+		t.end(ctx, attemptAborted)
 		return err
 	}
 }
 
-// takeCode uses a code up.
+// takeCode checks a code against its stored object, and deletes the object.
 func (p *People) takeCode(ctx context.Context, v *Visit, o *data.Object, code string) error {
-	var s sent
+	var s sentCode
 	if err := json.Unmarshal(o.Secrets["about"], &s); err != nil {
 		return fmt.Errorf("read what was written of a code: %w", err)
 	}
@@ -253,13 +255,12 @@ func (p *People) takeCode(ctx context.Context, v *Visit, o *data.Object, code st
 	if s.Until < p.opts.Millis() || !hmac.Equal([]byte(want), []byte(textOf(o.Columns["code"]))) {
 		return ErrCode
 	}
-	return p.store.Delete(ctx, data.Place{App: v.App, Class: codeClass, ID: o.ID}, node(), json.RawMessage(`{"code":"`+want+`"}`))
+	return p.store.Delete(ctx, data.Place{App: v.App, Class: codeClass, ID: o.ID}, asNode(), json.RawMessage(`{"code":"`+want+`"}`))
 }
 
-// findCode takes a code of which an app does not say whom it was sent to: several SDKs do not.
-// A short one is then good only where it was asked for, since others could guess any of
-// those that were sent.
-func (p *People) findCode(ctx context.Context, v *Visit, code string) (*sent, error) {
+// takeCodeByValue consumes a code whose recipient is unknown, because several SDKs do not send it. An SMS code is then
+// valid only from the client address that requested it. Otherwise one guess could match any outstanding code.
+func (p *People) takeCodeByValue(ctx context.Context, v *Visit, code string) (*sentCode, error) {
 	if len(code) == mailCodeDigits {
 		return p.takeMailedCode(ctx, v, code)
 	}
@@ -267,12 +268,12 @@ func (p *People) findCode(ctx context.Context, v *Visit, code string) (*sent, er
 	if v.From == "" {
 		most = 100
 	}
-	try, err := p.begin(ctx, v.App, []bound{{"any code " + v.From, "", most}})
+	try, err := p.beginAttempt(ctx, v.App, []failureLimit{{"any code " + v.From, "", most}})
 	if err != nil {
 		return nil, err
 	}
-	o, err := p.store.Holder(ctx, data.Place{App: v.App, Class: codeClass}, "code", v.codeDigest(code), node())
-	var s sent
+	o, err := p.store.Holder(ctx, data.Place{App: v.App, Class: codeClass}, "code", v.codeDigest(code), asNode())
+	var s sentCode
 	if err == nil {
 		err = json.Unmarshal(o.Secrets["about"], &s)
 	}
@@ -282,5 +283,5 @@ func (p *People) findCode(ctx context.Context, v *Visit, code string) (*sent, er
 	if err == nil {
 		err = p.takeCode(ctx, v, o, code)
 	}
-	return &s, triedCode(ctx, try, err)
+	return &s, endCodeAttempt(ctx, try, err)
 }

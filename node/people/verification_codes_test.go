@@ -21,7 +21,7 @@ func TestByPhone(t *testing.T) {
 		if q := w.asked[len(w.asked)-1]; q["event"] != "code" || q["mobilePhoneNumber"] != phone || q["purpose"] != "check" || q["template"] != "hello" || q["ttl"] != 600.0 || q["app"] != "app" {
 			t.Errorf("the app's server was asked %v", q)
 		}
-		w.now += codePause.Milliseconds()
+		w.now += codeInterval.Milliseconds()
 		return w.code()
 	}
 	in := func(code string) (*User, error) {

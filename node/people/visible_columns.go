@@ -8,15 +8,15 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// IsHidden tells columns of accounts that nobody is told.
+// IsHidden reports whether a column of an account is internal and never returned.
 func IsHidden(column string) bool {
-	return column == columnSession || column == columnThirds || column == columnBcrypt || column == data.ColumnRoles
+	return column == columnSession || column == columnAuthDigests || column == columnBcrypt || column == data.ColumnRoles
 }
 
-// Shown is what somebody is told who may read an account. How to reach its user, only he
-// himself and the app are told, or everybody, if the app wants it.
+// Shown returns an account as a caller with read access sees it. The e-mail address and phone number are included only
+// for the user themselves and for the master key, unless contacts is set.
 func Shown(o *data.Object, by *data.Asker, contacts bool) *User {
-	u := whole(o)
+	u := baseView(o)
 	if !contacts && !by.Node && (by.User == "" || by.User != o.ID) {
 		delete(u.Columns, columnEmail)
 		delete(u.Columns, columnPhone)
@@ -24,31 +24,31 @@ func Shown(o *data.Object, by *data.Asker, contacts bool) *User {
 	return u
 }
 
-// whole is all of an account that is no secret from its user.
-func whole(o *data.Object) *User {
+// baseView returns an account without its secrets and hidden columns.
+func baseView(o *data.Object) *User {
 	u := &User{ID: o.ID, Created: o.Created, Updated: o.Updated, Columns: maps.Clone(o.Columns)}
 	maps.DeleteFunc(u.Columns, func(column string, _ json.RawMessage) bool { return IsHidden(column) })
 	return u
 }
 
-// own is what only the user himself is told, and who has the app's master key.
-func own(o *data.Object) *User {
-	u, third := whole(o), map[string]json.RawMessage{}
+// ownerView returns baseView plus authData. It is only for the account's user and the master key.
+func ownerView(o *data.Object) *User {
+	u, third := baseView(o), map[string]json.RawMessage{}
 	for name, value := range o.Secrets {
-		if platform, ok := strings.CutPrefix(name, secretThird+"."); ok {
+		if platform, ok := strings.CutPrefix(name, secretAuthData+"."); ok {
 			third[platform] = value
 		}
 	}
 	if len(third) > 0 {
-		u.Columns[columnThird], _ = json.Marshal(third) // it was read as JSON
+		u.Columns[columnAuthData], _ = json.Marshal(third) // already valid JSON
 	}
 	return u
 }
 
-// signedIn is what the user is told who has proved that he is it.
+// signedIn returns ownerView plus the session token. It is only for an authenticated user.
 func signedIn(o *data.Object) *User {
-	u := own(o)
+	u := ownerView(o)
 	u.Token = textOf(o.Secrets[secretToken])
-	_ = json.Unmarshal(o.Secrets[secretEnded], &u.Ended) // there may be none
+	_ = json.Unmarshal(o.Secrets[secretEnded], &u.Ended) // may be absent
 	return u
 }

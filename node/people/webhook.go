@@ -15,26 +15,26 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// Asks posts a question to an app's server and returns what it answers.
+// Asks posts a signed request to an app's webhook and returns the response.
 type Asks func(ctx context.Context, server string, body []byte, signature string) (status int, answer []byte, err error)
 
-// HeaderSignature is the header that proves to an app's server who asks: the time in
-// milliseconds, a comma, and HMAC-SHA-256 of time, dot and body with the app's master key.
+// HeaderSignature is the header that authenticates a webhook request. Its value is the time in milliseconds, a comma,
+// and the HMAC-SHA-256 of "time.body" under the app's master key.
 const HeaderSignature = "X-Quorate-Signature"
 
-// ErrNoServer is returned when an app has not said which server helps its users.
+// ErrNoServer is returned when the app has no webhook configured.
 var ErrNoServer = errors.New("the app names no server that could do this (users.webhook)")
 
-// ErrServer says that an app's server did not answer as it must.
+// ErrServer is returned when the app's webhook is unreachable or responds with a 5xx status.
 var ErrServer = errors.New("the app's server (users.webhook) does not answer")
 
-// ask posts a question to the app's server.
-func (p *People) ask(ctx context.Context, v *Visit, question map[string]any) (status int, answer []byte, err error) {
+// callWebhook signs a request and posts it to the app's webhook.
+func (p *People) callWebhook(ctx context.Context, v *Visit, request map[string]any) (status int, answer []byte, err error) {
 	if v.Settings.Webhook == "" || p.opts.Ask == nil {
 		return 0, nil, ErrNoServer
 	}
-	question["app"] = v.App
-	body, err := json.Marshal(question)
+	request["app"] = v.App
+	body, err := json.Marshal(request)
 	if err != nil {
 		return 0, nil, fmt.Errorf("write a question to the app's server: %w", err)
 	}
@@ -44,13 +44,13 @@ func (p *People) ask(ctx context.Context, v *Visit, question map[string]any) (st
 		err = fmt.Errorf("it has answered with status %d", status)
 	}
 	if err != nil {
-		p.opts.Logger.Warn("the server of an app (users.webhook) is of no help to its users", "app", v.App, "event", question["event"], "error", err)
+		p.opts.Logger.Warn("the server of an app (users.webhook) is of no help to its users", "app", v.App, "event", request["event"], "error", err)
 		return 0, nil, fmt.Errorf("%w: %w", ErrServer, err)
 	}
 	return status, answer, nil
 }
 
-// Sign returns the signature of a question that was asked at a time.
+// Sign returns the signature of a webhook request body that is sent at the given time.
 func Sign(secret string, millis int64, body []byte) string {
 	mac := hmac.New(sha256.New, []byte(secret))
 	_, _ = fmt.Fprintf(mac, "%d.%s", millis, body)
@@ -58,22 +58,22 @@ func Sign(secret string, millis int64, body []byte) string {
 }
 
 const (
-	askTimeout = 5 * time.Second
-	maxAnswer  = 64 << 10
-	maxAsked   = 64 // requests to one URL at the same time
+	webhookTimeout     = 5 * time.Second
+	maxWebhookResponse = 64 << 10
+	maxWebhookRequests = 64 // concurrent requests per URL
 )
 
-// Servers asks servers that the dialer lets it ask. It follows no redirections, and takes
-// answers of up to 64 KiB that come within 5 seconds.
+// Servers returns an [Asks] that connects through dialer. It does not follow redirects. A response may have up to 64
+// KiB and must arrive within 5 seconds.
 func Servers(dialer *outbound.Dialer) Asks {
-	asker := outbound.NewAsker(dialer, maxAnswer, 4)
-	permits := keyedsem.New[string](maxAsked)
+	asker := outbound.NewAsker(dialer, maxWebhookResponse, 4)
+	permits := keyedsem.New[string](maxWebhookRequests)
 	return func(ctx context.Context, server string, body []byte, signature string) (int, []byte, error) {
 		if !permits.TryAcquire(server) {
 			return 0, nil, ErrBusy
 		}
 		defer permits.Release(server)
-		ctx, cancel := context.WithTimeout(ctx, askTimeout)
+		ctx, cancel := context.WithTimeout(ctx, webhookTimeout)
 		defer cancel()
 		return asker.Post(ctx, server, http.Header{HeaderSignature: {signature}}, body)
 	}

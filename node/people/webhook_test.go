@@ -18,7 +18,7 @@ func TestServers(t *testing.T) {
 		case "/away":
 			http.Redirect(rw, r, "/", http.StatusFound)
 		case "/long":
-			_, _ = io.WriteString(rw, strings.Repeat("x", maxAnswer+1))
+			_, _ = io.WriteString(rw, strings.Repeat("x", maxWebhookResponse+1))
 		default:
 			body, _ := io.ReadAll(r.Body)
 			_, _ = io.WriteString(rw, r.Method+" "+r.Header.Get(HeaderSignature)+" "+string(body))
@@ -52,7 +52,7 @@ func TestHangingServerRefusesNoOther(t *testing.T) {
 	defer server.Close()
 	defer close(release)
 	ask := Servers(outbound.New(server.URL))
-	for range maxAsked {
+	for range maxWebhookRequests {
 		go func() { _, _, _ = ask(t.Context(), server.URL+"/hangs", nil, "") }()
 		<-arrived
 	}

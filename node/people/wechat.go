@@ -16,9 +16,10 @@ import (
 // quota at WeChat.
 const maxWeChatFailures = 300
 
-// verifyWithWeChat leaves in a login only ids that WeChat confirms. The master key may name ids without a proof.
+// verifyWithWeChat verifies a login and keeps only the ids that WeChat confirms. A caller with the master key may
+// supply ids without proof.
 func (p *People) verifyWithWeChat(ctx context.Context, v *Visit, app wechat.App, l *login) error {
-	var claimed ids
+	var claimed loginFields
 	var fields map[string]json.RawMessage
 	if err := errors.Join(json.Unmarshal(l.data, &claimed), json.Unmarshal(l.data, &fields)); err != nil {
 		return invalid("the data of %s: %w", l.platform, err)
@@ -52,12 +53,12 @@ func (p *People) verifyWithWeChat(ctx context.Context, v *Visit, app wechat.App,
 	if fields["openid"] = jsonOf(who.OpenID); who.UnionID != "" {
 		fields["unionid"], l.alias = jsonOf(who.UnionID), who.UnionID
 	}
-	l.data, _ = json.Marshal(fields) // it was read as JSON
+	l.data, _ = json.Marshal(fields) // already valid JSON
 	return nil
 }
 
 // checkClaims refuses ids that are not the user's. Some apps send the unionid as uid.
-func checkClaims(claimed ids, who *wechat.Identity) error {
+func checkClaims(claimed loginFields, who *wechat.Identity) error {
 	for _, name := range []string{"openid", "uid", "id"} {
 		if id := string(claimed[name]); id != "" && id != who.OpenID && id != who.UnionID {
 			return fmt.Errorf("%w: the %s is not this user's", wechat.ErrRejected, name)
@@ -69,24 +70,24 @@ func checkClaims(claimed ids, who *wechat.Identity) error {
 	return nil
 }
 
-// storedLogin returns the login of a user who names a unionid that WeChat does not tell. A new user is
-// refused, since an account without the unionid would be a second one for good.
-func (p *People) storedLogin(ctx context.Context, v *Visit, platform, openID string) (ids, error) {
-	o, err := p.holder(ctx, v, columnThirds+"."+platform, digest(platform, openID))
+// storedLogin returns the stored login of a user who claims a unionid that WeChat does not return. It refuses a new
+// user, because an account created without the unionid would be a permanent duplicate.
+func (p *People) storedLogin(ctx context.Context, v *Visit, platform, openID string) (loginFields, error) {
+	o, err := p.findByUnique(ctx, v, columnAuthDigests+"."+platform, digest(platform, openID))
 	if errors.Is(err, ErrNoUser) {
 		return nil, fmt.Errorf("%w: it does not tell the unionid; send a code of an app that is bound to an Open Platform account, or sign in with the master key", wechat.ErrRejected)
 	}
 	if err != nil {
 		return nil, err
 	}
-	var stored ids
-	_ = json.Unmarshal(o.Secrets[secretThird+"."+platform], &stored) // then it has none
+	var stored loginFields
+	_ = json.Unmarshal(o.Secrets[secretAuthData+"."+platform], &stored) // a missing login has no fields
 	return stored, nil
 }
 
-// keepStoredUnion puts the stored unionid in place of one that WeChat has not confirmed. The stored one may
-// have been a client's word too, so it finds a main account only if the stored login already did.
-func keepStoredUnion(fields map[string]json.RawMessage, claimed, stored ids) {
+// keepStoredUnion replaces an unconfirmed unionid with the stored one. The stored one may be unconfirmed too, so it may
+// lead to a main account only if the stored login already did.
+func keepStoredUnion(fields map[string]json.RawMessage, claimed, stored loginFields) {
 	if stored["unionid"] != "" {
 		fields["unionid"] = jsonOf(string(stored["unionid"]))
 	}
@@ -96,11 +97,12 @@ func keepStoredUnion(fields map[string]json.RawMessage, claimed, stored ids) {
 	}
 }
 
-// identify asks WeChat, counts rejections by client address and logs what the operator must know.
+// identify verifies a proof with WeChat. It counts rejections per client address, and logs misconfiguration and
+// outages.
 func (p *People) identify(ctx context.Context, v *Visit, app wechat.App, proof wechat.Proof) (*wechat.Identity, error) {
-	outcome := tryUndone
+	outcome := attemptAborted
 	if v.From != "" && !v.By.Node {
-		attempt, err := p.begin(ctx, v.App, []bound{{"wechat " + v.From, "", maxWeChatFailures}})
+		attempt, err := p.beginAttempt(ctx, v.App, []failureLimit{{"wechat " + v.From, "", maxWeChatFailures}})
 		if _, locked := errors.AsType[*LockedError](err); locked {
 			return nil, fmt.Errorf("%w: too many were rejected from this address; try again in %v", wechat.ErrRateLimited, lockTime)
 		}
@@ -112,15 +114,15 @@ func (p *People) identify(ctx context.Context, v *Visit, app wechat.App, proof w
 	who, err := p.weChat.Identify(ctx, app, proof)
 	switch {
 	case errors.Is(err, wechat.ErrRejected):
-		outcome = tryFailed
+		outcome = attemptFailed
 	case errors.Is(err, wechat.ErrMisconfigured), errors.Is(err, wechat.ErrUnavailable):
 		p.opts.Logger.Warn("a WeChat login failed", "app", v.App, "appid", app.ID, "error", err)
 	}
 	return who, err
 }
 
-// mayTrust keeps users.third-party=trust from opening WeChat users' accounts by their unionid. An app
-// chooses the name of a unionid's platform freely, so only the usual names of other services pass.
+// mayTrust prevents users.third-party=trust from giving access to WeChat accounts through an unverified unionid. Apps
+// choose the platform name of a unionid freely, so only "qq" and "weibo" are assumed not to be WeChat.
 func (v *Visit) mayTrust(l *login) error {
 	if u := l.union(); v.Settings.WeChat.Enabled() && u.id != "" && u.platform != "qq" && u.platform != "weibo" {
 		return fmt.Errorf("%w: the unionid cannot be verified, because users.wechat.* does not name the platform %s", wechat.ErrRejected, l.platform)
@@ -128,28 +130,28 @@ func (v *Visit) mayTrust(l *login) error {
 	return nil
 }
 
-// weChatAccount finds the account of a verified login in LeanCloud's order: the main account of the
-// unionid, and then the account of the openid. Last comes one that has the unionid without the mark of a
-// main account, as logins through users.webhook leave it.
+// weChatAccount finds the account of a verified login in LeanCloud's order: first the unionid's main account, then the
+// openid's account. The last resort is an account that has the unionid but is not marked as main. Logins through
+// users.webhook create such accounts.
 func (p *People) weChatAccount(ctx context.Context, v *Visit, l *login) (*data.Object, error) {
 	var unmarked *data.Object
 	if u := l.union(); u.id != "" {
-		o, err := p.holder(ctx, v, u.place(), u.digest())
+		o, err := p.findByUnique(ctx, v, u.path(), u.digest())
 		if err != nil && !errors.Is(err, ErrNoUser) || err == nil && o.Secrets[u.secret()] != nil {
 			return o, err
 		}
 		unmarked = o
 	}
-	var i ids
-	_ = json.Unmarshal(l.data, &i) // it was read before
-	own, _ := i.own()
+	var i loginFields
+	_ = json.Unmarshal(l.data, &i) // parsed successfully before
+	own, _ := i.primaryID()
 	seen := map[string]bool{"": true}
 	for _, id := range []string{own, string(i["openid"]), l.alias} {
 		if seen[id] {
 			continue
 		}
 		seen[id] = true
-		if o, err := p.holder(ctx, v, columnThirds+"."+l.platform, digest(l.platform, id)); !errors.Is(err, ErrNoUser) {
+		if o, err := p.findByUnique(ctx, v, columnAuthDigests+"."+l.platform, digest(l.platform, id)); !errors.Is(err, ErrNoUser) {
 			return o, err
 		}
 	}

@@ -73,7 +73,7 @@ func (w *world) mustChange(u *User, text string) *User {
 }
 
 func loginsOf(u *User) (all map[string]map[string]any, names string) {
-	_ = json.Unmarshal(u.Columns[columnThird], &all)
+	_ = json.Unmarshal(u.Columns[columnAuthData], &all)
 	return all, strings.Join(slices.Sorted(maps.Keys(all)), " ")
 }
 
@@ -96,7 +96,7 @@ func TestMiniProgramLogin(t *testing.T) {
 		t.Error("the unionid was used without preferUnionId")
 	}
 	master := *w.v
-	master.By = node()
+	master.By = asNode()
 	for _, request := range []string{w.byCode("ann", "lc_weapp", ""), authData("lc_weapp", `"openid":"ann-lc_weapp"`)} {
 		if u, err := w.SignUp(t.Context(), &master, columns(t, request), false); err != nil || u.ID != ann.ID {
 			t.Errorf("the master key with %s: %+v, %v", request, u, err)
@@ -194,8 +194,8 @@ func TestUnconfirmedWeChatIDs(t *testing.T) {
 	// With an account of her own she signs in there, and the unionid is not stored.
 	eve := w.mustSignUp(authData("lc_weapp", `"code":%q`, w.api.Code(unbound)))
 	u := w.mustSignUp(authData("lc_weapp", `"code":%q,"unionid":"u-ann"%s`, w.api.Code(unbound), asMain))
-	if u.ID != eve.ID || strings.Contains(string(u.Columns[columnThird]), "u-ann") {
-		t.Errorf("she is %s with %s; Ann is %s", u.ID, u.Columns[columnThird], ann.ID)
+	if u.ID != eve.ID || strings.Contains(string(u.Columns[columnAuthData]), "u-ann") {
+		t.Errorf("she is %s with %s; Ann is %s", u.ID, u.Columns[columnAuthData], ann.ID)
 	}
 	if !w.mustSignUp(authData("qq", `"openid":"q","unionid":"q","platform":"qq"`)).New {
 		t.Error("other platforms are no longer trusted")

@@ -8,66 +8,66 @@ import (
 	"github.com/quorate/quorate/node/data"
 )
 
-// Apps of one platform have other ids for the same person, and share one: the unionid.
+// A platform gives a user a different id in each app, plus one id that those apps share: the unionid.
 
-// unionOf is the platform under which LeanCloud keeps ids that apps of one share.
+// unionOf returns the authData key under which LeanCloud stores a platform's unionid.
 func unionOf(platform string) string { return "_" + platform + "_unionid" }
 
-// shared tells whether a digest is of an id that apps share.
-func shared(place string) bool { return strings.HasPrefix(place, columnThirds+"._") }
+// isUnionPath reports whether a column path holds the digest of a unionid.
+func isUnionPath(path string) bool { return strings.HasPrefix(path, columnAuthDigests+"._") }
 
-// union is what a login says about its unionid.
+// union holds the unionid fields of a login.
 type union struct {
 	platform, id    string // both are empty if the login is not by unionid
-	main, secondary bool   // main_account is true; it is false
+	main, secondary bool   // main_account is explicitly true, or explicitly false
 }
 
 func (l *login) union() union {
-	var i ids
+	var i loginFields
 	var flags map[string]json.RawMessage
-	if json.Unmarshal(l.data, &i) != nil || json.Unmarshal(l.data, &flags) != nil || i["unionid"] == "" || !platforms.MatchString(string(i["platform"])) {
+	if json.Unmarshal(l.data, &i) != nil || json.Unmarshal(l.data, &flags) != nil || i["unionid"] == "" || !platformPattern.MatchString(string(i["platform"])) {
 		return union{}
 	}
 	main := strings.Trim(string(flags["main_account"]), `"`) // SDKs send booleans, strings and numbers
 	return union{string(i["platform"]), string(i["unionid"]), main == "true" || main == "1", main == "false" || main == "0"}
 }
 
-func (u union) place() string  { return columnThirds + "." + unionOf(u.platform) }
+func (u union) path() string   { return columnAuthDigests + "." + unionOf(u.platform) }
 func (u union) digest() string { return digest(unionOf(u.platform), u.id) }
 
-// secret is the entry of authData that marks the main account.
-func (u union) secret() string { return secretThird + "." + unionOf(u.platform) }
+// secret returns the name of the authData secret that marks the main account.
+func (u union) secret() string { return secretAuthData + "." + unionOf(u.platform) }
 
-// endShared takes the shared ids out of an account that none of its logins has once the draft
-// is stored: users see their logins, and not these.
-func (d *draft) endShared(o *data.Object) {
-	had, logins := d.stay(o)
+// dropUnusedUnionIDs removes the unionids that none of the account's logins will have once the draft is saved. Users
+// cannot see these entries, so they could not remove them.
+func (d *draft) dropUnusedUnionIDs(o *data.Object) {
+	had, logins := d.remainingLogins(o)
 	var all map[string]json.RawMessage
-	_ = json.Unmarshal(o.Columns[columnThirds], &all) // there may be none
+	_ = json.Unmarshal(o.Columns[columnAuthDigests], &all) // may be absent
 	for platform := range all {
-		place := columnThirds + "." + platform
-		if !shared(place) || d.has(place) || had[place] && logins+len(d.logins) > 0 && !d.unlinks(o, platform) {
+		path := columnAuthDigests + "." + platform
+		if !isUnionPath(path) || d.has(path) || had[path] && logins+len(d.logins) > 0 && !d.unlinks(o, platform) {
 			continue
 		}
-		d.remove(place)
-		if name := secretThird + "." + platform; o.Secrets[name] != nil { // LeanCloud has it beside the logins
+		d.remove(path)
+		if name := secretAuthData + "." + platform; o.Secrets[name] != nil { // LeanCloud stores it in authData, next to the logins
 			d.secrets[name] = json.RawMessage("null")
 		}
 	}
 }
 
-// unlinks tells whether the draft takes from a main account the last login with the unionid of an
-// entry such as _weixin_unionid.
+// unlinks reports whether the draft removes a main account's last login that has a certain unionid. Entry is that
+// unionid's authData key, such as _weixin_unionid.
 func (d *draft) unlinks(o *data.Object, entry string) bool {
-	idIn := func(value json.RawMessage, name string) anyText {
-		var i ids
-		_ = json.Unmarshal(value, &i) // then it has none
+	idIn := func(value json.RawMessage, name string) stringOrNumber {
+		var i loginFields
+		_ = json.Unmarshal(value, &i) // a missing login has no fields
 		return i[name]
 	}
-	id := idIn(o.Secrets[secretThird+"."+entry], "uid")
+	id := idIn(o.Secrets[secretAuthData+"."+entry], "uid")
 	has := func(secrets map[string]json.RawMessage) bool {
 		for name, value := range secrets {
-			if strings.HasPrefix(name, secretThird+".") && idIn(value, "unionid") == id {
+			if strings.HasPrefix(name, secretAuthData+".") && idIn(value, "unionid") == id {
 				return true
 			}
 		}
@@ -79,25 +79,25 @@ func (d *draft) unlinks(o *data.Object, entry string) bool {
 	return id != "" && has(o.Secrets) && !has(after)
 }
 
-// stay returns the places of all ids that the account's logins have and the draft leaves as
-// they are, and how many logins these are.
-func (d *draft) stay(o *data.Object) (had map[string]bool, logins int) {
+// remainingLogins returns the digest paths of the stored logins that the draft keeps. It also counts those logins,
+// except anonymous and unionid entries.
+func (d *draft) remainingLogins(o *data.Object) (had map[string]bool, logins int) {
 	had = map[string]bool{}
 	for name, value := range o.Secrets {
-		platform, ok := strings.CutPrefix(name, secretThird+".")
+		platform, ok := strings.CutPrefix(name, secretAuthData+".")
 		if !ok {
 			continue
 		}
-		l, place := login{platform: platform, data: value}, columnThirds+"."+platform
+		l, path := login{platform: platform, data: value}, columnAuthDigests+"."+platform
 		digests, err := l.digests()
-		if err != nil || d.has(place) && (digests[place] == "" || d.textAt(place) != digests[place]) {
-			continue // it is over, or somebody else's now
+		if err != nil || d.has(path) && (digests[path] == "" || d.textAt(path) != digests[path]) {
+			continue // the draft unlinks it or replaces its id
 		}
-		if platform != anonymous && !shared(place) {
+		if platform != anonymous && !isUnionPath(path) {
 			logins++
 		}
-		for place := range digests {
-			had[place] = true
+		for path := range digests {
+			had[path] = true
 		}
 	}
 	return had, logins
