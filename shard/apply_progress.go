@@ -8,20 +8,20 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// entryOverhead is about what an entry costs in the raft log beside its data.
+// entryOverhead is the approximate size in bytes of a Raft log entry without its data.
 const entryOverhead = 32
 
-// progress is how far apply has come: what readers wait for, what the
-// snapshot policy counts, and the checkpoints of the hash chain.
+// progress tracks the applied index, which readers wait for. It also counts log bytes for the snapshot policy, and
+// keeps the checkpoints of the hash chain.
 type progress struct {
 	applied atomic.Uint64 // index of the last entry that the machine applied
-	busy    atomic.Int64  // nanoseconds that it took
+	busy    atomic.Int64  // total time spent in apply, in nanoseconds
 
 	mu struct {
 		sync.Mutex
 		moved       chan struct{} // closed at the next advance; nil while nobody waits
-		logBytes    int64         // of log since the last snapshot
-		meanBytes   float64       // of an entry, moving
+		logBytes    int64         // log bytes applied since the last snapshot
+		meanBytes   float64       // moving average of the entry size
 		checkpoints ring
 	}
 
@@ -33,8 +33,8 @@ func newProgress(snapshotBytes int64) *progress {
 	return &progress{snapshotBytes: snapshotBytes, snapshotDue: make(chan struct{}, 1)}
 }
 
-// enterBlock notes the chain at the border before the block of that index, if
-// the entry is the first of its block that is applied.
+// enterBlock records a checkpoint at the start of the block that contains index. It does so only for the first entry
+// that is applied in that block.
 func (p *progress) enterBlock(index uint64, record func() kernel.Record) {
 	if blockOf(index) == blockOf(p.applied.Load()) {
 		return
@@ -49,12 +49,12 @@ func (p *progress) enterBlock(index uint64, record func() kernel.Record) {
 	p.mu.checkpoints.add(Checkpoint{Index: border, Chain: at.Chain})
 }
 
-// advance notes that entries up to the index were applied.
+// advance records that all entries up to index are applied.
 func (p *progress) advance(index uint64, entries, bytes int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if index <= p.applied.Load() {
-		return // raft shows old entries again after a start
+		return // Raft replays old entries after a restart
 	}
 	p.setAppliedLocked(index)
 	const weight = 1.0 / 256
@@ -65,8 +65,7 @@ func (p *progress) advance(index uint64, entries, bytes int) {
 	p.checkDueLocked()
 }
 
-// installed notes that the rows were replaced by those at an index. The raft
-// log is empty now.
+// installed records that a snapshot at index has replaced the rows. The Raft log is now empty.
 func (p *progress) installed(index uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -92,8 +91,8 @@ func (p *progress) checkDueLocked() {
 	}
 }
 
-// begin sets where a replica starts: at an applied index, with an estimate of
-// the log that is not covered by a snapshot.
+// begin sets a replica's initial applied index, with estimates of the entry size and of the log bytes that no snapshot
+// covers.
 func (p *progress) begin(applied uint64, meanBytes float64, logBytes int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -102,7 +101,7 @@ func (p *progress) begin(applied uint64, meanBytes float64, logBytes int64) {
 	p.checkDueLocked()
 }
 
-// mean returns how large entries are lately, in bytes, never 0.
+// mean returns the average size of recent entries in bytes. It is never 0.
 func (p *progress) mean() float64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -116,7 +115,7 @@ func (p *progress) pendingBytes() int64 {
 	return p.mu.logBytes
 }
 
-// snapshotTaken takes back what was counted when the snapshot began.
+// snapshotTaken subtracts the log bytes that a finished snapshot covers.
 func (p *progress) snapshotTaken(covered int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -152,7 +151,7 @@ func (p *progress) watch(index uint64) <-chan struct{} {
 	return p.mu.moved
 }
 
-// checkpoints returns those that are kept, oldest first.
+// checkpoints returns the retained checkpoints, oldest first.
 func (p *progress) checkpoints() []Checkpoint {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -16,10 +16,9 @@ const (
 // Such a command joins the shard's next entry. It starts a Raft round only after 100 ms, or when
 // the waiting commands fill an entry. It keeps its position among the other commands.
 //
-// Outbox acknowledgements, cleanups, lazy read and delivery cursors, and the cursor of a webhook that
-// has caught up are such commands. They count neither for overload nor in the latency metric. The price
-// is that a failover may repeat another 100 ms of events, and that on an idle shard the next event or
-// timer may be that much late.
+// Background commands include outbox acknowledgements, cleanups, lazy read and delivery cursors, and the cursor of a
+// webhook that has caught up. They do not count toward overload or the latency metric. In exchange, a failover may
+// repeat another 100 ms of events, and on an idle shard the next event or timer may be 100 ms late.
 func BackgroundKey(job string) uint64 { return backgroundPrefix | KeyOf("", job)&backgroundJobs }
 
 // IsBackground reports whether a key is from [BackgroundKey].

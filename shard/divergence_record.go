@@ -10,18 +10,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Difference says of a replica that it holds other rows than others of its shard,
-// though it has applied the same log.
+// Difference records that a replica has diverged: it has applied the same log as other replicas of its shard, but holds
+// different rows.
 type Difference struct {
-	Others []wire.NodeID `json:"others"` // whose replicas differ from it
-	// After is the last entry at which it is known to have agreed with one of them,
-	// 0 for none; At the first at which it did not any more.
+	Others []wire.NodeID `json:"others"` // nodes whose replicas differ from this one
+	// After is the last log index at which the replica is known to have matched one of the others, or 0 if there is
+	// none. At is the first index at which it is known to differ.
 	After uint64 `json:"after"`
 	At    uint64 `json:"at"`
-	// Tie says that as many agree with it as differ: nobody can tell who is right.
+	// Tie means that equally many replicas agree and disagree, so no majority decides which is correct.
 	Tie bool `json:"tie,omitempty"`
-	// Trusted says that somebody has found this replica to be the right one: it is
-	// in service.
+	// Trusted means that this replica was declared the correct one and is in service.
 	Trusted bool `json:"trusted,omitempty"`
 }
 
@@ -37,20 +36,20 @@ func (d *Difference) String() string {
 	return text
 }
 
-// differenceKey is where a replica's stable state says that it is out of service.
-// It lies with the log, and so is gone with it when the replica is made anew.
+// differenceKey is the stable store key that marks a replica as out of service. It is stored with the Raft log, so
+// rebuilding the replica removes it.
 const differenceKey = "OutOfService"
 
 const differenceVersion = 1
 
-// difference as it is stored.
+// storedDifference is the stored form of a Difference.
 type storedDifference struct {
 	Version int `json:"v"`
 	Difference
 }
 
-// ReadDifference returns why a replica is out of service, or was until somebody
-// trusted it, from its stable state; nil: it never was.
+// ReadDifference returns the divergence record in a replica's stable store, or nil if the replica was never taken out
+// of service. The record remains after the replica is marked as trusted.
 func ReadDifference(replica raft.StableStore) (*Difference, error) {
 	text, err := replica.Get([]byte(differenceKey))
 	if err != nil || len(text) == 0 {
@@ -66,8 +65,8 @@ func ReadDifference(replica raft.StableStore) (*Difference, error) {
 	return &d.Difference, nil
 }
 
-// SetDifference writes that a replica is out of service, and why, or that it is
-// trusted.
+// SetDifference stores a replica's divergence record. Unless d.Trusted is set, the record marks the replica as out of
+// service.
 func SetDifference(replica raft.StableStore, d *Difference) error {
 	text, err := json.Marshal(storedDifference{differenceVersion, *d})
 	if err != nil {

@@ -1,40 +1,36 @@
 // Package shard hosts one node's replica of a shard.
 //
-// A shard is one raft group and the conversations and users whose slots it
-// owns. Each node in the group runs a [Replica]. What a command means is the
-// business of package state; here is what gets commands into the raft log, in
-// which order, and how their answers come back:
+// A shard is one Raft group, with the conversations and users whose slots it owns. Each node in the group runs a
+// [Replica]. Package state defines what commands mean. This package orders commands, appends them to the Raft log and
+// returns their results:
 //
-//   - fair_queue.go, proposer.go: commands wait in a bounded, fair queue; one
-//     goroutine packs whatever waits into one entry. One entry is in flight, a
-//     second only when a full one waits.
-//   - group_commit.go, session_rates.go, background.go: how long a command waits
-//     for others, of its own shard and of the node's other shards.
-//   - fsm.go: what raft calls. It hands entries to the state machine and knows
-//     neither the replica nor what a command says.
-//   - leadership.go: who leads, the barrier of a new leader, handing over.
-//   - linearizable_read.go, leader_confirmation.go: strong reads. All reads that wait share one
-//     confirmation, and only heartbeats and entries sent after they began count.
-//   - snapshot_log_compaction.go: when the raft log is cut, counted in bytes.
-//   - hash_checkpoints.go, scrub.go: how forks between replicas and rot on one disk
-//     are found.
+//   - fair_queue.go, proposer.go: commands wait in a bounded, fair queue, and one goroutine packs them into entries.
+//     One entry is in flight at a time. A second is proposed only when it is full.
+//   - group_commit.go, session_rates.go, background.go: how long a command waits to be batched with other commands of
+//     its shard and of the node's other shards.
+//   - fsm.go: the raft.FSM. It passes entries to the state machine, and depends on neither the replica nor the content
+//     of commands.
+//   - leadership.go, leader_transfer.go: leader tracking, a new leader's barrier, and leadership transfer.
+//   - linearizable_read.go, leader_confirmation.go: strong reads. All waiting reads share one leadership confirmation.
+//     Only heartbeats and entries sent after the reads began count toward it.
+//   - snapshot_log_compaction.go: when the Raft log is truncated, based on its size in bytes.
+//   - hash_checkpoints.go, scrub.go: detection of diverged replicas and of disk corruption.
 //
-// A replica takes its stores and its transport as raft's own interfaces, so
-// that it runs on a node, in the simulator and in a test alike.
+// A replica takes its stores and its transport as Raft's own interfaces, so the same code runs on a node, in the
+// simulator and in tests.
 //
-// What always holds:
+// Invariants:
 //
-//   - The order of Submit on a leader is the order in the raft log, and answers
-//     are told in that order; each call is told exactly once.
-//   - An error of raft is never taken for "not applied": a command that was
-//     handed to raft and got no answer is [ErrUncertain].
-//   - A strong read sees every command that was answered before it was asked,
-//     by whichever leader.
-//   - Entry stamps that one leader proposes never go back.
-//   - No entry is applied before this node's disk has it.
-//   - The raft log is cut only up to what the state has made durable.
-//   - An error of the stores or the state machine goes to Options.Fatal, after
-//     which the replica applies nothing more.
+//   - A leader appends commands to the Raft log in the order of Submit, and delivers their outcomes in that order. Each
+//     call gets exactly one outcome.
+//   - A Raft error is never assumed to mean "not applied". A command that Raft accepted but returned no result for
+//     fails with [ErrUncertain].
+//   - A strong read sees every command that any leader acknowledged before the read began.
+//   - The timestamps of one leader's entries never decrease. From [kernel.RewindLevel] on, apply enforces the order
+//     instead of the proposer.
+//   - No entry is applied before it is on this node's disk.
+//   - The Raft log is truncated only up to the index at which the state is durable.
+//   - An error from the stores or the state machine goes to Options.Fatal. After that, the replica applies nothing.
 //
 // # Upgrading Raft
 //

@@ -16,8 +16,7 @@ var ErrOverloaded = errors.New("shard: too many commands are waiting")
 // repeated may be proposed again.
 var ErrUncertain = errors.New("shard: outcome unknown")
 
-// ErrClosed is the outcome of what is asked of a closed replica. A command that
-// gets it was not proposed.
+// ErrClosed is returned by calls on a closed replica. A command that gets it was not proposed.
 var ErrClosed = errors.New("shard: replica is closed")
 
 // ErrStorageFull is the outcome of a command while the node's disk is nearly
@@ -27,8 +26,7 @@ var ErrStorageFull = errors.New("shard: storage is full")
 // ErrTooLarge is the outcome of a command that does not fit into an entry.
 var ErrTooLarge = errors.New("shard: command is too large")
 
-// NotLeaderError is the outcome at a replica that is not its shard's leader,
-// or not any more. A command that gets it was not proposed.
+// NotLeaderError is returned by a replica that is not its shard's leader. A command that gets it was not proposed.
 type NotLeaderError struct {
 	Shard  wire.ShardID
 	Leader wire.NodeID // empty while there is none

@@ -6,14 +6,14 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Outcome is what became of a command: a result that all replicas agree on
-// (which may be a refusal), or an error of this one.
+// Outcome is the final status of a command. It holds either a result that all replicas agree on, which may be a
+// refusal, or an error local to this replica.
 type Outcome struct {
 	Result kernel.Result
 	Err    error
 }
 
-// call is one command on its way.
+// call is a submitted command with its completion callback.
 type call struct {
 	key      uint64
 	cmd      []byte
@@ -21,40 +21,39 @@ type call struct {
 	priority priority
 }
 
-// share is what one key holds of the queue's bounds.
-type share struct{ calls, bytes int }
+// usage counts commands and their bytes against the queue's limits.
+type usage struct{ calls, bytes int }
 
-// queue holds commands until they are packed, and counts them until they are
-// answered: the bounds are over both, so that what a slow disk or a slow apply
-// leaves pending cannot grow either. It is not safe for concurrent use.
+// queue holds commands until they are packed into an entry. Its limits cover both waiting and in-flight commands, so a
+// slow disk or a slow apply cannot make the backlog grow without bound. It is not safe for concurrent use.
 type queue struct {
 	maxCalls, maxBytes int
 	packCalls          int
 	packBytes          int
 	commandBytes       int
 
-	waiting      []call // from head on
+	waiting      []call // the live elements start at head
 	head         int
 	waitingBytes int
-	demand       demand    // of the waiting calls
+	demand       demand    // counts the waiting calls by priority
 	due          time.Time // when waiting background commands start a round of their own
-	pending      share     // waiting and in flight
-	byKey        map[uint64]share
+	pending      usage     // waiting and in flight
+	byKey        map[uint64]usage
 }
 
 func newQueue(o Options) *queue {
 	return &queue{
 		maxCalls: o.MaxPending, maxBytes: o.MaxPendingBytes,
 		packCalls: o.PackCommands, packBytes: o.PackBytes, commandBytes: o.CommandBytes,
-		byKey: make(map[uint64]share),
+		byKey: make(map[uint64]usage),
 	}
 }
 
 // keyFraction is the part of the queue that one key may hold: a quarter.
 const keyFraction = 4
 
-// push adds a call, or says why not. One command of a key is always let in
-// while the whole has room, so that a tight bound cannot shut a key out.
+// push adds a call, or returns ErrTooLarge or ErrOverloaded. A key's first pending command is exempt from the per-key
+// limit, so that a tight limit cannot starve a key.
 func (q *queue) push(c call) error {
 	size := len(c.cmd)
 	if size > q.commandBytes {
@@ -63,11 +62,11 @@ func (q *queue) push(c call) error {
 	if q.pending.calls+1 > q.maxCalls || q.pending.bytes+size > q.maxBytes {
 		return ErrOverloaded
 	}
-	mine := q.byKey[c.key]
-	if mine.calls > 0 && (mine.calls+1 > q.maxCalls/keyFraction || mine.bytes+size > q.maxBytes/keyFraction) {
+	used := q.byKey[c.key]
+	if used.calls > 0 && (used.calls+1 > q.maxCalls/keyFraction || used.bytes+size > q.maxBytes/keyFraction) {
 		return ErrOverloaded
 	}
-	q.byKey[c.key] = share{mine.calls + 1, mine.bytes + size}
+	q.byKey[c.key] = usage{used.calls + 1, used.bytes + size}
 	q.pending.calls++
 	q.pending.bytes += size
 	q.waitingBytes += size
@@ -82,10 +81,10 @@ func (q *queue) push(c call) error {
 // len returns how many calls wait.
 func (q *queue) len() int { return len(q.waiting) - q.head }
 
-// full tells whether what waits fills an entry.
+// full reports whether the waiting calls fill an entry.
 func (q *queue) full() bool { return q.len() >= q.packCalls || q.waitingBytes >= q.packBytes }
 
-// delay returns how much longer the waiting calls can do without a round of their own.
+// delay returns how much longer the waiting calls may wait before they start their own round.
 func (q *queue) delay() time.Duration {
 	if q.demand.total() > 0 || q.full() {
 		return 0
@@ -111,7 +110,7 @@ func (q *queue) take(batch []call) []call {
 	return batch
 }
 
-// compact keeps the slice from growing with all that ever passed through it.
+// compact reclaims the consumed prefix of the slice, which would otherwise grow forever.
 func (q *queue) compact() {
 	switch {
 	case q.head == len(q.waiting):
@@ -123,17 +122,17 @@ func (q *queue) compact() {
 	}
 }
 
-// answered gives back what the calls of a batch held.
-func (q *queue) answered(batch []call) {
+// release frees the queue capacity that a completed batch used.
+func (q *queue) release(batch []call) {
 	for i := range batch {
 		c := &batch[i]
 		q.pending.calls--
 		q.pending.bytes -= len(c.cmd)
-		mine := q.byKey[c.key]
-		if mine.calls == 1 {
+		used := q.byKey[c.key]
+		if used.calls == 1 {
 			delete(q.byKey, c.key)
 			continue
 		}
-		q.byKey[c.key] = share{mine.calls - 1, mine.bytes - len(c.cmd)}
+		q.byKey[c.key] = usage{used.calls - 1, used.bytes - len(c.cmd)}
 	}
 }

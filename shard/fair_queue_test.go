@@ -60,9 +60,9 @@ func TestQueueGivesBackWhatWasAnswered(t *testing.T) {
 		if err := q.push(call{key: 1}); !errors.Is(err, ErrOverloaded) {
 			t.Fatalf("round %d: got %v while all is in flight", round, err)
 		}
-		q.answered(taken)
+		q.release(taken)
 	}
-	if q.pending != (share{}) || len(q.byKey) != 0 || q.waitingBytes != 0 || cap(q.waiting) > 64 {
+	if q.pending != (usage{}) || len(q.byKey) != 0 || q.waitingBytes != 0 || cap(q.waiting) > 64 {
 		t.Errorf("left over: %+v, %d keys, %d bytes, capacity %d", q.pending, len(q.byKey), q.waitingBytes, cap(q.waiting))
 	}
 }

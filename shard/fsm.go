@@ -13,32 +13,31 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Machine is what a replica keeps up to date: [*state.State] is one. Apply and
-// Reload are called from one goroutine; Record from any.
+// Machine is the state machine of a replica. [*state.State] implements it. Apply and Reload are called from one
+// goroutine. Record may be called from any goroutine.
 type Machine interface {
-	// Apply applies committed entries in order and returns, for each, one result
-	// for each of its commands; nil for an entry that was applied before. An
-	// error means that this replica must stop.
+	// Apply applies committed entries in order. It returns one slice for each entry, with one result for each command.
+	// The slice is nil for an entry that was already applied. An error means that this replica must stop.
 	Apply(entries []kernel.LogEntry) ([][]kernel.Result, error)
-	// Record says which entry the state is at.
+	// Record returns the state's position in the log.
 	Record() kernel.Record
-	// Settle hands the store all rows of what was applied.
+	// Settle writes all buffered rows of applied entries to the store.
 	Settle() error
 	// Reload reads the record again after the rows were replaced.
 	Reload() error
 }
 
-// installer is found inside the reader that raft hands to Restore: a snapshot
-// that was received and can replace the shard's rows in one durable step.
+// installer is a received snapshot that can replace the shard's rows in one durable step. Raft passes it to Restore,
+// wrapped in other readers.
 type installer interface {
 	Install() error
 }
 
-// errStopped is what a state machine answers after it has failed.
+// errStopped is returned once the state machine has failed.
 var errStopped = errors.New("shard: the state machine has stopped")
 
-// fsm is what raft calls: the state machine and its progress, nothing else.
-// raft calls all of it from one goroutine, Persist excepted.
+// fsm adapts a Machine to Raft and tracks its progress. Raft calls all its methods from one goroutine. Only
+// snapshot.Persist runs on another.
 type fsm struct {
 	machine  Machine
 	progress *progress
@@ -46,8 +45,8 @@ type fsm struct {
 	fatal    func(error)
 
 	entries   []kernel.LogEntry // scratch
-	responses []any             // scratch: raft takes them out before it calls again
-	stopped   bool              // set for good by a failure: nothing is applied after an entry that was not
+	responses []any             // scratch: Raft consumes them before its next call
+	stopped   bool              // set permanently on failure, so that apply never skips an entry
 }
 
 var _ raft.BatchingFSM = (*fsm)(nil)
@@ -55,8 +54,8 @@ var _ raft.BatchingFSM = (*fsm)(nil)
 // ApplyBatch implements raft.BatchingFSM. The response for an entry is its
 // []kernel.Result, or an error once the machine has failed.
 //
-// The batch is cut where checkpoints are due, so that replicas note the chain
-// at the same indexes whatever their batches are.
+// The batch is split at checkpoint boundaries, so that all replicas record the chain at the same indexes, however their
+// entries are batched.
 func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
 	clear(f.responses)
 	f.responses = slices.Grow(f.responses[:0], len(logs))[:len(logs)]
@@ -99,11 +98,12 @@ func (f *fsm) applyBlock(logs []*raft.Log, responses []any) {
 	f.progress.advance(logs[len(logs)-1].Index, len(logs), bytes)
 }
 
-// awaitDisk keeps the state from getting ahead of the log, which must replay it after a crash. At a leader it
-// also holds the answers back: raft has counted this disk for its majority.
+// awaitDisk waits until the log is durable up to index. The state must not get ahead of the log, which is replayed
+// after a crash. On a leader this also delays the results, because Raft has already counted this disk toward its
+// quorum.
 func (f *fsm) awaitDisk(index uint64) {
 	if f.await != nil && !mutant.On(mutant.ApplyBeforeSync) && f.await(index) != nil { // a planted bug, see package mutant
-		f.stopped = true // the stores have said why
+		f.stopped = true // the stores have already reported the error
 	}
 }
 
@@ -131,9 +131,8 @@ func (f *fsm) fail(err error) error {
 // Apply implements raft.FSM. raft calls ApplyBatch instead.
 func (f *fsm) Apply(l *raft.Log) any { return f.ApplyBatch([]*raft.Log{l})[0] }
 
-// Snapshot implements raft.FSM. The state is on disk as it is, so a snapshot is
-// only a promise of the snapshot store: what was applied by now is durable when
-// the sink is closed, and raft cuts its log after that.
+// Snapshot implements raft.FSM. The state is already on disk, so no data is copied. Instead, the snapshot store makes
+// everything applied so far durable when the sink is closed. Raft truncates its log only after that.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	if f.stopped {
 		return nil, errStopped
@@ -144,8 +143,8 @@ func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	return snapshot{}, nil
 }
 
-// Restore implements raft.FSM: it replaces the state with a snapshot that was
-// received. What was read of it lies in the snapshot store already.
+// Restore implements raft.FSM. It replaces the state with a received snapshot, whose data is already in the snapshot
+// store.
 func (f *fsm) Restore(source io.ReadCloser) error {
 	if f.stopped {
 		return errStopped
@@ -157,20 +156,19 @@ func (f *fsm) Restore(source io.ReadCloser) error {
 	if err := f.machine.Settle(); err != nil {
 		return f.fail(fmt.Errorf("settle the state before an install: %w", err))
 	}
-	// The stores see to it themselves if they fail. A snapshot that is refused,
-	// because the state is newer, has changed nothing.
-	installed := received.Install()
+	// The stores report their own failures. A snapshot that is rejected because the state is newer changes nothing.
+	installErr := received.Install()
 	if err := f.machine.Reload(); err != nil {
 		return f.fail(fmt.Errorf("reload the state after an install: %w", err))
 	}
-	if installed != nil {
-		return fmt.Errorf("install a snapshot: %w", installed)
+	if installErr != nil {
+		return fmt.Errorf("install a snapshot: %w", installErr)
 	}
 	f.progress.installed(f.machine.Record().Applied)
 	return nil
 }
 
-// findInstaller looks through the readers that raft wraps around ours.
+// findInstaller unwraps Raft's readers until it finds the installer.
 func findInstaller(source io.ReadCloser) (installer, error) {
 	for {
 		if received, ok := source.(installer); ok {

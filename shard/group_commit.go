@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// Beat is a node's group commit: the shards that the node leads propose at the same moment. Their
-// appends then share one write to each follower and one sync on each disk, which is most of what a
-// Raft round costs. One such moment begins a cycle, which ends when all its rounds are answered.
+// Beat is a node's group commit: the shards that the node leads propose at the same moment. Their appends then share
+// one write to each follower and one sync on each disk, which is most of what a Raft round costs. Each such moment
+// begins a cycle, which ends when all its rounds have completed.
 //
 //   - At low load there are no cycles, and nothing waits.
-//   - From moderate load on, commands of sessions that send few of them wait for the next cycle,
-//     which begins 12 to 25 ms after the last. Any other command takes them along at once.
-//   - At high load the other commands wait too, but only while the last cycle's responses bring new
-//     commands: until as many wait as it had, or for 1.5 times its duration.
+//   - At moderate load and above, commands from low-rate sessions wait for the next cycle, which begins 12 to 25 ms
+//     after the previous one. Any other command in the same queue flushes them at once.
+//   - At high load the other commands wait too, so that the senders of the previous cycle can send again. The wait ends
+//     when as many commands are queued as that cycle had, or after 1.5 times its duration.
 //
 // A command's priority decides only when an entry is proposed. The entry takes all waiting commands in
 // their order, and a full entry never waits. Commands that name no session, such as those of the server
@@ -29,27 +29,27 @@ type Beat struct {
 		sync.Mutex
 		high     rateThreshold // counts all but background commands
 		moderate rateThreshold // counts paced commands
-		cycle    uint64        // the number of the last one
+		cycle    uint64        // number of the latest cycle
 		began    time.Time
-		commands int           // in it
-		inFlight int           // its rounds without an answer
-		took     time.Duration // the last cycle that has ended
+		commands int           // commands in the latest cycle
+		inFlight int           // unfinished rounds of the latest cycle
+		took     time.Duration // duration of the last completed cycle
 		waiting  []*participant
-		queued   demand      // their commands
-		timer    *time.Timer // begins the next cycle, while somebody waits
+		queued   demand      // commands of the waiting participants
+		timer    *time.Timer // starts the next cycle while participants are waiting
 	}
 }
 
 const (
-	// calmBurst is how many commands may follow each other at once before a rate counts.
-	calmBurst = 32
+	// burstAllowance is how many commands may arrive at once before a rateThreshold is exceeded.
+	burstAllowance = 32
 	// moderateFraction is the high rate divided by the moderate one.
 	moderateFraction = 8
-	// Paced commands wait until minInterval after the last cycle began, and intervalPerCommand longer
-	// for each command that it had.
+	// Paced commands wait until minInterval after the start of the previous cycle, plus intervalPerCommand for each
+	// command in that cycle.
 	minInterval        = 12 * time.Millisecond
 	intervalPerCommand = time.Millisecond
-	// maxInterval bounds every wait, also that for a shard that is stuck.
+	// maxInterval bounds every wait, including the wait for a stuck shard.
 	maxInterval = 25 * time.Millisecond
 	// delayPercent bounds the delay of prompt commands after a cycle, relative to its duration.
 	delayPercent = 150
@@ -64,7 +64,7 @@ const (
 	priorityBackground                 // see BackgroundKey
 )
 
-// demand counts the commands that somebody waits for.
+// demand counts foreground commands by priority. Background commands are not counted.
 type demand struct{ prompt, paced int }
 
 func (d *demand) total() int { return d.prompt + d.paced }
@@ -79,7 +79,7 @@ func (d *demand) add(p priority, n int) {
 	}
 }
 
-// rateThreshold is a leaky bucket that detects more than one command in each gap.
+// rateThreshold is a leaky bucket that detects a rate above one command per gap.
 type rateThreshold struct {
 	gap     time.Duration
 	drained time.Time
@@ -87,21 +87,23 @@ type rateThreshold struct {
 
 func (r *rateThreshold) add(now time.Time, commands int) {
 	level := max(r.drained.Sub(now), 0) + time.Duration(commands)*r.gap
-	r.drained = now.Add(min(level, 2*calmBurst*r.gap))
+	r.drained = now.Add(min(level, 2*burstAllowance*r.gap))
 }
 
-func (r *rateThreshold) exceeded(now time.Time) bool { return r.drained.Sub(now) >= calmBurst*r.gap }
+func (r *rateThreshold) exceeded(now time.Time) bool {
+	return r.drained.Sub(now) >= burstAllowance*r.gap
+}
 
-// participant is one proposer's part in the group commit, whose lock guards it.
+// participant is one proposer's state in the group commit. Beat.mu guards it.
 type participant struct {
 	wake   func() // must not block
 	waits  bool
-	queued demand // while it waits
-	cycle  uint64 // that has woken it, until it proposes
+	queued demand // its commands, while it waits
+	cycle  uint64 // the cycle that woke it; cleared when it proposes
 }
 
-// NewBeat returns the group commit of a node whose load is high above calm commands a second, and
-// moderate above an eighth of that.
+// NewBeat returns a node's group commit. The load counts as high above calm commands per second, and as moderate above
+// an eighth of that rate.
 func NewBeat(calm int) *Beat {
 	b := new(Beat)
 	b.sessions.epoch = time.Now()
@@ -129,8 +131,8 @@ func (b *Beat) classify(key uint64, command []byte) priority {
 	return priorityPrompt
 }
 
-// join reports whether a round may begin now, and in which cycle: 0 is none. If it may not, the
-// participant is woken in time. An urgent round never waits.
+// join reports whether a round may begin now. It also returns the round's cycle, or 0 if the round is outside any
+// cycle. If the round must wait, the participant is woken when its cycle begins. An urgent round never waits.
 func (b *Beat) join(p *participant, d demand, urgent bool) (cycle uint64, ok bool) {
 	if b == nil {
 		return 0, true
@@ -156,22 +158,22 @@ func (b *Beat) join(p *participant, d demand, urgent bool) (cycle uint64, ok boo
 	return cycle, true
 }
 
-// pacesLocked reports whether some commands wait for a whole interval.
+// pacesLocked reports whether the commands in d must wait for a full interval.
 func (b *Beat) pacesLocked(d demand, now time.Time) bool {
 	return d.prompt == 0 && b.mu.moderate.exceeded(now)
 }
 
-// grow counts one more command of a participant that join has told to wait.
-func (b *Beat) grow(p *participant, of priority) {
+// grow counts one more command for a participant that is waiting after join.
+func (b *Beat) grow(p *participant, prio priority) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !p.waits {
 		return
 	}
-	p.queued.add(of, 1)
-	b.mu.queued.add(of, 1)
+	p.queued.add(prio, 1)
+	b.mu.queued.add(prio, 1)
 	switch {
-	case of == priorityPrompt && p.queued.prompt == 1:
+	case prio == priorityPrompt && p.queued.prompt == 1:
 		p.wake() // it joins again, for a shorter wait or none
 	case b.mu.queued.prompt > 0 && b.refilledLocked():
 		b.scheduleLocked(time.Now())
@@ -183,7 +185,7 @@ func (b *Beat) refilledLocked() bool {
 	return b.mu.inFlight == 0 && b.mu.queued.total() >= b.mu.commands
 }
 
-// leave is for a participant that proposes nothing for now: no cycle waits for it.
+// leave withdraws a participant that will not propose for now, so that no cycle waits for it.
 func (b *Beat) leave(p *participant) {
 	if b == nil {
 		return
@@ -193,7 +195,7 @@ func (b *Beat) leave(p *participant) {
 	cycle := p.cycle
 	p.cycle = 0
 	b.mu.Unlock()
-	b.answered(cycle)
+	b.finishRound(cycle)
 }
 
 func (b *Beat) removeLocked(p *participant) {
@@ -204,15 +206,15 @@ func (b *Beat) removeLocked(p *participant) {
 	}
 }
 
-// answered ends a round that join has let begin.
-func (b *Beat) answered(cycle uint64) {
+// finishRound records the completion of a round that join allowed.
+func (b *Beat) finishRound(cycle uint64) {
 	if cycle == 0 {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if cycle != b.mu.cycle {
-		return // the others have gone on
+		return // a newer cycle has already begun
 	}
 	if b.mu.inFlight--; b.mu.inFlight > 0 {
 		return
@@ -246,7 +248,7 @@ func (b *Beat) delayLocked(now time.Time) time.Duration {
 	return max(b.mu.began.Add(min(interval, maxInterval)).Sub(now), 0)
 }
 
-// scheduleLocked begins a cycle of those who wait, now or when it is due.
+// scheduleLocked starts a cycle for the waiting participants, or sets the timer if none is due yet.
 func (b *Beat) scheduleLocked(now time.Time) {
 	switch delay := b.delayLocked(now); {
 	case len(b.mu.waiting) == 0:

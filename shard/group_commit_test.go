@@ -41,10 +41,10 @@ func (done) Index() uint64   { return 0 }
 func newSlowRaft(beat *Beat, takes time.Duration, pack int) *slowRaft {
 	r := &slowRaft{takes: takes, began: time.Now(), rounds: make(chan string, 2000)}
 	r.enter, r.leave = func() (raftApplier, bool) { return r, true }, func() {}
-	r.refuse, r.last = func() error { return nil }, func() int64 { return 0 }
+	r.checkLeader, r.lastStamp = func() error { return nil }, func() int64 { return 0 }
 	r.init(Options{Beat: beat, PackCommands: pack}.withDefaults())
 	go r.run()
-	go r.answer()
+	go r.deliverResults()
 	return r
 }
 
@@ -72,7 +72,7 @@ func TestBeat(t *testing.T) {
 		virtual.Test(t, func(t *testing.T) {
 			beat := NewBeat(1)
 			if !c.calm {
-				beat.join(&participant{}, demand{prompt: 2 * calmBurst}, true)
+				beat.join(&participant{}, demand{prompt: 2 * burstAllowance}, true)
 			}
 			shards := map[rune]*slowRaft{'a': newSlowRaft(beat, c.takes, 8), 'b': newSlowRaft(beat, 5*time.Millisecond, 8)}
 			for _, to := range c.commands {

@@ -2,22 +2,21 @@ package shard
 
 import "slices"
 
-// Checkpoint is the hash chain over all writes of the entries up to an index.
-// Replicas of a shard that have the same index have the same chain.
+// Checkpoint is the value of the hash chain over all writes up to a log index. All replicas of a shard must have the
+// same chain at the same index.
 type Checkpoint struct {
 	Index uint64
 	Chain uint64
 }
 
-// Checkpoints are noted each checkpointEvery entries; the newest
-// checkpointsKept are kept in memory.
+// A checkpoint is recorded every checkpointEvery entries. The newest checkpointsKept of them are kept in memory.
 const (
 	checkpointEvery = 1000
 	checkpointsKept = 64
 )
 
-// blockOf tells between which two checkpoints an index lies: those up to and
-// including 1000 are in block 0.
+// blockOf returns the number of the checkpoint interval that contains index. Indexes up to and including 1000 are in
+// block 0.
 func blockOf(index uint64) uint64 {
 	if index == 0 {
 		return 0
@@ -47,15 +46,15 @@ func (r *ring) list() []Checkpoint {
 	return append(slices.Clone(r.kept[r.next:]), r.kept[:r.next]...)
 }
 
-// Agreement is what a comparison of two replicas' checkpoints found.
+// Agreement is the result of comparing two replicas' checkpoints.
 type Agreement struct {
-	// Compared is how many indexes both have. With 0, nothing is known: one is
-	// far behind the other or has just started.
+	// Compared is the number of indexes that both lists contain. If it is 0, the comparison is inconclusive: one
+	// replica is far behind or has just started.
 	Compared int
 	// Upto is the highest index at which both agree; 0 for none.
 	Upto uint64
-	// Forked is the lowest index at which they differ, 0 for none. Replicas
-	// that differ once stay different, and one of them must not serve.
+	// Forked is the lowest index at which they have diverged, or 0. Divergence is permanent, so one of the two replicas
+	// must stop serving.
 	Forked uint64
 }
 

@@ -8,28 +8,27 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// observedTransport stands between raft and its transport and notes which nodes confirmed
-// this leader's term, in answer to a request sent after a given moment.
+// observedTransport wraps Raft's transport. It records which nodes confirmed this leader's term in response to a
+// request that was sent after a given moment.
 //
-// It is needed because raft's VerifyLeader counts any success that arrives
-// after it was called, also the answer to a request sent long before: after a
-// pause of this process, or during a transfer, such answers may be from before
-// a new leader's election, and the read they allow would be stale.
+// Raft's VerifyLeader is not enough: it counts any success that arrives after the call, even the response to a much
+// older request. After a process pause or during a leadership transfer, such a response may predate a new leader's
+// election, and would allow a stale read.
 //
-// It also hides the transport's Close from raft, which would otherwise close
-// what the replica was only lent.
+// The wrapper also hides the transport's Close method. Otherwise Raft would close a transport that the replica does not
+// own.
 type observedTransport struct {
 	raft.Transport
 	raft.WithPreVote
 
 	transfers failedTransfers
 
-	round atomic.Uint64 // of the reads that are under way; requests carry it in their heads
+	round atomic.Uint64 // current read round; sampled before each request is sent
 	mu    struct {
 		sync.Mutex
 		term  uint64
 		acked map[raft.ServerID]uint64 // the newest round that a node confirmed in this term
-		order []raft.ServerID          // who has confirmed the newest round, the fastest first
+		order []raft.ServerID          // nodes that confirmed the newest round, fastest first
 		moved chan struct{}            // closed at the next confirmation; nil while nobody waits
 	}
 }
@@ -38,7 +37,8 @@ func observeTransport(t raft.Transport, preVote raft.WithPreVote) *observedTrans
 	return &observedTransport{Transport: t, WithPreVote: preVote}
 }
 
-// pause has the transport wait for no answers while raft is shut down, if it can.
+// pause stops or resumes waiting for responses, if the transport supports that. The transport is paused while Raft
+// shuts down.
 func (t *observedTransport) pause(on bool) {
 	p, ok := t.Transport.(pauser)
 	switch {
@@ -50,14 +50,14 @@ func (t *observedTransport) pause(on bool) {
 	}
 }
 
-// AppendEntries implements raft.Transport. Heartbeats come through here; what
-// is pipelined does not, and is not needed.
+// AppendEntries implements raft.Transport. Heartbeats pass through it. Pipelined appends do not, and confirmation does
+// not need them.
 func (t *observedTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	round := t.round.Load() // before it is sent
+	round := t.round.Load() // must be read before the request is sent
 	if err := t.Transport.AppendEntries(id, target, args, resp); err != nil {
 		return err
 	}
-	// A node that answers with our term had voted for nobody newer when it did.
+	// A node that responds with our term had not voted in a newer term at that time.
 	if resp.Term == args.Term {
 		t.confirm(args.Term, id, round)
 	}
@@ -83,7 +83,7 @@ func (t *observedTransport) confirm(term uint64, id raft.ServerID, round uint64)
 	}
 }
 
-// begin starts a round: only what is sent from now on confirms it.
+// begin starts a round. Only requests sent from now on can confirm it.
 func (t *observedTransport) begin() uint64 {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -103,9 +103,8 @@ func (t *observedTransport) fastest(voters []raft.ServerID) (ids []raft.ServerID
 	return ids
 }
 
-// confirmed tells whether a majority of the voters, self among them, confirmed
-// the term in the round or a later one. If not, the channel is closed at the
-// next confirmation.
+// confirmed reports whether a majority of the voters, including self, confirmed the term in this round or a later one.
+// If not, it returns a channel that is closed at the next confirmation.
 func (t *observedTransport) confirmed(term, round uint64, voters []raft.ServerID, self raft.ServerID) (bool, <-chan struct{}) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -10,17 +10,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// TransferLeadership hands the leadership to another node, or to the one that
-// has most of the log if to is empty. Commands submitted meanwhile wait, and
-// are then refused with the new leader's name; none is lost in between. On
-// success this replica does not lead any more, but another node than the one
-// asked for may have been elected.
+// TransferLeadership transfers leadership to the given node, or to the most up-to-date follower if to is empty.
+// Commands submitted during the transfer wait, and then fail with a [NotLeaderError] that names the new leader. None is
+// lost. On success this replica is no longer the leader, but the new leader may not be the requested node.
 func (r *Replica) TransferLeadership(ctx context.Context, to wire.NodeID) error {
-	if err := r.refuse(); err != nil {
+	if err := r.checkLeader(); err != nil {
 		return err
 	}
 	done := make(chan error, 1)
-	// raft's answer must be waited for even if the caller does not.
+	// Raft's future must be awaited even if the caller gives up.
 	if !r.spawn(func() { done <- r.transfer(to) }) {
 		return ErrClosed
 	}
@@ -69,9 +67,9 @@ func (r *Replica) transfer(to wire.NodeID) error {
 	return nil
 }
 
-// awaitSuccessor gives the next leader a moment to become known, so that the
-// commands held back meanwhile can be sent to it.
-func (l *lead) awaitSuccessor(ctx context.Context, self wire.NodeID, limit time.Duration) {
+// awaitSuccessor waits up to limit for the next leader to become known, so that the commands queued during the transfer
+// can be redirected to it.
+func (l *leaderState) awaitSuccessor(ctx context.Context, self wire.NodeID, limit time.Duration) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	for {

@@ -11,9 +11,9 @@ import (
 // failedTransfers holds back a leadership transfer to a voter whose replication has stalled since
 // the previous one failed.
 //
-// A transfer that times out leaves a request in a channel of capacity 1, which the voter's replication
-// goroutine reads. The next transfer blocks on that channel without a timeout, and Raft refuses all
-// commands meanwhile. If the goroutine ends first, the transfer never does.
+// A transfer that times out leaves a request in a channel of capacity 1, which the voter's replication goroutine reads.
+// The next transfer blocks on that channel without a timeout, and Raft refuses all commands meanwhile. If the goroutine
+// exits before it reads the request, that transfer blocks forever.
 type failedTransfers struct {
 	mu      sync.Mutex
 	stalled map[raft.ServerID]chan struct{} // closed when replication resumes

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Leadership is what a replica knows of its shard's leader.
+// Leadership is a replica's view of its shard's leader.
 type Leadership struct {
 	Leader wire.NodeID // empty while there is none
 	Term   uint64
@@ -21,8 +21,8 @@ type Leadership struct {
 	Ready  bool // it leads, and has applied everything that earlier leaders committed
 }
 
-// lead holds the leadership facts.
-type lead struct {
+// leaderState holds the current Leadership and notifies waiters when it changes.
+type leaderState struct {
 	mu struct {
 		sync.Mutex
 		now     Leadership
@@ -31,15 +31,15 @@ type lead struct {
 	}
 }
 
-// get returns the facts and the barrier's index.
-func (l *lead) get() (Leadership, uint64) {
+// get returns the current Leadership and the index of its barrier.
+func (l *leaderState) get() (Leadership, uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.mu.now, l.mu.barrier
 }
 
-// watch returns the facts, and a channel that is closed at the next change.
-func (l *lead) watch() (Leadership, <-chan struct{}) {
+// watch returns the current Leadership, and a channel that is closed at the next change.
+func (l *leaderState) watch() (Leadership, <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.mu.changed == nil {
@@ -48,9 +48,9 @@ func (l *lead) watch() (Leadership, <-chan struct{}) {
 	return l.mu.now, l.mu.changed
 }
 
-// set replaces leader, term and role, and returns the facts and whether they changed.
-// A barrier counts for its own term only.
-func (l *lead) set(now Leadership) (Leadership, bool) {
+// set updates the leader, term and role. It returns the new Leadership and whether it changed. Ready is kept only
+// within a term, because each term needs its own barrier.
+func (l *leaderState) set(now Leadership) (Leadership, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now.Ready = now.Leads && l.mu.now.Ready && l.mu.now.Term == now.Term
@@ -62,8 +62,8 @@ func (l *lead) set(now Leadership) (Leadership, bool) {
 	return now, true
 }
 
-// ready notes that the term's barrier was applied, if the term is still ours.
-func (l *lead) ready(term, barrier uint64) {
+// ready records that the term's barrier was applied, if this replica still leads in that term.
+func (l *leaderState) ready(term, barrier uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.mu.now.Leads || l.mu.now.Term != term {
@@ -74,14 +74,14 @@ func (l *lead) ready(term, barrier uint64) {
 	l.announceLocked()
 }
 
-func (l *lead) announceLocked() {
+func (l *leaderState) announceLocked() {
 	if l.mu.changed != nil {
 		close(l.mu.changed)
 		l.mu.changed = nil
 	}
 }
 
-// Leadership returns who leads, as far as this replica knows.
+// Leadership returns this replica's view of the shard's leader.
 func (r *Replica) Leadership() Leadership {
 	now, _ := r.lead.get()
 	return now
@@ -93,14 +93,14 @@ func (r *Replica) Leader() (wire.NodeID, uint64) {
 	return now.Leader, now.Term
 }
 
-// IsLeader tells whether this replica leads its shard.
+// IsLeader reports whether this replica leads its shard.
 func (r *Replica) IsLeader() bool { return r.group.raft().State() == raft.Leader }
 
-// notLeader returns the refusal of a replica that does not lead.
+// notLeader returns a NotLeaderError that names the current leader, if one is known.
 func notLeader(r *Replica) error {
 	leader := leaderOf(r.group.raft())
 	if leader == r.place.Node {
-		leader = "" // it has just ended
+		leader = "" // this replica has just lost leadership
 	}
 	return &NotLeaderError{Shard: r.place.Shard, Leader: leader}
 }
@@ -111,16 +111,17 @@ func leaderOf(r *raft.Raft) wire.NodeID {
 	return raftnet.ServerOf(id).Node
 }
 
-// refuse returns nil at the leader.
-func (r *Replica) refuse() error {
+// checkLeader returns a NotLeaderError unless this replica is the leader.
+func (r *Replica) checkLeader() error {
 	if r.IsLeader() {
 		return nil
 	}
 	return notLeader(r)
 }
 
-// refreshLead reads the facts from raft, and begins what a new leader must do.
-func (r *Replica) refreshLead() {
+// refreshLeadership reads the leader, term and role from Raft, and reports changes to Options.LeaderChanged. On a new
+// leader it starts the barrier. Only the watch goroutine calls it.
+func (r *Replica) refreshLeadership() {
 	instance := r.group.raft()
 	var now Leadership
 	for {
@@ -139,10 +140,10 @@ func (r *Replica) refreshLead() {
 		r.workers.Go(func() { r.passBarrier(now.Term) })
 	}
 	if !now.Leads {
-		r.proposer.signal() // what waits is refused
+		r.proposer.signal() // so that it rejects the queued commands
 	}
-	if now != r.told {
-		r.told = now
+	if now != r.reported {
+		r.reported = now
 		r.logger.Info("leadership changed", "leader", now.Leader, "term", now.Term, "leads", now.Leads, "ready", now.Ready)
 		r.opts.LeaderChanged(now)
 	}
@@ -151,8 +152,8 @@ func (r *Replica) refreshLead() {
 // barrierRetry is how long a new leader waits before it tries its barrier again.
 const barrierRetry = 50 * time.Millisecond
 
-// passBarrier puts a barrier into the log in a leader's own term. When it has
-// passed through apply, so has everything that earlier leaders acknowledged.
+// passBarrier appends a barrier in the leader's own term, and marks the leader ready once the barrier is applied. By
+// then, all entries that earlier leaders acknowledged are applied too.
 func (r *Replica) passBarrier(term uint64) {
 	if mutant.On(mutant.NoBarrier) { // a planted bug, see package mutant
 		r.lead.ready(term, r.group.raft().LastIndex()+1)
@@ -163,7 +164,7 @@ func (r *Replica) passBarrier(term uint64) {
 		index, err := r.group.barrier()
 		if err == nil {
 			r.lead.ready(term, index)
-			r.group.notify() // the watching goroutine tells it
+			r.group.notify() // the watch goroutine calls Options.LeaderChanged
 			return
 		}
 		if now := r.Leadership(); !now.Leads || now.Term != term || errors.Is(err, raft.ErrNotLeader) {

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// readAnswer is what a strong read gets.
-type readAnswer struct {
+// readResult is the result of a strong read.
+type readResult struct {
 	index uint64
 	err   error
 }
@@ -22,7 +22,7 @@ type reads struct {
 	limit int
 	mu    struct {
 		sync.Mutex
-		waiting []chan readAnswer
+		waiting []chan readResult
 		closed  bool
 	}
 	wake chan struct{} // cap 1
@@ -32,7 +32,7 @@ type reads struct {
 	nearest []raft.ServerID
 }
 
-func (q *reads) add(answer chan readAnswer) error {
+func (q *reads) add(answer chan readResult) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	switch {
@@ -49,7 +49,7 @@ func (q *reads) add(answer chan readAnswer) error {
 	return nil
 }
 
-func (q *reads) take(closing bool) []chan readAnswer {
+func (q *reads) take(closing bool) []chan readResult {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.mu.closed = q.mu.closed || closing
@@ -58,15 +58,14 @@ func (q *reads) take(closing bool) []chan readAnswer {
 	return waiting
 }
 
-// StrongRead returns once the state of this replica, which must be the leader,
-// holds everything that any leader answered before the call. Reads that wait at
-// the same time share one confirmation. The index is one that a follower
-// may be asked to have applied (see Applied) to answer the same read.
+// StrongRead performs a linearizable read barrier on the leader. It returns once this replica's state includes every
+// command that any leader acknowledged before the call. Concurrent reads share one confirmation. A follower may serve
+// the same read once it has applied the returned index (see Applied).
 func (r *Replica) StrongRead(ctx context.Context) (uint64, error) {
-	if err := r.refuse(); err != nil {
+	if err := r.checkLeader(); err != nil {
 		return 0, err
 	}
-	answer := make(chan readAnswer, 1)
+	answer := make(chan readResult, 1)
 	if err := r.reads.add(answer); err != nil {
 		return 0, err
 	}
@@ -85,7 +84,7 @@ func (r *Replica) serveReads() {
 		case <-r.reads.wake:
 		case <-r.ctx.Done():
 			for _, w := range r.reads.take(true) {
-				w <- readAnswer{err: ErrClosed}
+				w <- readResult{err: ErrClosed}
 			}
 			return
 		}
@@ -95,13 +94,13 @@ func (r *Replica) serveReads() {
 		}
 		index, err := r.readRound(r.ctx)
 		for _, w := range waiting {
-			w <- readAnswer{index, err}
+			w <- readResult{index, err}
 		}
 	}
 }
 
-// readRound makes sure that this replica leads, at a moment after the call, and
-// has applied what was committed at that moment.
+// readRound confirms that this replica is the leader at some moment after the call. It then waits until everything
+// committed before that moment is applied.
 func (r *Replica) readRound(ctx context.Context) (uint64, error) {
 	term, barrier, err := r.awaitReady(ctx)
 	if err != nil {
@@ -111,8 +110,8 @@ func (r *Replica) readRound(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	// A barrier, like raft's no-op, moves the commit index but never reaches the
-	// state machine. After this term's there are no more of either.
+	// A barrier, like Raft's no-op, advances the commit index but never reaches the state machine. Neither kind of
+	// entry follows this term's barrier.
 	if commit > barrier {
 		if err := r.progress.wait(ctx, commit); err != nil {
 			return 0, closedIfDone(err)
@@ -131,7 +130,7 @@ func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err err
 		if r.group.raft().CurrentTerm() == now.Term && now.Ready {
 			return now.Term, barrier, nil
 		}
-		if err := r.refuse(); err != nil {
+		if err := r.checkLeader(); err != nil {
 			return 0, 0, err
 		}
 		select {
@@ -143,18 +142,18 @@ func (r *Replica) awaitReady(ctx context.Context) (term, barrier uint64, err err
 }
 
 const (
-	// entryWait is how soon the next entry must be expected to commit, for reads to wait for it. They
-	// give up after twice that.
+	// Reads wait for the next entry only if it is expected to commit within entryWait. They give up after twice that
+	// time.
 	entryWait = 5 * time.Millisecond
-	// probeTimeout is how long reads wait for the nearest followers before all are asked.
+	// probeTimeout is how long reads wait for the nearest followers before they try all followers.
 	probeTimeout = 5 * time.Millisecond
-	// reverify is how long a round waits for confirmations of its own after raft
-	// was content with older ones.
+	// reverify is how long a round waits for fresh confirmations before it calls VerifyLeader again. VerifyLeader may
+	// have succeeded on responses to older requests.
 	reverify = 20 * time.Millisecond
 )
 
-// confirmLead returns the commit index of a moment at which this replica certainly led in the term. The
-// proof is a quorum's answer to something sent after the call. It tries the cheapest first:
+// confirmLead returns the commit index at a moment when this replica was certainly the leader in term. The proof is a
+// quorum's response to a request sent after the call. It tries the cheapest proof first:
 //
 //  1. The next entry, if the group commit expects it within entryWait. This costs no message.
 //  2. Heartbeats to the followers that were the first to confirm the last read. With three replicas,
@@ -186,8 +185,8 @@ func leadsIn(instance *raft.Raft, term uint64) bool {
 	return instance.State() == raft.Leader && instance.CurrentTerm() == term
 }
 
-// awaitNextEntry reports whether an entry that was not yet in the log has been applied. It waits only
-// if one is about to be proposed. An entry in flight proves nothing: its answers may be old.
+// awaitNextEntry reports whether an entry appended after the call has been applied. It waits only if one is about to be
+// proposed. An entry already in flight proves nothing, because its acknowledgements may predate the read.
 func (r *Replica) awaitNextEntry(ctx context.Context, instance *raft.Raft) bool {
 	next := instance.LastIndex() + 1
 	if !r.opts.Beat.commitsWithin(&r.proposer.participant, entryWait) {
@@ -234,7 +233,7 @@ func (r *Replica) heartbeatAll(ctx context.Context, instance *raft.Raft, term, r
 	return ErrClosed
 }
 
-// awaitQuorum reports whether a quorum confirms the round in time, and notes who was first.
+// awaitQuorum reports whether a quorum confirms the round within limit, and records the fastest followers.
 func (r *Replica) awaitQuorum(ctx context.Context, term, round uint64, limit time.Duration) bool {
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()

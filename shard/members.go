@@ -11,30 +11,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Membership is who is in a replica's group.
+// Membership reads and changes the members of a replica's Raft group.
 type Membership struct{ r *Replica }
 
-// Membership returns who is in the group, to be read and changed.
+// Membership returns a handle to the members of the replica's Raft group.
 func (r *Replica) Membership() Membership { return Membership{r} }
 
-// Members returns the group's members as this replica knows them, which may not be
-// committed yet.
+// Members returns the group's members in this replica's latest configuration, which may not be committed yet.
 func (m Membership) Members() ([]raftnet.Member, error) { return raftnet.Members(m.r.group.raft()) }
 
-// Committed tells whether these are the members of the last configuration that was applied.
+// Committed reports whether members matches the last applied configuration.
 func (m Membership) Committed(members []raftnet.Member) bool {
 	applied := m.r.machine.Record().Configuration
 	return len(applied) > 0 && slices.Equal(raftnet.MembersOf(raft.DecodeConfiguration(applied)), members)
 }
 
-// Change has a change of the group's members committed. This replica must lead.
+// Change commits a membership change. This replica must be the leader.
 func (m Membership) Change(ctx context.Context, c raftnet.Change) error {
 	r := m.r
-	if err := r.refuse(); err != nil {
+	if err := r.checkLeader(); err != nil {
 		return err
 	}
 	done := make(chan error, 1)
-	// raft's answer must be waited for even if the caller does not.
+	// Raft's future must be awaited even if the caller gives up.
 	if !r.spawn(func() {
 		instance, ok := r.group.enter()
 		if !ok {
@@ -54,8 +53,8 @@ func (m Membership) Change(ctx context.Context, c raftnet.Change) error {
 	}
 }
 
-// successorAt returns the voter that a node has in the group. raft would take a
-// nonvoter too, and end with no leader.
+// successorAt returns the node's voting server in the group. Raft would also accept a nonvoter as the target of a
+// transfer, which would leave the group without a leader.
 func successorAt(r *raft.Raft, node wire.NodeID) (raft.Server, error) {
 	if node == "" {
 		return raft.Server{}, nil

@@ -12,36 +12,34 @@ import (
 
 // Options tune a Replica. The zero value is ready to use.
 type Options struct {
-	// Clock stamps the entries this replica proposes. Default: the machine's.
+	// Clock provides the timestamps of the entries that this replica proposes. Default: the system clock.
 	Clock clock.Wall
 
 	// ClockReady reports whether Clock may stamp entries. It is called for each entry. While it
 	// returns false, commands are not proposed and fail with ErrOverloaded. Default: always.
 	ClockReady func() bool
 
-	// MaxPending and MaxPendingBytes are how many commands may wait for their
-	// answers at once, and how large they may be together. One key may have a
-	// quarter of either. Beyond it a command is refused with ErrOverloaded
-	// without waiting, so that a slow disk shows up as refusals at the edge and
-	// not as memory. Default 8192 and 8 MiB.
+	// MaxPending and MaxPendingBytes limit the number and total size of the commands that have no outcome yet. One key
+	// may use a quarter of each. Beyond a limit, a command fails at once with ErrOverloaded, so that a slow disk causes
+	// errors at the edge instead of memory growth. Default 8192 and 8 MiB.
 	MaxPending      int
 	MaxPendingBytes int
 
-	// PackCommands and PackBytes bound one entry, but a larger command has one of
-	// its own. Default 256 (also the most the state machine takes) and 128 KiB.
+	// PackCommands and PackBytes limit one entry. A command larger than PackBytes gets an entry of its own. Default
+	// 256, which is also the state machine's maximum, and 128 KiB.
 	PackCommands int
 	PackBytes    int
 
-	// CommandBytes bounds one command; a larger one is refused with ErrTooLarge.
-	// Default 1.5 MiB: an object of a class with what is around it.
+	// CommandBytes limits one command. A larger one is refused with ErrTooLarge. Default 1.5 MiB, which fits the
+	// largest stored object and its envelope.
 	CommandBytes int
 
-	// Beat is the group commit that the replicas of a node share. It keeps their rounds from
-	// being many and small under load. Default: none, each goes as fast as it can.
+	// Beat is the group commit that the replicas of a node share. Under load it combines many small rounds into fewer
+	// large ones. Default: none, so each replica proposes as soon as it can.
 	Beat *Beat
 
-	// Bundles tells whether all replicas understand what [kernel.Bundled] makes. It is asked
-	// for each entry. Default: they do not.
+	// Bundles reports whether all replicas can decode the output of [kernel.Bundled]. It is called for each entry.
+	// Default: false.
 	Bundles func() bool
 
 	// Level returns the format level that all replicas have reached. It is called for each entry,
@@ -52,44 +50,38 @@ type Options struct {
 	// with ErrOverloaded. Default 16384.
 	MaxReads int
 
-	// SnapshotBytes is how much raft log is written between two snapshots, after
-	// which the log is cut. Default 64 MiB.
+	// SnapshotBytes is how many bytes of Raft log are written between two snapshots. Each snapshot truncates the log.
+	// Default 64 MiB.
 	SnapshotBytes int64
 
-	// TrailingBytes and TrailingEntries are what stays in the raft log behind
-	// a snapshot, for followers that lag: about so many bytes, and at least so
-	// many entries. Default 64 MiB and 1024.
+	// TrailingBytes and TrailingEntries set how much Raft log is kept after a snapshot, for lagging followers. About
+	// TrailingBytes are kept, and at least TrailingEntries entries. Default 64 MiB and 1024.
 	TrailingBytes   int64
 	TrailingEntries uint64
 
-	// ElectionTimeout is how long a follower waits for its leader, and a
-	// candidate for votes, each up to twice as long. Default 1s; the leader's
-	// lease is as long.
+	// ElectionTimeout is how long a follower waits for its leader, and how long a candidate waits for votes. Raft
+	// randomizes both, up to twice this value. It is also the leader's lease. Default 1s.
 	ElectionTimeout time.Duration
 
-	// LeaderChanged is told when the leader or the term changes and when this
-	// replica becomes ready to lead. It is called from one goroutine at a time
-	// and must not block. Default: nobody is told.
+	// LeaderChanged is called when the leader or the term changes, and when this replica becomes ready to lead. Calls
+	// are never concurrent, and must not block. Default: none.
 	LeaderChanged func(Leadership)
 
-	// Full tells whether the disk is too full for more commands. It is called
-	// for each command. Default: never.
+	// Full reports whether the disk is too full for more commands. It is called for each command. Default: never.
 	Full func() bool
 
 	// AdmitWhenFull reports whether a command is proposed in spite of Full. Default: none is.
 	AdmitWhenFull func(command []byte) bool
 
-	// Fatal is told of an error after which this replica must not go on: its
-	// stores failed, or a newer version wrote an entry it does not understand.
-	// It is expected to stop the process. Default: panic.
+	// Fatal is called with an error after which this replica must not continue: its stores failed, or it cannot decode
+	// an entry that a newer version wrote. Fatal is expected to stop the process. Default: panic.
 	Fatal func(error)
 
 	// Scrubs runs the scrubs of this replica's state; see [OpenScrubber]. Close
 	// does not close it. Default: none.
 	Scrubs *Scrubber
 
-	// Logger takes the replica's log, raft's warnings included. Default:
-	// nothing is logged.
+	// Logger receives the replica's log messages, including Raft's warnings. Default: nothing is logged.
 	Logger *slog.Logger
 }
 

@@ -13,35 +13,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxInFlight is how many entries one leader has in raft at once: one, and a
-// second only when a full one waits.
+// maxInFlight limits how many entries a leader has in Raft at once. The second entry is proposed only when it is full.
 const maxInFlight = 2
 
-// proposer takes commands into the Raft log. With three replicas, a Raft round costs four messages and
-// three syncs however few commands it has, so the proposer makes as few rounds as it can:
+// proposer appends commands to the Raft log. With three replicas, a Raft round costs four messages and three syncs
+// however few commands it has, so the proposer makes as few rounds as it can:
 //
 //  1. Commands wait in a bounded queue, of which one key may take a quarter.
-//  2. When [Beat] allows a round, the goroutine of run packs the waiting commands into one entry, by
+//  2. When [Beat] allows a round, the run goroutine packs the waiting commands into one entry, by
 //     default up to 256 or 128 KiB. It gives the entry a timestamp, which is the only clock that apply
 //     has.
 //  3. That entry is in flight while the next one fills. A second is proposed only when it is full.
-//  4. The goroutine of answer reports the results, in log order.
+//  4. The deliverResults goroutine reports the results, in log order.
 //
 // Followers learn of a commit from the next append, which an idle leader sends within a second.
 type proposer struct {
-	shard       wire.ShardID
-	enter       func() (raftApplier, bool) // false while raft is being stopped
-	leave       func()                     // once for each enter, when raft has answered
-	refuse      func() error               // non-nil while this replica is not the leader
-	last        func() int64               // stamp of the last applied entry
-	clock       clock.Wall
-	ready       func() bool // whether clock may stamp entries
-	stuck       func()      // told that raft has refused for too long because of a transfer
-	limit       time.Duration
-	bundles     func() bool
-	level       func() uint32
-	groupCommit *Beat
-	participant participant
+	shard        wire.ShardID
+	enter        func() (raftApplier, bool) // false while raft is being stopped
+	leave        func()                     // called once for each enter, after Raft has responded
+	checkLeader  func() error               // returns an error unless this replica is the leader
+	lastStamp    func() int64               // timestamp of the last applied entry
+	clock        clock.Wall
+	ready        func() bool // whether clock may stamp entries
+	stuck        func()      // called when a transfer has blocked Raft for longer than stuckTimeout
+	stuckTimeout time.Duration
+	bundles      func() bool
+	level        func() uint32
+	groupCommit  *Beat
+	participant  participant
 
 	mu struct {
 		sync.Mutex
@@ -49,15 +48,15 @@ type proposer struct {
 		inFlight int
 		held     int  // while above 0, nothing is proposed
 		delayed  bool // the proposing goroutine waits for the group commit
-		closed   bool // nothing more is let in
+		closed   bool // new commands are rejected
 	}
-	wake    chan struct{} // cap 1: something the proposing goroutine waits for has changed
-	batches chan *batch   // cap maxInFlight: proposed, not yet answered
-	free    chan *batch   // batches for use again
+	wake    chan struct{} // cap 1: wakes the proposing goroutine
+	batches chan *batch   // cap maxInFlight: proposed batches that await their results
+	free    chan *batch   // batches for reuse
 
 	timer      *time.Timer // wakes the proposing goroutine when background commands are due
-	stamp      int64       // of the last entry proposed below level 16; of the proposing goroutine
-	transferAt time.Time   // since when raft refuses because of a transfer; of the answering goroutine
+	stamp      int64       // last timestamp proposed below level 16; owned by run
+	transferAt time.Time   // when a transfer began to block Raft; owned by deliverResults
 	counters   counters
 }
 
@@ -66,36 +65,36 @@ type raftApplier interface {
 	Apply(cmd []byte, timeout time.Duration) raft.ApplyFuture
 }
 
-// batch is one entry's calls.
+// batch holds the calls that are packed into one entry.
 type batch struct {
 	calls  []call
 	cmds   [][]byte
-	cycle  uint64 // of the group commit; 0: none
+	cycle  uint64 // group commit cycle; 0 for none
 	entry  []byte
 	future raft.ApplyFuture // nil if it was not proposed
-	err    error            // why it was not
+	err    error            // why it was not proposed
 }
 
 func (p *proposer) init(o Options) {
 	p.clock, p.groupCommit, p.participant.wake = o.Clock, o.Beat, p.signal
 	p.ready, p.bundles, p.level = o.ClockReady, o.Bundles, o.Level
-	p.limit = 2 * o.ElectionTimeout
+	p.stuckTimeout = 2 * o.ElectionTimeout
 	p.mu.queue = newQueue(o)
 	p.wake = make(chan struct{}, 1)
 	p.batches = make(chan *batch, maxInFlight)
 	p.free = make(chan *batch, maxInFlight+1)
 }
 
-// submit queues a call, or says why not.
+// submit queues a call, or returns the reason for rejecting it.
 func (p *proposer) submit(c call) error {
 	c.priority = p.groupCommit.classify(c.key, c.cmd)
-	refusal := p.refuse()
+	refusal := p.checkLeader()
 	p.mu.Lock()
 	switch {
 	case p.mu.closed:
 		refusal = ErrClosed
 	case refusal != nil && p.mu.held > 0:
-		refusal = nil // who leads is about to be known
+		refusal = nil // queue it, because the new leader will soon be known
 	}
 	if refusal != nil {
 		p.mu.Unlock()
@@ -109,7 +108,7 @@ func (p *proposer) submit(c call) error {
 	if p.mu.delayed {
 		p.groupCommit.grow(&p.participant, c.priority)
 	}
-	// The goroutine need not be woken for each call: only when it may act.
+	// Wake the proposing goroutine only if it can act, not for every call.
 	free := p.mu.inFlight == 0 && !p.mu.delayed || p.mu.inFlight < maxInFlight && p.mu.queue.full()
 	act := p.mu.held == 0 && free
 	p.mu.Unlock()
@@ -141,8 +140,7 @@ func (p *proposer) release() {
 	p.signal()
 }
 
-// close lets nothing more in; what waits is answered with ErrClosed. run
-// returns after that.
+// close rejects new commands. Queued commands fail with ErrClosed, and then run returns.
 func (p *proposer) close() {
 	p.mu.Lock()
 	p.mu.closed = true
@@ -163,9 +161,8 @@ func (p *proposer) run() {
 		}
 		if b == nil {
 			<-p.wake
-			// Whoever else has commands and is ready to run queues them first: on a
-			// busy node more commands go in one entry, on an idle one this costs
-			// nothing.
+			// Yield, so that other runnable goroutines can queue their commands first. On a busy node this packs more
+			// commands into the entry. On an idle node it costs nothing.
 			runtime.Gosched()
 			continue
 		}
@@ -173,10 +170,10 @@ func (p *proposer) run() {
 	}
 }
 
-// next takes the next batch, or nil if none may be proposed now.
-// It returns false when there will be none any more.
+// next returns the next batch, or nil if none may be proposed now. It returns false once the proposer is closed and its
+// queue is empty.
 func (p *proposer) next() (_ *batch, more bool) {
-	refusal := p.refuse()
+	refusal := p.checkLeader()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	q := p.mu.queue
@@ -232,7 +229,7 @@ func (p *proposer) batch() *batch {
 	}
 }
 
-// propose hands a batch to raft and to the answering goroutine.
+// propose passes a batch to Raft, and then to the deliverResults goroutine.
 func (p *proposer) propose(b *batch) {
 	if b.err == nil && !p.ready() {
 		b.err = ErrOverloaded
@@ -245,7 +242,7 @@ func (p *proposer) propose(b *batch) {
 			b.cmds = append(b.cmds, b.calls[i].cmd)
 			size += len(b.calls[i].cmd) + 3
 		}
-		// raft, its log and its followers keep the entry: it cannot be reused.
+		// Raft, its log and its followers retain the entry, so its buffer cannot be reused.
 		var level uint32
 		if p.level != nil {
 			level = p.level()
@@ -259,13 +256,14 @@ func (p *proposer) propose(b *batch) {
 	p.batches <- b
 }
 
-// nextStamp returns the stamp of a new entry. Where a [kernel.Rewind] may be in flight, it is the
-// clock's alone: an earlier stamp would undo the rewind, and apply keeps the order anyway.
+// nextStamp returns the timestamp of a new entry. At format levels that allow a [kernel.Rewind], it uses only the
+// clock. Carrying over a previous entry's timestamp would undo a rewind that is in flight, and apply keeps timestamps
+// in order anyway.
 func (p *proposer) nextStamp(level uint32) int64 {
 	if level >= kernel.RewindLevel {
 		return p.clock.Millis()
 	}
-	p.stamp = max(p.clock.Millis(), p.stamp, p.last())
+	p.stamp = max(p.clock.Millis(), p.stamp, p.lastStamp())
 	return p.stamp
 }
 
@@ -280,22 +278,21 @@ func (p *proposer) apply(b *batch) {
 	p.counters.commands.Add(uint64(len(b.calls)))
 }
 
-// answer tells the outcomes of proposed batches, in order, until there are no
-// more.
-func (p *proposer) answer() {
+// deliverResults delivers the outcomes of proposed batches in order, until the channel is closed.
+func (p *proposer) deliverResults() {
 	for b := range p.batches {
 		results, err := p.outcome(b)
-		p.groupCommit.answered(b.cycle)
+		p.groupCommit.finishRound(b.cycle)
 		// The next round starts before the callbacks of this one run.
 		p.mu.Lock()
-		p.mu.queue.answered(b.calls)
+		p.mu.queue.release(b.calls)
 		p.mu.inFlight--
 		more := p.mu.queue.len() > 0
 		p.mu.Unlock()
 		if more {
 			p.signal()
 		}
-		tell(b.calls, results, err)
+		completeCalls(b.calls, results, err)
 		b.reset()
 		select {
 		case p.free <- b:
@@ -304,7 +301,7 @@ func (p *proposer) answer() {
 	}
 }
 
-func tell(calls []call, results []kernel.Result, err error) {
+func completeCalls(calls []call, results []kernel.Result, err error) {
 	for i := range calls {
 		if err != nil {
 			calls[i].done(Outcome{Err: err})
@@ -320,7 +317,7 @@ func (b *batch) reset() {
 	b.entry, b.future, b.err = nil, nil, nil
 }
 
-// outcome waits for a batch's answers.
+// outcome waits for a batch's results.
 func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 	if b.future == nil {
 		return nil, b.err
@@ -332,13 +329,13 @@ func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 		if results, ok := b.future.Response().([]kernel.Result); ok && len(results) == len(b.calls) {
 			return results, nil
 		}
-		// The state machine has stopped, or the entry was applied before this
-		// process started: either way the answers are not known here.
+		// The state machine has stopped, or the entry was applied before this process started. Either way, the results
+		// are not available here.
 		p.counters.uncertain.Add(1)
 		return nil, ErrUncertain
 	}
-	// These two are answered before raft writes the entry anywhere. Every other
-	// error, shutdown included, may come after.
+	// Raft returns these two errors before it writes the entry anywhere. Any other error, including shutdown, may come
+	// after the write.
 	if errors.Is(err, raft.ErrNotLeader) || errors.Is(err, raft.ErrLeadershipTransferInProgress) {
 		return nil, p.rejection()
 	}
@@ -346,13 +343,13 @@ func (p *proposer) outcome(b *batch) ([]kernel.Result, error) {
 	return nil, ErrUncertain
 }
 
-// rejection returns the error for an entry that raft has not accepted. One that has raced with the start of a
-// transfer is redirected like the commands queued behind it, which would otherwise overtake it.
+// rejection returns the error for an entry that Raft did not accept. An entry that raced with the start of a transfer
+// is redirected, like the commands queued behind it. Otherwise those commands would overtake it.
 func (p *proposer) rejection() error {
 	p.mu.Lock()
 	held := p.mu.held > 0
 	p.mu.Unlock()
-	switch refusal := p.refuse(); {
+	switch refusal := p.checkLeader(); {
 	case refusal != nil:
 		return refusal
 	case held:
@@ -362,9 +359,8 @@ func (p *proposer) rejection() error {
 	}
 }
 
-// watchTransfer notices a leader that refuses everything because of a transfer
-// that will never end, which raft can be left with when a transfer and a lost
-// leadership meet.
+// watchTransfer detects a leadership transfer that never ends and makes Raft refuse all commands. This can happen when
+// a transfer races with a loss of leadership.
 func (p *proposer) watchTransfer(err error) {
 	if !errors.Is(err, raft.ErrLeadershipTransferInProgress) {
 		p.transferAt = time.Time{}
@@ -374,7 +370,7 @@ func (p *proposer) watchTransfer(err error) {
 		p.transferAt = time.Now()
 		return
 	}
-	if time.Since(p.transferAt) > p.limit {
+	if time.Since(p.transferAt) > p.stuckTimeout {
 		p.transferAt = time.Time{}
 		p.stuck()
 	}

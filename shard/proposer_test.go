@@ -102,16 +102,16 @@ func withProposer(t *testing.T, opts Options, run func(t *testing.T, b *bench)) 
 		b.init(opts.withDefaults())
 		b.enter = func() (raftApplier, bool) { return b.raft, true }
 		b.leave = func() {}
-		b.refuse = func() error {
+		b.checkLeader = func() error {
 			b.mu.Lock()
 			defer b.mu.Unlock()
 			return b.notLeader
 		}
-		b.last = func() int64 { return b.applied }
+		b.lastStamp = func() int64 { return b.applied }
 		b.stuck = func() { b.stuckAt++ }
 		var wg sync.WaitGroup
 		wg.Go(b.run)
-		wg.Go(b.answer)
+		wg.Go(b.deliverResults)
 		defer wg.Wait()
 		defer b.raft.finish()
 		defer b.close()

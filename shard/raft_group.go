@@ -13,42 +13,39 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Place says whose replica of which shard this is.
+// Place identifies a replica by its shard and its node.
 type Place struct {
 	Shard wire.ShardID
 	Node  wire.NodeID
 
-	// Generation is which of its stores the node has; see [raftnet.Server]. It is
-	// above 1 after a disk was lost, and then the replica is another server than
-	// the one that the group had before. Default 1.
+	// Generation numbers the node's successive stores; see [raftnet.Server]. It is above 1 after a disk was lost, so
+	// that Raft treats the replica as a new server. Default 1.
 	Generation uint32
 
-	// Voters found the group when this replica has no state yet: the same for
-	// all of them. It is not for a replica that is added to a running group, as that of
-	// a node which lost its disk.
+	// Voters is the initial configuration, which bootstraps the group if this replica has no state yet. It must be the
+	// same on all initial voters. Leave it empty for a replica that joins a running group, for example after a lost
+	// disk.
 	Voters []wire.NodeID
 }
 
 func (p Place) server() raftnet.Server { return raftnet.Server{Node: p.Node, Generation: p.Generation} }
 
-// Stores is where raft keeps what it must remember.
+// Stores holds Raft's persistent state.
 type Stores struct {
 	Log    raft.LogStore
 	Stable raft.StableStore
 	// Await returns once the log is on the disk up to an index. It must be set if Log does not wait for its syncs.
 	Await func(index uint64) error
 
-	// Snapshots holds no data: its snapshot is the state as it is. Closing a sink
-	// that nothing was written to makes durable what the state machine has
-	// applied; raft cuts its log after that. A snapshot that was received has a
-	// reader with a method Install() error.
+	// Snapshots stores no separate copy of the data: the live state is the snapshot. Closing an empty sink makes all
+	// applied entries durable in the state, and Raft then truncates its log. The reader of a received snapshot must
+	// have a method Install() error.
 	Snapshots raft.SnapshotStore
 }
 
-// group is the raft instance of a replica, which can be replaced by a new one
-// on the same stores. Whoever waits for an answer of raft does so between enter
-// and leave: raft never answers what it holds when it is shut down, so it is
-// shut down only when nobody waits.
+// group manages a replica's Raft instance, which can be replaced by a new one on the same stores. Any wait on a Raft
+// future must happen between enter and leave. Raft never completes the futures that are pending at shutdown, so stop
+// waits until all callers have left.
 type group struct {
 	config    raft.Config
 	fsm       *fsm
@@ -61,11 +58,11 @@ type group struct {
 		sync.Mutex
 		inside   int
 		draining bool
-		empty    chan struct{} // closed when the last one leaves while draining
+		empty    chan struct{} // closed when the last caller leaves while draining
 	}
 }
 
-// start makes a raft instance on what the stores hold.
+// start creates a Raft instance from the stores.
 func (g *group) start() error {
 	config := g.config
 	r, err := raft.NewRaft(&config, g.fsm, g.stores.Log, g.stores.Stable, g.stores.Snapshots, g.transport)
@@ -94,11 +91,11 @@ func (g *group) notify() {
 	}
 }
 
-// raft returns the present instance, for calls that do not wait for it.
+// raft returns the current instance, for calls that do not wait on a future.
 func (g *group) raft() *raft.Raft { return g.current.Load() }
 
-// enter returns the present instance and keeps it running until leave, or
-// false while it is being stopped.
+// enter returns the current instance and keeps it running until leave. It returns false while the instance is being
+// stopped.
 func (g *group) enter() (*raft.Raft, bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -118,8 +115,8 @@ func (g *group) leave() {
 	}
 }
 
-// stop waits until nobody waits for raft and shuts it down. A leader that has
-// lost its followers answers everything within its lease, so this ends.
+// stop waits until all callers have left, and then shuts Raft down. The wait is bounded, because a leader that has lost
+// its followers fails all futures within its lease.
 func (g *group) stop() error {
 	g.mu.Lock()
 	g.mu.draining = true
@@ -152,7 +149,7 @@ func (g *group) restart() error {
 	return nil
 }
 
-// bootstrap founds the group if nothing of it is in the stores.
+// bootstrap writes the group's initial configuration, if voters are given and the stores have none.
 func (g *group) bootstrap(voters []wire.NodeID) error {
 	exists, err := raft.HasExistingState(g.stores.Log, g.stores.Stable, g.stores.Snapshots)
 	if err != nil {
@@ -175,10 +172,9 @@ func (g *group) bootstrap(voters []wire.NodeID) error {
 	return nil
 }
 
-// finishBootstrap writes the first configuration where the power was cut between
-// raft's two writes, the term and the configuration: raft takes the term for a
-// state, and the replica would never take part. The entry is the same on all of
-// them, so one written late is the right one.
+// finishBootstrap completes a bootstrap that crashed between Raft's two writes, the term and the configuration. Raft
+// would treat the term as existing state, and the replica would never take part in the group. The first entry is
+// identical on all initial voters, so it is safe to write it late.
 func (g *group) finishBootstrap(first raft.Configuration) error {
 	last, err := g.stores.Log.LastIndex()
 	if err != nil {
@@ -198,8 +194,7 @@ func (g *group) finishBootstrap(first raft.Configuration) error {
 	return nil
 }
 
-// servers returns the ids of the voters and of the others, as raft has them
-// now, which may not be committed yet.
+// servers returns the IDs of the voters and nonvoters in Raft's latest configuration, which may not be committed yet.
 func (g *group) servers() (voters, others []raft.ServerID) {
 	future := g.raft().GetConfiguration()
 	if future.Error() != nil {
@@ -215,8 +210,7 @@ func (g *group) servers() (voters, others []raft.ServerID) {
 	return voters, others
 }
 
-// raftConfig is raft's settings, each with its reason where it is not the
-// default.
+// raftConfig returns the Raft settings for a replica.
 func raftConfig(self raftnet.Server, o Options) raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID = self.ID()
@@ -225,22 +219,23 @@ func raftConfig(self raftnet.Server, o Options) raft.Config {
 	// No read relies on the lease, and no successor is elected sooner. With a shorter one, a node
 	// that is briefly short of CPU gives up its shards, and the failover adds to the overload.
 	c.LeaderLeaseTimeout = o.ElectionTimeout
-	// Most idle traffic comes from this one. It only tells followers the last
-	// commit index when writes stop.
+	// This timeout causes most of the idle traffic. It only serves to send followers the last commit index when writes
+	// stop.
 	c.CommitTimeout = o.ElectionTimeout / 2
-	// Also the size of slices made for each round: entries are packed already.
+	// Raft also allocates slices of this size in each round. A small value is enough, because entries are already
+	// batches.
 	c.MaxAppendEntries = 64
 	// Otherwise Apply would wait while raft's main goroutine writes the log.
 	c.BatchApplyCh = true
-	// The snapshot policy is ours, in bytes: raft only looks once in a while.
+	// Replica triggers snapshots by log size in bytes, so Raft's periodic check is disabled.
 	c.SnapshotThreshold = 1 << 62
 	c.SnapshotInterval = time.Hour
 	c.TrailingLogs = o.TrailingEntries
-	// The state is on disk; the snapshot store says at which index.
+	// The state is already on disk, and the snapshot store reports its index.
 	c.NoSnapshotRestoreOnStart = true
 	c.NoLegacyTelemetry = true
-	// A removed leader goes on as a follower that never stands for election, so
-	// that whoever waits gets an answer; the node closes it.
+	// A removed leader continues as a follower that never stands for election, so that pending futures complete. The
+	// node closes it later.
 	c.ShutdownOnRemove = false
 	// Hangs or loses the configuration in raft 1.8.0.
 	c.RestoreCommittedLogs = false

@@ -11,15 +11,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Position is where in the raft log a shard's state is, as its first row says.
+// Position is the Raft log position of a shard's state, as stored in its first row.
 type Position struct {
-	Index, Term        uint64 // of the last entry that it has applied
+	Index, Term        uint64 // of the last applied entry
 	ConfigurationIndex uint64
 	Configuration      raft.Configuration
 }
 
-// ReadPosition reads a row of a shard's range. It reports false for one that is
-// not the shard's record, as when the state is still empty.
+// ReadPosition decodes a Position from a row in a shard's range. It returns false if the row is not the shard's record,
+// or if no entry has been applied.
 func ReadPosition(slots wire.SlotRange, key, value []byte) (Position, bool, error) {
 	if !bytes.Equal(key, kernel.RecordKey(slots)) {
 		return Position{}, false, nil
@@ -35,8 +35,8 @@ func ReadPosition(slots wire.SlotRange, key, value []byte) (Position, bool, erro
 	return p, record.Applied > 0, nil
 }
 
-// ReadLog hands f the entries of the raft log in (after, upto] that change rows. It is false if the
-// log does not have all of them any more.
+// ReadLog calls f for each command entry of the Raft log in (after, upto]. It returns false if the log no longer has
+// all of them.
 func ReadLog(r *Replica, after, upto uint64, f func(kernel.LogEntry) error) (bool, error) {
 	for i := after + 1; i <= upto; i++ {
 		var l raft.Log

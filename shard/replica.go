@@ -27,25 +27,24 @@ type Replica struct {
 	progress *progress
 	proposer proposer
 	reads    reads
-	lead     lead
-	hurry    hurrier // nil if the transport has no such thing
+	lead     leaderState
+	hurry    hurrier // nil if the transport does not implement it
 	prober   prober  // likewise
 	counters counters
 
 	ctx      context.Context //nolint:containedctx // the replica's own lifetime, ended by Close
 	cancel   context.CancelFunc
-	stuck    chan struct{} // cap 1: raft refuses because of a transfer that does not end
-	told     Leadership    // last told to Options.LeaderChanged; of the watching goroutine
+	stuck    chan struct{} // cap 1: a stuck leadership transfer is blocking Raft
+	reported Leadership    // last value passed to Options.LeaderChanged; owned by watch
 	workers  sync.WaitGroup
 	starting struct {
 		sync.Mutex
-		closed bool // no worker may be started from outside any more
+		closed bool // spawn starts no more workers
 	}
 }
 
-// hurrier is a transport that otherwise holds heartbeats back for a while, so
-// that those of many groups travel together. Hurry adds to the number of
-// readers that wait for heartbeats; while there are any, none is held.
+// hurrier is a transport that normally delays heartbeats, to batch those of many groups. Hurry adds delta to the number
+// of callers that wait for heartbeats. While that number is positive, no heartbeat is delayed.
 type hurrier interface{ Hurry(delta int) }
 
 // prober is a transport that can send a heartbeat to one follower; Raft sends them only to all.
@@ -66,9 +65,8 @@ var (
 	_ pauser  = (*raftnet.Transport)(nil)
 )
 
-// Open starts a replica on what its stores hold, or founds its group if they
-// are empty and place names voters. Stores, machine and transport are only
-// lent: the caller closes them after Close.
+// Open starts a replica from its stores. If they are empty and place lists voters, it bootstraps the group. The caller
+// still owns the stores, the machine and the transport, and closes them after Close.
 func Open(place Place, stores Stores, machine Machine, transport raft.Transport, opts Options) (*Replica, error) {
 	opts = opts.withDefaults()
 	if err := opts.validate(); err != nil {
@@ -108,8 +106,8 @@ func newReplica(place Place, stores Stores, machine Machine, transport raft.Tran
 	r.proposer.shard = place.Shard
 	r.proposer.enter = func() (raftApplier, bool) { return r.group.enter() }
 	r.proposer.leave = r.group.leave
-	r.proposer.refuse = r.refuse
-	r.proposer.last = func() int64 { return machine.Record().Stamp }
+	r.proposer.checkLeader = r.checkLeader
+	r.proposer.lastStamp = func() int64 { return machine.Record().Stamp }
 	r.proposer.stuck = func() { signal(r.stuck) }
 	return r, nil
 }
@@ -130,12 +128,12 @@ func (r *Replica) start() error {
 	r.workers.Go(r.watch)
 	r.workers.Go(r.serveReads)
 	r.workers.Go(r.proposer.run)
-	r.workers.Go(r.proposer.answer)
+	r.workers.Go(r.proposer.deliverResults)
 	return nil
 }
 
-// Close stops the replica: what waits to be proposed gets ErrClosed, what is in
-// raft gets its answer first. It does not hand over the leadership.
+// Close stops the replica. Queued commands fail with ErrClosed, and Close waits for the outcomes of commands already in
+// Raft. It does not transfer leadership.
 func (r *Replica) Close() error {
 	r.starting.Lock()
 	again := r.starting.closed
@@ -150,7 +148,7 @@ func (r *Replica) Close() error {
 	if err := r.group.stop(); err != nil {
 		return fmt.Errorf("close a replica of shard %d: %w", r.place.Shard, err)
 	}
-	// The stores flush when they are closed: the next start has less to apply.
+	// The stores flush when they are closed, so settling now leaves less to replay at the next start.
 	if err := r.machine.Settle(); err != nil {
 		return fmt.Errorf("settle the state of shard %d: %w", r.place.Shard, err)
 	}
@@ -168,7 +166,7 @@ func (r *Replica) spawn(work func()) bool {
 	return true
 }
 
-// watch follows what raft and apply signal, until the replica is closed.
+// watch handles leadership changes, due snapshots and stuck transfers until the replica is closed.
 func (r *Replica) watch() {
 	due := r.progress.snapshotDue
 	done := make(chan error, 1)
@@ -176,7 +174,7 @@ func (r *Replica) watch() {
 	for {
 		select {
 		case <-r.group.changed:
-			r.refreshLead()
+			r.refreshLeadership()
 		case <-due:
 			due = nil
 			r.workers.Go(func() { done <- r.takeSnapshot(0) })
@@ -223,15 +221,14 @@ func KeyOf(app wire.AppID, root string) uint64 {
 	return d.Sum64()
 }
 
-// Submit proposes a command. It never waits. The order of calls is the order of
-// the commands in the log, and of the answers.
+// Submit proposes a command. It never blocks. Commands enter the log, and get their outcomes, in the order of the
+// calls.
 //
-// The key says whom the command is for: commands with one key may hold a
-// quarter of the queue. cmd must not change until done is called.
+// The key identifies the command's conversation or user (see [KeyOf]). Commands with the same key may use a quarter of
+// the queue. cmd must not change until done is called.
 //
-// done is called exactly once and must not block: within Submit if the command
-// is refused at once (not the leader, overloaded, storage full, closed),
-// otherwise later from a goroutine of the replica.
+// done is called exactly once and must not block. If the command is refused at once (not the leader, overloaded,
+// storage full, closed), Submit calls it directly. Otherwise a goroutine of the replica calls it later.
 func (r *Replica) Submit(key uint64, cmd []byte, done func(Outcome)) {
 	if r.IsLeader() && r.opts.Full() && !r.opts.AdmitWhenFull(cmd) {
 		done(Outcome{Err: ErrStorageFull})

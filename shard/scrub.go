@@ -14,40 +14,37 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ScrubResult is what one replica found when it read a slot's rows back from
-// disk. Replicas that scrubbed at the same index have the same hash.
+// ScrubResult is the result of reading a slot range back from one replica's disk. Replicas that scrubbed at the same
+// index must have the same hash.
 type ScrubResult struct {
 	ID    uint64
 	Slots wire.SlotRange
-	Index uint64 // of the Scrub command: the rows are as they were right after it
+	Index uint64 // index of the Scrub command; the hash covers the rows right after it
 	Hash  uint64
-	Err   error // nil, or why there is no hash; a corruption found by the store, for example
+	Err   error // why there is no hash, such as corruption that the store detected
 }
 
-// ErrScrubSkipped is the result of a scrub that was not done because too many
-// waited, or because the replica was closed.
+// ErrScrubSkipped is the result of a scrub that did not run because the queue was full or the scrubber was closed.
 var ErrScrubSkipped = errors.New("shard: scrub was not done")
 
 // ScrubOptions tune a Scrubber. The zero value is ready to use.
 type ScrubOptions struct {
-	// BytesPerSecond is how fast rows are read, so that a scrub does not take the
-	// disk from those who wait for it. Default 8 MB.
+	// BytesPerSecond limits the read rate, so that a scrub does not starve foreground I/O. Default 8 MB.
 	BytesPerSecond int
 
-	// Waiting is how many scrubs may wait; each pins files of the store. Beyond
-	// it the newest is skipped. Default 256.
+	// Waiting is how many scrubs may be queued. Each one pins files of the store. Beyond the limit, a new scrub is
+	// skipped. Default 256.
 	Waiting int
 
-	// Kept is how many results are remembered, the newest ones. Default 4096.
+	// Kept is how many of the newest results are retained. Default 4096.
 	Kept int
 
-	// Logger takes the scrubber's log. Default: nothing is logged.
+	// Logger receives the scrubber's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
-// Scrubber hashes slots in the background when the log says so. It is made
-// before the state, whose Options.ScrubAt is its Start, and closed before the
-// state's store.
+// Scrubber hashes slots in the background when a Scrub command is applied. Create it before the state, and pass its
+// Start method as the state's Options.ScrubAt. Close it before the state's store.
 type Scrubber struct {
 	opts    ScrubOptions
 	ctx     context.Context //nolint:containedctx // the scrubber's own lifetime, ended by Close
@@ -63,13 +60,13 @@ type Scrubber struct {
 	}
 }
 
-// scrubJob is one scrub: rows to hash, and what to report it as.
+// scrubJob is a queued scrub: the rows to hash and the result to fill in.
 type scrubJob struct {
 	result ScrubResult
 	rows   scrubRows
 }
 
-// scrubRows is what *state.Scrub offers.
+// scrubRows is the part of [*kernel.Scrub] that the scrubber uses.
 type scrubRows interface {
 	Hash(pace func(bytes int) bool) (hash uint64, ok bool, err error)
 	Close() error
@@ -95,7 +92,7 @@ func (s *Scrubber) Close() {
 	<-s.stopped
 }
 
-// Start takes a scrub. It does not wait.
+// Start queues a scrub. It does not block.
 func (s *Scrubber) Start(scrub *kernel.Scrub) {
 	s.add(scrubJob{ScrubResult{ID: scrub.ID, Slots: scrub.Slots, Index: scrub.Index}, scrub})
 }
@@ -114,7 +111,7 @@ func (s *Scrubber) add(job scrubJob) {
 	signal(s.wake)
 }
 
-// Results returns the newest results, in the order they were found.
+// Results returns the newest results, in order of completion.
 func (s *Scrubber) Results() []ScrubResult {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -156,7 +153,7 @@ func (s *Scrubber) scrub(job scrubJob) {
 	s.finish(job, err)
 }
 
-// finish lets go of the rows and keeps the result.
+// finish releases the rows and records the result.
 func (s *Scrubber) finish(job scrubJob, err error) {
 	job.result.Err = errors.Join(err, job.rows.Close())
 	if job.result.Err != nil && !errors.Is(job.result.Err, ErrScrubSkipped) {
@@ -170,15 +167,14 @@ func (s *Scrubber) finish(job scrubJob, err error) {
 	}
 }
 
-// Read returns how many bytes were read so far: a scrub of much takes its time,
-// and this says that it goes on.
+// Read returns the number of bytes read so far. It shows that a long scrub is making progress.
 func (s *Scrubber) Read() uint64 { return s.read.Load() }
 
 // paceEvery is how many bytes are read at full speed between two pauses.
 const paceEvery = 256 << 10
 
-// pacer returns a function that is told what was read, waits when that is too
-// fast, and returns false once the scrubber is closed.
+// pacer returns a callback that takes the number of bytes just read, and sleeps to enforce the rate limit. The callback
+// returns false once the scrubber is closed.
 func (s *Scrubber) pacer() func(bytes int) bool {
 	read := 0
 	return func(bytes int) bool {

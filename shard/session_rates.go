@@ -9,15 +9,15 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// A session is slow up to one command in each slowSessionGap, after a burst of slowSessionBurst.
+// A session is slow if it sends at most one command per slowSessionGap, with bursts of up to slowSessionBurst.
 const (
 	slowSessionGap   = 200 * time.Millisecond
 	slowSessionBurst = 4
 )
 
-// sessionRates tells people from programs. A person does not notice a delay of a few milliseconds.
-// A program that waits for each response would lose most of its throughput, and the total rate
-// does not show the difference: one such program looks like thousands of people.
+// sessionRates distinguishes human users from programs by their command rate. A person does not notice a delay of a few
+// milliseconds, but a program that waits for each response would lose most of its throughput. The node's total rate
+// cannot show the difference: one such program looks like thousands of people.
 //
 // Sessions share a fixed number of leaky buckets, and concurrent updates may be lost. A mistake
 // costs one Raft round or one delay.

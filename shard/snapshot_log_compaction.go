@@ -9,15 +9,15 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// snapshotRetry is how long a failed snapshot is not tried again. Until then
-// the log grows, which costs disk and nothing else.
+// snapshotRetry is the delay before a failed snapshot is retried. Meanwhile the log grows, which costs only disk space.
 const snapshotRetry = 30 * time.Second
 
-// Snapshot makes the state durable and cuts the raft log behind it. It is done
-// by itself each Options.SnapshotBytes of log; this is for tests and operators.
+// Snapshot makes the state durable and truncates the Raft log. The replica does this automatically after every
+// Options.SnapshotBytes of log. This method is for tests and operators.
 func (r *Replica) Snapshot(ctx context.Context) error { return r.Forget(ctx, 0) }
 
-// Forget is Snapshot, after which the log has no entry before one that was applied, whoever lags.
+// Forget is like Snapshot, but also drops the log entries below index before, even if lagging followers need them. The
+// entry at that index must already be applied.
 func (r *Replica) Forget(ctx context.Context, before uint64) error {
 	done := make(chan error, 1)
 	if !r.spawn(func() { done <- r.takeSnapshot(before) }) {
@@ -31,8 +31,9 @@ func (r *Replica) Forget(ctx context.Context, before uint64) error {
 	}
 }
 
-// TruncateLog deletes the entries before an applied one, as far as the state on the disk has reached
-// them. Unlike [Replica.Forget], which counts back from the end of a growing log, it never deletes more.
+// TruncateLog deletes the log entries below index before, which must be applied. It deletes only entries that the
+// durable state covers. [Replica.Forget] counts back from the end of a growing log and so may delete later entries too.
+// TruncateLog never does.
 func TruncateLog(r *Replica, before uint64) error {
 	if _, ok := r.group.enter(); !ok {
 		return ErrClosed
@@ -47,14 +48,14 @@ func (r *Replica) takeSnapshot(before uint64) error {
 		return ErrClosed
 	}
 	defer r.group.leave()
-	// Where the log begins behind the state there is nothing to cut. And raft would forget the term of the
-	// state's last entry, which it needs for a follower that is at just that entry.
+	// If the log starts after the applied index, there is nothing to truncate. A snapshot would also make Raft lose the
+	// term of the state's last entry, which it needs for a follower that is exactly at that entry.
 	if first, err := r.group.stores.Log.FirstIndex(); err == nil && first > r.machine.Record().Applied {
 		r.progress.snapshotTaken(r.progress.pendingBytes())
 		return nil
 	}
 
-	// What raft counts in entries, we bound in bytes.
+	// Raft counts the trailing log in entries, so convert the limit from bytes.
 	config := instance.ReloadableConfig()
 	config.TrailingLogs = trailing(r.opts, r.progress.mean())
 	if index := r.oldestTransfer(instance.LastIndex()); index > 0 {
@@ -79,8 +80,8 @@ const (
 	// transferMargin allows for the entries that are appended while a snapshot is taken.
 	transferMargin = 4096
 
-	// The log that is kept for a transfer is at most transferTrailing times Options.TrailingBytes, plus
-	// transferRatio times what was sent. A slower receiver would fill the disk and never catch up.
+	// The log kept for a snapshot transfer is limited to transferTrailing times Options.TrailingBytes, plus
+	// transferRatio times the bytes sent so far. A slower receiver would fill the disk and never catch up.
 	transferTrailing, transferRatio = 32, 4
 )
 
@@ -89,8 +90,8 @@ type transfers interface {
 	OldestTransfer(keep func(index, sent uint64) bool) uint64
 }
 
-// oldestTransfer returns the index after which the receiver of a snapshot needs the log, or 0. A full
-// disk keeps nothing for it.
+// oldestTransfer returns the index of the oldest snapshot that is being sent, or 0 if there is none. Its receiver needs
+// the log after that index. It also returns 0 if the disk is full, so that no extra log is kept.
 func (r *Replica) oldestTransfer(last uint64) uint64 {
 	store, ok := r.group.stores.Snapshots.(transfers)
 	if !ok || r.opts.Full() {
@@ -102,17 +103,15 @@ func (r *Replica) oldestTransfer(last uint64) uint64 {
 	})
 }
 
-// trailing returns how many entries stay behind a snapshot.
+// trailing returns how many log entries are kept after a snapshot.
 func trailing(o Options, meanBytes float64) uint64 {
 	return max(o.TrailingEntries, uint64(float64(o.TrailingBytes)/meanBytes))
 }
 
-// logSamples is how many entries are read at the start to learn how large
-// those in the log are.
+// logSamples is how many entries are sampled at startup to estimate the mean entry size.
 const logSamples = 32
 
-// measureLog estimates, for a replica that starts, how large its entries are
-// and how much of its log is beyond what would stay after a snapshot.
+// measureLog estimates, at startup, the mean entry size and how many log bytes a snapshot would truncate.
 func measureLog(log raft.LogStore, o Options) (meanBytes float64, logBytes int64, err error) {
 	first, err := log.FirstIndex()
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Status is what a replica says of itself. Its parts are read one after the
-// other: under load they are not of one moment, but Applied and Chain are.
+// Status describes a replica. Its fields are not read atomically, so under load they may be from different moments.
+// Applied and Chain always match each other.
 type Status struct {
 	Shard       wire.ShardID
 	Node        wire.NodeID
@@ -21,31 +21,30 @@ type Status struct {
 	Role        string // leader, follower, candidate or shutdown
 	LastIndex   uint64 // of the raft log
 	CommitIndex uint64
-	Applied     uint64 // last entry applied; raft's own entries, which are not applied, may lie above it
+	Applied     uint64 // last applied index; Raft's internal entries are not applied and may follow it
 	Chain       uint64 // hash over the writes up to Applied
 	Stamp       int64  // of the last applied entry, milliseconds since 1970
 	Voters      []wire.NodeID
 	Nonvoters   []wire.NodeID
-	Votes       bool // this replica; one that came after a lost disk does not until it has caught up
+	Votes       bool // this replica is a voter; after a lost disk, false until it has caught up
 	Checkpoints []Checkpoint
 	Scrubs      []ScrubResult
 	Metrics     Metrics
 }
 
-// Metrics is how often things happened since the replica was opened, and how
-// much waits.
+// Metrics holds a replica's queue sizes, and its counters since it was opened.
 type Metrics struct {
 	Entries      uint64 // proposed
 	Commands     uint64 // in those entries
-	Refused      uint64 // commands: the queue or a key's share of it was full
-	Uncertain    uint64 // entries whose fate is not known
+	Refused      uint64 // commands refused because the queue or a key's share of it was full
+	Uncertain    uint64 // entries whose outcome is unknown
 	Snapshots    uint64
-	Restarts     uint64        // of raft, because a transfer did not end
-	Applying     time.Duration // what apply has taken
-	Pending      int           // commands without an answer yet
+	Restarts     uint64        // Raft restarts caused by a stuck leadership transfer
+	Applying     time.Duration // total time spent in apply
+	Pending      int           // commands without an outcome yet
 	PendingBytes int
-	LogBytes     int64 // of raft log since the last snapshot
-	EntryBytes   int64 // mean size of an entry lately
+	LogBytes     int64 // Raft log bytes since the last snapshot
+	EntryBytes   int64 // mean size of recent entries
 	Backlog      int64 // bytes that are committed and not applied
 }
 
@@ -106,9 +105,8 @@ func (r *Replica) Metrics() Metrics {
 // Applied returns the index of the last entry that this replica's state holds.
 func (r *Replica) Applied() uint64 { return r.progress.applied.Load() }
 
-// Backlog estimates how many bytes of the raft log are committed but not
-// applied yet. Entries that are not committed do not count: they may wait for
-// the very write that a backlog slows down.
+// Backlog estimates how many bytes of the Raft log are committed but not yet applied. Uncommitted entries do not count:
+// a backlog throttles log writes, and those entries may need such a write to commit.
 func (r *Replica) Backlog() int64 {
 	commit, applied := r.group.raft().CommitIndex(), r.Applied()
 	if commit <= applied {
@@ -117,8 +115,8 @@ func (r *Replica) Backlog() int64 {
 	return int64(float64(commit-applied) * r.progress.mean())
 }
 
-// Checkpoints returns the checkpoints of the hash chain that this replica
-// keeps, and the present end of the chain, oldest first; see [Compare].
+// Checkpoints returns the retained checkpoints of the hash chain, oldest first, followed by the chain's current value;
+// see [Compare].
 func (r *Replica) Checkpoints() []Checkpoint {
 	kept := r.progress.checkpoints()
 	record := r.machine.Record()
