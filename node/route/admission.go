@@ -13,10 +13,11 @@ const (
 	admissionWindow = 100 * time.Millisecond
 	// queueDelay is how long commands may wait, beyond the latency of an idle shard.
 	queueDelay = 50 * time.Millisecond
-	// congestionLinger keeps the limit in force after the queue was last seen: the limit itself hides it.
+	// congestionLinger is how long the limit stays in force after a queue was last seen. It is needed because the limit
+	// itself hides the queue.
 	congestionLinger = 3 * time.Second
-	// Nothing is refused while a node has fewer commands pending, or a shard fewer of this node's. Smaller
-	// batches would cost throughput.
+	// No command is refused while this node has fewer than minNodePending commands pending in total, or fewer than
+	// minShardPending at the shard. Lower limits would shrink batches and cost throughput.
 	minNodePending  = 256
 	minShardPending = 16
 )
@@ -32,10 +33,10 @@ type admission struct {
 	until   atomic.Int64 // the limit holds before this time, in nanoseconds since 1970
 
 	mu        sync.Mutex
-	began     time.Time     // of the window
-	completed int           // in the window
-	fastest   time.Duration // in the window
-	busy      bool          // the window has seen more than minShardPending
+	began     time.Time     // start of the current window
+	completed int           // commands completed in the window
+	fastest   time.Duration // lowest latency in the window
+	busy      bool          // pending exceeded minShardPending during the window
 	idle      time.Duration // the latency without a queue
 	rate      float64       // commands a second, smoothed
 }
@@ -94,7 +95,7 @@ func (a *admission) complete(now time.Time, took time.Duration) {
 	} else if !a.busy { // the leader may have moved farther away
 		a.idle += (a.fastest - a.idle) / 16
 	}
-	// Quickly up, and slowly down: a stall of the disk says little about the next window.
+	// The estimate rises quickly and falls slowly, because a disk stall does not predict the next window.
 	rate, weight := float64(a.completed)/length.Seconds(), 0.1
 	if rate > a.rate {
 		weight = 0.5

@@ -19,33 +19,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Replica is what a router needs of a shard's replica on its own node.
-// *shard.Replica is one.
+// Replica is the part of a local shard replica that a router uses. *shard.Replica implements it.
 type Replica interface {
 	Submit(key uint64, command []byte, done func(shard.Outcome))
 	StrongRead(ctx context.Context) (uint64, error)
 	Leader() (node wire.NodeID, term uint64)
 }
 
-// Caller asks other nodes. The mux is one.
+// Caller makes RPCs to other nodes. The mux implements it.
 type Caller interface {
-	// CallAsync asks and returns; done is called once.
+	// CallAsync starts an RPC and returns without waiting. It calls done once.
 	CallAsync(to wire.NodeID, method uint8, body []byte, done func(answer []byte, err error))
 	Call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error)
 }
 
-// Execute answers a query from the state of a shard's replica on this node.
-// Enough is false when the replica has not applied the offset that the query asks
-// for. When ctx is done, nobody waits for the answer any more.
+// Execute answers a query from the state of this node's replica of a shard. The result enough is false if the replica
+// has not yet applied the query's minimum offset. Once ctx is done, the caller no longer needs the response.
 type Execute func(ctx context.Context, s wire.ShardID, q Query) (response []byte, enough bool, err error)
 
 // Options tune a Router. The zero value is ready to use.
 type Options struct {
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
-	// FirstPause and MaxPause bound the pause before a command is tried again
-	// after there was no leader or no connection to it. It doubles, with
-	// jitter. Default 20ms and 200ms.
+	// FirstPause and MaxPause are the first and the longest backoff before a command is retried because no leader was
+	// reachable. The backoff doubles, with jitter. Default 20ms and 200ms.
 	FirstPause, MaxPause time.Duration
 }
 
@@ -59,49 +56,47 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// Router brings commands and queries to replicas.
+// Router forwards commands and queries to replicas.
 type Router struct {
 	self    wire.NodeID
 	routes  Routes
-	local   func(wire.ShardID) Replica // nil: no replica of it here
+	local   func(wire.ShardID) Replica // returns nil if this node has no replica of the shard
 	calls   Caller
 	execute Execute
 	opts    Options
 
-	hints   sync.Map // wire.ShardID to wire.NodeID: who led it last
-	lagging sync.Map // wire.ShardID to wire.NodeID: who last said that it knows no leader
+	hints   sync.Map // wire.ShardID to wire.NodeID: the last known leader
+	lagging sync.Map // wire.ShardID to wire.NodeID: the last node that could not name a leader
 	closed  atomic.Bool
 	pending atomic.Int64  // commands without an outcome
-	ended   chan struct{} // none may be left
+	ended   chan struct{} // wakes Close when pending may have reached 0
 	lanes   lanes
 
 	admissions sync.Map // wire.ShardID to *admission
 	overloads  atomic.Uint64
 
-	commands, queries histogram.Histogram // what they took
+	commands, queries histogram.Histogram // latencies
 }
 
-// Took is what commands and queries that began here have taken, without background commands.
+// Took holds the latencies of the commands and queries that started on this node. Background commands are excluded.
 type Took struct{ Commands, Queries histogram.Counts }
 
-// Took returns what they have taken since the router was made.
+// Took returns the latencies recorded since the router was created.
 func (r *Router) Took() Took { return Took{r.commands.Counts(), r.queries.Counts()} }
 
 // Pending returns how many commands have no outcome yet.
 func (r *Router) Pending() int64 { return r.pending.Load() }
 
-// Routes says who owns a slot, as far as this node knows; false: the slot map is
-// not known. [cluster.Table.Route] of the newest table is one.
+// Routes returns the route to a slot's shard from this node's slot map, or false if the map is not known yet. It is
+// typically [cluster.Table.Route] of the newest table.
 type Routes func(wire.Slot) (cluster.Route, bool)
 
-// New makes a router of the node. local returns the node's own replica of a
-// shard, or nil.
+// New returns a router for the node self. The function local returns the node's own replica of a shard, or nil.
 func New(self wire.NodeID, routes Routes, local func(wire.ShardID) Replica, calls Caller, execute Execute, opts Options) *Router { //nolint:revive // five collaborators, each a different one
 	return &Router{self: self, routes: routes, local: local, calls: calls, execute: execute, opts: opts.withDefaults(), ended: make(chan struct{}, 1)}
 }
 
-// Close fails what is waiting to be tried again, and what still comes, and waits for the
-// rest.
+// Close makes new commands fail and stops retries. It waits until every pending command has an outcome.
 func (r *Router) Close() {
 	r.closed.Store(true)
 	for r.pending.Load() > 0 {
@@ -112,8 +107,8 @@ func (r *Router) Close() {
 // Command is a command on its way to its shard's leader.
 type Command struct {
 	Slot     wire.Slot
-	Key      uint64 // whom it counts for in the leader's queue, by shard.KeyOf or shard.BackgroundKey
-	Encoded  []byte // by state.EncodeCommand; not changed after Submit
+	Key      uint64 // fairness key in the leader's queue, from shard.KeyOf or shard.BackgroundKey
+	Encoded  []byte // from state.EncodeCommand; must not be changed after Submit
 	Deadline time.Time
 	// Done is called once, from any goroutine, and must not block. The error
 	// is a *wire.Error.
@@ -122,11 +117,11 @@ type Command struct {
 	Sender wire.UserID
 }
 
-// Submit sends a command to its shard's leader and returns.
+// Submit sends a command to its shard's leader, and returns without waiting for the outcome.
 func (r *Router) Submit(c Command) {
 	r.pending.Add(1)
-	t := &trip{Command: c, router: r, began: time.Now()}
-	if !shard.IsBackground(c.Key) { // its delay is no sign of a queue
+	t := &pendingCommand{Command: c, router: r, began: time.Now()}
+	if !shard.IsBackground(c.Key) { // a background command's latency does not indicate congestion
 		t.admission = r.admissionOf(c.Slot)
 	}
 	if t.admission != nil {
@@ -142,7 +137,7 @@ func (r *Router) Submit(c Command) {
 	}
 }
 
-// Propose is Submit for a caller that waits.
+// Propose is like Submit, but waits for the outcome.
 func (r *Router) Propose(ctx context.Context, slot wire.Slot, key uint64, encoded []byte) (kernel.Result, error) {
 	if lost := failfast.Shard(ctx, slot); lost != nil {
 		return kernel.Result{}, lost
@@ -167,27 +162,27 @@ func (r *Router) Propose(ctx context.Context, slot wire.Slot, key uint64, encode
 	}
 }
 
-// trip is one command's way, over as many attempts as it takes.
-type trip struct {
+// pendingCommand tracks one command across all its attempts.
+type pendingCommand struct {
 	Command
 
 	router    *Router
-	admission *admission // of the first shard that was asked; nil: the slot map was unknown, or it is a background command
+	admission *admission // of the first shard tried; nil for a background command, or if the slot map was unknown
 	began     time.Time
-	asked     wire.NodeID // by the present attempt
-	stale     bool        // it has met a shard that is split, merged or moved
-	pauses    int
+	node      wire.NodeID // destination of the current attempt
+	stale     bool        // an attempt hit a shard that was split, merged or moved
+	retries   int
 	redirects int
 
 	lane    *lane  // nil without a sender
-	arrival uint64 // its number in the lane
+	arrival uint64 // its sequence number in the lane
 	held    bool   // it has waited in a held lane
 }
 
-func (t *trip) expired() bool { return !time.Now().Before(t.Deadline) }
+func (t *pendingCommand) expired() bool { return !time.Now().Before(t.Deadline) }
 
-// start makes an attempt for the command's lane: at the lane's target, or at the likely leader without one.
-func (t *trip) start(to target) {
+// start makes an attempt on behalf of the command's lane. If the target is empty, it tries the likely leader.
+func (t *pendingCommand) start(to target) {
 	switch {
 	case t.held && (t.router.closed.Load() || t.expired()):
 		t.end(kernel.Result{}, wire.Errorf(wire.CodeUnavailable, "", "outcome unknown, try again: no leader was reached in time"))
@@ -198,85 +193,85 @@ func (t *trip) start(to target) {
 	}
 }
 
-// attempt asks the node given, or the one that most likely leads.
-func (t *trip) attempt(to wire.NodeID) {
+// attempt sends the command to the given node, or to the likely leader if to is empty.
+func (t *pendingCommand) attempt(to wire.NodeID) {
 	r := t.router
 	route, ok := r.routes(t.Slot)
 	if !ok {
-		t.again(wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet"))
+		t.retry(wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet"))
 		return
 	}
 	if to == "" {
-		to = r.leader(route, t.pauses)
+		to = r.leader(route, t.retries)
 	}
 	r.lanes.setTarget(t.lane, target{route, to})
 	t.send(route, to)
 }
 
-func (t *trip) send(route cluster.Route, to wire.NodeID) {
+func (t *pendingCommand) send(route cluster.Route, to wire.NodeID) {
 	r := t.router
-	t.asked = to
+	t.node = to
 	if to == r.self {
 		replica := r.local(route.Shard)
 		if replica == nil {
 			r.hints.CompareAndDelete(route.Shard, to)
-			t.again(wire.Errorf(wire.CodeStaleRoute, "", "the shard is starting"))
+			t.retry(wire.Errorf(wire.CodeStaleRoute, "", "the shard is starting"))
 			return
 		}
-		replica.Submit(t.Key, t.Encoded, func(o shard.Outcome) { t.outcome(route.Shard, o.Result, failure(o.Err)) })
+		replica.Submit(t.Key, t.Encoded, func(o shard.Outcome) { t.outcome(route.Shard, o.Result, clientError(o.Err)) })
 		return
 	}
 	p := proposal{shard: route.Shard, epoch: route.Epoch, slot: t.Slot, key: t.Key, command: t.Encoded}
 	r.calls.CallAsync(to, MethodPropose, p.encode(), func(answer []byte, err error) {
 		if err != nil {
-			t.outcome(route.Shard, kernel.Result{}, failure(err))
+			t.outcome(route.Shard, kernel.Result{}, clientError(err))
 			return
 		}
 		result, err := decodeOutcome(answer)
-		t.outcome(route.Shard, result, failure(err))
+		t.outcome(route.Shard, result, clientError(err))
 	})
 }
 
-// outcome ends the trip or tries again.
-func (t *trip) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
+// outcome handles the result of an attempt: it completes the command or retries it.
+func (t *pendingCommand) outcome(s wire.ShardID, result kernel.Result, err *wire.Error) {
 	if result.Refusal == kernel.Sealed {
 		err = wire.Errorf(wire.CodeStaleRoute, "", "%s", result.Text)
 	}
 	if err == nil {
-		if known, _ := t.router.hints.Load(s); known != t.asked { // storing costs more
-			t.router.hints.Store(s, t.asked)
+		if known, _ := t.router.hints.Load(s); known != t.node { // a load is cheaper than a store
+			t.router.hints.Store(s, t.node)
 		}
 		t.end(result, nil)
 		return
 	}
 	switch err.Code {
 	case wire.CodeNotLeader:
-		if to, ok := t.router.Redirected(s, t.asked, err); ok && time.Now().Before(t.Deadline) && !t.router.closed.Load() {
-			t.attemptSoon(to)
+		if to, ok := t.router.Redirected(s, t.node, err); ok && time.Now().Before(t.Deadline) && !t.router.closed.Load() {
+			t.followRedirect(to)
 			return
 		}
-		t.again(err)
+		t.retry(err)
 	case wire.CodeStaleRoute:
-		t.router.hints.CompareAndDelete(s, t.asked)
-		t.again(err)
+		t.router.hints.CompareAndDelete(s, t.node)
+		t.retry(err)
 	case wire.CodeUnavailable, wire.CodeClosed:
-		t.again(err)
+		t.retry(err)
 	case wire.CodeLimit:
-		// A full queue is refused at once: to wait here would only move the queue.
-		// The client asks again when it likes.
+		// If the leader's queue is full, fail at once and let the client retry. Waiting here would only move the queue
+		// to this node.
 		t.end(kernel.Result{}, &wire.Error{Code: wire.CodeUnavailable, Text: err.Text, Err: err})
 	default:
 		t.end(kernel.Result{}, err)
 	}
 }
 
-// attemptSoon follows a redirect. Two nodes that name each other are asked in
-// turn with a pause, not in a loop on this goroutine's stack.
-func (t *trip) attemptSoon(to wire.NodeID) {
+// followRedirect retries at the given node after a short backoff. Without the backoff, two nodes that redirect to each
+// other would cause unbounded recursion.
+func (t *pendingCommand) followRedirect(to wire.NodeID) {
 	if t.router.lanes.requeue(t) {
 		return
 	}
-	t.pauses++
+	t.retries++
 	t.redirects++
 	redirect := backoff.Policy{First: time.Millisecond, Max: min(64*time.Millisecond, t.router.opts.MaxPause)}
 	time.AfterFunc(redirect.Delay(t.redirects-1), func() { t.attempt(to) })
@@ -287,14 +282,14 @@ func (o Options) retryDelay(n int) time.Duration {
 	return backoff.Policy{First: o.FirstPause, Max: o.MaxPause}.Delay(min(n, 8))
 }
 
-// again tries once more after a pause, unless there is no time left.
-func (t *trip) again(cause *wire.Error) {
+// retry schedules another attempt after a backoff. It fails the command if that would pass the deadline.
+func (t *pendingCommand) retry(cause *wire.Error) {
 	if t.router.lanes.requeue(t) {
 		return
 	}
 	o := t.router.opts
-	pause := o.retryDelay(t.pauses)
-	if t.stale = t.stale || cause.Code == wire.CodeStaleRoute; t.stale { // that is over in a moment
+	pause := o.retryDelay(t.retries)
+	if t.stale = t.stale || cause.Code == wire.CodeStaleRoute; t.stale { // a stale route is corrected quickly
 		pause = min(pause, o.FirstPause/4+time.Since(t.began)/8)
 	}
 	pause = backoff.Jitter(pause)
@@ -302,7 +297,7 @@ func (t *trip) again(cause *wire.Error) {
 		t.end(kernel.Result{}, &wire.Error{Code: wire.CodeUnavailable, Text: "outcome unknown, try again: " + cause.Text, Err: cause})
 		return
 	}
-	t.pauses++
+	t.retries++
 	time.AfterFunc(pause, func() { t.attempt("") })
 }
 
@@ -316,16 +311,16 @@ func (r *Router) done() {
 	}
 }
 
-func (t *trip) end(result kernel.Result, err *wire.Error) {
+func (t *pendingCommand) end(result kernel.Result, err *wire.Error) {
 	defer t.router.done()
 	now := time.Now()
 	defer t.router.lanes.remove(t, err == nil, now) // after Done, so that outcomes keep their order too
 	if !shard.IsBackground(t.Key) {
 		t.router.commands.Record(now.Sub(t.began))
 	}
-	t.router.opts.Tracer.Sent(t.Encoded, t.began, t.pauses, &result, err)
+	t.router.opts.Tracer.Sent(t.Encoded, t.began, t.retries, &result, err)
 	if a := t.admission; a != nil {
-		if err == nil && t.pauses == 0 && !t.held { // the wait for an election is no queue
+		if err == nil && t.retries == 0 && !t.held { // time spent on an election is not queueing delay
 			a.complete(now, now.Sub(t.began))
 		}
 		a.pending.Add(-1)
@@ -337,10 +332,10 @@ func (t *trip) end(result kernel.Result, err *wire.Error) {
 	t.Done(result, nil)
 }
 
-// leader says which node to ask: the one this node's own replica follows, the
-// last one that answered, or each of the shard's nodes in turn.
-func (r *Router) leader(route cluster.Route, pauses int) wire.NodeID {
-	if pauses%4 == 3 { // what is known has failed for a while: look around
+// leader picks the node to try. It prefers the leader according to the local replica, then the cached leader, and then
+// each of the shard's voters in turn.
+func (r *Router) leader(route cluster.Route, retries int) wire.NodeID {
+	if retries%4 == 3 { // the hints have failed repeatedly, so try a random voter
 		return route.Voters[rand.N(len(route.Voters))]
 	}
 	if replica := r.local(route.Shard); replica != nil {
@@ -352,32 +347,32 @@ func (r *Router) leader(route cluster.Route, pauses int) wire.NodeID {
 	if node, ok := hint.(wire.NodeID); ok && r.linked(node) {
 		return node
 	}
-	return r.guess(route, pauses)
+	return r.guess(route, retries)
 }
 
-// guess picks a voter that is likely to know the leader. A node without a replica depends on it for
-// requests that are sent only once, such as transient messages.
-func (r *Router) guess(route cluster.Route, pauses int) wire.NodeID {
+// guess picks a voter that is likely to know the leader. A good guess matters on a node without a replica, for requests
+// that are not retried, such as transient messages.
+func (r *Router) guess(route cluster.Route, retries int) wire.NodeID {
 	lagging, _ := r.lagging.Load(route.Shard)
 	likely := func(node wire.NodeID) bool { return lagging != node && r.linked(node) }
-	if pauses == 0 && route.Preferred != "" && likely(route.Preferred) {
+	if retries == 0 && route.Preferred != "" && likely(route.Preferred) {
 		return route.Preferred
 	}
 	for i := range route.Voters {
-		if node := route.Voters[(pauses+i)%len(route.Voters)]; likely(node) {
+		if node := route.Voters[(retries+i)%len(route.Voters)]; likely(node) {
 			return node
 		}
 	}
-	return route.Voters[pauses%len(route.Voters)]
+	return route.Voters[retries%len(route.Voters)]
 }
 
-// linked is false if the caller knows that it has no connection to a node.
+// linked returns false only if the [Caller] reports that it has no connection to the node.
 func (r *Router) linked(node wire.NodeID) bool {
 	links, ok := r.calls.(optional.Links[wire.NodeID])
 	return !ok || node == r.self || links.Linked(node)
 }
 
-// Leader returns the node to ask first for the shard of a slot.
+// Leader returns the shard that owns a slot, and its likely leader. It returns false if the slot map is not known.
 func (r *Router) Leader(slot wire.Slot) (wire.ShardID, wire.NodeID, bool) {
 	route, ok := r.routes(slot)
 	if !ok {
@@ -393,25 +388,24 @@ func (r *Router) Elected(slot wire.Slot, leader wire.NodeID) {
 	}
 }
 
-// Redirected takes what a node has answered that was asked as the leader of a
-// shard, and tells whom to ask instead; false: the answer was another one, or
-// names nobody.
-func (r *Router) Redirected(s wire.ShardID, asked wire.NodeID, err error) (wire.NodeID, bool) {
+// Redirected updates the leader hint of shard s from an error that the node tried has returned. It returns the node to
+// try instead. It returns false if the error is not a redirect, or names no other leader.
+func (r *Router) Redirected(s wire.ShardID, tried wire.NodeID, err error) (wire.NodeID, bool) {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok || e.Code != wire.CodeNotLeader {
 		return "", false
 	}
-	if e.Leader == "" || e.Leader == asked {
+	if e.Leader == "" || e.Leader == tried {
 		r.hints.Delete(s)
-		r.lagging.Store(s, asked)
+		r.lagging.Store(s, tried)
 		return "", false
 	}
 	r.hints.Store(s, e.Leader)
 	return e.Leader, true
 }
 
-// failure turns what a replica or the mux says into what a client may know.
-func failure(err error) *wire.Error {
+// clientError converts an error from a replica or the mux into one that can be shown to a client.
+func clientError(err error) *wire.Error {
 	if err == nil {
 		return nil
 	}

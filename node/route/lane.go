@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// target is where an attempt goes.
+// target is the destination of an attempt.
 type target struct {
 	route cluster.Route
 	node  wire.NodeID
@@ -22,43 +22,44 @@ type laneKey struct {
 	sender wire.UserID
 }
 
-// lane has the pending commands of one sender to one conversation or user.
+// lane holds the pending commands of one sender to one conversation or user.
 //
-// They are pipelined to one target, which keeps their order. When one of them needs a retry, the lane is
-// held: it waits for the other attempts, and then retries its oldest command alone. The rest follow to the
-// target that has accepted it. Independent retries would shuffle them at every change of leader.
+// They are pipelined to one target, which keeps their order. When one of them needs a retry, the lane is held: it waits
+// for the other attempts, and then retries its oldest command alone. Once a target accepts that command, the rest are
+// sent there too. Independent retries would reorder the commands at every leader change.
 type lane struct {
-	key      laneKey
-	target   target
-	arrivals uint64
-	active   int         // commands in an attempt or in a backoff
-	waiting  []*trip     // the others, oldest first
-	held     bool        // a command starts only when none is active
-	starting bool        // a goroutine is in [lanes.start]
-	heard    time.Time   // of the last acceptance or retry, or of the first arrival
-	expiry   *time.Timer // for the deadline of the oldest waiting command; nil until one has waited
+	key          laneKey
+	target       target
+	arrivals     uint64
+	active       int               // commands in an attempt or in a backoff
+	waiting      []*pendingCommand // the others, oldest first
+	held         bool              // a command starts only when none is active
+	starting     bool              // a goroutine is in [lanes.start]
+	lastProgress time.Time         // time of the last acceptance or retry, or of the first arrival
+	expiry       *time.Timer       // fires at the deadline of the oldest waiting command; nil until one has waited
 }
 
-// lanes has the lanes with pending commands. The zero value is ready to use.
+// lanes holds the lanes that have pending commands. The zero value is ready to use.
 type lanes struct {
 	mu    sync.Mutex // also guards each lane
 	byKey map[laneKey]*lane
-	// accepting has the node that has accepted a shard's latest command. Nothing is pipelined to another: one
-	// that is about to be elected would refuse a command and accept the next.
+	// accepting maps each shard to the node that accepted its latest command. Commands are pipelined only to that node.
+	// Another node might be about to win an election, and so refuse one command but accept the next.
 	accepting map[wire.ShardID]wire.NodeID
 }
 
 // submit starts a command when the earlier ones of its lane allow it.
-func (ls *lanes) submit(t *trip) {
+func (ls *lanes) submit(t *pendingCommand) {
 	key := laneKey{t.Slot, t.Key, t.Sender}
 	ls.mu.Lock()
 	l := ls.byKey[key]
-	// An attempt has no timeout. A node that never responds must not block the sender for good.
-	if l == nil || t.began.Sub(l.heard) > t.Deadline.Sub(t.began) {
+	// An attempt has no timeout. Replace a stalled lane, so that a node that never responds cannot block the sender
+	// forever.
+	if l == nil || t.began.Sub(l.lastProgress) > t.Deadline.Sub(t.began) {
 		if ls.byKey == nil {
 			ls.byKey, ls.accepting = map[laneKey]*lane{}, map[wire.ShardID]wire.NodeID{}
 		}
-		l = &lane{key: key, heard: t.began}
+		l = &lane{key: key, lastProgress: t.began}
 		ls.byKey[key] = l
 	}
 	l.arrivals++
@@ -68,12 +69,12 @@ func (ls *lanes) submit(t *trip) {
 	ls.start(l)
 }
 
-// mayStart reports whether the oldest waiting command may go, or must fail.
+// mayStart reports whether the oldest waiting command can be sent, or has expired and must fail.
 func (l *lane) mayStart() bool {
 	return len(l.waiting) > 0 && (!l.held || l.active == 0 || l.waiting[0].expired())
 }
 
-// start starts the waiting commands that may go. One goroutine does so at a time, which keeps their order.
+// start starts the waiting commands that are ready. Only one goroutine does so at a time, which keeps their order.
 func (ls *lanes) start(l *lane) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
@@ -95,7 +96,7 @@ func (ls *lanes) start(l *lane) {
 	ls.armLocked(l)
 }
 
-// armLocked makes sure that waiting commands end at their deadlines, also behind an attempt that never does.
+// armLocked sets the timer that fails waiting commands at their deadlines, even if the active attempt never returns.
 func (ls *lanes) armLocked(l *lane) {
 	if l.expiry != nil {
 		l.expiry.Stop()
@@ -105,7 +106,7 @@ func (ls *lanes) armLocked(l *lane) {
 	}
 }
 
-// setTarget records where the later commands of a lane follow. The lane may be nil.
+// setTarget records the destination for the later commands of a lane. The lane may be nil.
 func (ls *lanes) setTarget(l *lane, to target) {
 	if l == nil {
 		return
@@ -116,20 +117,20 @@ func (ls *lanes) setTarget(l *lane, to target) {
 	l.held = l.held || ls.accepting[to.route.Shard] != to.node
 }
 
-// requeue holds the lane of a command that needs a retry, and takes the command back. It returns false if
-// it is the command's turn already, and the caller must retry it.
-func (ls *lanes) requeue(t *trip) bool {
+// requeue holds the lane of a command that needs a retry, and puts the command back in its queue. It returns false if
+// the command has no lane or is already next in line. The caller must then retry it.
+func (ls *lanes) requeue(t *pendingCommand) bool {
 	l := t.lane
 	if l == nil {
 		return false
 	}
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
-	l.held, l.heard = true, time.Now()
-	if shard := l.target.route.Shard; ls.accepting[shard] == t.asked {
+	l.held, l.lastProgress = true, time.Now()
+	if shard := l.target.route.Shard; ls.accepting[shard] == t.node {
 		delete(ls.accepting, shard)
 	}
-	i, _ := slices.BinarySearchFunc(l.waiting, t, func(a, b *trip) int { return cmp.Compare(a.arrival, b.arrival) })
+	i, _ := slices.BinarySearchFunc(l.waiting, t, func(a, b *pendingCommand) int { return cmp.Compare(a.arrival, b.arrival) })
 	if i == 0 && l.active == 1 {
 		return false
 	}
@@ -140,8 +141,8 @@ func (ls *lanes) requeue(t *trip) bool {
 	return true
 }
 
-// remove takes a command that has its outcome out of its lane.
-func (ls *lanes) remove(t *trip, accepted bool, now time.Time) {
+// remove takes a completed command out of its lane.
+func (ls *lanes) remove(t *pendingCommand, accepted bool, now time.Time) {
 	l := t.lane
 	if l == nil {
 		return
@@ -149,8 +150,8 @@ func (ls *lanes) remove(t *trip, accepted bool, now time.Time) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
 	if accepted {
-		ls.accepting[l.target.route.Shard] = t.asked
-		l.held, l.heard = l.held && l.active > 1, now
+		ls.accepting[l.target.route.Shard] = t.node
+		l.held, l.lastProgress = l.held && l.active > 1, now
 	}
 	ls.deactivateLocked(l)
 }
@@ -159,7 +160,7 @@ func (ls *lanes) deactivateLocked(l *lane) {
 	l.active--
 	switch {
 	case l.mayStart():
-		go ls.start(l) // not in the callback of a replica or the mux; [Router.Close] waits for the commands
+		go ls.start(l) // must not run in the callback of a replica or the mux; [Router.Close] waits for the commands
 	case l.active == 0 && ls.byKey[l.key] == l:
 		delete(ls.byKey, l.key)
 	}

@@ -11,37 +11,36 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The methods of requests between nodes. They are on the wire: add at the end,
-// never renumber.
+// The RPC methods between nodes. The numbers are part of the wire format: add new ones at the end, and never renumber.
 const (
 	MethodPropose     uint8 = 1  // a command for a shard's leader
 	MethodQuery       uint8 = 2  // a query for a replica
 	MethodMeta        uint8 = 3  // a command for the meta group's leader
-	MethodStatus      uint8 = 4  // what a node knows of itself
-	MethodScrubs      uint8 = 5  // what a node's replicas have found in scrubs
+	MethodStatus      uint8 = 4  // a node's status
+	MethodScrubs      uint8 = 5  // the scrub results of a node's replicas
 	MethodTail        uint8 = 6  // a stream: an edge tails a shard's logs
 	MethodSignal      uint8 = 7  // a transient message for a shard's leader
 	MethodLost        uint8 = 8  // a session ended without a logout
 	MethodReady       uint8 = 9  // which shards a node leads
-	MethodStore       uint8 = 10 // what a node knows of the asker's store
-	MethodIsThere     uint8 = 11 // is the client of a session there?
-	MethodFile        uint8 = 12 // a stream: the content of a file, one way or the other
+	MethodStore       uint8 = 10 // what a node has recorded about the caller's store
+	MethodIsThere     uint8 = 11 // check whether a session's client is still connected
+	MethodFile        uint8 = 12 // a stream: upload or download a file's content
 	MethodSeal        uint8 = 13 // seal the parents of a split or merge
 	MethodCopy        uint8 = 14 // a stream: the rows of a shard, for a backup
-	MethodErase       uint8 = 15 // a stream: take a user or a conversation out of a shard's rows
-	MethodPurge       uint8 = 16 // a stream: leave nothing on the disk of what was deleted
-	MethodCheck       uint8 = 17 // a stream: read the stores' files, and take wrong replicas out of service
-	MethodVitals      uint8 = 18 // a stream: what a doctor wants to know of a node
-	MethodSpare       uint8 = 19 // can the cluster do without the asker's data?
+	MethodErase       uint8 = 15 // a stream: erase a user or a conversation from a shard's rows
+	MethodPurge       uint8 = 16 // a stream: remove all traces of deleted data from the disk
+	MethodCheck       uint8 = 17 // a stream: verify the stores' files, and take bad replicas out of service
+	MethodVitals      uint8 = 18 // a stream: a node's diagnostics, for the doctor command
+	MethodSpare       uint8 = 19 // check whether the cluster can do without the caller's data
 	MethodConnections uint8 = 20 // which devices of some users have a session on this node?
-	MethodLimits      uint8 = 21 // what users and apps have used of their limits
+	MethodLimits      uint8 = 21 // how much of their limits users and apps have used
 	MethodDeleteApp   uint8 = 22 // a stream: one step of deleting an app's rows and files
-	MethodDiskChanged uint8 = 23 // the caller's disk is full, or no longer
+	MethodDiskChanged uint8 = 23 // the caller's disk has become full, or has space again
 	MethodEdgeHello   uint8 = 24 // an edge starts, and announces its addresses
-	MethodEdgeTable   uint8 = 25 // an edge wants a newer table
-	MethodEdgeCerts   uint8 = 26 // an edge wants new certificates
+	MethodEdgeTable   uint8 = 25 // an edge requests a newer table
+	MethodEdgeCerts   uint8 = 26 // an edge requests new certificates
 	MethodEdgeLoad    uint8 = 27 // an edge reports how many clients it has
-	MethodClock       uint8 = 35 // what a node knows of the time
+	MethodClock       uint8 = 35 // a node's clock status
 	MethodConfirmTime uint8 = 36 // an operator has confirmed the time
 )
 
@@ -55,34 +54,35 @@ const (
 // The methods of the fan-out to chat lists, from format level 17.
 const (
 	MethodChatUpdates  uint8 = 44 // updates for users whose slots the node leads
-	MethodChatRecovery uint8 = 45 // a new leader asks which updates for its slots are not stored yet
+	MethodChatRecovery uint8 = 45 // a new leader fetches the updates for its slots that are not stored yet
 )
 
-// MethodTunnel is a stream with one client of a keyless edge, from format level 19.
+// MethodTunnel is a stream that carries one client connection of a keyless edge. It needs format level 19.
 const MethodTunnel uint8 = 50
 
-// MethodWorkingSet sends or fetches what the slow searches of a shard's leader have read. It needs format level 20.
+// MethodWorkingSet sends or fetches a shard's working set, which is the data that its leader's slow searches have read.
+// It needs format level 20.
 const MethodWorkingSet uint8 = 51
 
 const (
-	// messageVersion is the first byte of every request and answer, but of a query.
+	// messageVersion is the first byte of a proposal and its response. A query starts with queryVersion.
 	messageVersion = 1
 	queryVersion   = 2
-	// maxWithin is how many milliseconds a query can say that its asker waits.
-	maxWithin = 1 << 31
+	// maxTimeoutMillis is the longest timeout that a query can carry.
+	maxTimeoutMillis = 1 << 31
 )
 
 // errVersion is returned for a message of a version this node cannot read.
 var errVersion = errors.New("route: unknown message version")
 
-// proposal asks a shard's leader to propose a command.
+// proposal is a request for a shard's leader to propose a command.
 //
 //	| version 1 | shard | epoch | slot | key, 8 | command |
 type proposal struct {
 	shard   wire.ShardID
 	epoch   uint64
 	slot    wire.Slot
-	key     uint64 // whom the command counts for in the leader's queue
+	key     uint64 // fairness key in the leader's queue
 	command []byte
 }
 
@@ -106,16 +106,16 @@ func decodeProposal(b []byte) (proposal, error) {
 	return p, r.Close()
 }
 
-// query asks a replica to answer a request of a user.
+// query is the form in which a [Query] is sent to a replica.
 //
-//	| version 2 | shard | epoch | slot | strong | at least | within | app | user | request |
+//	| version 2 | shard | epoch | slot | strong | at least | timeout | app | user | request |
 type query struct {
 	Query
 
-	shard  wire.ShardID
-	epoch  uint64
-	strong bool
-	within time.Duration // for so long the asker waits, whole milliseconds; 0: he does not say
+	shard   wire.ShardID
+	epoch   uint64
+	strong  bool
+	timeout time.Duration // how long the caller waits, sent as whole milliseconds; 0 if unspecified
 }
 
 func (q query) encode() []byte {
@@ -126,7 +126,7 @@ func (q query) encode() []byte {
 	b = bin.AppendUvarint(b, uint64(q.Slot))
 	b = bin.AppendBool(b, q.strong)
 	b = bin.AppendUvarint(b, uint64(q.AtLeast))
-	b = bin.AppendUvarint(b, uint64(q.within.Milliseconds()))
+	b = bin.AppendUvarint(b, uint64(q.timeout.Milliseconds()))
 	b = bin.AppendString(b, q.App)
 	b = bin.AppendString(b, q.User)
 	return append(b, q.Request...)
@@ -139,17 +139,17 @@ func decodeQuery(b []byte) (query, error) {
 	}
 	q := query{shard: readShard(r), epoch: r.Uvarint()}
 	q.Slot, q.strong, q.AtLeast = readSlot(r), r.Bool(), wire.Offset(r.Uvarint())
-	within := r.Uvarint()
-	if within > maxWithin {
+	timeout := r.Uvarint()
+	if timeout > maxTimeoutMillis {
 		r.Fail(bin.ErrRange)
 	}
-	q.within = time.Duration(within) * time.Millisecond
+	q.timeout = time.Duration(timeout) * time.Millisecond
 	q.App, q.User = wire.AppID(r.String()), wire.UserID(r.String())
 	q.Request = r.Rest()
 	return q, r.Close()
 }
 
-// encodeOutcome encodes the answer to a proposal.
+// encodeOutcome encodes the response to a proposal.
 //
 //	| version 1 | result |
 func encodeOutcome(result kernel.Result) []byte {

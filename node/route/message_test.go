@@ -17,7 +17,7 @@ import (
 var (
 	exampleProposal = proposal{shard: 3, epoch: 7, slot: 65535, key: 0x0102030405060708, command: []byte("command")}
 	exampleQuery    = query{
-		shard: 3, epoch: 7, strong: true, within: 10 * time.Second,
+		shard: 3, epoch: 7, strong: true, timeout: 10 * time.Second,
 		Query: Query{Slot: 300, AtLeast: 9, App: "app", User: "ann", Request: []byte("request")},
 	}
 	exampleResult = kernel.Result{Conversation: "tea", Seq: 4, Offset: 5, Timestamp: 6}

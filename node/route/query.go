@@ -19,12 +19,13 @@ type Query struct {
 	App     wire.AppID
 	User    wire.UserID
 	Request []byte      // the encoded request
-	AtLeast wire.Offset // the answer must know the log up to here; 0: a strong read
+	AtLeast wire.Offset // the replica must have applied the log up to this offset; 0 means a strong read
 
-	// Typed replaces Request. [Execute] gets it as it is, and it is encoded only for another node.
+	// Typed, if set, is used instead of Request. [Execute] receives it unchanged. It is encoded only if the query goes
+	// to another node.
 	Typed TypedRequest
-	// Span covers the slots of a request that names several. If they are not all in one shard, the
-	// query fails at once with [wire.CodeStaleRoute]. It does not travel: the epoch does.
+	// Span covers the slots of a request that names several. If they are not all in one shard, the query fails at once
+	// with [wire.CodeStaleRoute]. Span is not sent to other nodes, which check the epoch instead.
 	Span wire.SlotRange
 }
 
@@ -35,13 +36,12 @@ type TypedRequest interface {
 
 var errSplit = wire.Errorf(wire.CodeStaleRoute, "", "the ids of the query are no longer in one shard")
 
-// Query answers from the node's own replica when that has applied the asked
-// offset, and else at the leader. The error is a *wire.Error. It gives up when
-// ctx is done.
+// Query runs a query on the local replica if that has applied q.AtLeast, and otherwise on the leader. It retries until
+// ctx is done. The error is a *wire.Error.
 func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 	defer func(began time.Time) { r.queries.Record(time.Since(began)) }(time.Now())
-	for pauses := 0; ; pauses++ {
-		answer, err := r.query(ctx, q, pauses)
+	for retries := 0; ; retries++ {
+		answer, err := r.query(ctx, q, retries)
 		if err == nil {
 			return answer, nil
 		}
@@ -56,13 +56,13 @@ func (r *Router) Query(ctx context.Context, q Query) ([]byte, error) {
 		if lost := failfast.Shard(ctx, q.Slot); lost != nil {
 			return nil, lost
 		}
-		if clock.Sleep(ctx, backoff.Jitter(r.opts.retryDelay(pauses))) != nil {
+		if clock.Sleep(ctx, backoff.Jitter(r.opts.retryDelay(retries))) != nil {
 			return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "try again: " + err.Text, Err: ctx.Err()}
 		}
 	}
 }
 
-func (r *Router) query(ctx context.Context, q Query, pauses int) ([]byte, *wire.Error) {
+func (r *Router) query(ctx context.Context, q Query, retries int) ([]byte, *wire.Error) {
 	route, ok := r.routes(q.Slot)
 	if !ok {
 		return nil, wire.Errorf(wire.CodeUnavailable, "", "the slot map is not known yet")
@@ -75,14 +75,14 @@ func (r *Router) query(ctx context.Context, q Query, pauses int) ([]byte, *wire.
 	}
 	if q.AtLeast > 0 && r.local(route.Shard) != nil {
 		if answer, enough, err := r.execute(ctx, route.Shard, q); enough {
-			return answer, failure(err)
+			return answer, clientError(err)
 		}
 	}
-	to := r.leader(route, pauses)
-	answer, err := r.ask(ctx, to, route, q)
+	to := r.leader(route, retries)
+	answer, err := r.sendQuery(ctx, to, route, q)
 	if err != nil {
 		if next, ok := r.Redirected(route.Shard, to, err); ok {
-			answer, err = r.ask(ctx, next, route, q)
+			answer, err = r.sendQuery(ctx, next, route, q)
 		} else if err.Code == wire.CodeStaleRoute {
 			r.hints.CompareAndDelete(route.Shard, to)
 		}
@@ -90,8 +90,8 @@ func (r *Router) query(ctx context.Context, q Query, pauses int) ([]byte, *wire.
 	return answer, err
 }
 
-// checkSpan fails unless the shard of a route has all slots of a span in the route's epoch. A replica
-// that has lost slots since then refuses that epoch.
+// checkSpan fails unless the route's shard owns all slots of the span in the route's epoch. A replica that has lost
+// slots since then refuses that epoch.
 func (r *Router) checkSpan(route cluster.Route, span wire.SlotRange) *wire.Error {
 	if span.First == span.Last {
 		return nil
@@ -104,28 +104,28 @@ func (r *Router) checkSpan(route cluster.Route, span wire.SlotRange) *wire.Error
 	return nil
 }
 
-func (r *Router) ask(ctx context.Context, to wire.NodeID, route cluster.Route, q Query) ([]byte, *wire.Error) {
+func (r *Router) sendQuery(ctx context.Context, to wire.NodeID, route cluster.Route, q Query) ([]byte, *wire.Error) {
 	m := query{shard: route.Shard, epoch: route.Epoch, strong: q.AtLeast == 0, Query: q}
 	if to == r.self {
 		answer, err := r.answer(ctx, m)
-		return answer, failure(err)
+		return answer, clientError(err)
 	}
 	if q.Typed != nil {
 		var err error
 		if m.Request, err = q.Typed.Encode(); err != nil {
-			return nil, failure(err)
+			return nil, clientError(err)
 		}
 	}
 	if deadline, ok := ctx.Deadline(); ok {
-		m.within = min(max(time.Until(deadline), time.Millisecond), maxWithin*time.Millisecond)
+		m.timeout = min(max(time.Until(deadline), time.Millisecond), maxTimeoutMillis*time.Millisecond)
 	}
 	answer, err := r.calls.Call(ctx, to, MethodQuery, m.encode())
-	return answer, failure(err)
+	return answer, clientError(err)
 }
 
-// answer answers a query at this node's replica.
+// answer runs a query on this node's replica.
 func (r *Router) answer(ctx context.Context, q query) ([]byte, error) {
-	replica, refused := r.holds(q.shard, q.Slot, q.epoch)
+	replica, refused := r.replicaFor(q.shard, q.Slot, q.epoch)
 	if refused != nil {
 		return nil, refused
 	}
@@ -142,16 +142,16 @@ func (r *Router) answer(ctx context.Context, q query) ([]byte, error) {
 		return nil, wire.Errorf(wire.CodeStaleRoute, "", "the replica of shard %d has ended here", q.shard)
 	}
 	if err == nil && !enough {
-		// The asker has seen more than the leader has: its position is from
-		// another life of the log, or made up.
+		// The caller's offset is past the end of the leader's log. It is either invalid, or from an earlier incarnation
+		// of the log.
 		return nil, wire.Errorf(wire.CodeStartOver, "", "offset %d is not in the log", q.AtLeast)
 	}
 	return answer, err
 }
 
-// holds returns this node's replica of a shard, if that owns the slot, and has the slots
-// that it had in the asker's epoch.
-func (r *Router) holds(s wire.ShardID, slot wire.Slot, epoch uint64) (Replica, *wire.Error) {
+// replicaFor returns this node's replica of shard s. It fails if the shard does not own the slot, or if its slot range
+// has changed since the caller's epoch.
+func (r *Router) replicaFor(s wire.ShardID, slot wire.Slot, epoch uint64) (Replica, *wire.Error) {
 	route, ok := r.routes(slot)
 	if !ok || route.Shard != s || epoch < route.Since && !mutant.On(mutant.StaleRoute) { // a planted bug, see package mutant
 		return nil, wire.Errorf(wire.CodeStaleRoute, "", "slot %d is not shard %d's", slot, s)

@@ -11,30 +11,30 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// queryTimeout bounds what another node's query may wait for here.
+// queryTimeout limits how long another node's query may run here.
 const queryTimeout = 5 * time.Second
 
-// ServePropose answers another node's command. It does not block; reply is
-// called once. The body belongs to it.
+// ServePropose handles a command from another node. It does not block, and calls reply once. It takes ownership of
+// body.
 func (r *Router) ServePropose(body []byte, reply func([]byte, error)) {
 	p, err := decodeProposal(body)
 	if err != nil {
 		reply(nil, wire.Errorf(wire.CodeInvalid, "", "decode proposal: %v", err))
 		return
 	}
-	replica, refused := r.holds(p.shard, p.slot, p.epoch)
+	replica, refused := r.replicaFor(p.shard, p.slot, p.epoch)
 	if refused != nil {
 		reply(nil, refused)
 		return
 	}
-	// What is in the raft log must be readable, or every replica stops; a newer
-	// node may know commands that this one does not.
+	// An undecodable entry in the Raft log would stop every replica. A newer node may send commands that this one
+	// cannot decode.
 	if err := state.CheckCommand(p.command); err != nil {
 		reply(nil, wire.Errorf(wire.CodeInvalid, "", "node %s cannot read the command: %v", r.self, err))
 		return
 	}
 	replica.Submit(p.key, p.command, func(o shard.Outcome) {
-		if err := failure(o.Err); err != nil {
+		if err := clientError(o.Err); err != nil {
 			reply(nil, err)
 			return
 		}
@@ -68,14 +68,14 @@ func (r *Router) ServeQuery(ctx context.Context, body []byte) ([]byte, error) {
 	if err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode query: %v", err)
 	}
-	within := queryTimeout
-	if q.within > 0 {
-		within = min(within, q.within) // then nobody waits for it
+	timeout := queryTimeout
+	if q.timeout > 0 {
+		timeout = min(timeout, q.timeout) // the caller stops waiting then
 	}
-	ctx, cancel := context.WithTimeout(ctx, within)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	answer, err := r.answer(ctx, q)
-	if refused := failure(err); refused != nil {
+	if refused := clientError(err); refused != nil {
 		return nil, refused
 	}
 	return answer, nil

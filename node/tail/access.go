@@ -8,29 +8,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Grant is what the state says of a user and a log.
+// Grant is the result of checking whether a user may follow a log. If they may, it describes the log's position.
 type Grant struct {
 	Refusal kernel.Refusal
 	Last    wire.Offset // the log's last offset
-	Floor   wire.Offset // entries up to it are not kept
-	From    wire.Offset // the user sees entries past it
+	Floor   wire.Offset // entries up to this offset are no longer stored
+	From    wire.Offset // the user sees only entries after this offset
 	Read    wire.Seq    // the last message that the user has read
-	Notices bool        // members are told who comes and goes
-	Present bool        // who follows is counted
+	Notices bool        // members see membership notifications
+	Present bool        // the hub counts the log's viewers (chat rooms)
 
-	// Only [FeedGrants] set these. See [Started].
+	// Only [FeedGrants] sets these. See [Started].
 	Face *state.Face
 	List string
 }
 
-// Access asks the state of a hub's replica whether a user may follow a log.
+// Access checks in the state of a hub's replica whether a user may follow a log.
 type Access func(log state.LogKey, user wire.UserID) (Grant, error)
 
-// GrantOf asks a state whether a user may follow a log, and from where. Nobody but
-// its user follows a user log; the empty user is the app.
+// GrantOf checks whether a user may follow a log, and from which offset. Only its owner may follow a user log, except
+// for the profile feed. An empty user stands for the app.
 func GrantOf(st *state.Queries, log state.LogKey, user wire.UserID) (Grant, error) {
 	if log.Conversation == "" {
-		if user != log.User && log.Pulse != state.FeedProfile { // it carries only the public name and avatar
+		if user != log.User && log.Pulse != state.FeedProfile { // a profile feed carries only the public name and avatar
 			return Grant{Refusal: kernel.Forbidden}, nil
 		}
 		at, err := st.Last(log)

@@ -9,25 +9,25 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ChatUpdate is a change of a small conversation that the member's stored list does not have yet. It
-// goes to the subscribers of their [state.FeedChats], and has no offset there. If it is lost, the feed's
-// entry for the stored change shows that. All sinks get the same one, and must not change it.
+// ChatUpdate is a change to a small conversation that is not yet in the member's stored chat list. It is sent to the
+// subscribers of the member's [state.FeedChats] feed, but has no offset in that feed. If it is lost, the client finds
+// out when the change is stored and gets a feed entry. All sinks share one value and must not modify it.
 type ChatUpdate struct {
 	state.ChatUpdate
 	Stored state.StoredChat
-	Size   int // of its encoding
+	Size   int // encoded size in bytes
 }
 
-// ChatUpdateSink is a sink that takes chat updates.
+// ChatUpdateSink is a sink that accepts chat updates.
 type ChatUpdateSink interface {
 	// DeliverChatUpdate queues an update, or drops it.
 	DeliverChatUpdate(u *ChatUpdate)
 }
 
-// EncodedChatUpdate is a [ChatUpdate] at the hub.
+// EncodedChatUpdate is the form of a [ChatUpdate] that is passed to the hub.
 type EncodedChatUpdate struct {
 	Log    state.LogKey
-	Update []byte // by [state.AppendPeerValue]
+	Update []byte // encoded by [state.AppendPeerValue]
 	Stored *state.StoredChat
 }
 
@@ -57,7 +57,7 @@ func appendChatUpdate(b []byte, u *EncodedChatUpdate) []byte {
 	return prefixLength(state.AppendPeerValue(b, u.Stored), len(b))
 }
 
-// prefixLength turns the bytes from a position on into a string, as [bin.AppendString] writes it.
+// prefixLength inserts the length of b[from:] before it, which gives the format of [bin.AppendString].
 func prefixLength(b []byte, from int) []byte {
 	var length [binary.MaxVarintLen64]byte
 	return slices.Insert(b, from, bin.AppendUvarint(length[:0], uint64(len(b)-from))...)
@@ -73,7 +73,8 @@ func readChatUpdate(r *bin.Reader, to receiver) {
 	to.chatUpdated(log, u)
 }
 
-// chatUpdated needs no granted subscription: the conversation's shard has made the update for this user.
+// chatUpdated delivers an update even to subscriptions that are not granted yet. That is safe because the
+// conversation's shard has built the update for this user.
 func (l *lockedTail) chatUpdated(log state.LogKey, u *ChatUpdate) {
 	f := l.logs[log]
 	if f == nil {

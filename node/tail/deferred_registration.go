@@ -2,18 +2,21 @@ package tail
 
 import "github.com/quorate/quorate/shard/state"
 
-// deferredBatch is how many deferred registrations a hub gets at once. A new subscription waits for no more.
+// deferredBatch is how many deferred registrations are sent to a hub at once. A new subscription waits behind at most
+// this many.
 const deferredBatch = 128
 
-// deferredRegistrations are those of profile feeds after a failover. Chat lists follow one for each direct
-// chat that they show, so they outnumber all others. A hub reads the store for each registration in turn,
-// and messages would wait behind them for seconds.
+// deferredRegistrations holds the profile feed subscriptions that must be registered again after a failover. A chat
+// list follows one profile feed for each direct chat that it shows, so these outnumber all other subscriptions. A hub
+// reads the store for each registration in turn. If they were all sent at once, messages would wait behind them for
+// seconds.
 type deferredRegistrations struct {
 	ids     []uint64 // not sent yet
-	awaited uint64   // the last that was sent, until its answer; else 0
+	awaited uint64   // ID of the last one sent, until it is answered; otherwise 0
 }
 
-// renewLocked registers a subscription at a hub that does not know it. releaseDeferredLocked must follow.
+// renewLocked registers an existing subscription again, or defers that for a profile feed. The caller must call
+// releaseDeferredLocked afterwards.
 func (t *shardTail) renewLocked(sub *Subscription) {
 	if sub.follow.log.Pulse != state.FeedProfile || sub.status != active {
 		t.registerLocked(sub)
@@ -30,7 +33,7 @@ func (t *shardTail) releaseDeferredLocked() {
 		return
 	}
 	for sent := 0; sent < deferredBatch && len(d.ids) > 0; d.ids = d.ids[1:] {
-		if sub := t.waiting[d.ids[0]]; sub != nil { // else it has ended, or was registered since
+		if sub := t.waiting[d.ids[0]]; sub != nil { // nil if it has ended or has been registered again
 			t.sendRegistrationLocked(sub)
 			d.awaited = d.ids[0]
 			sent++

@@ -6,9 +6,8 @@
 // interested edge. An [Edge] runs on every node. It keeps one stream to the leader of each shard
 // it has interest in, and passes what arrives to its subscriptions, encoded once for all of them.
 //
-// A push is a hint; the log is the truth. Apply never waits for this package. Every possible
-// loss becomes one signal to the subscriber, "behind, up to offset n", and the subscriber then
-// reads the log:
+// Pushes are best effort, and the log is authoritative. Apply never waits for this package. Every possible loss becomes
+// one signal to the subscriber, "behind, up to offset n", and the subscriber then reads the log:
 //
 //   - The frames of a stream are numbered, and one is sent every second even if it is empty. So
 //     a dropped frame shows within a second, even the last one.
@@ -23,9 +22,9 @@
 // echo of a session's own action. Entries read from a log have no origin. A transient message
 // is independent of the protocol; each frontend encodes it.
 //
-// Hubs also track presence. A user is online while some edge subscribes to their log, and edges
-// report which of their users subscribe to a chat room. Like everything here this is soft state:
-// a new leader's hub rebuilds it within a second, and says so.
+// Hubs also track presence. A user is online while some edge subscribes to their log, and edges report which of their
+// users subscribe to a chat room. Like everything here, this is soft state. A new leader's hub rebuilds it within a
+// second, and marks its results as incomplete until then.
 //
 // What always holds:
 //

@@ -6,23 +6,23 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// A chat update has no offset, so an edge that registers again does not learn that it has missed one. A new
-// leader therefore keeps its first updates for the edges that have yet to find it.
+// A chat update has no offset, so an edge that registers again cannot detect that it has missed one. A new leader
+// therefore keeps its first updates for the edges that have not reconnected yet.
 const (
 	keepEarlyUpdates    = 3 * time.Second
-	maxEarlyUpdateBytes = 4 << 20 // later ones reach such an edge when their rows are stored
+	maxEarlyUpdateBytes = 4 << 20 // beyond this, such an edge sees an update only once it is stored
 )
 
-// earlyChatUpdates holds their records, in order for each log. A nil one keeps nothing.
+// earlyChatUpdates holds the encoded records of those updates, in order for each log. A nil pointer keeps nothing.
 type earlyChatUpdates struct {
 	records map[state.LogKey][]byte
 	bytes   int
 }
 
-func (e *earlyChatUpdates) hasRoom() bool { return e != nil && e.bytes < maxEarlyUpdateBytes }
+func (e *earlyChatUpdates) hasSpace() bool { return e != nil && e.bytes < maxEarlyUpdateBytes }
 
 func (e *earlyChatUpdates) keep(log state.LogKey, record []byte) {
-	if e.hasRoom() {
+	if e.hasSpace() {
 		e.records[log] = append(e.records[log], record...)
 		e.bytes += len(record)
 	}
@@ -47,9 +47,9 @@ func (h *Hub) keepChatUpdatesLocked() {
 	})
 }
 
-// KeepsChatUpdates reports whether [Hub.SendChatUpdates] also wants the updates of logs without subscribers.
+// KeepsChatUpdates reports whether [Hub.SendChatUpdates] should also be given the updates of logs without subscribers.
 func (h *Hub) KeepsChatUpdates() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.mu.early.hasRoom()
+	return h.mu.early.hasSpace()
 }

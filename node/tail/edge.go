@@ -15,32 +15,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Dialer finds hubs.
+// Dialer locates hubs and opens streams to them.
 type Dialer interface {
-	// Shard says which shard a log is in; false: the slot map is not known.
-	// Its answers change only within [Edge.Reroute].
+	// Shard returns the shard that owns a log, or false if the slot map is not known yet. Its results change only
+	// during [Edge.Reroute].
 	Shard(log state.LogKey) (wire.ShardID, bool)
-	// Open opens a stream to the hub of the shard's leader, as far as known.
-	// What is known may be wrong for ever: the tries of a row, which count from
-	// 0, must between them go to every node that may lead.
+	// Open opens a stream to the hub of the shard's presumed leader. try counts consecutive attempts from 0. The leader
+	// hint may stay wrong indefinitely, so consecutive attempts must eventually reach every node that could be the
+	// leader.
 	Open(ctx context.Context, s wire.ShardID, try int) (Stream, error)
 }
 
 // Options tune an Edge. The zero value is ready to use.
 type Options struct {
-	// Silence is how long a stream may be without a message before it is given
-	// up. Default 2.5s: a hub sends one each second.
+	// Silence is the idle timeout: a stream that delivers no message for this long is closed. A hub sends a message
+	// every second. Default 2.5s.
 	Silence time.Duration
-	// MaxPause bounds the pause between two tries to open a stream; the first
-	// is 20ms. Default 250ms.
+	// MaxPause is the longest backoff between attempts to open a stream. The backoff starts at 20ms. Default 250ms.
 	MaxPause time.Duration
-	// Reconnected is told when a shard is tailed again after a time without a
-	// stream, during which the edge may have been taken for dead. It must not
-	// block. Default: nobody is told.
+	// Reconnected is called when the stream to a shard is restored. While it was down, the edge may have been
+	// considered dead. Reconnected is optional and must not block.
 	Reconnected func(wire.ShardID)
 	// Tracer records the spans of messages. Nil: tracing is off.
 	Tracer *tracing.Tracer
-	// Logger takes the edge's log. Default: nothing is logged.
+	// Logger receives the edge's log output. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
@@ -63,24 +61,23 @@ func (o Options) withDefaults() Options {
 // Edge subscribes to logs for the sessions of its node, over one stream to the [Hub] of each shard in
 // which it has subscriptions.
 //
-// It encodes an entry once for all subscriptions that are up to date. It filters out what a reader may
-// not see, which is other users' targeted messages, and membership notifications if the policy has
-// none. Every batch names its interval (after, upto], so an entry that is absent from it is not for
-// this reader.
+// It encodes an entry once for all subscriptions that are up to date. It filters out the entries that a reader may not
+// see: other users' targeted messages, and membership notifications if the policy disables them. Every batch names its
+// interval (after, upto], so an entry that is absent from it is not for this reader.
 //
-// After a missing message number, 2.5 s of silence, a new leader or a lost stream, the edge registers
-// all its subscriptions again, and each client reads what it has missed. That work is linear in the
-// subscriptions, even for a paced log. An edge that does not know the leader asks all voters in turn,
-// because a single one may be wrong for ever.
+// After a missing message number, 2.5 s of silence, a new leader or a lost stream, the edge registers all its
+// subscriptions again, and each client reads what it has missed. That work is linear in the subscriptions, even for a
+// paced log. An edge that does not know the leader tries all voters in turn, because a single voter's leader hint may
+// stay wrong indefinitely.
 type Edge struct {
 	dialer Dialer
 	opts   Options
 
-	ctx    context.Context //nolint:containedctx // of the tails, which start with the first interest in a shard
+	ctx    context.Context //nolint:containedctx // parent of the tails, which start on first use
 	cancel context.CancelFunc
 	tails  sync.WaitGroup
 
-	routing sync.RWMutex // over what the dialer says of shards: see Reroute
+	routing sync.RWMutex // held for writing while the dialer's slot map changes: see Reroute
 
 	mu struct {
 		sync.Mutex
@@ -97,7 +94,7 @@ func NewEdge(dialer Dialer, opts Options) *Edge {
 	return e
 }
 
-// Close ends all streams. Subscriptions are told nothing more.
+// Close closes all streams. Subscriptions receive nothing afterwards.
 func (e *Edge) Close() {
 	e.mu.Lock()
 	e.mu.closed = true
@@ -106,27 +103,26 @@ func (e *Edge) Close() {
 	e.tails.Wait()
 }
 
-// Request says what to follow, and from where.
+// Request describes a subscription: which log to follow, and from which offset.
 type Request struct {
 	Log     state.LogKey
 	User    wire.UserID
 	After   wire.Offset // the last offset the reader has
-	FromEnd bool        // instead of After: only what is new
+	FromEnd bool        // ignore After, and deliver only new entries
 	Sink    Sink
 	Set     *Set          // the session's subscriptions, all with the same User and Sink
-	Into    *Subscription // where to make it, if many are made at once; nil: anywhere
-	// WithList asks for the head of the user's chat list with the grant of its feed. It needs format level 20.
+	Into    *Subscription // optional preallocated storage, for creating many subscriptions at once
+	// WithList requests the start of the user's chat list along with the grant of its feed. It needs format level 20.
 	WithList bool
-	// Done is told once whether the user may follow the log. It is called with a
-	// lock of the edge held: it queues and returns. The error is a
-	// *state.RefusedError.
+	// Done is called once, when the subscription is granted or refused. It is called with one of the edge's locks held,
+	// so it must not block. The error is a *kernel.RefusedError.
 	Done func(Started, error)
 }
 
 // ErrNoRoute is returned while the slot map is not known, or the edge is closed.
 var ErrNoRoute = errors.New("tail: no route to the log's shard")
 
-// Subscribe asks to follow a log. When it returns an error, Done is not told.
+// Subscribe starts a subscription to a log. If it returns an error, Done is never called.
 func (e *Edge) Subscribe(r Request) (*Subscription, error) {
 	e.routing.RLock()
 	defer e.routing.RUnlock()
@@ -141,7 +137,7 @@ func (e *Edge) Subscribe(r Request) (*Subscription, error) {
 	return t.subscribe(r)
 }
 
-// Unsubscribe ends a subscription. If its Done was not told, it is not any more.
+// Unsubscribe ends a subscription. If its Done has not been called yet, it never will be.
 func (e *Edge) Unsubscribe(s *Subscription) { unsubscribe(s) }
 
 func (e *Edge) tail(s wire.ShardID) *shardTail {
@@ -161,18 +157,18 @@ func (e *Edge) tail(s wire.ShardID) *shardTail {
 	return t
 }
 
-// Follows returns how many logs the edge follows, for how many subscriptions.
+// Follows returns the number of logs that the edge follows, and the number of subscriptions to them.
 func (e *Edge) Follows() (logs, subscriptions int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, t := range e.mu.byShard {
-		l, s := t.follows()
+		l, s := t.counts()
 		logs, subscriptions = logs+l, subscriptions+s
 	}
 	return logs, subscriptions
 }
 
-// run keeps a stream to the shard's hub.
+// run keeps a stream to the shard's hub open, and reconnects with backoff.
 func (t *shardTail) run(ctx context.Context) {
 	opts := t.edge.opts
 	retry := backoff.Policy{First: 20 * time.Millisecond, Max: opts.MaxPause}
@@ -180,10 +176,10 @@ func (t *shardTail) run(ctx context.Context) {
 		stream, err := t.edge.dialer.Open(ctx, t.shard, try)
 		if err == nil {
 			opened := time.Now()
-			var heard bool
-			heard, err = t.serve(ctx, stream)
-			if heard && time.Since(opened) > opts.MaxPause {
-				try, pause = -1, retry.First // the hub was there: a new row
+			var received bool
+			received, err = t.serve(ctx, stream)
+			if received && time.Since(opened) > opts.MaxPause {
+				try, pause = -1, retry.First // the stream worked, so reset the backoff
 			}
 		}
 		opts.Logger.Debug("tail ended", "shard", t.shard, "error", err)
@@ -192,10 +188,9 @@ func (t *shardTail) run(ctx context.Context) {
 	}
 }
 
-// serve follows one stream until it ends, and tells whether the hub has said
-// anything.
-func (t *shardTail) serve(ctx context.Context, stream Stream) (heard bool, _ error) {
-	// Whatever ends first closes the stream, and that ends the other.
+// serve handles one stream until it ends, and reports whether any message arrived on it.
+func (t *shardTail) serve(ctx context.Context, stream Stream) (received bool, _ error) {
+	// The sender and the receiver both close the stream when they stop, which stops the other one.
 	silence := time.AfterFunc(t.edge.opts.Silence, func() { _ = stream.Close() })
 	defer silence.Stop()
 	stop := context.AfterFunc(ctx, func() { _ = stream.Close() })
@@ -209,21 +204,21 @@ func (t *shardTail) serve(ctx context.Context, stream Stream) (heard bool, _ err
 	})
 	err := t.receive(stream, func() {
 		silence.Reset(t.edge.opts.Silence)
-		// Only a hub that leads sends anything. Registering with each node that is tried would
-		// encode all subscriptions many times during an election.
-		if !heard && t.connected() {
+		// Register only after the first message, because only a leader's hub sends any. Registering with each node that
+		// is tried would encode all subscriptions many times during an election.
+		if !received && t.connected() {
 			t.edge.opts.Reconnected(t.shard)
 		}
-		heard = true
+		received = true
 	})
 	t.disconnected()
 	_ = stream.Close()
 	close(done)
 	sender.Wait()
-	return heard, err
+	return received, err
 }
 
-// send sends wishes as they come.
+// send writes queued requests to the stream until done is closed or a write fails.
 func (t *shardTail) send(stream Stream, done <-chan struct{}) {
 	for {
 		select {
@@ -232,25 +227,25 @@ func (t *shardTail) send(stream Stream, done <-chan struct{}) {
 			return
 		}
 		for {
-			wishes := t.takeWishes()
-			if len(wishes) == 0 {
+			requests := t.takeRequests()
+			if len(requests) == 0 {
 				break
 			}
-			if err := stream.Send(wishes); err != nil {
+			if err := stream.Send(requests); err != nil {
 				return
 			}
 		}
 	}
 }
 
-// receive takes the hub's messages, and checks that none is missing.
-func (t *shardTail) receive(stream Stream, heard func()) error {
+// receive handles the hub's messages, and checks that none is missing.
+func (t *shardTail) receive(stream Stream, onMessage func()) error {
 	for want := uint64(1); ; want++ {
 		message, err := stream.Recv()
 		if err != nil {
 			return err
 		}
-		heard()
+		onMessage()
 		if err := t.message(want, message); err != nil {
 			return err
 		}

@@ -8,36 +8,37 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// delivery is one push on its way to a log's subscriptions. Those in step share
-// one batch.
+// delivery is one push that is being delivered to a log's subscriptions. Subscriptions at the same offset share one
+// batch.
 type delivery struct {
 	push      push
 	upto      wire.Offset
 	last      wire.Offset
-	policy    state.Policy // as much of it as decides who sees what
-	selective bool         // some entry is not for everybody, or not the same for all
+	policy    state.Policy // only the fields that affect visibility
+	selective bool         // some entry is hidden from some readers, or differs between readers
 	withheld  bool         // some entry changes chat lists, although most members do not see it
-	oldest    wire.Offset  // of the messages that the entries are about
-	shared    []*Batch     // of all entries, each for those who were told of everything up to its After
+	oldest    wire.Offset  // lowest offset of any message that the entries refer to
+	shared    []*Batch     // unfiltered batches, one for each distinct After
 }
 
-// setNotices records the policy's flag as of an offset. Pushes and answers can overtake each other.
-func (f *follow) setNotices(on bool, at wire.Offset) {
+// setNotices records the policy's Notices flag as of an offset. It ignores an older value, because pushes and answers
+// can overtake each other.
+func (f *followedLog) setNotices(on bool, at wire.Offset) {
 	if at >= f.noticesAt {
 		f.notices, f.noticesAt = on, at
 	}
 }
 
-func (f *follow) isSelective(e *state.Entry) bool {
+func (f *followedLog) isSelective(e *state.Entry) bool {
 	if e.Kind.IsNotice() {
 		return !f.notices
 	}
 	return e.IsSelective()
 }
 
-// isWithheld reports whether an entry is a change of membership that only those involved see, or says that
-// a community's topics have changed.
-func (f *follow) isWithheld(e *state.Entry) bool {
+// isWithheld reports whether an entry is a membership change that only the users involved see, or a change to a
+// community's topics.
+func (f *followedLog) isWithheld(e *state.Entry) bool {
 	return e.Kind.IsNotice() && !f.notices || e.Kind == state.EntryTopicActivity
 }
 
@@ -51,7 +52,7 @@ func oldestMessage(entries []*state.Entry) wire.Offset {
 	return oldest
 }
 
-// deliverLocked tells one subscription of a push.
+// deliverLocked delivers a push to one subscription.
 func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 	if sub.waiting != nil {
 		sub.noteRemoval(d.push.entries)
@@ -61,12 +62,12 @@ func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 	}
 	gone := removal(sub.set.user, max(sub.seen, sub.granted), d.push.entries)
 	if sub.behind || sub.seen < d.push.after {
-		// It is told "behind" when it has room, of this push too.
+		// The sink gets a "behind" batch once its queue has space. That batch covers this push too.
 		if gone > 0 {
 			t.endLocked(sub, gone)
 			return
 		}
-		t.lateLocked(sub)
+		t.markBehindLocked(sub)
 		return
 	}
 	if d.withheld {
@@ -89,7 +90,8 @@ func (t *shardTail) deliverLocked(sub *Subscription, d *delivery) {
 	}
 }
 
-// batch returns what a subscription is told of the push.
+// batch returns the part of the push that a subscription may see. If gone is not 0, the subscription ends at that
+// offset.
 func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
 	if sub.seen == d.push.after && gone == 0 && !d.selective && d.oldest > sub.from {
 		return d.sharedAfter(sub.sent)
@@ -111,9 +113,8 @@ func (d *delivery) batch(sub *Subscription, gone wire.Offset) *Batch {
 	return b
 }
 
-// sharedAfter returns the batch of all entries for those who were told of
-// everything up to an offset: where the push begins or, for some, where the last
-// entry was that was for them.
+// sharedAfter returns the shared, unfiltered batch for subscriptions whose last batch ended at after. That is usually
+// where the push begins. It is earlier if the entries in between were hidden from the reader.
 func (d *delivery) sharedAfter(after wire.Offset) *Batch {
 	for _, b := range d.shared {
 		if b.After == after {
@@ -125,8 +126,7 @@ func (d *delivery) sharedAfter(after wire.Offset) *Batch {
 	return b
 }
 
-// noteRemoval notes what entries say of the user's membership while the state's
-// answer is awaited.
+// noteRemoval records whether entries remove or re-add the user while the registration is unanswered.
 func (s *Subscription) noteRemoval(entries []*state.Entry) {
 	for _, e := range entries {
 		switch {
@@ -138,8 +138,8 @@ func (s *Subscription) noteRemoval(entries []*state.Entry) {
 	}
 }
 
-// removal returns the offset past the given one at which entries end the user's
-// membership, or 0. One who is added again in the same push begins anew.
+// removal returns the offset of the first entry past after that ends the user's membership, or 0. A user who is
+// re-added in the same push must subscribe again.
 func removal(user wire.UserID, after wire.Offset, entries []*state.Entry) wire.Offset {
 	for _, e := range entries {
 		if e.Offset > after && removes(e, user) {
@@ -153,8 +153,8 @@ func removes(e *state.Entry, user wire.UserID) bool {
 	return e.Kind == state.EntryDestroyed || e.Kind == state.EntryMembersRemoved && slices.Contains(e.Users, user)
 }
 
-// endLocked tells a subscription that it sees nothing past an offset, and
-// removes it. Whatever was not told before that is left to be read.
+// endLocked delivers a final batch that ends at upto, and removes the subscription. The client must read any
+// undelivered entries up to that offset from the log.
 func (t *shardTail) endLocked(sub *Subscription, upto wire.Offset) {
 	b := &Batch{Log: sub.follow.log, After: sub.sent, Upto: max(upto, sub.sent), Last: sub.follow.last, Ended: true}
 	b.Behind = b.Upto > b.After

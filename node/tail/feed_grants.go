@@ -6,21 +6,21 @@ import "github.com/quorate/quorate/shard/state"
 // subscriber a query. It returns a grant for each log.
 type FeedGrants func(logs []state.LogKey) ([]Grant, error)
 
-// UseFeedGrants sets how registrations that want data are answered. Call it before the hub serves.
-// Without it they get none.
+// UseFeedGrants sets the function that answers registrations that request a feed's data. Call it before [Hub.Serve].
+// Without it, such registrations are answered without data.
 func (h *Hub) UseFeedGrants(grants FeedGrants) { h.feedGrants = grants }
 
-// wantsFace reports whether a registration is that of a node's cache of profiles, which names no user.
-// Earlier releases always name one, and could not read an answer with a name and an avatar.
-func (g register) wantsFace() bool { return g.log.Pulse == state.FeedProfile && g.user == "" }
+// wantsProfile reports whether a registration comes from a node's profile cache, which names no user. Earlier releases
+// always name a user, and cannot decode an answer that has a name and an avatar.
+func (g registration) wantsProfile() bool { return g.log.Pulse == state.FeedProfile && g.user == "" }
 
-func (g register) wantsData() bool {
-	return g.wantsFace() || g.withList && g.log.Pulse == state.FeedChats && g.user == g.log.User
+func (g registration) wantsData() bool {
+	return g.wantsProfile() || g.withList && g.log.Pulse == state.FeedChats && g.user == g.log.User
 }
 
-// answerFeeds answers the registrations of one message that want data. Their interests are noted. One
-// call has them all, because opening the store costs more than reading a row.
-func (w *wishing) answerFeeds() error {
+// answerFeeds answers all registrations in one message that request a feed's data. Their interests are already
+// recorded. They are read in one call, because opening the store costs more than reading a row.
+func (w *requestHandler) answerFeeds() error {
 	if len(w.feeds) == 0 {
 		return nil
 	}

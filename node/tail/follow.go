@@ -8,29 +8,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// follow is one log that an edge follows.
-type follow struct {
-	tail atomic.Pointer[shardTail] // changed by Edge.Reroute, with the locks of both
-	log  state.LogKey
-	last wire.Offset // the last offset the edge knows
-	subs []*Subscription
-	of   map[wire.UserID][]*Subscription // the same by their users, where there are many; else nil
+// followedLog is an edge's state for one log that it follows. The lock of its tail guards the mutable fields.
+type followedLog struct {
+	tail   atomic.Pointer[shardTail] // changed by Edge.Reroute, with the old and the new tail locked
+	log    state.LogKey
+	last   wire.Offset // the highest offset that the edge has seen
+	subs   []*Subscription
+	byUser map[wire.UserID][]*Subscription // index of subs; nil while there are few
 
-	notices   bool                // members are told who comes and goes
-	noticesAt wire.Offset         // as of this offset
-	present   map[wire.UserID]int // where the hub counts who follows: each user's subscriptions
-	wills     *heardWills         // nil: none
+	notices   bool                // members see membership notifications
+	noticesAt wire.Offset         // the offset at which notices was last set
+	present   map[wire.UserID]int // subscriptions per user, if the hub counts viewers
+	wills     *receivedWills      // nil until a will arrives
 	backlog   *backlog            // nil: the log was never paced
 }
 
-func newFollow(t *shardTail, log state.LogKey) *follow {
-	f := &follow{log: log}
+func newFollowedLog(t *shardTail, log state.LogKey) *followedLog {
+	f := &followedLog{log: log}
 	f.tail.Store(t)
 	return f
 }
 
-// lock returns the tail that the log is in, locked.
-func (f *follow) lock() *shardTail {
+// lock locks and returns the tail that currently owns the log.
+func (f *followedLog) lock() *shardTail {
 	for {
 		t := f.tail.Load()
 		t.mu.Lock()
@@ -41,53 +41,52 @@ func (f *follow) lock() *shardTail {
 	}
 }
 
-// manySubscriptions is from how many subscriptions to one log on they are found by
-// their users.
+// manySubscriptions is the number of subscriptions at which a log starts to index them by user.
 const manySubscriptions = 64
 
-func (f *follow) add(sub *Subscription) {
-	sub.at = int32(len(f.subs))
+func (f *followedLog) add(sub *Subscription) {
+	sub.index = int32(len(f.subs))
 	if f.backlog != nil {
 		sub.next = f.backlog.end()
 	}
 	f.subs = append(f.subs, sub)
 	switch {
-	case f.of != nil:
-		f.of[sub.set.user] = append(f.of[sub.set.user], sub)
+	case f.byUser != nil:
+		f.byUser[sub.set.user] = append(f.byUser[sub.set.user], sub)
 	case len(f.subs) >= manySubscriptions:
-		f.of = make(map[wire.UserID][]*Subscription, len(f.subs))
+		f.byUser = make(map[wire.UserID][]*Subscription, len(f.subs))
 		for _, s := range f.subs {
-			f.of[s.set.user] = append(f.of[s.set.user], s)
+			f.byUser[s.set.user] = append(f.byUser[s.set.user], s)
 		}
 	}
 }
 
-// remove removes a subscription, if it is there; the last one takes its place. So whoever removes
-// while it goes through them goes backwards.
-func (f *follow) remove(sub *Subscription) {
-	if int(sub.at) >= len(f.subs) || f.subs[sub.at] != sub {
+// remove removes a subscription, if present, by moving the last one into its position. A caller that removes while
+// iterating must therefore iterate backwards.
+func (f *followedLog) remove(sub *Subscription) {
+	if int(sub.index) >= len(f.subs) || f.subs[sub.index] != sub {
 		return
 	}
 	last := len(f.subs) - 1
-	f.subs[sub.at], f.subs[last].at = f.subs[last], sub.at
+	f.subs[sub.index], f.subs[last].index = f.subs[last], sub.index
 	f.subs[last] = nil
 	f.subs = f.subs[:last]
-	if f.of == nil {
+	if f.byUser == nil {
 		return
 	}
-	own := slices.DeleteFunc(f.of[sub.set.user], func(o *Subscription) bool { return o == sub })
-	if f.of[sub.set.user] = own; len(own) == 0 {
-		delete(f.of, sub.set.user)
+	own := slices.DeleteFunc(f.byUser[sub.set.user], func(o *Subscription) bool { return o == sub })
+	if f.byUser[sub.set.user] = own; len(own) == 0 {
+		delete(f.byUser, sub.set.user)
 	}
 	if len(f.subs) < manySubscriptions/2 {
-		f.of = nil
+		f.byUser = nil
 	}
 }
 
-// ofUser returns subscriptions among which are all of a user's.
-func (f *follow) ofUser(user wire.UserID) []*Subscription {
-	if f.of != nil {
-		return f.of[user]
+// ofUser returns a slice that contains all of a user's subscriptions. It may contain those of other users too.
+func (f *followedLog) ofUser(user wire.UserID) []*Subscription {
+	if f.byUser != nil {
+		return f.byUser[user]
 	}
 	return f.subs
 }

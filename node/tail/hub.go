@@ -17,23 +17,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Stream is one edge's stream to a hub, from either side. Send waits while the
-// other side does not read; Close ends waiting Sends and Recvs.
+// Stream is either end of a stream between an edge and a hub. Send blocks while the other end is not reading. Close
+// unblocks pending calls of Send and Recv.
 type Stream interface {
 	Send(message []byte) error
 	Recv() ([]byte, error)
 	Close() error
 }
 
-// markEvery is how often a hub says how far it has sent everything, when it has
-// nothing else to say.
-const markEvery = time.Second
+// heartbeatInterval is how often an idle hub sends a message without records.
+const heartbeatInterval = time.Second
 
-// maxFeedBytes bounds what waits for one edge. Beyond it everything that waits
-// is dropped, and the edge registers anew.
+// maxFeedBytes limits the records queued for one edge. On overflow the whole queue is dropped, and the edge registers
+// everything again.
 const maxFeedBytes = 8 << 20
 
-// ErrNotLeading ends the streams of a hub whose replica does not lead.
+// ErrNotLeading is returned by [Hub.Serve] if the hub's replica is not the leader.
 var ErrNotLeading = errors.New("tail: the replica does not lead")
 
 // Hub sends the new entries of a shard's logs to the edges that subscribe to them. It serves only while
@@ -52,34 +51,34 @@ var ErrNotLeading = errors.New("tail: the replica does not lead")
 type Hub struct {
 	access     Access
 	feedGrants FeedGrants    // may be nil
-	seed       maphash.Seed  // of users' marks
-	moves      chan struct{} // some have come or gone
+	seed       maphash.Seed  // for userHash
+	moves      chan struct{} // signaled when mu.moved or the leadership changes
 
 	mu struct {
 		sync.Mutex
 		leading   bool
-		since     time.Time // when that began
+		since     time.Time // when the replica last became the leader
 		interests map[state.LogKey]*interest
-		app       wire.AppID // of the newest interest: most are of one app, and share its name
+		app       wire.AppID // app of the newest interest, so that interests can share the string
 		feeds     map[*feed]struct{}
 		index     uint64
-		online    map[wire.AppID]int // in how many user logs there is interest
-		visited   map[string]bool    // places that had a stream since Places was called
+		online    map[wire.AppID]int // number of followed user logs, by app
+		visited   map[string]bool    // edge incarnations that had a stream since the last call of Places
 		wills     keptWills
-		early     *earlyChatUpdates // nil unless it has just begun to lead
+		early     *earlyChatUpdates // nil except just after becoming the leader
 		scratch   []byte
-		moved     map[state.LogKey]time.Time // users who may have come or gone, and when last: online_offline.go
+		moved     map[state.LogKey]time.Time // when each user's presence last may have changed: see online_offline.go
 	}
 }
 
-// interest is which edges want a log.
+// interest lists the edges that follow one log.
 type interest struct {
 	log      state.LogKey
 	feeds    []*feed
 	audience *audience // nil unless users have followed a chat room
 }
 
-// NewHub makes the hub of a replica, which does not lead yet.
+// NewHub returns the hub for a replica that is not the leader yet.
 func NewHub(access Access) *Hub {
 	h := &Hub{access: access, seed: maphash.MakeSeed(), moves: make(chan struct{}, 1)}
 	h.mu.interests = map[state.LogKey]*interest{}
@@ -89,8 +88,8 @@ func NewHub(access Access) *Hub {
 	return h
 }
 
-// Lead tells the hub that its replica leads and has applied everything up to
-// its own term, or that it does not lead any more: then all streams end.
+// Lead records a change of leadership. Call it with true once the replica is the leader and has applied all entries of
+// earlier terms. Calling it with false ends all streams.
 func (h *Hub) Lead(leading bool) {
 	h.mu.Lock()
 	if leading && !h.mu.leading {
@@ -112,14 +111,14 @@ func (h *Hub) Lead(leading bool) {
 	}
 }
 
-// Applied tells the hub what an entry changed. It is called on the goroutine
-// of apply, in order, and only moves bytes in memory.
+// Applied queues the changes of one Raft entry for the interested edges. It is called in log order on the apply
+// goroutine, and does no I/O.
 func (h *Hub) Applied(a state.Applied) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.mu.index = a.Index
 	h.mu.wills.tidy()
-	h.doubtCardsLocked(a.Appended)
+	h.recheckProfilesLocked(a.Appended)
 	if len(h.mu.interests) == 0 {
 		return
 	}
@@ -127,7 +126,7 @@ func (h *Hub) Applied(a state.Applied) {
 		h.revokeLocked(&a.Revoked[i])
 	}
 	for i := range a.Tallies {
-		h.tellTallyLocked(&a.Tallies[i])
+		h.sendTallyLocked(&a.Tallies[i])
 	}
 	for first := 0; first < len(a.Appended); {
 		log := a.Appended[first].Log
@@ -136,25 +135,25 @@ func (h *Hub) Applied(a state.Applied) {
 			next++
 		}
 		if feeds := h.feedsLocked(log); len(feeds) > 0 {
-			h.tellAppendedLocked(feeds, log, a.Appended[first:next])
+			h.sendAppendedLocked(feeds, log, a.Appended[first:next])
 		}
 		first = next
 	}
 	h.sendPiecesLocked(a.Pieces) // after the entries, which may have removed a reader
 	for i := range a.Cursors {
-		h.tellCursorLocked(cursorOf(&a.Cursors[i]))
+		h.sendCursorLocked(cursorOf(&a.Cursors[i]))
 	}
 }
 
-// tellCursorLocked tells a cursor to the edges where it matters: where the other
-// members may not know of it, to those that follow the log for its user.
-func (h *Hub) tellCursorLocked(c cursor) {
+// sendCursorLocked queues a cursor for the edges that follow its log. If read receipts are off, only edges that may
+// follow the log for the cursor's user get it.
+func (h *Hub) sendCursorLocked(c cursor) {
 	i := h.mu.interests[c.log]
 	if i == nil {
 		return
 	}
 	var record []byte
-	user := h.markOf(c.moved.User)
+	user := h.userHash(c.moved.User)
 	for _, f := range i.feeds {
 		if !c.receipts && !f.logs[i].users.has(user) {
 			continue
@@ -166,16 +165,16 @@ func (h *Hub) tellCursorLocked(c cursor) {
 	}
 }
 
-func (h *Hub) markOf(user wire.UserID) uint32 { return uint32(maphash.String(h.seed, string(user))) }
+func (h *Hub) userHash(user wire.UserID) uint32 { return uint32(maphash.String(h.seed, string(user))) }
 
-// maxPushBytes is about how large one push may be: it becomes one frame to a
-// client, with what the translation adds.
+// maxPushBytes is the approximate size limit of one push. A push becomes one client frame, which the protocol's
+// encoding makes somewhat larger.
 const maxPushBytes = 64 << 10
 
-// tellAppendedLocked encodes a run of one log's entries once, in as many pushes as
-// their size wants, and queues them for each edge.
-func (h *Hub) tellAppendedLocked(feeds []*feed, log state.LogKey, run []state.Appended) {
-	entries, b := make([]encodedEntry, 0, 1), h.mu.scratch[:0] // b has the entries, and then their record
+// sendAppendedLocked encodes consecutive entries of one log once, splits them into pushes of about maxPushBytes, and
+// queues those for each edge.
+func (h *Hub) sendAppendedLocked(feeds []*feed, log state.LogKey, run []state.Appended) {
+	entries, b := make([]encodedEntry, 0, 1), h.mu.scratch[:0] // b holds the entries, followed by their push record
 	after := run[0].Offset - 1
 	for i := range run {
 		begin := len(b)
@@ -207,14 +206,14 @@ func (h *Hub) Signal(log state.LogKey, origin kernel.Origin, message *state.Mess
 	}
 }
 
-// Interests returns in how many logs there is interest, and of how many edges.
+// Interests returns the number of followed logs and the number of connected edges.
 func (h *Hub) Interests() (logs, edges int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return len(h.mu.interests), len(h.mu.feeds)
 }
 
-// DropNext loses the next message to every edge, as a fault of a test.
+// DropNext drops the next message to every edge. Tests use it to inject a fault.
 func (h *Hub) DropNext() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -223,57 +222,57 @@ func (h *Hub) DropNext() {
 	}
 }
 
-// Serve feeds one edge until its stream ends, ctx is done or the replica does
-// not lead any more. It closes the stream.
-func (h *Hub) Serve(ctx context.Context, edge wire.NodeID, place string, stream Stream) error {
-	f := &feed{edge: edge, place: place, ready: make(chan struct{}, 1), done: make(chan struct{}), logs: map[*interest]*wanted{}}
+// Serve serves one edge until its stream ends, ctx is done or the replica loses leadership. It closes the stream. The
+// incarnation identifies one run of the edge's process.
+func (h *Hub) Serve(ctx context.Context, edge wire.NodeID, incarnation string, stream Stream) error {
+	f := &feed{edge: edge, incarnation: incarnation, ready: make(chan struct{}, 1), done: make(chan struct{}), logs: map[*interest]*edgeInterest{}}
 	h.mu.Lock()
 	if !h.mu.leading {
 		h.mu.Unlock()
 		return errors.Join(ErrNotLeading, stream.Close())
 	}
 	h.mu.feeds[f] = struct{}{}
-	h.mu.visited[place] = true
+	h.mu.visited[incarnation] = true
 	h.mu.Unlock()
-	defer h.forget(f)
+	defer h.removeFeed(f)
 
 	var writer sync.WaitGroup
 	writer.Go(func() {
 		h.write(ctx, f, stream)
 		_ = stream.Close() // ends the loop below
 	})
-	err := h.wishes(f, stream)
+	err := h.serveRequests(f, stream)
 	f.end()
 	_ = stream.Close()
 	writer.Wait()
 	return err
 }
 
-// wishes takes what the edge registers and drops.
-func (h *Hub) wishes(f *feed, stream Stream) error {
-	w := &wishing{hub: h, feed: f}
+// serveRequests handles an edge's requests until the stream or a request fails.
+func (h *Hub) serveRequests(f *feed, stream Stream) error {
+	w := &requestHandler{hub: h, feed: f}
 	for {
 		message, err := stream.Recv()
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(readWishes(message, w), w.failed, w.answerFeeds()); err != nil {
+		if err := errors.Join(readRequests(message, w), w.failed, w.answerFeeds()); err != nil {
 			return err
 		}
 	}
 }
 
-// wishing takes the wishes of one edge.
-type wishing struct {
+// requestHandler handles the requests of one edge.
+type requestHandler struct {
 	hub    *Hub
 	feed   *feed
-	failed error      // what the state could not answer
-	feeds  []register // of this message, for answerFeeds
+	failed error          // error from an access check; it ends the stream
+	feeds  []registration // the current message's registrations, for answerFeeds
 }
 
-func (w *wishing) register(g register) {
+func (w *requestHandler) register(g registration) {
 	if g.wantsData() && w.hub.feedGrants != nil {
-		w.hub.note(w.feed, &g)
+		w.hub.addInterest(w.feed, &g)
 		w.feeds = append(w.feeds, g)
 		return
 	}
@@ -282,9 +281,9 @@ func (w *wishing) register(g register) {
 	}
 }
 
-func (w *wishing) drop(log state.LogKey) { w.hub.drop(w.feed, log) }
+func (w *requestHandler) drop(log state.LogKey) { w.hub.drop(w.feed, log) }
 
-func (w *wishing) presence(p presence) {
+func (w *requestHandler) presence(p presence) {
 	if p.arrives {
 		w.hub.arrive(w.feed, p.log, p.user)
 	} else {
@@ -292,12 +291,11 @@ func (w *wishing) presence(p presence) {
 	}
 }
 
-// register notes the interest and only then asks the state, so that whatever
-// is appended after the answer's offset is pushed.
-func (h *Hub) register(f *feed, g register) error {
+// register records the interest before it reads the state, so that every entry after the answer's offset is pushed.
+func (h *Hub) register(f *feed, g registration) error {
 	late := mutant.On(mutant.LateInterest) // a planted bug, see package mutant
 	if !late {
-		h.note(f, &g)
+		h.addInterest(f, &g)
 	}
 	grant, err := h.access(g.log, g.user)
 	if err != nil {
@@ -305,7 +303,7 @@ func (h *Hub) register(f *feed, g register) error {
 	}
 	if late {
 		mutant.Pause()
-		h.note(f, &g)
+		h.addInterest(f, &g)
 	}
 	record := answerOf(g.id, &grant).append(nil)
 	h.mu.Lock()
@@ -314,8 +312,9 @@ func (h *Hub) register(f *feed, g register) error {
 	return nil
 }
 
-// note notes that an edge wants a log, for a user.
-func (h *Hub) note(f *feed, g *register) {
+// addInterest records that an edge follows a log for a user. If the log is new to the edge, it also queues the log's
+// retained wills and chat updates.
+func (h *Hub) addInterest(f *feed, g *registration) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	i := h.interestLocked(g.log)
@@ -323,7 +322,7 @@ func (h *Hub) note(f *feed, g *register) {
 		i.feeds = append(i.feeds, f)
 		f.logs[i] = nil
 		if g.log.User == "" {
-			f.logs[i] = new(wanted)
+			f.logs[i] = new(edgeInterest)
 		}
 		if missed := h.mu.wills.appendTo(nil, func(o state.LogKey) bool { return o == g.log }); len(missed) > 0 {
 			f.add(missed)
@@ -333,7 +332,7 @@ func (h *Hub) note(f *feed, g *register) {
 		}
 	}
 	if w := f.logs[i]; w != nil && g.user != "" {
-		w.users.add(h.markOf(g.user))
+		w.users.add(h.userHash(g.user))
 	}
 }
 
@@ -354,7 +353,7 @@ func (h *Hub) interestLocked(log state.LogKey) *interest {
 	return i
 }
 
-// feedsLocked returns the feeds of the edges that want a log.
+// feedsLocked returns the feeds of the edges that follow a log.
 func (h *Hub) feedsLocked(log state.LogKey) []*feed {
 	if i := h.mu.interests[log]; i != nil {
 		return i.feeds
@@ -362,17 +361,17 @@ func (h *Hub) feedsLocked(log state.LogKey) []*feed {
 	return nil
 }
 
-// Places returns the places of the edges that tail the shard now, or did at any
-// time since the last call: one that comes and goes in between is not missed.
+// Places returns the incarnations of the edges that are connected now, or were at any time since the last call. So an
+// edge that connects and disconnects between two calls is included.
 func (h *Hub) Places() map[string]bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	places := h.mu.visited
+	incarnations := h.mu.visited
 	h.mu.visited = map[string]bool{}
 	for f := range h.mu.feeds {
-		places[f.place] = true
+		incarnations[f.incarnation] = true
 	}
-	return places
+	return incarnations
 }
 
 func (h *Hub) drop(f *feed, log state.LogKey) {
@@ -404,7 +403,7 @@ func (h *Hub) dropLocked(f *feed, i *interest) {
 	}
 }
 
-func (h *Hub) forget(f *feed) {
+func (h *Hub) removeFeed(f *feed) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.mu.feeds, f)
@@ -417,20 +416,20 @@ func (h *Hub) forget(f *feed) {
 	}
 }
 
-// wanted is for whom an edge wants a log.
-type wanted struct {
-	users   marks                    // who has asked to follow it there
-	present map[wire.UserID]struct{} // who does, where that is counted
+// edgeInterest holds the users for whom one edge follows a log.
+type edgeInterest struct {
+	users   userFilter               // users who have registered on that edge
+	present map[wire.UserID]struct{} // users who are subscribed now, if viewers are counted
 }
 
-// feed is what waits for one edge.
+// feed is the outgoing queue and the interests of one edge.
 type feed struct {
-	edge  wire.NodeID
-	place string                // this life of the edge
-	logs  map[*interest]*wanted // nil: of a user log; guarded by the hub's mu
-	ready chan struct{}         // there is something to send
+	edge        wire.NodeID
+	incarnation string                      // identifies one run of the edge's process
+	logs        map[*interest]*edgeInterest // the value is nil for a user log; guarded by the hub's mu
+	ready       chan struct{}               // there is something to send
 
-	dropNext atomic.Bool   // a fault for tests: the next message is lost on its way
+	dropNext atomic.Bool   // fault injection: drop the next message
 	done     chan struct{} // closed by end
 
 	mu struct {
@@ -441,7 +440,7 @@ type feed struct {
 	}
 }
 
-// add queues a record, or drops everything that waits when it is too much.
+// add queues a record. If that would exceed maxFeedBytes, it drops the whole queue and sets lost.
 func (f *feed) add(record []byte) {
 	f.mu.Lock()
 	if len(f.mu.records)+len(record) > maxFeedBytes {
@@ -465,11 +464,11 @@ func (f *feed) end() {
 	}
 }
 
-// write sends what waits, and a mark each second, until the feed ends or the
-// stream fails.
+// write sends the queued records until the feed ends or the stream fails. While idle, it sends a heartbeat every
+// second.
 func (h *Hub) write(ctx context.Context, f *feed, stream Stream) {
-	marks := time.NewTicker(markEvery)
-	defer marks.Stop()
+	heartbeat := time.NewTicker(heartbeatInterval)
+	defer heartbeat.Stop()
 	var buffer []byte
 	for number := uint64(1); ; number++ {
 		buffer = h.take(f, number, buffer[:0])
@@ -483,8 +482,8 @@ func (h *Hub) write(ctx context.Context, f *feed, stream Stream) {
 		}
 		select {
 		case <-f.ready:
-			marks.Reset(markEvery)
-		case <-marks.C:
+			heartbeat.Reset(heartbeatInterval)
+		case <-heartbeat.C:
 		case <-f.done:
 			return
 		case <-ctx.Done():
@@ -493,8 +492,8 @@ func (h *Hub) write(ctx context.Context, f *feed, stream Stream) {
 	}
 }
 
-// take makes the feed's next message of all that waits. The hub's lock is held
-// so that the message's index is one up to which everything is in it.
+// take drains the feed's queue into its next message. It holds the hub's lock, so that the message includes all changes
+// up to the Raft index in its header.
 func (h *Hub) take(f *feed, number uint64, buffer []byte) []byte {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -512,5 +511,5 @@ func (h *Hub) take(f *feed, number uint64, buffer []byte) []byte {
 	return buffer
 }
 
-// maxIdleBytes is how large a buffer is kept for the next use.
+// maxIdleBytes is the capacity of the largest buffer that is kept for reuse.
 const maxIdleBytes = 64 << 10

@@ -8,18 +8,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Who is there is known from who follows: an edge follows the log of each of its
-// users, so a user whose log is followed is online. Of chat rooms, which have no
-// stored members, the edges say which of their users follow, because there nobody
-// else knows how many are present. All of it is in memory, and ends with the
-// edge's stream or the hub's leadership.
+// Presence is derived from subscriptions. An edge follows the log of each of its users, so a user whose log is followed
+// is online. Chat rooms have no stored members, so edges also report which of their users follow a room. All of this is
+// kept in memory, and is discarded when the edge's stream or the hub's leadership ends.
 
-// settleFor is how long a new leader's hub does not know yet who is there: the
-// edges find it within that.
+// settleFor is how long a new leader's presence data counts as incomplete. Edges reconnect within that time.
 const settleFor = time.Second
 
-// Online returns those of the users whose logs are followed. It is false while
-// the hub does not lead, or not for long enough to know.
+// Online returns the given users whose logs are followed. The result known is false unless the replica has been the
+// leader for long enough to have complete data.
 func (h *Hub) Online(app wire.AppID, users []wire.UserID) (online []wire.UserID, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -31,7 +28,7 @@ func (h *Hub) Online(app wire.AppID, users []wire.UserID) (online []wire.UserID,
 	return online, h.settledLocked()
 }
 
-// Edges returns the nodes on which a user has sessions. Known is as for [Hub.Online].
+// Edges returns the nodes on which a user has sessions. See [Hub.Online] for known.
 func (h *Hub) Edges(app wire.AppID, user wire.UserID) (edges []wire.NodeID, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -41,16 +38,14 @@ func (h *Hub) Edges(app wire.AppID, user wire.UserID) (edges []wire.NodeID, know
 	return edges, h.settledLocked()
 }
 
-// OnlineCount returns how many users of an app are online whose logs are in the
-// hub's shard.
+// OnlineCount returns the number of an app's online users in the hub's shard.
 func (h *Hub) OnlineCount(app wire.AppID) (count int, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.mu.online[app], h.settledLocked()
 }
 
-// Present returns how many users follow a log of which they are counted, and at
-// most limit of them, no matter which.
+// Present returns the number of a chat room's viewers, and up to limit of them, chosen arbitrarily.
 func (h *Hub) Present(log state.LogKey, limit int) (count int, users []wire.UserID, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -67,10 +62,9 @@ func (h *Hub) Present(log state.LogKey, limit int) (count int, users []wire.User
 	return len(a.viewers), users, h.settledLocked()
 }
 
-// FollowedElsewhere tells whether an edge other than the given one follows a
-// log. An edge follows the user log of each of its sessions' users, so of a user
-// log it says whether the user is there. It is not known to a hub that does not
-// lead, or not for long enough.
+// FollowedElsewhere reports whether an edge other than the given one follows a log. For a user log, that means that the
+// user has a session on another node. A positive result is always known. A negative one is known under the same
+// condition as in [Hub.Online].
 func (h *Hub) FollowedElsewhere(log state.LogKey, edge wire.NodeID) (elsewhere, known bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -78,15 +72,14 @@ func (h *Hub) FollowedElsewhere(log state.LogKey, edge wire.NodeID) (elsewhere, 
 	return elsewhere, elsewhere || h.settledLocked()
 }
 
-// Followed tells whether any edge follows a log, as far as it is known.
+// Followed reports whether any edge follows a log. See [Hub.FollowedElsewhere] for known.
 func (h *Hub) Followed(log state.LogKey) (followed, known bool) { return h.FollowedElsewhere(log, "") }
 
 func (h *Hub) settledLocked() bool {
 	return h.mu.leading && time.Since(h.mu.since) >= settleFor
 }
 
-// arrive notes that a user follows a log on an edge, once for all of his sessions
-// there.
+// arrive records that a user follows a log on an edge. All of the user's sessions on that edge count as one.
 func (h *Hub) arrive(f *feed, log state.LogKey, user wire.UserID) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -96,10 +89,10 @@ func (h *Hub) arrive(f *feed, log state.LogKey, user wire.UserID) {
 	}
 	here := f.logs[i]
 	if here == nil {
-		return // it has dropped the log
+		return // the edge has dropped the log
 	}
 	if _, there := here.present[user]; there {
-		return // it has said so before
+		return // already recorded
 	}
 	if here.present == nil {
 		here.present = map[wire.UserID]struct{}{}
@@ -111,7 +104,7 @@ func (h *Hub) arrive(f *feed, log state.LogKey, user wire.UserID) {
 	i.audience.arrive(user)
 }
 
-// leave notes that no session of a user on an edge follows a log any more.
+// leave records that a user's last session on an edge has stopped following a log.
 func (h *Hub) leave(f *feed, log state.LogKey, user wire.UserID) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -129,8 +122,7 @@ func (h *Hub) leave(f *feed, log state.LogKey, user wire.UserID) {
 	}
 }
 
-// arrivedLocked counts a subscription that was granted, and tells the hub of a
-// user who follows with his first.
+// arrivedLocked counts a granted subscription as a viewer. It notifies the hub if this is the user's first one.
 func (t *shardTail) arrivedLocked(sub *Subscription) {
 	f, user := sub.follow, sub.set.user
 	if sub.counted || user == "" {
@@ -141,7 +133,7 @@ func (t *shardTail) arrivedLocked(sub *Subscription) {
 		f.present = map[wire.UserID]int{}
 	}
 	if f.present[user]++; f.present[user] == 1 {
-		t.wishLocked(presence{arrives: true, log: f.log, user: user}.append(nil))
+		t.queueRequestLocked(presence{arrives: true, log: f.log, user: user}.append(nil))
 	}
 }
 
@@ -154,11 +146,11 @@ func (t *shardTail) leftLocked(sub *Subscription) {
 	sub.counted = false
 	if f.present[user]--; f.present[user] == 0 {
 		delete(f.present, user)
-		t.wishLocked(presence{log: f.log, user: user}.append(nil))
+		t.queueRequestLocked(presence{log: f.log, user: user}.append(nil))
 	}
 }
 
-// recountLocked begins to count anew, for a hub that knows nothing.
+// recountLocked resets the viewer counts, because the hub of a new stream has none.
 func (t *shardTail) recountLocked() {
 	for _, f := range t.logs {
 		f.present = nil

@@ -118,7 +118,7 @@ func TestPresentAfterLostRecords(t *testing.T) {
 			f.mu.Unlock()
 		}
 		w.hub.mu.Unlock()
-		time.Sleep(markEvery) // of the bubble's clock
+		time.Sleep(heartbeatInterval) // of the bubble's clock
 		synctest.Wait()
 		close(release)
 		var want []wire.UserID

@@ -15,10 +15,10 @@ import (
 // arrived since its last visit. The writes are then independent of the message rate, and are spread
 // evenly, so other logs never wait behind more than one chunk of them.
 //
-// The users whom an entry names get it at once. So senders see their own messages, and a ban ends a
-// subscription, without waiting for a round.
+// Users who are named in an entry get it at once. So senders see their own messages, and a ban ends a subscription,
+// without waiting for a round.
 const (
-	// pacedFrom is the number of subscriptions on one edge from which a log is paced.
+	// pacedFrom is the number of subscriptions on one edge at which pacing of a log starts.
 	pacedFrom = 512
 	// A round takes visitInterval for each subscription, up to maxRound. It takes longer on a node
 	// that cannot keep up, which makes the batches larger and cheaper.
@@ -26,7 +26,7 @@ const (
 	maxRound      = 600 * time.Millisecond
 	// visitChunk is how many subscriptions are visited under one hold of the shard's lock.
 	visitChunk = 32
-	// minPacerSleep saves wake-ups, each of which costs as much as several writes.
+	// minPacerSleep is the shortest sleep. It saves wake-ups, each of which costs as much as several writes.
 	minPacerSleep = 5 * time.Millisecond
 	// maxPacerLag is how much lost time a pacer makes up for.
 	maxPacerLag = 50 * time.Millisecond
@@ -34,27 +34,27 @@ const (
 	maxBacklogBytes = 4 << 20
 )
 
-// backlog holds the updates of a paced log that some subscriptions have not had yet. Updates are
-// numbered, and [Subscription.next] is between first and end.
+// backlog holds the updates of a paced log that some subscriptions have not received yet. Updates are numbered, and
+// [Subscription.next] is between first and end.
 type backlog struct {
 	first   uint64 // the number of updates[0]
 	updates []update
 	bytes   int
-	merged  map[uint64][]update // caches since, so that subscriptions share encoded frames
-	running bool                // a pacer runs; otherwise there are no updates
+	merged  map[uint64][]update // caches the results of since, so that subscriptions share encoded frames
+	running bool                // a pacer is running; if not, updates is empty
 }
 
 // update is a push of entries, or something without an offset, such as a transient message.
 type update struct {
 	delivery delivery
-	tell     func(*Subscription) // replaces delivery if it is set
+	deliver  func(*Subscription) // if set, it is called and delivery is unused
 	bytes    int
-	done     func() // called when all subscriptions have had it; may be nil
+	done     func() // called once all subscriptions have received it; may be nil
 }
 
 func (b *backlog) end() uint64 { return b.first + uint64(len(b.updates)) }
 
-// since returns the updates from a number on, with adjacent pushes merged.
+// since returns the updates numbered next and higher, with adjacent pushes merged.
 func (b *backlog) since(next uint64) []update {
 	merged, ok := b.merged[next]
 	if ok {
@@ -74,7 +74,7 @@ func (b *backlog) since(next uint64) []update {
 func (u *update) absorb(next *update) bool {
 	d, n := &u.delivery, &next.delivery
 	shared := !d.selective && !n.selective && d.policy.Notices == n.policy.Notices
-	if u.tell != nil || next.tell != nil || !shared || d.upto != n.push.after || u.bytes+next.bytes > maxPushBytes {
+	if u.deliver != nil || next.deliver != nil || !shared || d.upto != n.push.after || u.bytes+next.bytes > maxPushBytes {
 		return false
 	}
 	d.push.entries = append(d.push.entries, n.push.entries...)
@@ -83,7 +83,7 @@ func (u *update) absorb(next *update) bool {
 	return true
 }
 
-// trim drops the updates before a number.
+// trim drops the updates whose numbers are less than before.
 func (b *backlog) trim(before uint64) {
 	for ; b.first < before; b.first++ {
 		b.bytes -= b.updates[0].bytes
@@ -96,16 +96,16 @@ func (b *backlog) trim(before uint64) {
 	clear(b.merged)
 }
 
-func (f *follow) paced() bool {
+func (f *followedLog) paced() bool {
 	return len(f.subs) >= pacedFrom || f.backlog != nil && f.backlog.running
 }
 
 // fanOutLocked passes a push to a log's subscriptions.
-func (t *shardTail) fanOutLocked(f *follow, d *delivery) {
+func (t *shardTail) fanOutLocked(f *followedLog, d *delivery) {
 	tracer, log, entries := t.edge.opts.Tracer, d.push.log, d.push.entries
 	start, sessions := tracer.Now(), len(f.subs)
 	if !f.paced() {
-		for _, sub := range slices.Backward(f.subs) { // backwards, since it may remove the one it is at
+		for _, sub := range slices.Backward(f.subs) { // backwards, because delivery may remove sub
 			t.deliverLocked(sub, d)
 		}
 		tracer.Delivered(log, entries, start, sessions)
@@ -128,22 +128,22 @@ func (t *shardTail) fanOutLocked(f *follow, d *delivery) {
 	}
 }
 
-// broadcastLocked calls tell for each granted subscription, in order with the log's entries. Bytes
-// is the memory that tell keeps alive.
-func (t *shardTail) broadcastLocked(f *follow, bytes int, tell func(*Subscription)) {
+// broadcastLocked calls deliver for each granted subscription, in order with the log's entries. The argument bytes is
+// the memory that deliver keeps alive.
+func (t *shardTail) broadcastLocked(f *followedLog, bytes int, deliver func(*Subscription)) {
 	if f.paced() {
 		const overhead = 256
-		t.enqueueLocked(f, &update{tell: tell, bytes: bytes + overhead})
+		t.enqueueLocked(f, &update{deliver: deliver, bytes: bytes + overhead})
 		return
 	}
 	for _, sub := range f.subs {
-		if sub.follows() {
-			tell(sub)
+		if sub.isGranted() {
+			deliver(sub)
 		}
 	}
 }
 
-func (t *shardTail) enqueueLocked(f *follow, u *update) {
+func (t *shardTail) enqueueLocked(f *followedLog, u *update) {
 	if f.backlog == nil {
 		f.backlog = &backlog{merged: map[uint64][]update{}}
 	}
@@ -160,8 +160,8 @@ func (t *shardTail) enqueueLocked(f *follow, u *update) {
 	}
 }
 
-// flushLocked gives a subscription its part of the backlog, which may end it. Whatever else moves
-// a subscription's position must call this first, or it could skip the entry that removes the user.
+// flushLocked delivers a subscription's part of the backlog, which may end the subscription. Any other code that
+// advances a subscription must call this first, or it could skip the entry that removes the user.
 func (t *shardTail) flushLocked(sub *Subscription) {
 	b := sub.follow.backlog
 	if b == nil || sub.status == ended || sub.next == b.end() {
@@ -170,30 +170,30 @@ func (t *shardTail) flushLocked(sub *Subscription) {
 	updates := b.since(sub.next)
 	sub.next = b.end()
 	for i := range updates {
-		if u := &updates[i]; u.tell == nil {
+		if u := &updates[i]; u.deliver == nil {
 			t.deliverLocked(sub, &u.delivery)
-		} else if sub.follows() {
-			u.tell(sub)
+		} else if sub.isGranted() {
+			u.deliver(sub)
 		}
 	}
 }
 
 func (t *shardTail) flushEachLocked(subs []*Subscription) {
-	for _, sub := range slices.Backward(subs) { // backwards, since it may remove the one it is at
+	for _, sub := range slices.Backward(subs) { // backwards, because delivery may remove sub
 		t.flushLocked(sub)
 	}
 }
 
-func (t *shardTail) flushUserLocked(f *follow, user wire.UserID) {
+func (t *shardTail) flushUserLocked(f *followedLog, user wire.UserID) {
 	if f.backlog != nil {
 		t.flushEachLocked(f.ofUser(user))
 	}
 }
 
-// pacer visits a log's subscriptions until its backlog is empty. It goes backwards, so a
-// subscription that takes the place of a removed one is not missed.
+// pacer visits a log's subscriptions until its backlog is empty. It iterates backwards, so it does not miss a
+// subscription that is moved into the position of a removed one.
 type pacer struct {
-	follow *follow
+	follow *followedLog
 	left   int    // subscriptions that this round has yet to visit
 	began  uint64 // the backlog's end when this round began
 }
@@ -204,7 +204,7 @@ func (p *pacer) run(ctx context.Context) {
 		if !more {
 			return
 		}
-		runtime.Gosched() // the sessions' writers go first
+		runtime.Gosched() // let the sessions' writers run first
 		now := time.Now()
 		wait := max(due.Add(pause).Sub(now), -maxPacerLag)
 		if due = now.Add(wait); wait >= minPacerSleep {

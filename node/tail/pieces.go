@@ -10,7 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Piece is text that was added to a streaming message. All sinks get the same one, so the first encodes Frame.
+// Piece is text that was appended to a streaming message. All sinks share one value, and the first one caches its
+// encoding in Frame.
 type Piece struct {
 	state.Piece
 	Frame []byte
@@ -18,7 +19,7 @@ type Piece struct {
 
 // PieceSink is a sink whose protocol can show a message while it grows.
 type PieceSink interface {
-	// DeliverPiece queues a piece, or drops it. The reader sees a gap by the position of the next.
+	// DeliverPiece queues a piece, or drops it. The reader detects a gap from the position of the next piece.
 	DeliverPiece(p *Piece)
 }
 

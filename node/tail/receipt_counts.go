@@ -6,20 +6,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// TallySink is a sink that wants to know how many have read its user's messages.
+// TallySink is a sink that accepts read counts for the messages that its user has sent.
 type TallySink interface {
-	// DeliverTally queues what may be dropped.
+	// DeliverTally queues a read count, or drops it.
 	DeliverTally(t state.Tally)
 }
 
-// tellTallyLocked tells the edges that follow the log for the message's sender.
-func (h *Hub) tellTallyLocked(t *state.Tally) {
+// sendTallyLocked queues a read count for the edges that follow the log for the message's sender.
+func (h *Hub) sendTallyLocked(t *state.Tally) {
 	i := h.mu.interests[t.Log]
 	if i == nil || t.From == "" {
 		return
 	}
 	for _, f := range i.feeds {
-		if f.logs[i].users.has(h.markOf(t.From)) {
+		if f.logs[i].users.has(h.userHash(t.From)) {
 			f.add(appendTally(nil, t))
 		}
 	}
@@ -43,7 +43,7 @@ func (l *lockedTail) tallied(t state.Tally) {
 		return
 	}
 	for _, sub := range f.ofUser(t.From) {
-		if sink, ok := sub.set.sink.(TallySink); ok && sub.set.user == t.From && sub.follows() {
+		if sink, ok := sub.set.sink.(TallySink); ok && sub.set.user == t.From && sub.isGranted() {
 			sink.DeliverTally(t)
 		}
 	}

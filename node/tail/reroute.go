@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reroute follows a new slot map. Change has the dialer go by it, and returns the shards that
-// have ended. Their logs are registered at the heirs, as after the change of a leader.
+// Reroute switches to a new slot map. The function change must install the map in the dialer, and return the shards
+// that no longer exist. Their logs are registered at the child shards, as after a leader change.
 func (e *Edge) Reroute(change func() (ended []wire.ShardID)) {
 	e.routing.Lock()
 	defer e.routing.Unlock()
@@ -26,8 +26,8 @@ func (e *Edge) Reroute(change func() (ended []wire.ShardID)) {
 	for _, t := range old {
 		for _, f := range t.abandon() {
 			id, _ := e.dialer.Shard(f.log)
-			if heir := e.tail(id); heir != nil {
-				heir.adopt(f)
+			if child := e.tail(id); child != nil {
+				child.adopt(f)
 			}
 		}
 	}
@@ -39,7 +39,7 @@ func (e *Edge) CloseIdle() {
 		e.mu.Lock()
 		defer e.mu.Unlock()
 		for id, t := range e.mu.byShard {
-			if logs, _ := t.follows(); logs == 0 {
+			if logs, _ := t.counts(); logs == 0 {
 				idle = append(idle, id)
 			}
 		}
@@ -47,8 +47,8 @@ func (e *Edge) CloseIdle() {
 	})
 }
 
-// abandon has the tail take no more answers of its hub, and returns what it follows.
-func (t *shardTail) abandon() []*follow {
+// abandon makes the tail ignore further messages from its hub, and returns the logs that it follows.
+func (t *shardTail) abandon() []*followedLog {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.abandoned = true
@@ -56,20 +56,20 @@ func (t *shardTail) abandon() []*follow {
 }
 
 // adopt takes a log over from a tail that was abandoned.
-func (t *shardTail) adopt(f *follow) {
+func (t *shardTail) adopt(f *followedLog) {
 	old := f.lock()
 	defer old.mu.Unlock()
 	if old.logs[f.log] != f {
-		return // nobody follows it any more
+		return // it has no subscriptions any more
 	}
 	delete(old.logs, f.log)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	f.tail.Store(t)
-	t.logs[f.log], t.met, f.present = f, true, nil
+	t.logs[f.log], t.wasConnected, f.present = f, true, nil
 	for _, sub := range f.subs {
 		if sub.counted = false; sub.waiting != nil {
-			sub.waiting.id = 0 // it was one of the other tail's
+			sub.waiting.id = 0 // the ID belongs to the old tail
 		}
 		t.renewLocked(sub)
 	}

@@ -14,49 +14,48 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxWishBytes bounds one message of wishes.
-const maxWishBytes = 64 << 10
+// maxRequestBytes is the approximate size limit of one message from an edge to a hub.
+const maxRequestBytes = 64 << 10
 
-// shardTail is what an edge follows in one shard. Everything but its constant
-// fields is guarded by mu.
+// shardTail holds an edge's subscriptions in one shard. All its mutable fields are guarded by mu.
 type shardTail struct {
 	edge  *Edge
 	shard wire.ShardID
-	wake  chan struct{} // there are wishes to send
+	wake  chan struct{} // signaled when there are requests to send
 	stop  context.CancelFunc
 
-	mu        sync.Mutex
-	logs      map[state.LogKey]*follow
-	waiting   map[uint64]*Subscription // registrations without an answer
-	doubted   []doubt                  // asked again a little later
-	nextID    uint64
-	wishes    [][]byte
-	deferred  deferredRegistrations
-	batching  wishBatching
-	online    bool
-	met       bool // there was a stream
-	abandoned bool // its shard has ended
+	mu           sync.Mutex
+	logs         map[state.LogKey]*followedLog
+	waiting      map[uint64]*Subscription // registrations without an answer
+	rechecks     []recheck                // registrations to repeat after recheckDelay
+	nextID       uint64
+	requests     [][]byte
+	deferred     deferredRegistrations
+	batching     requestBatching
+	online       bool
+	wasConnected bool // it has had a stream before
+	abandoned    bool // its shard no longer exists
 }
 
-// doubt is a subscription that has seen more than the hub has: until a leader
-// knows that it is none any more, it is behind.
-type doubt struct {
+// recheck is a new subscription whose offset is past the end of the hub's log. The hub may belong to a deposed leader
+// that has not noticed yet, so the registration is repeated once before it is refused.
+type recheck struct {
 	sub *Subscription
-	at  time.Time // when the hub is asked again
+	at  time.Time // when to register again
 }
 
-// doubtFor is how long a hub is doubted before it is believed that a position is
-// not in the log: longer than an unseated leader takes to notice.
-const doubtFor = 1500 * time.Millisecond
+// recheckDelay is the wait before such a registration is repeated. It is longer than a deposed leader takes to step
+// down.
+const recheckDelay = 1500 * time.Millisecond
 
 func newShardTail(e *Edge, s wire.ShardID) *shardTail {
 	return &shardTail{
-		edge: e, shard: s, wake: make(chan struct{}, 1), batching: newWishBatching(),
-		logs: map[state.LogKey]*follow{}, waiting: map[uint64]*Subscription{},
+		edge: e, shard: s, wake: make(chan struct{}, 1), batching: newRequestBatching(),
+		logs: map[state.LogKey]*followedLog{}, waiting: map[uint64]*Subscription{},
 	}
 }
 
-func (t *shardTail) follows() (logs, subscriptions int) {
+func (t *shardTail) counts() (logs, subscriptions int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, f := range t.logs {
@@ -70,14 +69,14 @@ func (t *shardTail) subscribe(r Request) (*Subscription, error) {
 	defer t.mu.Unlock()
 	f := t.logs[r.Log]
 	if f == nil {
-		f = newFollow(t, r.Log)
+		f = newFollowedLog(t, r.Log)
 	}
 	sub := r.Into
 	if sub == nil {
 		sub = new(Subscription)
 	}
 	sub.set, sub.follow = r.Set, f
-	sub.waiting = &wait{after: r.After, fromEnd: r.FromEnd, list: r.WithList, done: r.Done}
+	sub.waiting = &pendingRegistration{after: r.After, fromEnd: r.FromEnd, list: r.WithList, done: r.Done}
 	if err := r.Set.add(sub, r.User, r.Sink); err != nil {
 		return nil, err
 	}
@@ -105,20 +104,20 @@ func (t *shardTail) removeLocked(sub *Subscription) {
 	f.remove(sub)
 	if len(f.subs) == 0 && t.logs[f.log] == f {
 		delete(t.logs, f.log)
-		t.wishSoonLocked(t.batching.ofDrop(f.log), appendDrop(nil, f.log))
+		t.batchRequestLocked(t.batching.ofDrop(f.log), appendDrop(nil, f.log))
 	}
 }
 
-// registerLocked asks the hub whether the subscription's user may follow.
+// registerLocked sends a registration, which makes the hub check whether the user may follow the log.
 func (t *shardTail) registerLocked(sub *Subscription) {
 	t.awaitLocked(sub)
 	t.sendRegistrationLocked(sub)
 }
 
-// awaitLocked has a subscription wait for the answer to a new registration.
+// awaitLocked gives a subscription a new registration ID. The answer to any earlier registration is then ignored.
 func (t *shardTail) awaitLocked(sub *Subscription) {
 	if sub.waiting == nil {
-		sub.waiting = &wait{willed: sub.follow.lastWill()}
+		sub.waiting = &pendingRegistration{willReceived: sub.follow.lastWill()}
 	}
 	delete(t.waiting, sub.waiting.id)
 	t.nextID++
@@ -127,21 +126,21 @@ func (t *shardTail) awaitLocked(sub *Subscription) {
 }
 
 func (t *shardTail) sendRegistrationLocked(sub *Subscription) {
-	g := register{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user, withList: sub.waiting.list}
-	if g.wantsFace() && sub.status == starting {
-		t.wishSoonLocked(&t.batching.feeds, g.append(nil))
+	g := registration{id: sub.waiting.id, log: sub.follow.log, user: sub.set.user, withList: sub.waiting.list}
+	if g.wantsProfile() && sub.status == starting {
+		t.batchRequestLocked(&t.batching.feeds, g.append(nil))
 	} else {
-		t.wishLocked(g.append(nil))
+		t.queueRequestLocked(g.append(nil))
 	}
 }
 
-// wishLocked queues a wish. Without a stream there is no need to: everything is
-// registered when there is one.
-func (t *shardTail) wishLocked(wish []byte) {
+// queueRequestLocked queues a request for the hub. Without a stream it drops the request, because everything is
+// registered again on connecting.
+func (t *shardTail) queueRequestLocked(request []byte) {
 	if !t.online {
 		return
 	}
-	t.wishes = append(t.wishes, wish)
+	t.requests = append(t.requests, request)
 	t.wakeSender()
 }
 
@@ -152,35 +151,34 @@ func (t *shardTail) wakeSender() {
 	}
 }
 
-func (t *shardTail) takeWishes() []byte {
+func (t *shardTail) takeRequests() []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	var message []byte
 	n := 0
-	for n < len(t.wishes) && len(message) < maxWishBytes {
-		message = append(message, t.wishes[n]...)
+	for n < len(t.requests) && len(message) < maxRequestBytes {
+		message = append(message, t.requests[n]...)
 		n++
 	}
-	t.wishes = slices.Delete(t.wishes, 0, n)
+	t.requests = slices.Delete(t.requests, 0, n)
 	return message
 }
 
-// connected registers everything anew with a hub that knows nothing of it. It
-// tells whether there was a stream before.
+// connected registers all subscriptions on a new stream. It reports whether this is a reconnection.
 func (t *shardTail) connected() (again bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	again, t.met = t.met, true
+	again, t.wasConnected = t.wasConnected, true
 	t.online = true
 	t.recountLocked()
 	t.registerAllLocked()
 	return again
 }
 
-// registerAllLocked asks the hub anew about every subscription. What else it was
-// to be told, it is told first.
+// registerAllLocked registers every subscription again. Queued registrations are discarded. Other queued requests are
+// sent first.
 func (t *shardTail) registerAllLocked() {
-	t.wishes = slices.DeleteFunc(t.wishes, func(wish []byte) bool { return wish[0] == recordRegister || wish[0] == recordRegisterList })
+	t.requests = slices.DeleteFunc(t.requests, func(request []byte) bool { return request[0] == recordRegister || request[0] == recordRegisterList })
 	t.deferred = deferredRegistrations{}
 	for _, f := range t.logs {
 		for _, sub := range f.subs {
@@ -193,10 +191,10 @@ func (t *shardTail) registerAllLocked() {
 func (t *shardTail) disconnected() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.online, t.wishes = false, nil
+	t.online, t.requests = false, nil
 }
 
-// message takes the hub's next message, which must have the number given.
+// message handles the hub's next message, whose number must be want.
 func (t *shardTail) message(want uint64, b []byte) error {
 	r := bin.NewReader(b)
 	h := readHead(r)
@@ -204,8 +202,8 @@ func (t *shardTail) message(want uint64, b []byte) error {
 		return err
 	}
 	if h.number != want {
-		// One was dropped on the way: everything is compared anew. Nothing of this
-		// one is told: a removal may have been in the other.
+		// A message was lost, so the stream must be reopened and everything registered again. Nothing in this message
+		// is delivered, because the lost one may have removed a member.
 		return fmt.Errorf("%w: message %d after %d", errBadMessage, h.number, want-1)
 	}
 	t.mu.Lock()
@@ -214,16 +212,16 @@ func (t *shardTail) message(want uint64, b []byte) error {
 		return ErrNoRoute
 	}
 	if h.lost {
-		t.registerAllLocked() // before the records, for the same reason
+		t.registerAllLocked() // before the records, because a lost one may have removed a member
 	}
 	if err := readRecords(r, (*lockedTail)(t)); err != nil {
 		return err
 	}
-	t.askAgainLocked()
+	t.runRechecksLocked()
 	return nil
 }
 
-// lockedTail takes records while the tail's lock is held.
+// lockedTail is the [receiver] of a hub's records. Its methods need the tail's lock to be held.
 type lockedTail shardTail
 
 func (l *lockedTail) pushed(p push) {
@@ -244,12 +242,12 @@ func (l *lockedTail) pushed(p push) {
 	t.fanOutLocked(f, &d)
 	if slices.ContainsFunc(p.entries, (*state.Entry).EndsPast) {
 		for _, sub := range f.subs {
-			t.registerLocked(sub) // the answer says where the log begins for it now
+			t.registerLocked(sub) // the answer has the user's new first visible offset
 		}
 	}
 }
 
-// answered takes what the state says of a registration.
+// answered handles the hub's answer to a registration.
 func (l *lockedTail) answered(a answer) {
 	t := (*shardTail)(l)
 	if a.id == t.deferred.awaited {
@@ -265,13 +263,12 @@ func (l *lockedTail) answered(a answer) {
 	}
 	delete(t.waiting, a.id)
 	w := sub.waiting
-	if t.doubtLocked(sub, a) {
+	if t.deferAnswerLocked(sub, a) {
 		return
 	}
 	sub.waiting = nil
 
-	// A removal that was applied after the state was asked may have been pushed
-	// before the answer.
+	// The push of a removal can overtake an answer that was read from the state before that removal.
 	if a.refusal == kernel.None && w.removed > a.last {
 		a.refusal = kernel.NotMember
 	}
@@ -287,39 +284,38 @@ func (l *lockedTail) answered(a answer) {
 	case a.refusal != kernel.None:
 		t.endLocked(sub, sub.sent)
 	case !mutant.On(mutant.NoCatchUp): // a planted bug, see package mutant
-		t.lateLocked(sub)
+		t.markBehindLocked(sub)
 		if f.log.Pulse != 0 && a.last < sub.seen { // the user was erased, and that push may have been lost
 			sub.set.sink.Deliver(&Batch{Log: f.log, After: sub.sent, Upto: sub.sent, Last: f.last, Behind: true})
 		}
-		sub.tellRead(max(a.read, w.read))
-		sub.tellMissed(w.willed)
+		sub.syncReadCursor(max(a.read, w.read))
+		sub.deliverMissedWills(w.willReceived)
 	}
 	if a.present && sub.status == active {
 		t.arrivedLocked(sub)
 	}
 }
 
-// doubtLocked tells whether a registration is to be asked about again before its
-// answer is believed, and notes that.
-func (t *shardTail) doubtLocked(sub *Subscription, a answer) bool {
+// deferAnswerLocked reports whether the answer should be ignored for now, and if so schedules a [recheck].
+func (t *shardTail) deferAnswerLocked(sub *Subscription, a answer) bool {
 	w := sub.waiting
-	if sub.status != starting || a.refusal != kernel.None || w.after <= a.last || w.doubted {
+	if sub.status != starting || a.refusal != kernel.None || w.after <= a.last || w.rechecked {
 		return false
 	}
-	w.doubted = true
-	t.doubted = append(t.doubted, doubt{sub, time.Now().Add(doubtFor)})
+	w.rechecked = true
+	t.rechecks = append(t.rechecks, recheck{sub, time.Now().Add(recheckDelay)})
 	return true
 }
 
-// askAgainLocked registers anew what was doubted long enough. A hub says
-// something each second, so this needs no timer.
-func (t *shardTail) askAgainLocked() {
-	if len(t.doubted) == 0 {
+// runRechecksLocked repeats the registrations whose recheck is due. It needs no timer, because it runs after each
+// message and a hub sends one every second.
+func (t *shardTail) runRechecksLocked() {
+	if len(t.rechecks) == 0 {
 		return
 	}
 	now := time.Now()
-	t.doubted = slices.DeleteFunc(t.doubted, func(d doubt) bool {
-		if d.sub.waiting == nil || !d.sub.waiting.doubted {
+	t.rechecks = slices.DeleteFunc(t.rechecks, func(d recheck) bool {
+		if d.sub.waiting == nil || !d.sub.waiting.rechecked {
 			return true // it has ended
 		}
 		if now.Before(d.at) {
@@ -330,8 +326,8 @@ func (t *shardTail) askAgainLocked() {
 	})
 }
 
-// startLocked begins a new subscription, or tells why not.
-func (t *shardTail) startLocked(sub *Subscription, w *wait, a answer) {
+// startLocked activates or refuses a new subscription, and calls its Done function.
+func (t *shardTail) startLocked(sub *Subscription, w *pendingRegistration, a answer) {
 	after := w.after
 	if w.fromEnd {
 		after = a.last
@@ -347,21 +343,21 @@ func (t *shardTail) startLocked(sub *Subscription, w *wait, a answer) {
 	sub.status, sub.sent = active, max(after, a.from)
 	sub.seen, sub.read = sub.sent, max(a.read, w.read)
 	w.done(Started{Last: a.last, After: sub.sent, Read: sub.read, Face: a.face, List: a.list}, nil)
-	t.lateLocked(sub)
+	t.markBehindLocked(sub)
 }
 
-// lateLocked has the sink told what it has missed, if it has missed anything.
-func (t *shardTail) lateLocked(sub *Subscription) {
+// markBehindLocked makes the sink catch up if the subscription has missed any entries.
+func (t *shardTail) markBehindLocked(sub *Subscription) {
 	if sub.seen < sub.follow.last {
 		sub.behind = true
 		sub.set.sink.Late()
 	}
 }
 
-// follows tells whether the state has granted the subscription on the present
-// stream. What has no offset is told to no other: entries show by their offsets
-// that no removal lies between, a transient message does not.
-func (s *Subscription) follows() bool { return s.status == active && s.waiting == nil }
+// isGranted reports whether the subscription has been granted on the current stream. Only then may it receive data
+// without an offset, such as a transient message. Contiguous offsets prove that no removal was missed, but such data
+// has no proof of that.
+func (s *Subscription) isGranted() bool { return s.status == active && s.waiting == nil }
 
 func (l *lockedTail) cursorMoved(c cursor) {
 	t := (*shardTail)(l)
@@ -371,38 +367,38 @@ func (l *lockedTail) cursorMoved(c cursor) {
 	}
 	c.moved.Log = f.log
 	t.flushUserLocked(f, c.moved.User) // a cursor must not overtake its message
-	told := f.subs
+	recipients := f.subs
 	if !c.receipts {
-		told = f.ofUser(c.moved.User)
+		recipients = f.ofUser(c.moved.User)
 	}
-	for _, sub := range told {
+	for _, sub := range recipients {
 		switch own := sub.set.user == c.moved.User; {
 		case own && sub.waiting != nil:
 			sub.waiting.read = max(sub.waiting.read, c.moved.Read)
-		case own && sub.follows():
+		case own && sub.isGranted():
 			sub.read = max(sub.read, c.moved.Read)
 			sub.deliverRead(c.moved)
-		case c.receipts && sub.follows():
+		case c.receipts && sub.isGranted():
 			sub.set.sink.DeliverCursor(c.moved)
 		}
 	}
 }
 
-// tellRead tells the sink how far its user has read, if it is further than the
-// sink was told: while there was no stream he may have read elsewhere.
-func (s *Subscription) tellRead(read wire.Seq) {
+// syncReadCursor delivers the user's read cursor if it has advanced. The user may have read on another device while the
+// stream was down.
+func (s *Subscription) syncReadCursor(read wire.Seq) {
 	if read > s.read {
 		s.read = read
 		s.deliverRead(s.ownCursor())
 	}
 }
 
-// ownCursor is where the user is, as far as the edge knows.
+// ownCursor returns the user's read cursor, as last seen by the edge.
 func (s *Subscription) ownCursor() Cursor {
 	return Cursor{Log: s.follow.log, User: s.set.user, Read: s.read}
 }
 
-func (s *Subscription) deliverRead(c Cursor) { s.unread = !s.set.sink.DeliverCursor(c) }
+func (s *Subscription) deliverRead(c Cursor) { s.cursorPending = !s.set.sink.DeliverCursor(c) }
 
 func (l *lockedTail) transient(one Transient) {
 	t := (*shardTail)(l)
@@ -411,17 +407,17 @@ func (l *lockedTail) transient(one Transient) {
 		return
 	}
 	one.Log = f.log
-	t.broadcastLocked(f, len(one.Message.Body), func(sub *Subscription) { sub.tell(&one) })
+	t.broadcastLocked(f, len(one.Message.Body), func(sub *Subscription) { sub.deliverTransient(&one) })
 }
 
-// catchUp tells a session that it is behind, now that its queue has room.
+// catchUp delivers a pending read cursor and a "behind" batch, now that the session's queue has space.
 func catchUp(sub *Subscription) {
 	t := sub.follow.lock()
 	defer t.mu.Unlock()
 	if t.flushLocked(sub); sub.status != active {
 		return
 	}
-	if sub.unread {
+	if sub.cursorPending {
 		sub.deliverRead(sub.ownCursor())
 	}
 	if !sub.behind {

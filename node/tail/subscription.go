@@ -10,63 +10,60 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Sink takes what a subscription is told. Its methods are called with a lock of
-// the edge held: they queue and return.
+// Sink receives the output of subscriptions. Its methods are called with one of the edge's locks held, so they must not
+// block.
 type Sink interface {
-	// Deliver queues a batch, or returns false when there is no room: then it
-	// has taken nothing, and calls Set.CatchUp once there is room. A batch that
-	// says "ended" is small and always taken.
+	// Deliver queues a batch. If the queue is full, it queues nothing, returns false, and calls Set.CatchUp once there
+	// is space. A batch with Ended set is always accepted.
 	Deliver(b *Batch) bool
-	// DeliverCursor queues a cursor, or returns false when there is no room, and
-	// calls Set.CatchUp once there is: the reader's own is delivered again then,
-	// another's is lost.
+	// DeliverCursor queues a cursor. If the queue is full, it returns false, and calls Set.CatchUp once there is space.
+	// The reader's own cursor is then delivered again. Another member's cursor is lost.
 	DeliverCursor(c Cursor) bool
-	// DeliverTransient queues what may be dropped.
+	// DeliverTransient queues a transient message, or drops it.
 	DeliverTransient(t *Transient)
 	// Late makes the sink call Set.CatchUp soon.
 	Late()
 }
 
-// MembershipSink is a sink that wants to know when members come or go in a conversation whose
-// policy withholds those entries from its reader, and when a community's topics change.
+// MembershipSink is a sink that is notified of membership changes that the conversation's policy hides from its reader.
+// It is also notified when a community's topics change.
 type MembershipSink interface {
 	MembershipChanged()
 }
 
-// Batch says everything about (After, Upto] of a log that is for its reader.
+// Batch holds all entries in the range (After, Upto] of a log that its reader may see.
 type Batch struct {
 	Log     state.LogKey
 	After   wire.Offset
 	Upto    wire.Offset
-	Last    wire.Offset    // the log's last offset that the edge knows
+	Last    wire.Offset    // the log's highest offset that the edge has seen
 	Entries []*state.Entry // shared, never changed
-	Behind  bool           // nothing is said of (After, Upto]: read it
+	Behind  bool           // the entries are omitted: the client must read the range from the log
 	Ended   bool           // the reader may not see anything past Upto
 
-	// Frame is the batch as the native door has encoded it, and Lean what the
-	// LeanMessage door has made of it: one batch is handed to all subscriptions that
-	// are in step, one after another, so the first of them encodes for all.
+	// Frame caches the batch's encoding in the native protocol, and Lean its form in the LeanMessage protocol.
+	// Subscriptions at the same offset get the same batch, one after another, so the first one encodes it for all.
 	Frame []byte
 	Lean  any
 }
 
-// Cursor is where a member's cursors in a conversation are now.
+// Cursor holds a member's current read and delivery cursors in a conversation.
 type Cursor struct {
 	Log             state.LogKey
 	User            wire.UserID
 	Read, Delivered wire.Seq
 
 	ReadStamp, DeliveredStamp int64         // milliseconds since 1970
-	Asked                     []state.Asked // messages that this move has passed and whose senders asked to be told; shared, never changed
+	Asked                     []state.Asked // newly passed messages whose senders requested a receipt; shared, never changed
 	Origin                    kernel.Origin
 }
 
-// Transient is a message that is not stored. It is shared, and never changed but
-// for what doors make of it, as of a Batch.
+// Transient is a message that is not stored. All sinks share one value. They may set only Frame and Lean, which cache
+// encodings as in a [Batch].
 type Transient struct {
 	Log     state.LogKey
 	Origin  kernel.Origin
-	Message *state.Message // without a place in the log
+	Message *state.Message // has no offset in the log
 	Frame   []byte
 	Lean    any
 }
@@ -76,51 +73,51 @@ type Subscription struct {
 	set *Set
 
 	// Guarded by the shard tail's lock.
-	follow  *follow
-	sent    wire.Offset // what the sink has been told of
-	seen    wire.Offset // at or past sent: what lies between is not for the reader
-	from    wire.Offset // messages up to here are from before the reader's time
-	granted wire.Offset // the state has said at this offset that the user may
-	read    wire.Seq    // how far the user has read, as far as the edge knows
-	next    uint64      // the first update of the log's backlog that it has not had
-	waiting *wait       // the registration without an answer
-	status  status      // what becomes of it
-	behind  bool        // the sink is to be told "behind"
-	unread  bool        // the sink is to be told read
-	counted bool        // among those present
-	at      int32       // its place among the log's subscriptions
+	follow        *followedLog
+	sent          wire.Offset          // end of the last batch that the sink accepted
+	seen          wire.Offset          // at least sent; the entries in between are hidden from the reader
+	from          wire.Offset          // messages up to this offset are history that the reader may not see
+	granted       wire.Offset          // the log's last offset when access was last granted
+	read          wire.Seq             // the user's read cursor, as last seen by the edge
+	next          uint64               // number of the first backlog update that it has not received
+	waiting       *pendingRegistration // the unanswered registration, or nil
+	status        status
+	behind        bool  // the sink needs a "behind" batch
+	cursorPending bool  // the user's read cursor must be delivered again
+	counted       bool  // counted as a viewer of the room
+	index         int32 // position in follow.subs
 }
 
-// status is where a subscription is in its life. It never goes back.
+// status is the lifecycle stage of a subscription. It only advances.
 type status uint8
 
 const (
-	starting status = iota // the state has not said yet whether the user may
+	starting status = iota // waiting for the first grant
 	active
 	ended
 )
 
-// wait is a registration without an answer.
-type wait struct {
-	id      uint64
-	after   wire.Offset // where to begin
-	fromEnd bool        // or at the log's end
-	list    bool        // see Request.WithList
-	removed wire.Offset // a push has removed the user at this offset
-	read    wire.Seq    // how far a push said that the user has read
-	doubted bool        // the log ended before it, and the hub is asked again
-	willed  uint64      // of one that was granted before: up to which will it was told
-	done    func(Started, error)
+// pendingRegistration is a registration that the hub has not answered yet.
+type pendingRegistration struct {
+	id           uint64
+	after        wire.Offset // the offset to start after
+	fromEnd      bool        // start at the log's end instead
+	list         bool        // see Request.WithList
+	removed      wire.Offset // a push has removed the user at this offset
+	read         wire.Seq    // the highest read cursor pushed in the meantime
+	rechecked    bool        // a recheck has been scheduled; there is at most one
+	willReceived uint64      // for a renewal: the number of the last will delivered before it
+	done         func(Started, error)
 }
 
-// Started is where a subscription stands once the state has granted it.
+// Started is the initial position of a subscription that has been granted.
 type Started struct {
 	Last  wire.Offset // the log's last offset
-	After wire.Offset // what follows this is told
-	Read  wire.Seq    // the last message that the user has read; whenever he reads on is told
+	After wire.Offset // entries after this offset will be delivered
+	Read  wire.Seq    // the last message that the user has read; later changes are delivered as cursors
 
-	// The data of a change feed, as of Last. A hub may leave them out, and one of an earlier release does.
-	Face *state.Face // of a profile feed that is followed without a user
+	// The data of a change feed, as of Last. A hub may omit it, and hubs of earlier releases always do.
+	Face *state.Face // set for a profile feed that is followed without a user
 	List string      // encoded, see [Request.WithList]
 }
 
@@ -133,11 +130,10 @@ const MaxSubscriptions = 2000
 // ErrTwice is returned for a second subscription of a session to one log.
 var ErrTwice = errors.New("tail: the session follows this log already")
 
-// ErrTooMany is returned beyond MaxSubscriptions.
+// ErrTooMany is returned if a session already has MaxSubscriptions subscriptions.
 var ErrTooMany = errors.New("tail: the session follows too many logs")
 
-// Set is the subscriptions of one session: they have one user and one sink. Its
-// zero value is empty.
+// Set holds the subscriptions of one session, which share one user and one sink. The zero value is an empty set.
 type Set struct {
 	user wire.UserID // set with the first subscription, and then constant
 	sink Sink
@@ -146,10 +142,10 @@ type Set struct {
 	subs []*Subscription
 }
 
-// User returns whose subscriptions they are. Its sink may ask.
+// User returns the user of the subscriptions. The sink's methods may call it.
 func (s *Set) User() wire.UserID { return s.user }
 
-// Grow makes room for n more subscriptions at once.
+// Grow reserves capacity for n more subscriptions.
 func (s *Set) Grow(n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -182,7 +178,7 @@ func (s *Set) remove(sub *Subscription) {
 	s.subs = slices.DeleteFunc(s.subs, func(o *Subscription) bool { return o == sub })
 }
 
-// Of returns the subscription to a log; nil: there is none.
+// Of returns the subscription to a log, or nil if there is none.
 func (s *Set) Of(log state.LogKey) *Subscription {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -198,7 +194,7 @@ func (s *Set) all() []*Subscription {
 	return slices.Clone(s.subs)
 }
 
-// CatchUp tells the session of each log that it is behind in.
+// CatchUp delivers a "behind" batch for each log in which the session has missed entries.
 func (s *Set) CatchUp() {
 	for _, sub := range s.all() {
 		catchUp(sub)

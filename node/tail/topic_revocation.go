@@ -8,21 +8,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A topic's log does not say who leaves its community, so its offsets cannot prove that a reader
-// still has access. Two rules do instead. The hub sends a revocation ahead of all later entries. And
-// whenever records may have been lost, the edge delivers nothing until the hub has granted the
-// subscription again.
+// A topic's log does not record who leaves its community, so contiguous offsets cannot prove that a reader still has
+// access. Two rules enforce access instead. First, the hub sends a revocation ahead of all later entries. Second,
+// whenever records may have been lost, the edge delivers nothing until the hub has granted the subscription again.
 
-// revokeLocked tells the edges that may follow a topic for one of the users.
+// revokeLocked queues a revocation for each edge that may follow the topic for one of the revoked users.
 func (h *Hub) revokeLocked(r *state.Revocation) {
 	i := h.mu.interests[r.Log]
 	if i == nil {
 		return
 	}
 	for _, user := range r.Users {
-		mark := h.markOf(user)
+		hash := h.userHash(user)
 		for _, f := range i.feeds {
-			if f.logs[i].users.has(mark) {
+			if f.logs[i].users.has(hash) {
 				f.add(appendRevocation(nil, r.Log, user))
 			}
 		}
@@ -48,7 +47,7 @@ func (l *lockedTail) revoked(log state.LogKey, user wire.UserID) {
 	for _, sub := range slices.Clone(f.ofUser(user)) {
 		switch {
 		case sub.set.user != user:
-		case sub.status == starting: // the answer on its way may be older than the revocation, or newer than a return
+		case sub.status == starting: // the pending answer may predate the revocation, or follow a rejoin
 			t.registerLocked(sub)
 		default:
 			t.endLocked(sub, sub.sent)

@@ -10,12 +10,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// appendOrigin appends where something came from, so that its session can be
-// spared the echo:
+// appendOrigin appends the origin of an event, which lets the originating session suppress the echo:
 //
 //	| node | session | request |
 //
-// and of nowhere | 0 | alone.
+// An empty origin is encoded as | 0 |.
 func appendOrigin(b []byte, o kernel.Origin) []byte {
 	b = bin.AppendString(b, o.Node)
 	if o.Node == "" {
@@ -24,8 +23,8 @@ func appendOrigin(b []byte, o kernel.Origin) []byte {
 	return bin.AppendUvarint(bin.AppendUvarint(b, o.Session), o.Request)
 }
 
-// readOrigin reads an origin. Its node is mostly that of the one before.
-func readOrigin(r *bin.Reader, before *kernel.Origin) kernel.Origin {
+// readOrigin reads an origin. The node is usually the same as in the previous origin, so it reuses that string.
+func readOrigin(r *bin.Reader, previous *kernel.Origin) kernel.Origin {
 	node := r.Bytes()
 	switch {
 	case len(node) == 0:
@@ -34,17 +33,17 @@ func readOrigin(r *bin.Reader, before *kernel.Origin) kernel.Origin {
 		r.Fail(fmt.Errorf("%w: a node's id of %d bytes", errBadMessage, len(node)))
 		return kernel.Origin{}
 	}
-	o := kernel.Origin{Node: before.Node}
+	o := kernel.Origin{Node: previous.Node}
 	if string(node) != o.Node {
 		o.Node = string(node)
 	}
 	o.Session, o.Request = r.Uvarint(), r.Uvarint()
-	*before = o
+	*previous = o
 	return o
 }
 
-// EncodeTransient appends the form in which a transient message goes from node
-// to node: as the entry of a message that has no place in the log.
+// EncodeTransient appends the encoding in which a transient message is sent between nodes. It is that of a log entry
+// without an offset.
 func EncodeTransient(b []byte, m *state.Message) []byte {
 	return state.EncodeLogEntry(b, "", &state.Entry{Kind: state.EntryMessage, Stamp: m.Timestamp, Actor: m.From, Message: m})
 }
@@ -62,7 +61,7 @@ func DecodeTransient(b []byte) (*state.Message, error) {
 		return nil, errNoMessage
 	}
 	if !e.Message.Imported {
-		e.Message.ID = "" // an id is made of a place in the log
+		e.Message.ID = "" // an ID is derived from a log position, and this message has none
 	}
 	return e.Message, nil
 }

@@ -1,19 +1,20 @@
 package tail
 
-// maxMarked bounds the users in [marks]. A room that always has somebody in it would collect all its visitors.
-const maxMarked = 1 << 17
+// maxFilterUsers limits the size of a [userFilter]. Otherwise a room that is never empty would accumulate all its
+// visitors.
+const maxFilterUsers = 1 << 17
 
-// marks is a set of users, by a number made of each. Two users can have the same, and
-// nobody is taken out: it tells who may be among them, and who is not for sure. It
-// takes some 8 bytes a user. From maxMarked on, anybody may be among them. The zero value is empty.
-type marks struct {
-	slots []uint32 // a power of two; 0 is free
+// userFilter is an approximate set of users, stored as 32-bit hashes in about 8 bytes per user. It has no false
+// negatives. It has false positives, because hashes can collide and users are never removed. Once it holds
+// maxFilterUsers hashes, it matches every user. The zero value is empty.
+type userFilter struct {
+	slots []uint32 // open addressing; the length is a power of two, and 0 marks a free slot
 	count int
 }
 
-// add adds a user's number.
-func (m *marks) add(hash uint32) {
-	if m.count >= maxMarked {
+// add adds a user's hash.
+func (m *userFilter) add(hash uint32) {
+	if m.count >= maxFilterUsers {
 		m.slots = nil
 		return
 	}
@@ -32,12 +33,12 @@ func (m *marks) add(hash uint32) {
 	}
 }
 
-func (m *marks) has(hash uint32) bool {
-	return m.count >= maxMarked || len(m.slots) > 0 && m.slots[m.find(hash)] != 0
+func (m *userFilter) has(hash uint32) bool {
+	return m.count >= maxFilterUsers || len(m.slots) > 0 && m.slots[m.find(hash)] != 0
 }
 
-// find returns where a number is, or would be: some place is always free.
-func (m *marks) find(hash uint32) uint32 {
+// find returns the slot that holds a hash, or the free slot where it belongs. At least one slot is always free.
+func (m *userFilter) find(hash uint32) uint32 {
 	hash = max(hash, 1)
 	mask := uint32(len(m.slots) - 1)
 	at := hash & mask

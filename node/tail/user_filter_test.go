@@ -13,7 +13,7 @@ import (
 // TestMarks: whoever was added is among them, and hardly anybody else.
 func TestMarks(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
-	var m marks
+	var m userFilter
 	added := []uint32{0, 1, 1 << 31}
 	for range 5000 {
 		added = append(added, rng.Uint32())
@@ -34,7 +34,7 @@ func TestMarks(t *testing.T) {
 			others++
 		}
 	}
-	if others > 2 || len(m.slots) > 4*len(added) || (&marks{}).has(7) {
+	if others > 2 || len(m.slots) > 4*len(added) || (&userFilter{}).has(7) {
 		t.Errorf("%d of 5000 others are among them, in %d places", others, len(m.slots))
 	}
 }
@@ -67,7 +67,7 @@ func TestReadMarkGoesWhereItMatters(t *testing.T) {
 			for f := range w.hub.mu.feeds {
 				before[f] = len(f.mu.records)
 			}
-			w.hub.tellCursorLocked(c)
+			w.hub.sendCursorLocked(c)
 			for f, n := range before {
 				if len(f.mu.records) > n {
 					feeds++
@@ -107,12 +107,12 @@ func BenchmarkReadMark(b *testing.B) {
 		b.Run(fmt.Sprintf("followers=%d", followers), func(b *testing.B) {
 			log := logOf(tea)
 			h := NewHub(nil)
-			f := &feed{ready: make(chan struct{}, 1), logs: map[*interest]*wanted{}}
+			f := &feed{ready: make(chan struct{}, 1), logs: map[*interest]*edgeInterest{}}
 			t := newShardTail(nil, 1)
-			t.logs[log] = newFollow(t, log)
+			t.logs[log] = newFollowedLog(t, log)
 			for i := range followers {
 				user := wire.UserID(fmt.Sprint("u", i))
-				h.note(f, &register{log: log, user: user})
+				h.addInterest(f, &registration{log: log, user: user})
 				t.logs[log].add(&Subscription{set: &Set{user: user, sink: &reader{}}, follow: t.logs[log], status: active})
 			}
 			i := 0
@@ -128,8 +128,8 @@ func BenchmarkReadMark(b *testing.B) {
 }
 
 func TestMarksAreBounded(t *testing.T) {
-	var m marks
-	for user := range uint32(2 * maxMarked) {
+	var m userFilter
+	for user := range uint32(2 * maxFilterUsers) {
 		if m.add(user); !m.has(user) || !m.has(user/2) {
 			t.Fatalf("user %d or an earlier one is missing", user)
 		}

@@ -21,7 +21,7 @@ const (
 // ErrTooManyMarks is returned by [Hub.MarkViewers].
 var ErrTooManyMarks = errors.New("a room can have 10 different marks, each on 1,000 viewers")
 
-// audience is the users who follow a chat room on any edge. It is guarded by the hub's lock.
+// audience holds the users who follow a chat room on any edge. It is guarded by the hub's lock.
 type audience struct {
 	viewers    map[wire.UserID]*viewer
 	newest     *viewer
@@ -49,7 +49,7 @@ func (h *Hub) audienceLocked(log state.LogKey) *audience {
 	return nil
 }
 
-// arrive counts one more edge on which the user follows.
+// arrive counts one more edge on which the user follows the room.
 func (a *audience) arrive(user wire.UserID) {
 	v := a.viewers[user]
 	if v == nil {
@@ -100,12 +100,13 @@ func (a *audience) listed(mark uint32) (all []*viewer) {
 type Viewer struct {
 	User    wire.UserID
 	Arrival uint64        // grows with each new viewer
-	Present time.Duration // for how long this hub has known them
+	Present time.Duration // time since this hub learned of their arrival
 	Marks   []uint32      // sorted
 }
 
-// Viewers lists a room's viewers, newest first: those with a mark unless it is 0, and who arrived
-// before a [Viewer.Arrival] unless that is 0. [Hub.Present] says whether they are known yet.
+// Viewers lists a room's viewers, newest first. If mark is not 0, it lists only viewers with that mark. If before is
+// not 0, it lists only viewers with a lower [Viewer.Arrival]. [Hub.Present] reports whether the hub's data is complete
+// yet.
 func (h *Hub) Viewers(log state.LogKey, mark uint32, before uint64, limit int) (page []Viewer, more bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

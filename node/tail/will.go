@@ -8,35 +8,32 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A will is transient, but it is said when a node has died, and then leaders have
-// just changed: the hub that tells it may have no edges yet. So the hubs of all
-// replicas keep it for a while, and tell it to edges that begin to follow its log
-// meanwhile; an edge tells each subscription that was there before, once.
+// A will is a transient message, but it is often sent just after a node has died and leaders have changed. The new
+// leader's hub may have no edges yet. So the hubs of all replicas keep a will for a while, and send it to edges that
+// register for its log during that time. An edge delivers it once to each subscription that already existed.
 
 const (
-	// keepWills is how long a hub keeps a will: longer than edges take to find a
-	// new leader, and that one to be elected.
+	// keepWills is how long a hub keeps a will. It is longer than an election plus the time that edges take to
+	// reconnect.
 	keepWills = 15 * time.Second
-	// maxKeptWills and maxKeptBytes bound what a hub keeps. Beyond it the oldest
-	// are forgotten: who follows a hub that leads was told of them.
+	// maxKeptWills and maxKeptBytes limit the wills that a hub keeps. Beyond them the oldest are dropped. Edges that
+	// were connected to the leader have already received those.
 	maxKeptWills = 1000
 	maxKeptBytes = 1 << 20
-	// maxRecentWills is how many wills of a log an edge keeps for subscriptions
-	// that have no answer yet.
+	// maxRecentWills is how many wills of a log an edge keeps for subscriptions whose registration is unanswered.
 	maxRecentWills = 16
 )
 
 // Will is a transient message that was applied, and so is known to all replicas.
 type Will struct {
 	Log     state.LogKey
-	Number  uint64 // the same on all replicas, and higher than that of the log's will before
+	Number  uint64 // the same on all replicas, and increasing within a log
 	Message *state.Message
-	Age     time.Duration // since it was applied first: a replica may do it again when it starts
+	Age     time.Duration // time since it was first applied; a replica may replay it on restart
 }
 
-// Tell sends a will to the edges that follow its log, and keeps it for those that
-// will soon. It is called on the goroutine of apply, whether the replica leads or
-// not.
+// Tell sends a will to the edges that follow its log, and keeps it for edges that register soon afterwards. It is
+// called on the apply goroutine of every replica, not only the leader.
 func (h *Hub) Tell(w Will) {
 	record := appendWill(nil, w.Log, w.Number, EncodeTransient(nil, w.Message))
 	h.mu.Lock()
@@ -47,7 +44,7 @@ func (h *Hub) Tell(w Will) {
 	h.mu.wills.keep(w.Log, record, keepWills-max(w.Age, 0))
 }
 
-// keptWills is what a hub keeps.
+// keptWills holds a hub's recent wills, oldest first. It is guarded by the hub's lock.
 type keptWills struct {
 	all   []keptWill
 	bytes int
@@ -83,7 +80,7 @@ func (k *keptWills) expire(now time.Time) {
 	})
 }
 
-// tidy forgets what is over, now and then: it looks only at the oldest.
+// tidy drops expired wills. To stay cheap, it does nothing until the oldest one has expired.
 func (k *keptWills) tidy() {
 	if len(k.all) == 0 {
 		return
@@ -93,7 +90,7 @@ func (k *keptWills) tidy() {
 	}
 }
 
-// appendTo appends the records of the kept wills of those logs that are wanted.
+// appendTo appends the records of the kept wills whose log satisfies wanted.
 func (k *keptWills) appendTo(b []byte, wanted func(state.LogKey) bool) []byte {
 	if len(k.all) == 0 {
 		return b
@@ -107,13 +104,13 @@ func (k *keptWills) appendTo(b []byte, wanted func(state.LogKey) bool) []byte {
 	return b
 }
 
-// will is what an edge is told.
+// will is a [Will] as an edge receives it.
 type will struct {
 	number uint64
 	Transient
 }
 
-// appendWill appends the record of a will, whose message is encoded.
+// appendWill appends the record of a will. The message is already encoded.
 func appendWill(b []byte, log state.LogKey, number uint64, message []byte) []byte {
 	b = bin.AppendUvarint(appendLog(append(b, recordWill), log), number)
 	return bin.AppendString(b, message)
@@ -126,37 +123,37 @@ func readWill(r *bin.Reader) will {
 	return w
 }
 
-// heardWills is what an edge has heard of the wills of a log that it follows.
-type heardWills struct {
-	last   uint64  // the highest number: whoever followed was told up to it
-	recent []*will // that some subscription waits for
+// receivedWills tracks the wills that an edge has received for one log.
+type receivedWills struct {
+	last   uint64  // the highest number received, which filters out duplicates
+	recent []*will // kept for subscriptions whose registration is unanswered
 }
 
-// lastWill is up to which will those who follow the log were told.
-func (f *follow) lastWill() uint64 {
+// lastWill returns the number of the last will received for the log, or 0.
+func (f *followedLog) lastWill() uint64 {
 	if f.wills == nil {
 		return 0
 	}
 	return f.wills.last
 }
 
-// willed tells a will that was not heard of before to whoever follows, and keeps
-// it for those whom the hub is asked about again.
-func (l *lockedTail) willed(w will) {
+// willReceived delivers a new will to the granted subscriptions, and keeps it for those that are being registered
+// again. It ignores duplicates.
+func (l *lockedTail) willReceived(w will) {
 	t := (*shardTail)(l)
 	f := t.logs[w.Log]
 	if f == nil || w.number <= f.lastWill() {
 		return
 	}
 	if f.wills == nil {
-		f.wills = &heardWills{}
+		f.wills = &receivedWills{}
 	}
 	f.wills.last = w.number
 	w.Log = f.log
 	waited := false
 	for _, sub := range f.subs {
-		if sub.follows() {
-			sub.tell(&w.Transient)
+		if sub.isGranted() {
+			sub.deliverTransient(&w.Transient)
 		} else if sub.status == active {
 			waited = true
 		}
@@ -171,21 +168,21 @@ func (l *lockedTail) willed(w will) {
 	}
 }
 
-// tellMissed tells a subscription that is granted again the wills after one that
-// came while it was not.
-func (s *Subscription) tellMissed(after uint64) {
+// deliverMissedWills delivers the wills that arrived while the subscription was being registered again. These are the
+// ones numbered higher than after.
+func (s *Subscription) deliverMissedWills(after uint64) {
 	if s.follow.wills == nil {
 		return
 	}
 	for _, w := range s.follow.wills.recent {
 		if w.number > after {
-			s.tell(&w.Transient)
+			s.deliverTransient(&w.Transient)
 		}
 	}
 }
 
-// tell tells a subscription of something transient, if it is for its user.
-func (s *Subscription) tell(one *Transient) {
+// deliverTransient delivers a transient message if the subscription's user may see it.
+func (s *Subscription) deliverTransient(one *Transient) {
 	entry := state.Entry{Kind: state.EntryMessage, Message: one.Message}
 	if entry.For(s.set.user, &state.Policy{}) != nil {
 		s.set.sink.DeliverTransient(one)

@@ -11,17 +11,17 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// openVersion is the first byte of what opens a stream. It changes with the
-// records: a hub refuses an edge that would not read what it says.
+// openVersion is the first byte of the request that opens a stream. It versions the record format, so that a hub
+// refuses an edge that could not decode its records.
 const openVersion = 4
 
 // Records from an edge to a hub. A message holds one or more.
 //
-//	register | 1 | id | log | user |     tell me about the log; may the user, or the app (empty), follow it?
-//	drop     | 2 | log |                 do not tell me any more
-//	arrive   | 3 | log | user |          a session of the user follows the log here now
-//	leave    | 4 | log | user |          no session of the user follows it any more
-//	list     | 5 | id | log | user |     as register, and send the chat list's head; since format level 20
+//	register | 1 | id | log | user |     subscribe, and check that the user (empty: the app) may follow the log
+//	drop     | 2 | log |                 unsubscribe
+//	arrive   | 3 | log | user |          the user's first session on this edge follows the log
+//	leave    | 4 | log | user |          the user's last session on this edge has stopped following it
+//	list     | 5 | id | log | user |     like register, but also return the start of the chat list; since format level 20
 const (
 	recordRegister byte = 1
 	recordDrop     byte = 2
@@ -35,8 +35,8 @@ const (
 //
 //	| number | index | flags, 1 | record | record ... |
 //
-// the number counts the stream's messages from 1; everything about the edge's
-// interests up to the raft index is sent with it.
+// The number counts the stream's messages from 1. With this message, all changes to the edge's logs up to the Raft
+// index have been sent.
 //
 //	push      | 1 | log | after | count | (origin | length, entry) ... |   all entries in (after, after + count]
 //	answer    | 2 | id | refusal, 1 | last | floor | from | read | flags, 1 |   then by its flags | name | avatar | or | list |
@@ -60,46 +60,45 @@ const (
 	recordPiece     byte = 7
 	recordChat      byte = 8
 
-	// flagLost says that records were dropped before this message, because the
-	// edge did not read: it registers everything anew.
+	// flagLost means that records were dropped before this message, because the edge read too slowly. The edge must
+	// register everything again.
 	flagLost byte = 1
 )
 
-// A log is written as | app | kind, 1 | id |, strings with their lengths.
+// A log is encoded as | app | kind, 1 | id |. Strings are length-prefixed.
 const (
 	logConversation byte = 0
-	logUser         byte = 1 // and above it those of the change feeds
+	logUser         byte = 1 // higher values are the user's change feeds
 )
 
 const (
 	// maxEntries bounds the entries of one push.
 	maxEntries = 1 << 16
-	// maxAsked bounds the receipts of one move of a cursor.
+	// maxAsked limits the receipts in one cursor record.
 	maxAsked = 1 << 10
 )
 
-// errBadMessage is the cause when what comes on a stream is not what is drawn
-// above.
+// errBadMessage is the cause when a message does not match the formats above.
 var errBadMessage = errors.New("tail: malformed message")
 
-// EncodeOpen makes the body that opens a stream to a shard's hub:
+// EncodeOpen encodes the request that opens a stream to a shard's hub:
 //
-//	| version 4 | shard, 4 | place |
+//	| version 4 | shard, 4 | incarnation |
 //
-// The place names one life of the edge: a node that starts again is another one.
-func EncodeOpen(s wire.ShardID, place string) []byte {
-	return bin.AppendString(binary.BigEndian.AppendUint32([]byte{openVersion}, uint32(s)), place)
+// The incarnation identifies one run of the edge's process. It changes when the node restarts.
+func EncodeOpen(s wire.ShardID, incarnation string) []byte {
+	return bin.AppendString(binary.BigEndian.AppendUint32([]byte{openVersion}, uint32(s)), incarnation)
 }
 
-// DecodeOpen returns the shard whose hub a stream is for, and the edge's place.
-func DecodeOpen(b []byte) (s wire.ShardID, place string, err error) {
+// DecodeOpen returns the shard and the edge's incarnation from a request that opens a stream.
+func DecodeOpen(b []byte) (s wire.ShardID, incarnation string, err error) {
 	r := bin.NewReader(b)
 	if v := r.Byte(); v != openVersion {
 		return 0, "", fmt.Errorf("%w: version %d", errBadMessage, v)
 	}
 	s = wire.ShardID(r.Uint32())
-	place = readID(r)
-	return s, place, r.Close()
+	incarnation = readID(r)
+	return s, incarnation, r.Close()
 }
 
 func appendLog(b []byte, log state.LogKey) []byte {
@@ -140,8 +139,8 @@ func readOptionalID(r *bin.Reader) string {
 	return string(b)
 }
 
-// register is an edge's wish to follow a log for a user.
-type register struct {
+// registration is an edge's request to follow a log for a user.
+type registration struct {
 	id   uint64
 	log  state.LogKey
 	user wire.UserID
@@ -149,7 +148,7 @@ type register struct {
 	withList bool
 }
 
-func (g register) append(b []byte) []byte {
+func (g registration) append(b []byte) []byte {
 	kind := recordRegister
 	if g.withList {
 		kind = recordRegisterList
@@ -162,8 +161,7 @@ func appendDrop(b []byte, log state.LogKey) []byte {
 	return appendLog(append(b, recordDrop), log)
 }
 
-// presence is an edge's word that a user is, or is not any more, among those who
-// follow a log there.
+// presence is an edge's report that a user has started or stopped following a log on that edge.
 type presence struct {
 	arrives bool
 	log     state.LogKey
@@ -178,20 +176,20 @@ func (p presence) append(b []byte) []byte {
 	return bin.AppendString(appendLog(append(b, kind), p.log), p.user)
 }
 
-// wisher takes the records of an edge's message.
-type wisher interface {
-	register(register)
+// requestReceiver handles the records of an edge's message.
+type requestReceiver interface {
+	register(registration)
 	drop(state.LogKey)
 	presence(presence)
 }
 
-// readWishes hands each record of an edge's message on.
-func readWishes(b []byte, to wisher) error {
+// readRequests decodes an edge's message, and passes each record to the receiver.
+func readRequests(b []byte, to requestReceiver) error {
 	r := bin.NewReader(b)
 	for r.Len() > 0 {
 		switch kind := r.Byte(); kind {
 		case recordRegister, recordRegisterList:
-			g := register{id: r.Uvarint(), log: readLog(r), user: wire.UserID(readOptionalID(r)), withList: kind == recordRegisterList}
+			g := registration{id: r.Uvarint(), log: readLog(r), user: wire.UserID(readOptionalID(r)), withList: kind == recordRegisterList}
 			if r.Err() == nil {
 				to.register(g)
 			}
@@ -211,16 +209,16 @@ func readWishes(b []byte, to wisher) error {
 	return r.Close()
 }
 
-// answer says whether a user may follow a log, and where it stands.
+// answer is the hub's response to a registration. It is the wire form of a [Grant].
 type answer struct {
 	id      uint64
 	refusal kernel.Refusal
 	last    wire.Offset // the log's last offset
-	floor   wire.Offset // entries up to it are not kept
-	from    wire.Offset // the user sees entries past it
-	read    wire.Seq    // the last message that he has read
-	notices bool        // members are told who comes and goes
-	present bool        // the hub counts who follows
+	floor   wire.Offset // entries up to this offset are no longer stored
+	from    wire.Offset // the user sees only entries after this offset
+	read    wire.Seq    // the last message that the user has read
+	notices bool        // members see membership notifications
+	present bool        // the hub counts the log's viewers
 	face    *state.Face // see [Started]
 	list    string
 }
@@ -281,7 +279,7 @@ func readAnswer(r *bin.Reader) answer {
 	return a
 }
 
-// push is what a hub tells of a log: all entries in (after, after + len].
+// push carries all entries of a log in the range (after, after + len(entries)].
 type push struct {
 	log     state.LogKey
 	after   wire.Offset
@@ -294,7 +292,7 @@ type encodedEntry struct {
 	entry  []byte
 }
 
-// appendPush appends the record of entries that were encoded before.
+// appendPush appends a push record. The entries are already encoded.
 func appendPush(b []byte, log state.LogKey, after wire.Offset, entries []encodedEntry) []byte {
 	b = appendLog(append(b, recordPush), log)
 	b = bin.AppendUvarint(b, uint64(after))
@@ -328,8 +326,8 @@ func readPush(r *bin.Reader, before *kernel.Origin) push {
 // cursor is one member's cursors in a conversation.
 type cursor struct {
 	log      state.LogKey
-	moved    Cursor // without its log
-	receipts bool   // the other members may know
+	moved    Cursor // its Log field is not encoded
+	receipts bool   // read receipts are on, so the other members may see it
 }
 
 func cursorOf(c *state.CursorMoved) cursor {
@@ -374,12 +372,12 @@ func readCursor(r *bin.Reader, before *kernel.Origin) cursor {
 	return c
 }
 
-// appendTransient appends the record of a transient message, which is encoded.
+// appendTransient appends the record of a transient message. The message is already encoded.
 func appendTransient(b []byte, log state.LogKey, origin kernel.Origin, message []byte) []byte {
 	return bin.AppendString(appendOrigin(appendLog(append(b, recordTransient), log), origin), message)
 }
 
-// head is what a hub's message begins with.
+// head is the header of a hub's message.
 type head struct {
 	number uint64
 	index  uint64
@@ -396,13 +394,13 @@ func (h head) append(b []byte) []byte {
 	return append(b, flags)
 }
 
-// receiver takes the records of a hub's message.
+// receiver handles the records of a hub's message.
 type receiver interface {
 	pushed(push)
 	answered(answer)
 	cursorMoved(cursor)
 	transient(Transient)
-	willed(will)
+	willReceived(will)
 	tallied(state.Tally)
 	revoked(state.LogKey, wire.UserID)
 	piece(*Piece)
@@ -419,7 +417,7 @@ func readHead(r *bin.Reader) head {
 	return h
 }
 
-// readRecords hands the records of a hub's message on, one after another.
+// readRecords decodes the records of a hub's message, and passes them to the receiver in order.
 //
 //nolint:gocyclo // a flat table
 func readRecords(r *bin.Reader, to receiver) error {
@@ -454,7 +452,7 @@ func readRecords(r *bin.Reader, to receiver) error {
 			readChatUpdate(r, to)
 		case recordWill:
 			if w := readWill(r); r.Err() == nil {
-				to.willed(w)
+				to.willReceived(w)
 			}
 		default:
 			r.Fail(errBadMessage)

@@ -34,7 +34,7 @@ func (r *records) cursorMoved(c cursor) { r.Cursors = append(r.Cursors, c) }
 func (r *records) transient(one Transient) {
 	r.Transients = append(r.Transients, one)
 }
-func (r *records) willed(w will)         { r.Wills = append(r.Wills, w) }
+func (r *records) willReceived(w will)   { r.Wills = append(r.Wills, w) }
 func (r *records) piece(p *Piece)        { r.Pieces = append(r.Pieces, p) }
 func (r *records) tallied(t state.Tally) { r.Tallies = append(r.Tallies, t) }
 
@@ -186,13 +186,13 @@ func FuzzOpen(f *testing.F) {
 // wishes encodes again what was read.
 type wishes []byte
 
-func (w *wishes) register(g register)   { *w = g.append(*w) }
-func (w *wishes) drop(log state.LogKey) { *w = appendDrop(*w, log) }
-func (w *wishes) presence(p presence)   { *w = p.append(*w) }
+func (w *wishes) register(g registration) { *w = g.append(*w) }
+func (w *wishes) drop(log state.LogKey)   { *w = appendDrop(*w, log) }
+func (w *wishes) presence(p presence)     { *w = p.append(*w) }
 
 func wishMessage() []byte {
 	b := appendDrop(nil, state.LogKey{App: "app", User: "ben"})
-	b = register{id: 300, log: logOf(tea), user: "ann"}.append(b)
+	b = registration{id: 300, log: logOf(tea), user: "ann"}.append(b)
 	b = presence{arrives: true, log: logOf(tea), user: "ann"}.append(b)
 	return presence{log: logOf(tea), user: "ann"}.append(b)
 }
@@ -203,11 +203,11 @@ func FuzzWishes(f *testing.F) {
 	f.Add(wishMessage())
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var again []byte
-		if err := readWishes(b, (*wishes)(&again)); err != nil {
+		if err := readRequests(b, (*wishes)(&again)); err != nil {
 			return
 		}
 		var third []byte
-		if err := readWishes(again, (*wishes)(&third)); err != nil || !bytes.Equal(again, third) {
+		if err := readRequests(again, (*wishes)(&third)); err != nil || !bytes.Equal(again, third) {
 			t.Errorf("%x became %x, and that %x, %v", b, again, third, err)
 		}
 	})

@@ -14,15 +14,15 @@ func TestAnOutageLeavesTheBurstWhole(t *testing.T) {
 		tail := newShardTail(nil, 1)
 		tail.mu.Lock()
 		defer tail.mu.Unlock()
-		for range 100 * loneFeedBurst {
-			tail.wishSoonLocked(&tail.batching.feeds, []byte{recordDrop})
+		for range 100 * immediateFeedBurst {
+			tail.batchRequestLocked(&tail.batching.feeds, []byte{recordDrop})
 		}
 		tail.online = true
-		for range loneFeedBurst {
-			tail.wishSoonLocked(&tail.batching.feeds, []byte{recordDrop})
+		for range immediateFeedBurst {
+			tail.batchRequestLocked(&tail.batching.feeds, []byte{recordDrop})
 		}
-		if tail.batching.feeds.timer || len(tail.wishes) != loneFeedBurst {
-			t.Errorf("%d records are queued, and wait for a timer: %v", len(tail.wishes), tail.batching.feeds.timer)
+		if tail.batching.feeds.scheduled || len(tail.requests) != immediateFeedBurst {
+			t.Errorf("%d records are queued, and wait for a timer: %v", len(tail.requests), tail.batching.feeds.scheduled)
 		}
 	})
 }
@@ -30,15 +30,15 @@ func TestAnOutageLeavesTheBurstWhole(t *testing.T) {
 func TestBusyTailGathersDrops(t *testing.T) {
 	for log, want := range map[state.LogKey]time.Duration{
 		{App: "app", Conversation: "c"}:                   0,
-		{App: "app", User: "ann"}:                         gatherUsersFor,
-		{App: "app", User: "ann", Pulse: state.FeedChats}: gatherFeedsFor,
+		{App: "app", User: "ann"}:                         userBatchDelay,
+		{App: "app", User: "ann", Pulse: state.FeedChats}: feedBatchDelay,
 	} {
 		virtual.Test(t, func(t *testing.T) {
 			tail, began := newShardTail(nil, 1), time.Now()
 			tail.online = true
-			for i := 0; i <= loneUserBurst && time.Since(began) == 0; i++ {
+			for i := 0; i <= immediateUserBurst && time.Since(began) == 0; i++ {
 				tail.mu.Lock()
-				tail.wishSoonLocked(tail.batching.ofDrop(log), appendDrop(nil, log))
+				tail.batchRequestLocked(tail.batching.ofDrop(log), appendDrop(nil, log))
 				tail.mu.Unlock()
 				<-tail.wake
 			}
