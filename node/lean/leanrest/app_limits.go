@@ -35,25 +35,25 @@ func (q *request) checkLimits() (err error) {
 		if q.limited = anonymous(q.http); account != nil {
 			q.limited = wire.UserID(account.ID)
 		}
-		if q.limited != unknownClient { // else one client could keep all others from logging in
+		if q.limited != unknownClient { // all clients with an unknown address share this ID, so one of them could lock out the rest
 			use.User = q.limited
 		}
 	}
 	return limitFailure(limits.Take(q.ctx(), use), codeTooMany)
 }
 
-// refundConversation gives back the charge for a conversation that was only found.
+// refundConversation refunds the charge for creating a conversation that turned out to exist already.
 func (q *request) refundConversation() {
 	if limits := door.LimitsOf(q.host, q.app.ID); limits != nil && q.limited != unknownClient {
 		limits.Refund(door.Use{User: q.limited, Class: ratelimit.Conversations, Amount: 1})
 	}
 }
 
-// unknownClient stands for all clients without an account whose address is not known.
+// unknownClient is the ID shared by all clients that have no account and no known address.
 const unknownClient wire.UserID = "\x00"
 
-// anonymous returns the name under which a client without an account is counted. No user has it.
-func anonymous(r *http.Request) wire.UserID { return unknownClient + wire.UserID(from(r)) }
+// anonymous returns the ID under which a client without an account is rate limited. It cannot collide with a user's ID.
+func anonymous(r *http.Request) wire.UserID { return unknownClient + wire.UserID(clientAddress(r)) }
 
 func (r *route) createsConversation() bool { return r.method == post && r.need == needOpen }
 
@@ -63,12 +63,13 @@ func (r *route) stores() bool {
 		return false
 	}
 	if r.family != familyNone {
-		return !strings.HasSuffix(r.path, "/patch/message") // that one also recalls
+		return !strings.HasSuffix(r.path, "/patch/message") // this route also recalls messages
 	}
 	return r.createsConversation() || r.path == "/1.1/fileTokens" || strings.HasPrefix(r.path, "/1.1/files") || strings.HasPrefix(r.path, "/1.1/classes/")
 }
 
-// limitFailure converts a refusal of [door.AppLimits]. The code is for one that ends by itself.
+// limitFailure converts a refusal by [door.AppLimits] to a failure. A temporary refusal gets status 429 and the given
+// code. Any other refusal is reported as an exceeded quota.
 func limitFailure(err error, code int) error {
 	refusal, ok := errors.AsType[*wire.Error](err)
 	switch {

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// targetParameters lists the parameters of paths, queries and bodies that the audit log records, with their names there.
+// targetParameters maps the path, query and body parameters that the audit log records to their names in the log.
 //
 //nolint:gochecknoglobals // a lookup table
 var targetParameters = [][2]string{
@@ -31,15 +31,15 @@ var targetParameters = [][2]string{
 
 // beginAudit records a request that has an operator key or a master key, before it runs.
 func (q *request) beginAudit() *audit.Entry {
-	if q.role != leansign.Master || q.route.path == "/1.1/batch" || q.route.path == "/1.1/cloudQuery" { // the requests inside those are recorded
+	if q.role != leansign.Master || q.route.path == "/1.1/batch" || q.route.path == "/1.1/cloudQuery" { // their subrequests are recorded instead
 		return nil
 	}
 	r := q.auditRequest()
-	isSend := q.route.method == post && q.route.family == familyMessages && q.route.answer != "nothing"
-	if r.Effect != audit.Reads && (!isSend || q.actor.Kind == audit.Operator) { // a back end's sends share one entry, so that they do not wait
+	isSend := q.route.method == post && q.route.family == familyMessages && q.route.response != "nothing"
+	if r.Effect != audit.Reads && (!isSend || q.actor.Kind == audit.Operator) { // sends from a back end share one entry, so that they need not wait for the audit log
 		r.Target = q.auditTarget()
 	}
-	return q.door.audit.Begin(&r)
+	return q.handler.audit.Begin(&r)
 }
 
 func (q *request) endAudit(entry *audit.Entry, err error) {
@@ -47,21 +47,21 @@ func (q *request) endAudit(entry *audit.Entry, err error) {
 	if entry != nil && err != nil {
 		status = failureOf(err).status
 	}
-	q.door.audit.EndHTTP(entry, status)
+	q.handler.audit.EndHTTP(entry, status)
 }
 
-// refuseKey records that a request's key is wrong or not enough, and returns the failure.
+// refuseKey records that the request's key is wrong or lacks permission, and returns f.
 func (q *request) refuseKey(f *failure) error {
 	r := q.auditRequest()
 	r.Target = q.auditTarget()
-	q.door.audit.Refuse(&r, strconv.Itoa(f.status))
+	q.handler.audit.Refuse(&r, strconv.Itoa(f.status))
 	return f
 }
 
 func (q *request) auditRequest() audit.Request {
 	r := audit.Request{
 		Actor: q.actor, App: q.app.ID, Effect: q.effect(), Action: q.route.method + " " + q.route.path, Remote: q.http.RemoteAddr,
-		Repeated: q.ctx().Value(batchedKey{}) != nil,
+		Repeated: q.ctx().Value(inBatchKey{}) != nil,
 	}
 	if q.route.path == "" {
 		r.Action = "leancloud.upstream"
@@ -87,12 +87,12 @@ func (q *request) auditTarget() (t audit.Target) {
 	if q.exporting() {
 		t = t.With("export", exportSecrets)
 	}
-	if !messaging { // the members of other bodies are the app's own columns
+	if !messaging { // outside the messaging API, the body's fields are the app's own columns
 		return t
 	}
 	for _, p := range targetParameters {
 		inBody := audit.Member(q.body, p[0])
-		if value := q.query.Get(p[0]); value != strings.Trim(string(inBody), `"`) { // the query of a GET or DELETE repeats the body
+		if value := q.query.Get(p[0]); value != strings.Trim(string(inBody), `"`) { // the query of a GET or DELETE includes the body's fields: record them only once
 			t = t.With(p[1], value)
 		}
 		t = t.With(p[1], q.http.PathValue(p[0])).WithJSON(p[1], inBody)

@@ -14,44 +14,44 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// need says who may use a route.
+// need is the credential that a route requires.
 type need int
 
 const (
-	needNothing need = iota // anybody
-	needKey                 // who knows a key of the app
-	needSession             // who, beside that, has an open session
-	needOpen                // the master key or, if the app is open, any key of it
+	needNothing need = iota // no credential
+	needKey                 // any of the app's keys
+	needSession             // any of the app's keys, and a messaging session token
+	needOpen                // the master key, or any of the app's keys if leanmessage.rest.open is set
 	needMaster              // the master key
 )
 
-// admit lets a request in, or says why not.
-func (h *handler) admit(r *http.Request, way route) (*request, error) {
-	q := &request{http: r, route: &way, host: h.host, door: h}
-	if way.need == needNothing {
+// admit authenticates a request, applies the rate limits, and parses its body and query.
+func (h *handler) admit(r *http.Request, rt route) (*request, error) {
+	q := &request{http: r, route: &rt, host: h.host, handler: h}
+	if rt.need == needNothing {
 		return q, nil
 	}
 	if err := q.identify(); err != nil {
 		return nil, err
 	}
 	needed := leansign.Client
-	if way.need == needMaster || way.need == needOpen && !q.settings.REST.Open {
+	if rt.need == needMaster || rt.need == needOpen && !q.settings.REST.Open {
 		needed = leansign.Master
 	}
 	if q.role < needed {
 		text := "this wants the app's master key"
-		if way.need == needOpen {
+		if rt.need == needOpen {
 			text += ", or that the app sets leanmessage.rest.open"
 		}
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: text}
 	}
-	if err := h.rates.take(q.app.ID, way.family, q.settings.REST, h.host.Millis()); err != nil {
+	if err := h.rates.take(q.app.ID, rt.family, q.settings.REST, h.host.Millis()); err != nil {
 		return nil, err
 	}
 	if err := q.checkLimits(); err != nil {
 		return nil, err
 	}
-	if way.raw {
+	if rt.raw {
 		return q, nil
 	}
 	if err := q.readBody(); err != nil {
@@ -66,9 +66,10 @@ func (h *handler) admit(r *http.Request, way route) (*request, error) {
 	return q, q.checkRoute()
 }
 
-// checkRoute applies what the route's row requires beyond a key. Unsupported query
-// parameters are refused after the session is checked: "leancloud fetch" samples every
-// class with an order, and must learn that a class is not served to it at all.
+// checkRoute applies the route's requirements other than the key.
+//
+// The session is checked before unsupported query parameters are refused. "leancloud fetch" samples every class with an
+// order parameter, and must be able to see that it has no access to a class at all.
 func (q *request) checkRoute() (err error) {
 	if q.actor.ReadOnly {
 		if err := q.checkReadOnlyQuery(); err != nil {
@@ -89,9 +90,9 @@ func (q *request) checkRoute() (err error) {
 	return q.permitConversations()
 }
 
-// identify finds out which app asks, and in which role.
+// identify authenticates the request, and sets its app and role.
 func (q *request) identify() error {
-	if key, ok := operatorKeyOf(q.http); ok && q.door.operators != nil {
+	if key, ok := operatorKeyOf(q.http); ok && q.handler.operators != nil {
 		return q.identifyOperator(key)
 	}
 	return q.identifyByAppKey()
@@ -109,13 +110,13 @@ func (q *request) identifyByAppKey() error {
 	if err != nil {
 		return err
 	}
-	// An unknown app takes the same way as a wrong key.
+	// An unknown app follows the same code path as a wrong key.
 	q.app, q.settings = app, door.ParseSettings(app.Settings)
 	key, sign := header("X-LC-Key", "X-AVOSCloud-Application-Key"), q.http.Header.Get("X-LC-Sign")
 	err = q.tryKeys(key+sign, func(keys auth.Keys) error {
-		q.role, q.actor = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Header(key) })
+		q.role, q.actor = highestRole(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Header(key) })
 		if sign != "" && q.role == leansign.Nobody {
-			q.role, q.actor = prove(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Signed(sign, q.host.Millis()) })
+			q.role, q.actor = highestRole(keys, q.settings.REST.SignAge, func(k leansign.Keys) leansign.Role { return k.Signed(sign, q.host.Millis()) })
 		}
 		if q.role == leansign.Nobody {
 			return auth.ErrRefused
@@ -135,15 +136,16 @@ func (q *request) identifyByAppKey() error {
 	return nil
 }
 
-// tryKeys is door.TryKeys for the request's app, which has the newer keys from then on.
-func (q *request) tryKeys(shown string, try func(auth.Keys) error) error {
-	app, err := door.TryKeys(q.ctx(), q.host, q.app, shown, try)
+// tryKeys calls door.TryKeys for the request's app. If that loads newer keys, the request keeps them.
+func (q *request) tryKeys(credential string, try func(auth.Keys) error) error {
+	app, err := door.TryKeys(q.ctx(), q.host, q.app, credential, try)
 	q.app = app
 	return err
 }
 
-// prove returns the role that any of the app's keys gives, and for a master key the actor.
-func prove(keys auth.Keys, age time.Duration, role func(leansign.Keys) leansign.Role) (leansign.Role, audit.Actor) {
+// highestRole returns the highest role that any of the app's keys grants. For a master key it also returns the audit
+// actor.
+func highestRole(keys auth.Keys, age time.Duration, role func(leansign.Keys) leansign.Role) (leansign.Role, audit.Actor) {
 	best := leansign.Nobody
 	for _, key := range append([]string{keys.Key}, keys.OlderKeys...) {
 		best = max(best, role(leansign.Keys{Key: key}))

@@ -9,22 +9,21 @@ import (
 	"github.com/quorate/quorate/node/budget"
 )
 
-// batch answers several requests in their order, each as if it had come alone and
-// with the same keys.
+// batch runs several requests in order. Each runs as if it had been sent alone, with the batch's keys.
 func batch(q *request) (any, error) {
-	requests, err := batchedIn(q)
+	requests, err := readSubrequests(q)
 	if err != nil {
 		return nil, err
 	}
 	results := make([][]byte, len(requests))
 	run, end := newBatchRun(q, requests)
 	for i := 0; i < len(requests) && err == nil; i++ {
-		err = run.start(&requests[i], "", func(answer *kept) { results[i] = answer.result() })
+		err = run.start(&requests[i], "", func(answer *responseBuffer) { results[i] = answer.result() })
 	}
 	end()
 	if err != nil {
-		answer := newKept()
-		fail(answer, wrong(codeOther, "nothing was done, send this request again: %v", err))
+		answer := newResponseBuffer()
+		fail(answer, badRequest(codeOther, "nothing was done, send this request again: %v", err))
 		notStarted := answer.result()
 		for i := range results {
 			if results[i] == nil {
@@ -33,15 +32,15 @@ func batch(q *request) (any, error) {
 		}
 	}
 	spent := budget.Of(q.ctx())
-	return written(func(rw http.ResponseWriter) error {
+	return rawResponse(func(rw http.ResponseWriter) error {
 		spent.Keep(int64(run.size))
 		writeList(rw, results)
 		return nil
 	}), nil
 }
 
-// result returns an answer as an element of a batch's answer.
-func (k *kept) result() []byte {
+// result encodes a subrequest's response as an element of the batch's response.
+func (k *responseBuffer) result() []byte {
 	start := `{"success":`
 	if k.status >= http.StatusBadRequest {
 		start = `{"error":`
@@ -49,11 +48,11 @@ func (k *kept) result() []byte {
 	return slices.Concat([]byte(start), nullIfEmpty(bytes.TrimSpace(k.body.Bytes())), []byte("}"))
 }
 
-// writeList answers with a list of values that are encoded already.
+// writeList writes a JSON array of values that are already encoded.
 func writeList(rw http.ResponseWriter, values [][]byte) {
 	rw.Header().Set("Content-Type", "application/json; charset=utf-8")
 	rw.Header().Set("Cache-Control", "no-store")
-	w := bufio.NewWriter(rw) // the client has gone if a write fails
+	w := bufio.NewWriter(rw) // write errors are ignored: they mean that the client has disconnected
 	separator := byte('[')
 	for _, value := range values {
 		_ = w.WriteByte(separator)

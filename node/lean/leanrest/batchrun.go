@@ -14,44 +14,45 @@ import (
 )
 
 const (
-	// maxBatchAnswer bounds the answers that are kept until the last one is there: no request starts
-	// after it. It has room to fetch what the largest batch has saved.
-	maxBatchAnswer = 24 << 20
-	// smallBatch is up to how many requests a batch runs strictly one after the other.
+	// maxBatchResponse limits the responses that a batch buffers until it ends. No subrequest starts once the limit is
+	// exceeded. It is large enough to fetch everything that the largest batch can save.
+	maxBatchResponse = 24 << 20
+	// smallBatch is the size up to which a batch runs its subrequests strictly in sequence.
 	smallBatch = 100
-	// maxRunningBytes bounds the bodies of the requests that run at once. A shard queues 8 MiB.
+	// maxRunningBytes limits the total body size of concurrent subrequests. A shard's queue holds 8 MiB.
 	maxRunningBytes = 2 << 20
 )
 
-var errBatchAnswer = errors.New("the answers of the batch have reached their size limit of 24 MiB")
+var errBatchResponse = errors.New("the answers of the batch have reached their size limit of 24 MiB")
 
-// batchRun runs the requests of a batch. Their effects are those of running in order: only requests
-// that are independent and about different objects overlap. Its methods are for one goroutine.
+// batchRun runs the subrequests of a batch. The result is the same as if they ran in order, because only independent
+// subrequests for different objects overlap. Except for run, its methods must be called from one goroutine.
 type batchRun struct {
 	request *request
 
-	creations []data.Creation // for the next requests; nil: none overlap
-	millis    int64           // when the last object was created
-	size      int             // of the answers so far
-	asker     batchAsker
+	creations []data.Creation // reserved for the next subrequests; nil if subrequests never overlap
+	millis    int64           // creation time of the latest object
+	size      int             // total bytes of the responses so far
+	caller    batchCaller
 
 	running  []*batchCall
 	finished chan *batchCall
 }
 
-// batchCall is a request that has started.
+// batchCall is a subrequest that has started.
 type batchCall struct {
-	target target
-	name   string // by which later requests wait for it; empty: none does
-	bytes  int
-	answer *kept
-	done   func(*kept)
+	target   target
+	name     string // key for await; empty if no later subrequest waits for this one
+	bytes    int
+	response *responseBuffer
+	done     func(*responseBuffer)
 }
 
-// newBatchRun gives a batch its time. The caller must call end, which waits for all requests.
-func newBatchRun(q *request, requests []batched) (r *batchRun, end func()) {
-	cancel := q.allowTime(timeFor(len(requests)) + time.Duration(len(q.body))*time.Microsecond)
-	r = &batchRun{request: q, finished: make(chan *batchCall, atOnce)}
+// newBatchRun extends the request's timeout to fit the batch. The caller must call end, which waits for all
+// subrequests.
+func newBatchRun(q *request, requests []subrequest) (r *batchRun, end func()) {
+	cancel := q.resetTimeout(timeoutFor(len(requests)) + time.Duration(len(q.body))*time.Microsecond)
+	r = &batchRun{request: q, finished: make(chan *batchCall, maxConcurrent)}
 	if len(requests) > smallBatch {
 		r.creations = data.Creations(len(requests))
 	}
@@ -61,49 +62,51 @@ func newBatchRun(q *request, requests []batched) (r *batchRun, end func()) {
 	}
 }
 
-// batchAsker is the caller of a batch. The session and the roles are read once for a run of requests
-// about the app's own classes, which change neither. It changes only while one request runs.
-type batchAsker struct {
+// batchCaller caches the caller of a batch. Subrequests for the app's own classes cannot change the session or the
+// roles, so consecutive ones share one lookup. The cache is written only while no subrequests overlap, so it needs no
+// lock.
+type batchCaller struct {
 	by    data.Asker
 	known bool
 }
 
-type batchAskerKey struct{}
+type batchCallerKey struct{}
 
-// askerOf returns for whom a request is done, as [readAsker] does.
-func askerOf(q *request) (data.Asker, error) {
-	shared, ok := q.ctx().Value(batchAskerKey{}).(*batchAsker)
+// callerOf is [readCaller] with the batch's cache, if there is one.
+func callerOf(q *request) (data.Asker, error) {
+	shared, ok := q.ctx().Value(batchCallerKey{}).(*batchCaller)
 	if ok && shared.known {
 		return shared.by, nil
 	}
-	by, err := readAsker(q)
+	by, err := readCaller(q)
 	if ok && err == nil {
-		*shared = batchAsker{by, true}
+		*shared = batchCaller{by, true}
 	}
 	return by, err
 }
 
-// mayContinue returns why the next request must not begin. One that has begun is not stopped in
-// the middle of a write.
+// mayContinue returns an error if the next subrequest must not start. A running subrequest is never interrupted in the
+// middle of a write.
 func (r *batchRun) mayContinue() error {
 	switch {
-	case r.size > maxBatchAnswer:
-		return errBatchAnswer
-	case r.size > 2*len(r.request.body)+maxBody && budget.Of(r.request.ctx()).Crowded(): // the short answers to saves always have room
+	case r.size > maxBatchResponse:
+		return errBatchResponse
+	case r.size > 2*len(r.request.body)+maxBody && budget.Of(r.request.ctx()).Crowded(): // the short responses to saves are allowed even when memory is low
 		return budget.ErrBusy
 	default:
 		return mayContinue(r.request)
 	}
 }
 
-// start runs a request once its turn has come, and calls done with the answer from this or a later
-// method of r. If it returns an error, the request was not started and no later one may be.
-func (r *batchRun) start(b *batched, name string, done func(*kept)) error {
-	call := &batchCall{name: name, bytes: len(b.Body), answer: newKept(), done: done}
+// start waits until a subrequest may run, and starts it. The callback done receives the response, during this call or a
+// later call of one of r's methods. If start returns an error, the subrequest was not started, and the caller must not
+// start another.
+func (r *batchRun) start(b *subrequest, name string, done func(*responseBuffer)) error {
+	call := &batchCall{name: name, bytes: len(b.Body), response: newResponseBuffer(), done: done}
 	inner, err := b.request(r.request)
 	if err != nil {
 		budget.Of(r.request.ctx()).Charge(requestWork)
-		fail(call.answer, err)
+		fail(call.response, err)
 		r.finish(call)
 		return r.mayContinue()
 	}
@@ -112,7 +115,7 @@ func (r *batchRun) start(b *batched, name string, done func(*kept)) error {
 	if hooked && credit > 0 {
 		credit += objectCredit + hookByteWork*int64(len(b.Body))
 	}
-	overlaps := r.creations != nil && r.asker.known && !hooked && b.independent(call.target, inner.URL)
+	overlaps := r.creations != nil && r.caller.known && !hooked && b.independent(call.target, inner.URL)
 	for len(r.running) > 0 && (!overlaps || r.mustWait(call)) {
 		r.awaitOne()
 	}
@@ -133,7 +136,7 @@ func (r *batchRun) start(b *batched, name string, done func(*kept)) error {
 	return nil
 }
 
-// hooked reports whether a class may have a before-hook, which can read what earlier requests have saved.
+// hooked reports whether a class may have a before-hook. Such a hook can read objects that earlier subrequests saved.
 func (r *batchRun) hooked(class string) bool {
 	host, ok := r.request.host.(HookHost)
 	if !ok || class == "" {
@@ -146,7 +149,8 @@ func (r *batchRun) hooked(class string) bool {
 	})
 }
 
-// mustWait reports whether a request has no room among those that run, or one of them is about its object.
+// mustWait reports whether call would exceed the concurrency limits, or targets the same object as a running
+// subrequest.
 func (r *batchRun) mustWait(call *batchCall) bool {
 	size := call.bytes
 	for _, other := range r.running {
@@ -154,17 +158,17 @@ func (r *batchRun) mustWait(call *batchCall) bool {
 			return true
 		}
 	}
-	return len(r.running) == atOnce || size > maxRunningBytes
+	return len(r.running) == maxConcurrent || size > maxRunningBytes
 }
 
-// contextFor returns the context of the next request.
+// contextFor returns the context for the next subrequest.
 func (r *batchRun) contextFor(ctx context.Context, t target, hooked bool) context.Context {
-	if !t.own() {
-		r.asker = batchAsker{}
+	if !t.isAppClass() {
+		r.caller = batchCaller{}
 		return ctx
 	}
-	ctx = context.WithValue(ctx, batchAskerKey{}, &r.asker)
-	if r.creations == nil || hooked { // a hook takes its time, and createdAt must not lie that far back
+	ctx = context.WithValue(ctx, batchCallerKey{}, &r.caller)
+	if r.creations == nil || hooked { // a hook can be slow, so a createdAt chosen now would be too old
 		return ctx
 	}
 	at := r.creations[0]
@@ -173,21 +177,21 @@ func (r *batchRun) contextFor(ctx context.Context, t target, hooked bool) contex
 	return data.WithCreation(ctx, at)
 }
 
-// run answers one request. It may be called from any goroutine.
+// run executes one subrequest. It may be called from any goroutine.
 func (r *batchRun) run(inner *http.Request, call *batchCall, credit int64) {
 	ctx, part := budget.Part(inner.Context())
 	defer part.End()
 	part.Grant(credit)
-	r.request.door.route(call.answer, inner.WithContext(ctx))
-	if credit == 0 { // an object has paid for its bytes when it was read
-		part.Charge(requestWork + answerByteWork*int64(call.answer.body.Len()))
+	r.request.handler.route(call.response, inner.WithContext(ctx))
+	if credit == 0 { // otherwise the object's bytes were charged when it was read
+		part.Charge(requestWork + responseByteWork*int64(call.response.body.Len()))
 	}
 }
 
 func (r *batchRun) finish(call *batchCall) {
-	r.size += call.answer.body.Len()
-	budget.Of(r.request.ctx()).Hold(int64(call.answer.body.Len()))
-	call.done(call.answer)
+	r.size += call.response.body.Len()
+	budget.Of(r.request.ctx()).Hold(int64(call.response.body.Len()))
+	call.done(call.response)
 }
 
 func (r *batchRun) awaitOne() {
@@ -196,34 +200,36 @@ func (r *batchRun) awaitOne() {
 	r.finish(call)
 }
 
-// await returns when no request with a name is running.
+// await waits until no subrequest with the given name is running.
 func (r *batchRun) await(name string) {
 	for slices.ContainsFunc(r.running, func(call *batchCall) bool { return call.name == name }) {
 		r.awaitOne()
 	}
 }
 
-// drain returns when no request is running.
+// drain waits until no subrequest is running.
 func (r *batchRun) drain() {
 	for len(r.running) > 0 {
 		r.awaitOne()
 	}
 }
 
-// kept is an answer that goes into another one.
-type kept struct {
+// responseBuffer is an http.ResponseWriter that keeps a subrequest's response in memory.
+type responseBuffer struct {
 	header http.Header
 	status int
 	body   bytes.Buffer
 }
 
-func newKept() *kept { return &kept{header: http.Header{}, status: http.StatusOK} }
+func newResponseBuffer() *responseBuffer {
+	return &responseBuffer{header: http.Header{}, status: http.StatusOK}
+}
 
 // Header implements http.ResponseWriter.
-func (k *kept) Header() http.Header { return k.header }
+func (k *responseBuffer) Header() http.Header { return k.header }
 
 // WriteHeader implements http.ResponseWriter.
-func (k *kept) WriteHeader(status int) { k.status = status }
+func (k *responseBuffer) WriteHeader(status int) { k.status = status }
 
 // Write implements http.ResponseWriter.
-func (k *kept) Write(b []byte) (int, error) { return k.body.Write(b) }
+func (k *responseBuffer) Write(b []byte) (int, error) { return k.body.Write(b) }

@@ -13,39 +13,40 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// maxChildren bounds the children of one object: each is a column.
+// maxChildren limits the children of one object. Each child becomes a column.
 const maxChildren = 1000
 
-// child is an object without an id that another one points at.
+// child is an unsaved object that another object points to. Known is its temporary id, which the client made up. Key is
+// the parent's column for the pointer.
 type child struct {
 	Class string `json:"className"`
 	Known string `json:"cid"`
 	Key   string `json:"key"`
 }
 
-// saving answers a request to save several objects.
-type saving struct {
+// batchSaver holds the state of one request to /1.1/batch/save.
+type batchSaver struct {
 	batch *batchRun
 
-	requests []batched
-	known    []string       // the id that the client has for the object of each request
-	of       map[string]int // the first request about each object, by these ids
-	order    []int          // of the requests: children first
-	placed   map[int]bool   // whether a request is in order; false: its children are being placed
+	requests     []subrequest
+	tempIDs      []string       // by subrequest: the client's temporary id for its object
+	firstRequest map[string]int // by temporary id: the index of the object's first subrequest
+	order        []int          // subrequest indexes in execution order, children first
+	scheduled    map[int]bool   // by subrequest: true once it is in order, false while its children are being scheduled
 
-	answers map[string]any    // by the client's ids: a json.RawMessage or, of several requests, its members
-	ids     map[string]string // of the saved objects, by the client's
-	saved   int               // how many requests are done
-	failure error             // of the first that has failed
+	responses map[string]any    // by temporary id: one json.RawMessage, or the merged members of several
+	ids       map[string]string // by temporary id: the id of the saved object
+	saved     int               // number of subrequests that succeeded
+	failure   error             // error of the first subrequest that failed
 }
 
-// batchSave saves several objects, those first that others point at. It answers with what
-// became of each, by the id that the client has for it, or with the first thing that is
-// wrong: what was saved by then stays.
+// batchSave saves several objects, children before the objects that point to them. It returns the result for each
+// object, keyed by the client's temporary id. If a save fails, it returns the first error, and the objects already
+// saved stay saved.
 func batchSave(q *request) (any, error) {
-	s := saving{of: map[string]int{}, placed: map[int]bool{}, answers: map[string]any{}, ids: map[string]string{}}
+	s := batchSaver{firstRequest: map[string]int{}, scheduled: map[int]bool{}, responses: map[string]any{}, ids: map[string]string{}}
 	var err error
-	if s.requests, err = batchedIn(q); err != nil {
+	if s.requests, err = readSubrequests(q); err != nil {
 		return nil, err
 	}
 	if err := s.plan(); err != nil {
@@ -61,60 +62,60 @@ func batchSave(q *request) (any, error) {
 	case s.failure != nil:
 		return nil, s.failure
 	case err != nil:
-		return nil, wrong(codeOther, "only %d of %d objects were saved, in the order of the requests and children first: %v", s.saved, len(s.requests), err)
+		return nil, badRequest(codeOther, "only %d of %d objects were saved, in the order of the requests and children first: %v", s.saved, len(s.requests), err)
 	default:
-		return s.answers, nil
+		return s.responses, nil
 	}
 }
 
-// plan orders the requests, or refuses them all.
-func (s *saving) plan() error {
-	s.known = make([]string, len(s.requests))
+// plan validates the subrequests and orders them. On an error, none of them runs.
+func (s *batchSaver) plan() error {
+	s.tempIDs = make([]string, len(s.requests))
 	for i := range s.requests {
 		r := &s.requests[i]
 		if r.Method != post && r.Method != put {
-			return wrong(codeOther, "the method of a request is %.20q, and what saves an object is POST or PUT: nothing was saved", r.Method)
+			return badRequest(codeOther, "the method of a request is %.20q, and what saves an object is POST or PUT: nothing was saved", r.Method)
 		}
 		if !startsWith(r.Body, '{') {
-			return wrong(codeJSON, "the body of a request is no JSON object: nothing was saved")
+			return badRequest(codeJSON, "the body of a request is no JSON object: nothing was saved")
 		}
-		if err := cmp.Or(checkMembers(r.Body), decode(nullIfEmpty(member(r.Body, "__internalId")), &s.known[i], "body.__internalId")); err != nil {
+		if err := cmp.Or(checkMembers(r.Body), decode(nullIfEmpty(member(r.Body, "__internalId")), &s.tempIDs[i], "body.__internalId")); err != nil {
 			return err
 		}
-		if _, known := s.of[s.known[i]]; !known {
-			s.of[s.known[i]] = i
+		if _, known := s.firstRequest[s.tempIDs[i]]; !known {
+			s.firstRequest[s.tempIDs[i]] = i
 		}
 	}
 	for i := range s.requests {
-		if err := s.place(i); err != nil {
+		if err := s.schedule(i); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// place puts a request into the order, behind those of its children.
-func (s *saving) place(i int) error {
-	if done, begun := s.placed[i]; done {
+// schedule appends subrequest i to the order, after the subrequests of its children.
+func (s *batchSaver) schedule(i int) error {
+	if done, begun := s.scheduled[i]; done {
 		return nil
 	} else if begun {
-		return wrong(codeOther, "objects point at each other in a circle, and none of them is saved")
+		return badRequest(codeOther, "objects point at each other in a circle, and none of them is saved")
 	}
-	s.placed[i] = false
+	s.scheduled[i] = false
 	children, err := childrenOf(s.requests[i].Body)
 	if err != nil {
 		return err
 	}
 	for _, c := range children {
-		first, ok := s.of[c.Known]
+		first, ok := s.firstRequest[c.Known]
 		if !ok {
-			return wrong(codeOther, "no request saves the object %.100s, which another one points at", c.Known)
+			return badRequest(codeOther, "no request saves the object %.100s, which another one points at", c.Known)
 		}
-		if err := s.place(first); err != nil {
+		if err := s.schedule(first); err != nil {
 			return err
 		}
 	}
-	s.placed[i], s.order = true, append(s.order, i)
+	s.scheduled[i], s.order = true, append(s.order, i)
 	return nil
 }
 
@@ -122,39 +123,39 @@ func childrenOf(body []byte) (children []child, err error) {
 	list, n := member(body, "__children"), 0
 	for range jsontext.Elements(list) {
 		if n++; n > maxChildren {
-			return nil, wrong(codeObjectTooLarge, "the object is too large: it has more than %d children, and each is a column", maxChildren)
+			return nil, badRequest(codeObjectTooLarge, "the object is too large: it has more than %d children, and each is a column", maxChildren)
 		}
 	}
 	err = decode(nullIfEmpty(list), &children, "body.__children")
 	return children, err
 }
 
-// save starts a request once the ids that it needs are there. An error says why it must not start.
-func (s *saving) save(i int) error {
-	r, known := s.requests[i], s.known[i]
-	children, _ := childrenOf(r.Body) // they were read before
+// save starts subrequest i once the ids that it needs are known. It returns an error if the subrequest must not start.
+func (s *batchSaver) save(i int) error {
+	r, tempID := s.requests[i], s.tempIDs[i]
+	children, _ := childrenOf(r.Body) // plan has already validated them
 	for _, c := range children {
 		s.batch.await(c.Known)
 	}
-	if s.batch.await(known); s.failure != nil {
+	if s.batch.await(tempID); s.failure != nil {
 		return s.failure
 	}
 	r.Body = s.columns(r.Body, children)
-	if r.Method == put && !namesObject(r.Path) { // the SDK for Objective-C names it in the body alone
-		r.Path += "/" + url.PathEscape(s.id(known))
+	if r.Method == put && !pathHasID(r.Path) { // the Objective-C SDK sends the id only in the body
+		r.Path += "/" + url.PathEscape(s.id(tempID))
 	}
-	return s.batch.start(&r, known, func(answer *kept) {
+	return s.batch.start(&r, tempID, func(answer *responseBuffer) {
 		if answer.status >= http.StatusBadRequest {
 			s.failure = cmp.Or(s.failure, error(answer.failure()))
 			return
 		}
 		s.saved++
-		s.answered(known, bytes.TrimSpace(answer.body.Bytes()))
+		s.addResponse(tempID, bytes.TrimSpace(answer.body.Bytes()))
 	})
 }
 
 // columns returns the body that saves an object, with pointers to its children.
-func (s *saving) columns(body []byte, children []child) []byte {
+func (s *batchSaver) columns(body []byte, children []child) []byte {
 	out := append(make([]byte, 0, len(body)), '{')
 	add := func(name string, value []byte) {
 		if len(out) > 1 {
@@ -168,56 +169,57 @@ func (s *saving) columns(body []byte, children []child) []byte {
 			add(name, value)
 		}
 	}
-	for _, c := range children { // of two members with one name the last counts
+	for _, c := range children { // if a name is repeated, the last member wins
 		pointer, _ := json.Marshal(map[string]string{"__type": "Pointer", "className": c.Class, leandoc.ColumnID: s.id(c.Known)}) // never fails
 		add(c.Key, pointer)
 	}
 	return append(out, '}')
 }
 
-// failure returns the error that an answer has.
-func (k *kept) failure() *failure {
+// failure decodes the error in a response.
+func (k *responseBuffer) failure() *failure {
 	after, _ := time.ParseDuration(k.header.Get("Retry-After") + "s") // 0 without the header
 	f := &failure{status: k.status, code: codeOther, after: after}
-	var told struct {
+	var body struct {
 		Code int    `json:"code"`
 		Text string `json:"error"`
 	}
-	if json.Unmarshal(k.body.Bytes(), &told) == nil {
-		f.code, f.text = told.Code, told.Text
+	if json.Unmarshal(k.body.Bytes(), &body) == nil {
+		f.code, f.text = body.Code, body.Text
 	}
 	return f
 }
 
-// answered adds to what the client is told of an object: there may be several requests about it.
-func (s *saving) answered(known string, answer json.RawMessage) {
+// addResponse records the response for an object. If several subrequests save the same object, their responses are
+// merged.
+func (s *batchSaver) addResponse(tempID string, answer json.RawMessage) {
 	if id, ok := jsontext.Text(member(answer, leandoc.ColumnID)); ok {
-		s.ids[known] = id
+		s.ids[tempID] = id
 	}
-	switch before := s.answers[known].(type) {
+	switch before := s.responses[tempID].(type) {
 	case nil:
-		s.answers[known] = answer
+		s.responses[tempID] = answer
 	case json.RawMessage:
-		s.answers[known] = s.merged(s.merged(map[string]json.RawMessage{}, before), answer)
+		s.responses[tempID] = s.merge(s.merge(map[string]json.RawMessage{}, before), answer)
 	case map[string]json.RawMessage:
-		s.merged(before, answer)
+		s.merge(before, answer)
 	}
 }
 
-// merged adds the members of an answer to others, at the cost of the batch.
-func (s *saving) merged(into map[string]json.RawMessage, answer json.RawMessage) map[string]json.RawMessage {
-	budget.Of(s.batch.request.ctx()).Charge(answerByteWork * int64(len(answer)))
+// merge copies the members of a response into a map, and charges the work to the batch.
+func (s *batchSaver) merge(into map[string]json.RawMessage, answer json.RawMessage) map[string]json.RawMessage {
+	budget.Of(s.batch.request.ctx()).Charge(responseByteWork * int64(len(answer)))
 	for name, value := range jsontext.Members(answer) {
 		into[string(name)] = value
 	}
 	return into
 }
 
-// id is that of an object which the client may know by one that it has made.
-func (s *saving) id(known string) string { return cmp.Or(s.ids[known], known) }
+// id resolves a temporary id to the saved object's id. It returns any other id unchanged.
+func (s *batchSaver) id(tempID string) string { return cmp.Or(s.ids[tempID], tempID) }
 
-// namesObject tells whether a path, as "/1.1/classes/Post/ID" or "/1.1/roles/ID", ends with an id.
-func namesObject(path string) bool {
+// pathHasID reports whether a path ends with an object id, as in "/1.1/classes/Post/ID" or "/1.1/roles/ID".
+func pathHasID(path string) bool {
 	kind, name, id := splitPath(path)
 	return id != "" || name != "" && kind != "classes"
 }

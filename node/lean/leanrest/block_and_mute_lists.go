@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	usualListed = 10
-	mostListed  = 100
+	defaultListLimit = 10
+	maxListLimit     = 100
 )
 
 func listSilenced(q *request) (any, error) { return q.listUsers(ask.ListMuted) }
@@ -18,17 +18,17 @@ func listBlocked(q *request) (any, error) {
 	return q.listUsers(ask.ListBlocked)
 }
 
-// userListPage reads which page of a list is wanted.
+// userListPage parses the paging parameters "next" and "limit".
 func (q *request) userListPage() (skip, limit int, err error) {
-	l, err := q.number("limit", usualListed, 1, mostListed)
+	l, err := q.number("limit", defaultListLimit, 1, maxListLimit)
 	if err != nil {
 		return 0, 0, err
 	}
-	s, err := q.number("next", 0, 0, mostTime)
+	s, err := q.number("next", 0, 0, maxTimestamp)
 	return int(s), int(l), err
 }
 
-// listUsers answers a page of a list that a conversation has of users.
+// listUsers returns one page of a conversation's muted or blocked users.
 func (q *request) listUsers(which ask.List) (any, error) {
 	skip, limit, err := q.userListPage()
 	if err != nil {
@@ -51,7 +51,7 @@ func (q *request) listUsers(which ask.List) (any, error) {
 	return answer, nil
 }
 
-// listBlocks answers which conversations a user does not want to be added to.
+// listBlocks lists the conversations that a user has blocked, and so cannot be added to.
 func listBlocks(q *request) (any, error) {
 	skip, limit, err := q.userListPage()
 	if err != nil {

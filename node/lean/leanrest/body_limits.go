@@ -14,17 +14,17 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// maxBody bounds the body of a request: 500 ids of members, or a message that
-// is too long many times over. Objects and batches have more: see bodyLimit.
+// maxBody is the default limit for a request body. It fits 500 member ids, and is many times the size of the longest
+// message. Objects and batches have higher limits: see bodyLimit.
 const maxBody = 256 << 10
 
 const (
-	// maxBatchBody bounds the body of a batch, as at LeanCloud.
+	// maxBatchBody limits the body of a batch. LeanCloud has the same limit.
 	maxBatchBody = 20 << 20
-	// maxObjectBody bounds the body of a request about objects. It has room for the largest object
-	// with every character outside ASCII escaped, and for a pointer to each member of a full relation.
+	// maxObjectBody limits the body of a request about objects. It fits the largest object with every non-ASCII
+	// character escaped, and a pointer to each member of a full relation.
 	maxObjectBody = 4 << 20
-	// maxMembers bounds the members of a body that is larger than maxBody.
+	// maxMembers limits the top-level JSON members of a body that is larger than maxBody.
 	maxMembers = 2000
 )
 
@@ -51,8 +51,8 @@ func splitPath(path string) (first, second, rest string) {
 	return parts[1], parts[2], strings.Trim(path, "/")
 }
 
-// readAll reads a body up to the limit of its path. A large body takes memory from the node's pool as
-// it arrives, and each part of it earns the client more time.
+// readAll reads a body, up to the limit for its path. A large body is charged to the node's memory pool as it arrives,
+// and each chunk extends the read deadline.
 func readAll(r *http.Request) ([]byte, error) {
 	limit, conn := bodyLimit(r.URL.Path), connectionOf(r.Context())
 	memory := budget.Of(r.Context())
@@ -64,7 +64,7 @@ func readAll(r *http.Request) ([]byte, error) {
 		case size > limit:
 			return nil, bodyTooLarge(r, limit)
 		case err != nil:
-			return nil, wrong(codeOther, "the body cannot be read")
+			return nil, badRequest(codeOther, "the body cannot be read")
 		case size <= maxBody:
 			return part, nil
 		case len(part) <= maxBody:
@@ -74,22 +74,22 @@ func readAll(r *http.Request) ([]byte, error) {
 		if memory == nil {
 			memory = conn.reserve()
 		}
-		const copies = 2 // the part, and its place in the whole body
+		const copies = 2 // the chunk, and its copy in the joined body
 		if memory.Hold(copies * int64(len(part))); memory.Crowded() {
 			return nil, budget.ErrBusy
 		}
-		conn.awaitMore()
+		conn.extendDeadlines()
 	}
 }
 
 func bodyTooLarge(r *http.Request, limit int) error {
 	if limit == maxObjectBody && (r.Method == post || r.Method == put) {
-		return wrong(codeObjectTooLarge, "the object is too large: its body has more than %d bytes, and an object at most 1 MiB. Keep large values in files", limit)
+		return badRequest(codeObjectTooLarge, "the object is too large: its body has more than %d bytes, and an object at most 1 MiB. Keep large values in files", limit)
 	}
 	return &failure{status: http.StatusRequestEntityTooLarge, code: codeTooLarge, text: fmt.Sprintf("the body has more than %d bytes", limit)}
 }
 
-// checkMembers refuses a large body of many small members before a map is made of them.
+// checkMembers refuses a large body with too many members, before it is decoded into a map.
 func checkMembers(body []byte) error {
 	if len(body) <= maxBody {
 		return nil
@@ -97,30 +97,32 @@ func checkMembers(body []byte) error {
 	n := 0
 	for range jsontext.Members(body[max(bytes.IndexByte(body, '{'), 0):]) {
 		if n++; n > maxMembers {
-			return wrong(codeObjectTooLarge, "the object is too large: it has more than %d columns", maxMembers)
+			return badRequest(codeObjectTooLarge, "the object is too large: it has more than %d columns", maxMembers)
 		}
 	}
 	return nil
 }
 
-// connection is what a large request needs of the HTTP request that carries it. A nil one does nothing.
+// connection holds the deadlines and the memory reservation that a large request needs. Its methods do nothing on a nil
+// connection.
 type connection struct {
-	alive     context.Context //nolint:containedctx // ends when the client leaves, or with the batch that the request is in
+	alive     context.Context //nolint:containedctx // canceled when the client disconnects or the enclosing batch ends
 	deadlines *http.ResponseController
-	readBy    time.Time // the deadline of the body
+	readBy    time.Time // read deadline for the body
 	pool      *budget.Pool
-	memory    *budget.Budget // of a wrapped body, which is read before its request has a budget
+	memory    *budget.Budget // for a text/plain body, which unwrap reads before the request has a budget
 }
 
 type connectionKey struct{}
 
-// connect returns a request that knows its connection, and the function to call when it is answered.
-func connect(r *http.Request, deadlines *http.ResponseController, pool *budget.Pool) (*http.Request, func()) {
+// withConnection attaches a connection to the request's context. The caller must call the returned function after the
+// response is written.
+func withConnection(r *http.Request, deadlines *http.ResponseController, pool *budget.Pool) (*http.Request, func()) {
 	c := &connection{alive: r.Context(), deadlines: deadlines, readBy: time.Now().Add(readTimeout), pool: pool}
 	return r.WithContext(context.WithValue(r.Context(), connectionKey{}, c)), func() { c.memory.End() }
 }
 
-// withinBatch returns the context for the requests in a batch. They leave its deadlines alone.
+// withinBatch returns the context for a batch's subrequests. They cannot change the deadlines of the batch.
 func withinBatch(ctx context.Context) context.Context {
 	return context.WithValue(ctx, connectionKey{}, &connection{alive: ctx})
 }
@@ -138,24 +140,24 @@ func (c *connection) reserve() *budget.Budget {
 	return c.memory
 }
 
-// awaitMore gives the client time for the next maxBody bytes: at least 50 KB a second.
-func (c *connection) awaitMore() {
+// extendDeadlines gives the client time to send the next maxBody bytes, at about 50 KB per second or more.
+func (c *connection) extendDeadlines() {
 	const wait = 5 * time.Second
 	if c != nil && c.deadlines != nil {
 		c.readBy = c.readBy.Add(wait)
-		_ = c.deadlines.SetReadDeadline(c.readBy) // what is no connection has none
+		_ = c.deadlines.SetReadDeadline(c.readBy) // fails if the writer does not support deadlines
 		_ = c.deadlines.SetWriteDeadline(c.readBy.Add(writeTimeout - readTimeout))
 	}
 }
 
-// allowTime replaces the time limit of a request with one that starts now. The caller must call cancel.
-func (q *request) allowTime(limit time.Duration) (cancel func()) {
+// resetTimeout replaces the time limit of a request with one that starts now. The caller must call cancel.
+func (q *request) resetTimeout(limit time.Duration) (cancel func()) {
 	c, before := connectionOf(q.ctx()), q.http
 	if c == nil {
 		return func() {}
 	}
 	if c.deadlines != nil {
-		_ = c.deadlines.SetWriteDeadline(time.Now().Add(limit + writeTimeout)) // what is no connection has none
+		_ = c.deadlines.SetWriteDeadline(time.Now().Add(limit + writeTimeout)) // fails if the writer does not support deadlines
 	}
 	ctx, end := context.WithTimeout(context.WithoutCancel(q.ctx()), limit)
 	stop := context.AfterFunc(c.alive, end)

@@ -12,10 +12,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// month is how long a broadcast is news at most, and unless somebody says.
+// month is the default and the maximum validity of a broadcast.
 const month = 31 * 24 * time.Hour
 
-// sendBroadcast says something to all users, as a service.
+// sendBroadcast sends a message from a service conversation to all users.
 func sendBroadcast(q *request) (any, error) {
 	n, c, err := q.serviceMessage()
 	if err != nil {
@@ -29,7 +29,7 @@ func sendBroadcast(q *request) (any, error) {
 	switch {
 	case n.ValidTill == 0:
 	case n.ValidTill > till || n.ValidTill <= q.host.Millis():
-		return nil, wrong(codeOther, "valid_till is %d, want a time within a month from now", n.ValidTill)
+		return nil, badRequest(codeOther, "valid_till is %d, want a time within a month from now", n.ValidTill)
 	default:
 		till = n.ValidTill
 	}
@@ -38,62 +38,62 @@ func sendBroadcast(q *request) (any, error) {
 	if err := q.interceptMessage(c, n.Transient != nil && *n.Transient); err != nil {
 		return nil, err
 	}
-	answer, err := q.sayToAll(b, c, n.Transient != nil && *n.Transient)
+	answer, err := q.sendToAll(b, c, n.Transient != nil && *n.Transient)
 	if kinds, _ := door.PushServices(q.app.Settings); err != nil || len(c.Push) == 0 || len(kinds) == 0 {
 		return answer, err
 	}
 	if _, err := q.pushBook().Add(q.ctx(), announcement.Order{Data: c.Push, Until: till}, ""); err != nil {
-		return nil, wrong(codeOther, "the message was sent, but its push may not be: see /1.1/notifications, and send it alone with /1.1/push: %v", err)
+		return nil, badRequest(codeOther, "the message was sent, but its push may not be: see /1.1/notifications, and send it alone with /1.1/push: %v", err)
 	}
 	return answer, nil
 }
 
-func (q *request) sayToAll(b state.Broadcast, c *state.SendMessage, transient bool) (any, error) {
+func (q *request) sendToAll(b state.Broadcast, c *state.SendMessage, transient bool) (any, error) {
 	if transient {
-		return q.signalAll(b, c)
+		return q.sendTransientToAll(b, c)
 	}
 	result, err := door.SendBroadcast(q.ctx(), q.host, q.header(), b, *c)
 	if err == nil && result.Refusal != kernel.None {
 		err = refused(result.Refusal, result.Text)
 	}
-	return sent(result.MessageID, result.Timestamp), err
+	return sendResponse(result.MessageID, result.Timestamp), err
 }
 
-func (q *request) signalAll(b state.Broadcast, c *state.SendMessage) (any, error) {
+func (q *request) sendTransientToAll(b state.Broadcast, c *state.SendMessage) (any, error) {
 	m := q.transientMessage(c)
 	answer, err := q.awaitSignal(m, func(done func(error)) { door.SignalBroadcast(q.host, q.app.ID, b, *m, done) })
-	if failure404(err) != nil { // nobody was ever there to be told anything
+	if failure404(err) != nil { // no user has ever existed who could receive it
 		err = nil
 	}
 	return answer, err
 }
 
-// deleteBroadcast takes a broadcast back from those who have not got it.
+// deleteBroadcast deletes a broadcast, so that users who have not received it yet never will.
 func deleteBroadcast(q *request) (any, error) {
 	mid := q.http.PathValue("mid")
 	if mid == "" {
-		mid = q.parameter("mid") // of version 1.1
+		mid = q.parameter("mid") // version 1.1 passes it in the query
 	}
 	if wire.ValidID(mid) != nil {
-		return nil, wrong(codeMissing, "mid is missing")
+		return nil, badRequest(codeMissing, "mid is missing")
 	}
 	return struct{}{}, q.changeMessage(&state.DeleteMessage{Conversation: state.BroadcastLog, ID: wire.MessageID(mid)})
 }
 
-// broadcastItem is a broadcast as it is listed.
+// broadcastItem is the JSON form of a broadcast in a list.
 type broadcastItem struct {
 	item
 
 	ValidTill int64 `json:"valid_till"`
 }
 
-// listBroadcasts lists what a service has said to all that is still news.
+// listBroadcasts lists the broadcasts of a service conversation that have not expired.
 func listBroadcasts(q *request) (any, error) {
 	id, err := q.conversationOf(q.parameter("conv_id"), state.PresetSystem, codeConvNotFound)
 	if err != nil {
 		return nil, err
 	}
-	limit, err := q.number("limit", usualMessages, 1, mostMessages)
+	limit, err := q.number("limit", defaultHistoryLimit, 1, maxHistoryLimit)
 	if err != nil {
 		return nil, err
 	}

@@ -11,31 +11,31 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// What a request costs before and after its handler, in the units of package budget. The node
-// charges its queries and commands.
+// The work that a request costs outside its handler, in the units of package budget. Queries and commands are charged
+// separately, by the node.
 const (
-	requestWork    = int64(50 * time.Microsecond)
-	uploadWork     = int64(10 * time.Millisecond) // to store a file on several disks
-	inputByteWork  = 100                          // a body or URL is validated, and decoded several times
-	answerByteWork = 70                           // an answer within a batch is encoded, copied and sent
-	// whereParses is how often the node that is asked parses a where, at most.
+	requestWork      = int64(50 * time.Microsecond)
+	uploadWork       = int64(10 * time.Millisecond) // to store a file on several disks
+	inputByteWork    = 100                          // a body or URL is validated, and decoded several times
+	responseByteWork = 70                           // a subrequest's response is encoded, copied and sent
+	// whereParses is the maximum number of times that the receiving node parses a where.
 	whereParses = 3
 
-	// maxNesting is how deep lists and objects may be in a body: room for the deepest value within
-	// an operation within a batch. Each level of a Batch operation decodes all the levels below it.
+	// maxNesting limits the depth of lists and objects in a body. It fits the deepest allowed value inside an operation
+	// inside a batch. The limit is needed because each level of a Batch operation decodes all the levels below it.
 	maxNesting = 100
 
-	// atOnce is how many of the objects that one request names are handled at the same time.
-	atOnce = 16
+	// maxConcurrent is how many objects of one request are processed concurrently.
+	maxConcurrent = 16
 )
 
-// Credits let the work of a request grow with what the client has uploaded. A credit that its part
-// of the request leaves unused expires.
+// Credits let a request's work budget grow with the amount of data that the client uploaded. Each credit belongs to one
+// part of the request, and expires if that part does not use it.
 const (
 	objectCredit       = int64(1500 * time.Microsecond) // to read, save or remove an object in a batch
 	systemObjectCredit = int64(5 * time.Millisecond)    // the same for a user, role, installation or file
-	bodyByteCredit     = 500                            // for each byte that is saved of it
-	idByteCredit       = int64(24 * time.Microsecond)   // for each byte of an id that is removed, up to idBytes
+	bodyByteCredit     = 500                            // for each byte of the object's body
+	idByteCredit       = int64(24 * time.Microsecond)   // for each byte of a deleted id, up to idBytes
 	idBytes            = 24
 	whereByteCredit    = 1500 // for each byte of a query beyond where.MaxBytes: each shard parses it
 
@@ -43,14 +43,14 @@ const (
 	objectTime, maxRequestTime = 50 * time.Millisecond, 5 * time.Minute
 )
 
-// timeFor returns the time limit of a request about n objects.
-func timeFor(n int) time.Duration {
+// timeoutFor returns the time limit of a request about n objects.
+func timeoutFor(n int) time.Duration {
 	return min(requestTimeout+time.Duration(n)*objectTime, maxRequestTime)
 }
 
-// handleWithin charges the input of a request and runs its handler. A large request first waits for
-// memory, and its time starts when its body has arrived.
-func handleWithin(q *request) (any, error) {
+// handleWithinBudget charges a request for its input and runs its handler. A large request first waits for memory, and
+// its timeout restarts once its body has arrived.
+func handleWithinBudget(q *request) (any, error) {
 	queried, err := queryBytes(q)
 	if err != nil {
 		return nil, err
@@ -59,9 +59,9 @@ func handleWithin(q *request) (any, error) {
 	b.Grant(whereByteCredit * int64(max(queried-where.MaxBytes, 0)))
 	chargeInput(q)
 	if len(q.body) > maxBody || queried > where.MaxBytes {
-		defer q.allowTime(requestTimeout)()
-		if !isBatch(q.http.URL.Path) { // its requests wait one by one
-			const partBytes, queryCopies = 16, 8 // as the pool counts decoded values
+		defer q.resetTimeout(requestTimeout)()
+		if !isBatch(q.http.URL.Path) { // each subrequest of a batch waits separately
+			const partBytes, queryCopies = 16, 8 // the pool's estimates for decoded values
 			b.Hold(partBytes*leandoc.Parts(q.body) + queryCopies*int64(queried))
 			if err := b.Admit(q.ctx()); err != nil {
 				return nil, err
@@ -75,8 +75,8 @@ func handleWithin(q *request) (any, error) {
 	return withFiles(q, answer), nil
 }
 
-// queryBytes returns the size of a request's query. It refuses parameters that are too large: in a
-// body or a batch no URL bounds them.
+// queryBytes returns the total size of the parameters where, cql and pvalues. It refuses oversized parameters, because
+// the limit on URLs does not cover those in a body or a batch.
 func queryBytes(q *request) (queried int, err error) {
 	others := 0
 	for name, values := range q.query {
@@ -89,15 +89,15 @@ func queryBytes(q *request) (queried int, err error) {
 		}
 	}
 	if queried > where.MaxQueryBytes || others > maxBody {
-		return 0, wrong(codeQuery, "a query has at most %d bytes, and the other parameters %d together: split the request", where.MaxQueryBytes, maxBody)
+		return 0, badRequest(codeQuery, "a query has at most %d bytes, and the other parameters %d together: split the request", where.MaxQueryBytes, maxBody)
 	}
 	return queried, nil
 }
 
-// chargeInput charges the request's own bytes. Those of a large batch are charged by its requests.
+// chargeInput charges a request for its own bytes. In a large batch, the subrequests are charged for most of them.
 func chargeInput(q *request) {
 	b := budget.Of(q.ctx())
-	if q.route.need != needNothing { // else the app is not known
+	if q.route.need != needNothing { // otherwise the app is unknown
 		b.Scale(q.settings.Limit.Work)
 	}
 	if q.route.raw {
@@ -110,11 +110,11 @@ func chargeInput(q *request) {
 	b.Charge(requestWork + inputByteWork*int64(size+len(q.http.URL.RawQuery)) + whereParses*where.ParseWork([]byte(q.parameter("where"))))
 }
 
-// overBudget is the answer to a request that its budget has refused; nil: the error is another one.
+// overBudget converts a budget error to a failure. It returns nil for any other error.
 func overBudget(err error) *failure {
 	for _, limit := range []error{budget.ErrWork, budget.ErrAnswer} {
 		if errors.Is(err, limit) {
-			return wrong(codeOther, "%v", limit)
+			return badRequest(codeOther, "%v", limit)
 		}
 	}
 	if errors.Is(err, budget.ErrBusy) {
@@ -123,7 +123,7 @@ func overBudget(err error) *failure {
 	return nil
 }
 
-// mayContinue returns why the next part of a request must not begin.
+// mayContinue returns an error if the request has run out of budget or time.
 func mayContinue(q *request) error {
 	if err := budget.Of(q.ctx()).Check(); err != nil {
 		return err
@@ -136,15 +136,15 @@ func mayContinue(q *request) error {
 
 var errTimeLimit = errors.New("the request has reached its time limit")
 
-// removeEach removes the objects that a request names, several at a time. It stops at the first
-// group with an error, or when the budget is used, and then says how far it got.
+// removeEach deletes objects concurrently, in groups of maxConcurrent. It stops after the first group with an error. It
+// also stops when the budget or the time runs out, and then reports how many objects it deleted.
 func removeEach(q *request, ids []string, remove func(id string) error) error {
-	defer q.allowTime(timeFor(len(ids)))()
-	for done := 0; done < len(ids); done += atOnce {
+	defer q.resetTimeout(timeoutFor(len(ids)))()
+	for done := 0; done < len(ids); done += maxConcurrent {
 		if err := mayContinue(q); err != nil {
-			return wrong(codeOther, "only the first %d of %d ids were removed, send the others again: %v", done, len(ids), err)
+			return badRequest(codeOther, "only the first %d of %d ids were removed, send the others again: %v", done, len(ids), err)
 		}
-		some := ids[done:min(done+atOnce, len(ids))]
+		some := ids[done:min(done+maxConcurrent, len(ids))]
 		errs := make([]error, len(some))
 		var all sync.WaitGroup
 		for i, id := range some {
@@ -158,16 +158,16 @@ func removeEach(q *request, ids []string, remove func(id string) error) error {
 	return nil
 }
 
-// sending is the connection of a request whose answer is complete. While the client reads it, the
-// request holds no other memory and no turn.
-type sending struct {
+// budgetWriter writes a complete response. While the client reads it, the request holds only the response's memory, and
+// gives up its turn in the pool.
+type budgetWriter struct {
 	http.ResponseWriter
 
 	budget *budget.Budget
 }
 
 // Write implements http.ResponseWriter.
-func (s sending) Write(answer []byte) (int, error) {
+func (s budgetWriter) Write(answer []byte) (int, error) {
 	s.budget.Keep(int64(len(answer)))
 	return s.ResponseWriter.Write(answer)
 }

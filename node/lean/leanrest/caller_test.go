@@ -24,7 +24,7 @@ func TestFrom(t *testing.T) {
 	} {
 		r := httptest.NewRequest(get, "/1.1/date", nil)
 		r.RemoteAddr, r.Header["X-Forwarded-For"] = c.remote, c.said
-		if got := from(r); got != c.want {
+		if got := clientAddress(r); got != c.want {
 			t.Errorf("%s, for %q: %q, want %q", c.remote, c.said, got, c.want)
 		}
 	}

@@ -7,31 +7,33 @@ import (
 	"strings"
 )
 
-// addressOf is from as an address: of a network its first one.
-func addressOf(r *http.Request) string { return strings.TrimSuffix(from(r), "/64") }
+// addressOf is like clientAddress, but returns the first address of an IPv6 network instead of its prefix.
+func addressOf(r *http.Request) string { return strings.TrimSuffix(clientAddress(r), "/64") }
 
-// from returns the address that a client has: of an IPv6 one the network, which is one
-// customer's. A proxy before the node is in a private network, and says whom it asks for;
-// if it does not, nobody knows.
-func from(r *http.Request) string {
+// clientAddress returns the client's IP address, or "" if it is unknown. For IPv6 it returns the /64 network, which
+// belongs to one customer.
+//
+// A peer with a private or loopback address is assumed to be a proxy. The client is then the last entry of
+// X-Forwarded-For, and is unknown without that header.
+func clientAddress(r *http.Request) string {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
 	address, err := netip.ParseAddr(host)
 	if err != nil {
 		return ""
 	}
 	if address = address.Unmap(); address.IsPrivate() || address.IsLoopback() {
-		said := r.Header.Values("X-Forwarded-For")
-		if len(said) == 0 {
+		forwarded := r.Header.Values("X-Forwarded-For")
+		if len(forwarded) == 0 {
 			return ""
 		}
-		all := strings.Split(said[len(said)-1], ",")
+		all := strings.Split(forwarded[len(forwarded)-1], ",")
 		if address, err = netip.ParseAddr(strings.TrimSpace(all[len(all)-1])); err != nil {
 			return ""
 		}
 		address = address.Unmap()
 	}
 	if address.Is6() {
-		network, _ := address.Prefix(64) // it has as many bits
+		network, _ := address.Prefix(64) // cannot fail: an IPv6 address has 128 bits
 		return network.String()
 	}
 	return address.String()

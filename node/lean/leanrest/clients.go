@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// checkOnline names those of the users who are online.
+// checkOnline returns which of the given users are online.
 func checkOnline(q *request) (any, error) {
 	var body clientIDs
 	if err := q.decode(&body); err != nil {
@@ -23,23 +23,23 @@ func checkOnline(q *request) (any, error) {
 	return q.onlineUsers(body.IDs)
 }
 
-// onlineUsers answers about the first ids: the others are left out.
+// onlineUsers returns which of ids are online. It ignores ids beyond the app's limit.
 func (q *request) onlineUsers(ids []string) (any, error) {
 	list, err := users("client_ids", ids[:min(len(ids), q.settings.Limit.OnlineQuery)])
 	if err != nil {
 		return nil, err
 	}
-	there, err := q.host.Online(q.ctx(), q.app.ID, list)
+	online, err := q.host.Online(q.ctx(), q.app.ID, list)
 	if err != nil {
 		return nil, err
 	}
-	slices.Sort(there)
-	return map[string]any{"results": append([]wire.UserID{}, there...)}, nil
+	slices.Sort(online)
+	return map[string]any{"results": append([]wire.UserID{}, online...)}, nil
 }
 
-// roomPresence asks who is in a chat room now.
-func (q *request) roomPresence(shown string) (door.Presents, error) {
-	id, err := q.conversationOf(shown, state.PresetRoom, codeConvNotFound)
+// roomPresence returns the number of users now in a chat room, and a sample of them.
+func (q *request) roomPresence(publicID string) (door.Presents, error) {
+	id, err := q.conversationOf(publicID, state.PresetRoom, codeConvNotFound)
 	if err != nil {
 		return door.Presents{}, err
 	}
@@ -66,7 +66,7 @@ func stats(q *request) (any, error) {
 	return map[string]any{"result": result}, nil
 }
 
-// kick ends all sessions of a user; what they came back with is void.
+// kick ends all sessions of a user, and invalidates their session tokens.
 func kick(q *request) (any, error) {
 	var body struct {
 		Reason string `json:"reason"`
@@ -83,30 +83,30 @@ func (q *request) kickUser(client, reason string) (any, error) {
 		return nil, err
 	}
 	if n := utf8.RuneCountInString(reason); n > q.settings.Limit.KickReason {
-		return nil, wrong(codeOther, "the reason has %d characters, want at most %d", n, q.settings.Limit.KickReason)
+		return nil, badRequest(codeOther, "the reason has %d characters, want at most %d", n, q.settings.Limit.KickReason)
 	}
 	_, err = q.change(&state.Kick{User: u, Reason: reason})
 	return struct{}{}, err
 }
 
-// unreadCount counts what a user has not read, in all or in one conversation.
+// unreadCount counts a user's unread messages, in one conversation or in all.
 func unreadCount(q *request) (any, error) {
 	return q.countUnread(q.http.PathValue("client"), q.parameter("conv_id"))
 }
 
-func (q *request) countUnread(client, shown string) (any, error) {
+func (q *request) countUnread(client, publicID string) (any, error) {
 	u, err := user("the user's id", client)
 	if err != nil {
 		return nil, err
 	}
 	var ids []string
-	if shown != "" {
-		id, err := q.conversationOf(shown, 0, codeConvNotFound)
+	if publicID != "" {
+		id, err := q.conversationOf(publicID, 0, codeConvNotFound)
 		if err != nil {
 			return nil, err
 		}
 		ids = []string{string(id)}
-		if thread, ok := state.ThreadOf(id, u); ok { // a service's, if it is one
+		if thread, ok := state.ThreadOf(id, u); ok { // a service conversation keeps messages for one user in a thread
 			ids = append(ids, string(thread))
 		}
 	}
@@ -114,7 +114,7 @@ func (q *request) countUnread(client, shown string) (any, error) {
 	return map[string]any{"count": count}, err
 }
 
-// subscription is one user's stay in a service conversation.
+// subscription is a user's membership of a service conversation.
 type subscription struct {
 	Timestamp    int64       `json:"timestamp"`
 	Subscriber   wire.UserID `json:"subscriber"`
@@ -131,11 +131,11 @@ func (q *request) subscriptions(client string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	limit, err := q.number("limit", int64(q.settings.Limit.SubscriberPage), 1, mostFound)
+	limit, err := q.number("limit", int64(q.settings.Limit.SubscriberPage), 1, maxQueryLimit)
 	if err != nil {
 		return nil, err
 	}
-	start, err := q.number("timestamp", 0, 0, mostTime)
+	start, err := q.number("timestamp", 0, 0, maxTimestamp)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func (q *request) subscriptions(client string) (any, error) {
 		ascending := order
 		order = func(a, b subscription) int { return ascending(b, a) }
 	default:
-		return nil, wrong(codeOther, "direction is %q, want new or old", direction)
+		return nil, badRequest(codeOther, "direction is %q, want new or old", direction)
 	}
 	slices.SortFunc(all, order)
 	page := []subscription{}
@@ -165,7 +165,7 @@ func (q *request) subscriptions(client string) (any, error) {
 	return page, nil
 }
 
-// services finds the service conversations among those that a user is in.
+// services returns a user's subscriptions, unsorted.
 func services(ctx context.Context, q *request, u wire.UserID) ([]subscription, error) {
 	memberships, err := door.Memberships(ctx, q.host, q.app.ID, u, 0)
 	if err != nil {
@@ -195,13 +195,12 @@ func services(ctx context.Context, q *request, u wire.UserID) ([]subscription, e
 	return all, nil
 }
 
-// blockConversation says for a user that he does not want to be added to a
-// conversation.
+// blockConversation prevents a user from being added to a conversation.
 func blockConversation(q *request) (any, error) { return q.setConversationBlocked(false) }
 
 func unblockConversation(q *request) (any, error) { return q.setConversationBlocked(true) }
 
-func (q *request) setConversationBlocked(not bool) (any, error) {
+func (q *request) setConversationBlocked(unblock bool) (any, error) {
 	u, err := user("the user's id", q.http.PathValue("client"))
 	if err != nil {
 		return nil, err
@@ -219,6 +218,6 @@ func (q *request) setConversationBlocked(not bool) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = q.change(&state.BlockConversation{User: u, Conversation: id, Unblock: not})
+	_, err = q.change(&state.BlockConversation{User: u, Conversation: id, Unblock: unblock})
 	return struct{}{}, err
 }

@@ -14,39 +14,39 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// Cloud functions are the app's own: its server is asked for them, and for what is not
-// built here.
+// Cloud functions run on the app's own server (leancloud.upstream). Calls to them are proxied there, as are requests
+// for LeanCloud features that Quorate does not implement.
 
 func functionRoutes() []route {
 	return []route{
-		{method: post, path: "/1.1/functions/{name}", does: "Call a cloud function of the app's own server (leancloud.upstream)", need: needKey, raw: true, answer: "nothing", handle: callFunction},
-		{method: post, path: "/1.1/call/{name}", does: "The same, with objects in what it gets and answers", need: needKey, raw: true, answer: "nothing", handle: callFunction},
+		{method: post, path: "/1.1/functions/{name}", summary: "Call a cloud function of the app's own server (leancloud.upstream)", need: needKey, raw: true, response: "nothing", handle: callFunction},
+		{method: post, path: "/1.1/call/{name}", summary: "The same, with objects in what it gets and answers", need: needKey, raw: true, response: "nothing", handle: callFunction},
 	}
 }
 
-// written writes an answer itself. If it returns an error, it has written nothing.
-type written func(http.ResponseWriter) error
+// rawResponse is a handler result that writes the response itself. If it returns an error, it has written nothing.
+type rawResponse func(http.ResponseWriter) error
 
 func callFunction(q *request) (any, error) {
 	if q.settings.REST.Upstream == "" {
-		return nil, unbuilt("the app has not named a server for its cloud functions (leancloud.upstream)")
+		return nil, notImplemented("the app has not named a server for its cloud functions (leancloud.upstream)")
 	}
-	return written(func(rw http.ResponseWriter) error { return notPassed(q.forwardUpstream(rw)) }), nil
+	return rawResponse(func(rw http.ResponseWriter) error { return upstreamFailure(q.forwardUpstream(rw)) }), nil
 }
 
 func (q *request) forwardUpstream(rw http.ResponseWriter) error {
-	if _, inner := rw.(*kept); inner {
-		return wrong(codeOther, "nothing was done: ask the app's own server in a request of its own")
+	if _, inner := rw.(*responseBuffer); inner {
+		return badRequest(codeOther, "nothing was done: ask the app's own server in a request of its own")
 	}
 	to, err := upstreamURL(q.settings.REST.Upstream, q.http.URL)
 	if err != nil {
 		return err
 	}
-	return q.door.upstream.Pass(rw, q.http, string(q.app.ID), to, q.upstreamHeaders())
+	return q.handler.upstream.Pass(rw, q.http, string(q.app.ID), to, q.upstreamHeaders())
 }
 
-// notPassed is what a client gets to know if the app's server has not answered.
-func notPassed(err error) error {
+// upstreamFailure converts an error from proxying to the app's server into the failure that the client sees.
+func upstreamFailure(err error) error {
 	if _, known := errors.AsType[*failure](err); known || err == nil {
 		return err
 	}
@@ -68,18 +68,19 @@ func notPassed(err error) error {
 	return f
 }
 
-// upstreamURL is where a request goes. A path that could lead out of its place goes nowhere.
-func upstreamURL(base string, asked *url.URL) (*url.URL, error) {
+// upstreamURL returns the URL to which a request is proxied. It refuses a path with dot segments, which could escape
+// the base path.
+func upstreamURL(base string, requested *url.URL) (*url.URL, error) {
 	to, err := url.Parse(base)
-	if err != nil || slices.ContainsFunc(strings.Split(asked.Path, "/"), dots) {
-		return nil, wrong(codeOther, "the path has dots between its slashes")
+	if err != nil || slices.ContainsFunc(strings.Split(requested.Path, "/"), isDotSegment) {
+		return nil, badRequest(codeOther, "the path has dots between its slashes")
 	}
-	to.Path, to.RawPath, to.RawQuery = to.Path+asked.Path, to.EscapedPath()+asked.EscapedPath(), asked.RawQuery
+	to.Path, to.RawPath, to.RawQuery = to.Path+requested.Path, to.EscapedPath()+requested.EscapedPath(), requested.RawQuery
 	return to, nil
 }
 
-// upstreamHeaders is what the app's server is told of who asks, as LeanEngine reads it. It is
-// signed with the newest key, whichever one the client has.
+// upstreamHeaders returns the headers that identify the caller to the app's server, in LeanEngine's format. The
+// signature uses the newest key, even if the client sent an older one.
 func (q *request) upstreamHeaders() http.Header {
 	keys := auth.KeysOf(&q.app)
 	header := http.Header{}
@@ -90,7 +91,7 @@ func (q *request) upstreamHeaders() http.Header {
 		"X-LC-Session": sessionOf(q),
 		"X-LC-Prod":    q.http.Header.Get("X-LC-Prod"),
 		"User-Agent":   q.http.UserAgent(),
-		// A LeanEngine that was given no hook key takes who sends none for a hook.
+		// A LeanEngine without a configured hook key would accept a request without this header as a hook call.
 		"X-LC-Hook-Key": "of-no-hook",
 		"X-Real-IP":     addressOf(q.http),
 	} {

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The class _Conversation of version 1.1: conversations of all kinds as objects.
+// This file serves the class _Conversation of version 1.1, which exposes conversations of all kinds as objects.
 
-// createObject makes a conversation, of the kind that the object says.
+// createObject creates a conversation. The columns "tr" and "sys" select its kind.
 func createObject(q *request) (any, error) {
 	n, err := q.newConversation()
 	if err != nil {
@@ -21,7 +21,7 @@ func createObject(q *request) (any, error) {
 	kind := state.PresetBasic
 	switch {
 	case n.System && n.Room:
-		return nil, wrong(codeOther, "a conversation cannot be a chat room and a service")
+		return nil, badRequest(codeOther, "a conversation cannot be a chat room and a service")
 	case n.System:
 		kind = state.PresetSystem
 	case n.Room:
@@ -46,8 +46,8 @@ func getObject(q *request) (any, error) {
 	return q.shapeDocument(document)
 }
 
-// updateObject changes columns, and members and who is muted where the object
-// has an operation for them: all of it, or nothing.
+// updateObject atomically updates a conversation's columns, and applies any operations on its members and its muted
+// list.
 func updateObject(q *request) (any, error) {
 	columns, err := columnsOf(q)
 	if err != nil {
@@ -71,7 +71,7 @@ func updateObject(q *request) (any, error) {
 			return nil, err
 		}
 		if len(list) > wire.MaxMembersAdded {
-			return nil, wrong(codeConvFull, "%d users, want at most %d", len(list), wire.MaxMembersAdded)
+			return nil, badRequest(codeConvFull, "%d users, want at most %d", len(list), wire.MaxMembersAdded)
 		}
 		at := 0
 		if removed {
@@ -88,34 +88,34 @@ func updateObject(q *request) (any, error) {
 	return q.applyConversationUpdate(id, rest, change)
 }
 
-// parseUsers reads an operation on a list of users: whom it adds or removes.
+// parseUsers parses an Add, AddUnique or Remove operation on a list of users.
 func parseUsers(column string, value json.RawMessage) (list []string, removed bool, err error) {
 	var op struct {
 		Op      string   `json:"__op"`
 		Objects []string `json:"objects"`
 	}
 	if json.Unmarshal(value, &op) != nil || op.Op != "Add" && op.Op != "AddUnique" && op.Op != "Remove" {
-		return nil, false, wrong(codeOther, "%s wants the operation AddUnique or Remove", column)
+		return nil, false, badRequest(codeOther, "%s wants the operation AddUnique or Remove", column)
 	}
 	return op.Objects, op.Op == "Remove", nil
 }
 
-// deleteObjects ends a conversation, or several, whose ids are between commas. Of
-// several, those that are not there are passed over.
+// deleteObjects deletes one conversation, or several whose ids are separated by commas. In a list, ids that do not
+// exist are skipped.
 func deleteObjects(q *request) (any, error) {
-	shown := q.http.PathValue("id")
-	err := q.deleteObject(shown) // an id can have commas, too
-	if several := strings.Contains(shown, ","); !several || failure404(err) == nil && (err == nil || len(shown) <= wire.MaxIDBytes) {
+	publicID := q.http.PathValue("id")
+	err := q.deleteObject(publicID) // try it as one id first, because an id may contain commas
+	if several := strings.Contains(publicID, ","); !several || failure404(err) == nil && (err == nil || len(publicID) <= wire.MaxIDBytes) {
 		return struct{}{}, err
 	}
 	if q.query.Has("where") {
-		return nil, wrong(codeOther, "where is for one conversation alone: nothing was changed")
+		return nil, badRequest(codeOther, "where is for one conversation alone: nothing was changed")
 	}
-	ids := strings.Split(shown, ",")
-	for _, id := range ids { // before any of them has ended
+	ids := strings.Split(publicID, ",")
+	for _, id := range ids { // validate all ids before deleting any
 		stored, _ := leandoc.StoredID(id)
 		if err := wire.ValidID(string(stored)); err != nil {
-			return nil, wrong(codeMissing, "the conversation's id %v: nothing was changed", err)
+			return nil, badRequest(codeMissing, "the conversation's id %v: nothing was changed", err)
 		}
 	}
 	var ended atomic.Bool
@@ -135,8 +135,8 @@ func deleteObjects(q *request) (any, error) {
 	return struct{}{}, failed
 }
 
-func (q *request) deleteObject(shown string) error {
-	id, err := q.conversationOf(shown, 0, codeObjectNotFound)
+func (q *request) deleteObject(publicID string) error {
+	id, err := q.conversationOf(publicID, 0, codeObjectNotFound)
 	if err == nil {
 		err = q.destroyConversation(id)
 	}

@@ -13,22 +13,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// search is which conversations somebody looks for.
+// search is a query for conversations.
 type search struct {
 	where       json.RawMessage
 	sort        string
 	skip, limit int
 	kind        state.Preset    // 0: any
-	after       json.RawMessage // only what comes after it: see [where.Order.Edge]
+	after       json.RawMessage // exclusive start of the page: see [where.Order.Edge]
 }
 
-// maxSkip bounds how deep a search is paged.
+// maxSkip is the largest skip that a search accepts.
 const maxSkip = ask.MaxFound - wire.MaxPageEntries
 
-// find looks for conversations, on all shards that may have some. The edge is where
-// the next page begins; none: this was the last one.
+// find runs a search on all shards that may have matches. It also returns the edge after which the next page starts, or
+// nil if this page is the last.
 func (q *request) find(s search) (documents []map[string]any, edge json.RawMessage, err error) {
-	found, err := door.Find(q.ctx(), q.host, s.of(q))
+	found, err := door.Find(q.ctx(), q.host, s.doorSearch(q))
 	if err != nil {
 		return nil, nil, queryFailed(err)
 	}
@@ -40,18 +40,18 @@ func (q *request) find(s search) (documents []map[string]any, edge json.RawMessa
 		if i == s.limit-1 {
 			edge = s.edge(documents[i])
 		}
-		tidy(documents[i])
+		stripInternalColumns(documents[i])
 	}
 	return documents, edge, nil
 }
 
-// of is the search as the shards know it.
-func (s *search) of(q *request) door.Search {
+// doorSearch converts the search to the form that is sent to the shards.
+func (s *search) doorSearch(q *request) door.Search {
 	condition := s.where
 	if s.kind != 0 {
 		condition = ofKind(s.where, s.kind)
 	}
-	return door.Search{App: q.app.ID, Where: condition, Sort: s.sort, Limit: s.limit, Skip: s.skip, After: s.after, Stranger: q.isStranger()}
+	return door.Search{App: q.app.ID, Where: condition, Sort: s.sort, Limit: s.limit, Skip: s.skip, After: s.after, Stranger: q.isAnonymous()}
 }
 
 func (s *search) edge(last map[string]any) json.RawMessage {
@@ -67,7 +67,7 @@ func (s *search) edge(last map[string]any) json.RawMessage {
 	return edge
 }
 
-// ofKind adds to a query of which kind the conversations must be.
+// ofKind restricts a query to conversations of one kind.
 func ofKind(query json.RawMessage, kind state.Preset) json.RawMessage {
 	if len(query) == 0 {
 		return fmt.Appendf(nil, `{%q:%d}`, leandoc.ColumnKind, kind)
@@ -75,24 +75,24 @@ func ofKind(query json.RawMessage, kind state.Preset) json.RawMessage {
 	return fmt.Appendf(nil, `{"$and":[%s,{%q:%d}]}`, query, leandoc.ColumnKind, kind)
 }
 
-// queryFailed gives a search its own codes.
+// queryFailed maps the error of a search to LeanCloud's query error codes.
 func queryFailed(err error) error {
 	if errors.Is(err, where.ErrInvalid) {
-		return wrong(codeQuery, "%v", err)
+		return badRequest(codeQuery, "%v", err)
 	}
 	if e, ok := errors.AsType[*wire.Error](err); ok {
 		if e.Code == wire.CodeInvalid {
-			return wrong(codeQuery, "%s", e.Text)
+			return badRequest(codeQuery, "%s", e.Text)
 		}
 		if e.Code == wire.CodeLimit {
-			return wrong(codeQueryFailed, "%s", e.Text)
+			return badRequest(codeQueryFailed, "%s", e.Text)
 		}
 	}
 	return err
 }
 
-// tidy removes from a document what is not stored where LeanCloud stores it.
-func tidy(document map[string]any) {
+// stripInternalColumns removes the columns and default values that LeanCloud would not have stored.
+func stripInternalColumns(document map[string]any) {
 	delete(document, leandoc.ColumnKind)
 	for _, flag := range []string{"tr", "sys", "unique", leandoc.ColumnTemporary} {
 		if on, ok := document[flag].(bool); ok && !on {

@@ -15,40 +15,41 @@ import (
 )
 
 const (
-	usualFound = 100
-	mostFound  = 1000
+	defaultQueryLimit = 100
+	maxQueryLimit     = 1000
 )
 
-// conversation returns the conversation that the path names, of the route's
-// kind. missing is the code if there is none.
+// conversation returns the id of the conversation in the path, which must be of the route's kind. If it does not exist,
+// the error has the code missing.
 func (q *request) conversation(missing int) (wire.ConversationID, error) {
 	return q.conversationOf(q.http.PathValue("id"), q.route.kind, missing)
 }
 
-// conversationOf checks that there is a conversation, of a kind if one is given.
-func (q *request) conversationOf(shown string, kind state.Preset, missing int) (wire.ConversationID, error) {
-	id, temporary := leandoc.StoredID(shown)
+// conversationOf converts a client's conversation id to the stored id, and checks that the conversation exists. Unless
+// kind is 0, it also checks the kind.
+func (q *request) conversationOf(publicID string, kind state.Preset, missing int) (wire.ConversationID, error) {
+	id, temporary := leandoc.StoredID(publicID)
 	if err := wire.ValidID(string(id)); err != nil {
-		return "", wrong(codeMissing, "the conversation's id %v", err)
+		return "", badRequest(codeMissing, "the conversation's id %v", err)
 	}
 	found, exposure, err := q.presetOf(id)
 	switch {
 	case err != nil && failure404(err) == nil:
 		return "", err
-	case err != nil, q.hides(exposure), temporary != (found == state.PresetTemporary), found > state.PresetTemporary: // the last: no id that anybody was told
-		return "", &failure{status: http.StatusNotFound, code: missing, text: "there is no conversation " + shown}
+	case err != nil, q.hides(exposure), temporary != (found == state.PresetTemporary), found > state.PresetTemporary: // higher presets are internal: clients never get their ids
+		return "", &failure{status: http.StatusNotFound, code: missing, text: "there is no conversation " + publicID}
 	case kind == 0 || kind == found || kind == state.PresetBasic && found == state.PresetTemporary:
 		return id, q.checkExposure(exposure)
 	case kind == state.PresetSystem:
-		return "", wrong(codeSystemRequired, "%s is no service conversation", shown)
+		return "", badRequest(codeSystemRequired, "%s is no service conversation", publicID)
 	case kind == state.PresetRoom:
-		return "", wrong(codeRoomRequired, "%s is no chat room", shown)
+		return "", badRequest(codeRoomRequired, "%s is no chat room", publicID)
 	default:
-		return "", wrong(codeNormalRequired, "%s is a chat room or a service conversation", shown)
+		return "", badRequest(codeNormalRequired, "%s is a chat room or a service conversation", publicID)
 	}
 }
 
-// presetOf asks of what kind a conversation is.
+// presetOf queries a conversation's kind and exposure.
 func (q *request) presetOf(id wire.ConversationID) (state.Preset, state.Exposure, error) {
 	a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(id), &ask.Request{Members: &ask.Members{Conversation: id}})
 	if err != nil {
@@ -57,7 +58,7 @@ func (q *request) presetOf(id wire.ConversationID) (state.Preset, state.Exposure
 	return a.Members.Preset, a.Members.Exposure, nil
 }
 
-// newConversation is what is sent for one, beside its columns.
+// newConversation holds the fields of a create request that are not ordinary attributes.
 type newConversation struct {
 	Members      []string
 	Unique       bool
@@ -65,8 +66,8 @@ type newConversation struct {
 	Room, System bool
 }
 
-// newConversation reads it by the exact names of its columns: one called C is an
-// app's own, and names no creator.
+// newConversation parses the body of a create request. Column names are case-sensitive: "c" is the creator, but "C" is
+// one of the app's own columns.
 func (q *request) newConversation() (*newConversation, error) {
 	var columns map[string]json.RawMessage
 	if err := q.decode(&columns); err != nil {
@@ -74,7 +75,7 @@ func (q *request) newConversation() (*newConversation, error) {
 	}
 	n := &newConversation{}
 	if users, removed, err := parseUsers(leandoc.ColumnMembers, columns[leandoc.ColumnMembers]); err == nil {
-		if !removed { // before there is a conversation there is nobody to remove
+		if !removed { // a new conversation has no members to remove
 			n.Members = users
 		}
 		delete(columns, leandoc.ColumnMembers)
@@ -89,7 +90,7 @@ func (q *request) newConversation() (*newConversation, error) {
 	return n, nil
 }
 
-// createConversation makes a conversation of the route's kind.
+// createConversation creates a conversation of the route's kind.
 func createConversation(q *request) (any, error) {
 	n, err := q.newConversation()
 	if err != nil {
@@ -99,13 +100,13 @@ func createConversation(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if q.route.kind != state.PresetBasic || q.writeOnly { // a unique one may have existed
+	if q.route.kind != state.PresetBasic || q.writeOnly { // a unique conversation may already exist, and a write-only caller must not see its columns
 		return map[string]any{"objectId": made.Conversation, "createdAt": leandoc.Time(made.Timestamp)}, nil
 	}
 	return q.document(made.Conversation)
 }
 
-// create makes a conversation.
+// create creates a conversation, or finds the existing one if a unique conversation was requested.
 func (q *request) create(kind state.Preset, n *newConversation) (kernel.Result, error) {
 	columns, err := q.filterName(q.body)
 	if err != nil {
@@ -113,7 +114,7 @@ func (q *request) create(kind state.Preset, n *newConversation) (kernel.Result, 
 	}
 	attributes, err := leandoc.ParseAttributes(columns)
 	if err != nil {
-		return kernel.Result{}, wrong(codeJSON, "%s", reason(err))
+		return kernel.Result{}, badRequest(codeJSON, "%s", reason(err))
 	}
 	h := q.header()
 	if n.Creator != "" && kind != state.PresetSystem {
@@ -150,18 +151,17 @@ func (q *request) create(kind state.Preset, n *newConversation) (kernel.Result, 
 	return result, err
 }
 
-// members checks who is to be in it beside its creator. Of ids beyond the limit,
-// only the first count.
+// members validates and returns the initial members. It drops ids beyond the limit, which includes the creator.
 func (n *newConversation) members(creator wire.UserID) ([]wire.UserID, error) {
 	if len(n.Members) == 0 {
 		return nil, nil
 	}
 	list, err := users("m", n.Members)
-	room := wire.MaxMembersAdded
+	limit := wire.MaxMembersAdded
 	if creator != "" && !slices.Contains(list, creator) {
-		room--
+		limit--
 	}
-	return list[:min(len(list), room)], err
+	return list[:min(len(list), limit)], err
 }
 
 // document reads one conversation.
@@ -180,7 +180,7 @@ func (q *request) document(id wire.ConversationID) (map[string]any, error) {
 	return found[0], nil
 }
 
-// updateConversation changes columns of a conversation, but for its members.
+// updateConversation updates a conversation's columns, except for its members.
 func updateConversation(q *request) (any, error) {
 	id, err := q.conversation(codeConvNotFound)
 	if err != nil {
@@ -189,7 +189,7 @@ func updateConversation(q *request) (any, error) {
 	return q.applyConversationUpdate(id, q.body, state.UserChange{})
 }
 
-// applyConversationUpdate changes columns and users, or nothing, and answers when.
+// applyConversationUpdate atomically changes columns and users. The response has the time of the update.
 func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte, users state.UserChange) (any, error) {
 	columns, err := q.filterName(columns)
 	if err != nil {
@@ -197,11 +197,11 @@ func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte
 	}
 	c, err := leandoc.Update(id, columns)
 	if err != nil {
-		return nil, wrong(codeJSON, "%s", reason(err))
+		return nil, badRequest(codeJSON, "%s", reason(err))
 	}
 	if c.Users = users; len(c.Changes) == 0 {
 		if c.Sent = nil; len(users.Add)+len(users.Remove)+len(users.Quiet)+len(users.Loud) == 0 {
-			return nil, wrong(codeMissing, "nothing in the body can be changed")
+			return nil, badRequest(codeMissing, "nothing in the body can be changed")
 		}
 	}
 	result, err := q.changeIfMatches(id, func(known state.Known) (kernel.Result, error) {
@@ -212,18 +212,18 @@ func (q *request) applyConversationUpdate(id wire.ConversationID, columns []byte
 	case err != nil:
 		return nil, err
 	case len(c.Changes) > 0 && (result.Refusal == kernel.Limit || result.Refusal == kernel.Invalid):
-		return nil, wrong(codeUpdateFailed, "%s", cmp.Or(result.Text, "there is no room for all of the users"))
+		return nil, badRequest(codeUpdateFailed, "%s", cmp.Or(result.Text, "there is no room for all of the users"))
 	case result.Refusal != kernel.None:
 		return nil, refused(result.Refusal, result.Text)
 	}
 	return q.savedConversation(id, updated(id, result.Timestamp)), nil
 }
 
-// savedConversation answers a change or, if the request asks for it, all that is stored now. It
-// never fails: the change is made, and who is told of an error makes it again.
+// savedConversation returns the response to a write: short by default, or the whole conversation if the request has
+// fetchWhenSave or new. It never fails, because the write has succeeded and a client would repeat it after an error.
 func (q *request) savedConversation(id wire.ConversationID, short map[string]any) any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
-		if whole, err := q.toggle(name); err != nil || !whole || q.writeOnly {
+		if whole, err := q.boolean(name); err != nil || !whole || q.writeOnly {
 			continue
 		}
 		if all, err := q.document(id); err == nil {
@@ -237,7 +237,7 @@ func updated(id wire.ConversationID, millis int64) map[string]any {
 	return map[string]any{"objectId": id, "updatedAt": leandoc.Time(millis)}
 }
 
-// deleteConversation ends a conversation; its messages go with it.
+// deleteConversation deletes a conversation and its messages.
 func deleteConversation(q *request) (any, error) {
 	id, err := q.conversation(codeConvNotFound)
 	if err != nil {

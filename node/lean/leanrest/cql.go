@@ -23,9 +23,9 @@ const (
 
 func cqlRoutes() []route {
 	return []route{{
-		method: get, path: "/1.1/cloudQuery", does: "Run a CQL statement", need: needKey,
-		may:   "A key of the app is enough to send a statement. It then needs the same permissions as the query, save or delete that it stands for.",
-		query: "cql! pvalues", answer: "className results:objects count:integer", handle: cloudQuery,
+		method: get, path: "/1.1/cloudQuery", summary: "Run a CQL statement", need: needKey,
+		access: "A key of the app is enough to send a statement. It then needs the same permissions as the query, save or delete that it stands for.",
+		query:  "cql! pvalues", response: "className results:objects count:integer", handle: cloudQuery,
 	}}
 }
 
@@ -36,15 +36,14 @@ func parseCQL(q *request, source, values string) (*cql.Statement, error) {
 	s, err := cql.Parse(source, values, q.host.Millis())
 	switch {
 	case errors.Is(err, cql.ErrValues):
-		return nil, wrong(codeJSON, "%v", err)
+		return nil, badRequest(codeJSON, "%v", err)
 	case err != nil:
-		return nil, wrong(codeCQL, "%v", err)
+		return nil, badRequest(codeCQL, "%v", err)
 	}
 	return s, nil
 }
 
-// cloudQuery sends a statement through the routes of its class, so that it is subject to all that
-// they check.
+// cloudQuery runs a CQL statement through the routes of its class, so that all their checks apply.
 func cloudQuery(q *request) (any, error) {
 	s, err := parseCQL(q, q.parameter("cql"), q.parameter("pvalues"))
 	if err != nil {
@@ -99,12 +98,12 @@ func (r cqlRun) find() (map[string]any, error) {
 // insert saves rows in order, and stops at the first that fails.
 func (r cqlRun) insert() (map[string]any, error) {
 	rows := r.statement.Rows
-	defer r.request.allowTime(timeFor(len(rows)))()
+	defer r.request.resetTimeout(timeoutFor(len(rows)))()
 	results := make([]json.RawMessage, len(rows))
 	for i, row := range rows {
 		err := mayContinue(r.request)
 		if err != nil {
-			err = wrong(codeOther, "%v", err)
+			err = badRequest(codeOther, "%v", err)
 		} else {
 			results[i], err = r.send(post, row)
 		}
@@ -133,16 +132,16 @@ func (r cqlRun) send(method string, body []byte) (json.RawMessage, error) {
 	if s.ID != "" {
 		path += "/" + url.PathEscape(s.ID)
 	}
-	inner, err := (&batched{Method: method, Path: path + "?" + parameters.Encode(), Body: body}).request(r.request)
+	inner, err := (&subrequest{Method: method, Path: path + "?" + parameters.Encode(), Body: body}).request(r.request)
 	if err != nil {
 		return nil, err
 	}
-	rw := newKept()
-	r.request.door.route(rw, inner)
+	rw := newResponseBuffer()
+	r.request.handler.route(rw, inner)
 	answer := bytes.TrimSpace(rw.body.Bytes())
 	spent := budget.Of(r.request.ctx())
-	spent.Charge(answerByteWork * int64(len(answer)))
-	spent.Hold(2 * int64(len(answer))) // the answer, and its results once more
+	spent.Charge(responseByteWork * int64(len(answer)))
+	spent.Hold(2 * int64(len(answer))) // the response, and a copy of its results
 	if rw.status < http.StatusBadRequest {
 		return answer, nil
 	}
@@ -157,14 +156,14 @@ func (r cqlRun) send(method string, body []byte) (json.RawMessage, error) {
 	return nil, &failure{status: rw.status, code: refusal.Code, text: refusal.Error, after: time.Duration(seconds) * time.Second}
 }
 
-// devicesByCQL returns the where of a push that names its devices with a statement.
+// devicesByCQL returns the where of a push that selects its devices with a CQL statement.
 func devicesByCQL(q *request, source string) (map[string]json.RawMessage, error) {
 	s, err := parseCQL(q, source, "")
 	if err != nil {
 		return nil, err
 	}
 	if s.Verb != cql.Select || s.Class != classes.InstallationClass || s.Parameters["limit"] != "" {
-		return nil, wrong(codeCQL, "the cql of a push must be select * from _Installation, with a where and without a limit")
+		return nil, badRequest(codeCQL, "the cql of a push must be select * from _Installation, with a where and without a limit")
 	}
 	conditions := map[string]json.RawMessage{}
 	if len(s.Where) == 0 {

@@ -1,17 +1,17 @@
 // Package leanrest is the protocol frontend for LeanCloud's REST API under /1.1 and
-// /1.2. App servers call it, and clients for a few queries.
+// /1.2. App servers are its main callers, and client SDKs use some of its routes.
 //
-// The route table (routes.go) declares for each route who may call it, which feature
-// the app must have switched on, its rate limit, its parameters, its answer and its
-// handler. The OpenAPI document is generated from the same table. A request is admitted
-// (app, key, size, rate, session), handled, and answered with JSON. An error is
+// The route table (routes.go) declares for each route who may call it, which feature the app must have enabled, its
+// rate limit, its parameters, its response and its handler. The OpenAPI document is generated from the same table. A
+// request is first admitted (app, key, size, rate, session) and then handled. Responses are JSON, and an error has the
+// form
 //
 //	{"code":4401,"error":"for people"}
 //
 // with LeanCloud's codes. The package stores nothing: every change and query goes
 // through [door.Host].
 //
-// What always holds: nothing is done before the request has shown a key of its app.
-// What only the app's server may do needs the master key. A path without a route is
-// answered with an error, never with an empty success.
+// Invariants: except on a few public routes, nothing is done until the request has presented one of its app's keys.
+// Operations meant for the app's server need the master key. A path without a route gets an error, never an empty
+// success.
 package leanrest

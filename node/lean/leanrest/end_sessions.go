@@ -12,53 +12,53 @@ import (
 )
 
 const (
-	// signOutReason is what clients are told. SDKs hand it to the app, and do not come back by
-	// themselves.
+	// signOutReason is the reason that disconnected clients receive. SDKs pass it to the app, and do not reconnect
+	// automatically.
 	signOutReason = "signed out"
-	// signOutPatience is for how long a request waits for it, and signOutPause between two tries
-	// while the user's shard does not answer.
-	signOutPatience, signOutPause = 3 * time.Second, time.Second
-	// maxSigningOut is how many accounts wait for shards that do not answer. Beyond it their
-	// sessions stay open, which is logged.
-	maxSigningOut = 1000
+	// signOutTimeout is how long a request waits for a sign-out. signOutBackoff is the delay between background retries
+	// while the user's shard is unavailable.
+	signOutTimeout, signOutBackoff = 3 * time.Second, time.Second
+	// maxPendingSignOuts limits the sign-outs that are retried in the background. Beyond it, an account's sessions stay
+	// open and a warning is logged.
+	maxPendingSignOuts = 1000
 )
 
-// signingOut ends the sessions in which accounts speak and listen.
-type signingOut struct {
-	host   Host
-	places chan struct{}
-	logger *slog.Logger
+// sessionEnder ends an account's messaging sessions when the account is signed out.
+type sessionEnder struct {
+	host       Host
+	retrySlots chan struct{}
+	logger     *slog.Logger
 }
 
-// all ends those of one account, whose client id is the account's. What had opened them opens no others.
-// If that cannot be done now, it is as soon as the shard answers, as long as this node runs.
-func (s *signingOut) all(ctx context.Context, app wire.AppID, id string) {
-	h := kernel.Header{App: app, Token: kernel.Token{Random: randomText()}} // so that nobody is signed out who came after it
+// endAll ends the messaging sessions whose client id is the account's id, and invalidates the credentials that opened
+// them. If the shard is unavailable, it retries in the background until it succeeds or the node stops.
+func (s *sessionEnder) endAll(ctx context.Context, app wire.AppID, id string) {
+	h := kernel.Header{App: app, Token: kernel.Token{Random: randomText()}} // an idempotency key, so that a retry does not end newer sessions
 	done := func(ctx context.Context) bool {
 		_, err := s.host.Change(ctx, h, &state.Kick{User: wire.UserID(id), Reason: signOutReason})
 		return !wire.CodeOf(err).Retryable()
 	}
-	first, cancel := context.WithTimeout(ctx, signOutPatience)
+	first, cancel := context.WithTimeout(ctx, signOutTimeout)
 	defer cancel()
 	if done(first) {
 		return
 	}
 	select {
-	case s.places <- struct{}{}:
+	case s.retrySlots <- struct{}{}:
 	default:
 		s.logger.Warn("the messaging sessions of an account stay open that was signed out: too many wait for shards that do not answer", "app", app, "user", id)
 		return
 	}
 	s.host.Go(func(ctx context.Context) {
-		defer func() { <-s.places }()
-		for !done(ctx) && clock.Sleep(ctx, signOutPause) == nil {
+		defer func() { <-s.retrySlots }()
+		for !done(ctx) && clock.Sleep(ctx, signOutBackoff) == nil {
 		}
 	})
 }
 
-// since tells since when what opens the sessions of an account is good.
-func (s *signingOut) since(ctx context.Context, app wire.AppID, id string) (int64, error) {
-	ctx, cancel := context.WithTimeout(ctx, signOutPatience)
+// validAfter returns the time before which the account's messaging credentials are invalid.
+func (s *sessionEnder) validAfter(ctx context.Context, app wire.AppID, id string) (int64, error) {
+	ctx, cancel := context.WithTimeout(ctx, signOutTimeout)
 	defer cancel()
 	return validAfter(ctx, s.host, app, wire.UserID(id))
 }

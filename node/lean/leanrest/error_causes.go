@@ -11,41 +11,40 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// The codes that the dialect has for accounts.
+// LeanCloud's error codes for accounts.
 const (
-	codeReadOnly    = 117
-	codeBadEmail    = 125
-	codeBadPhone    = 127
-	codeTaken       = 137
-	codeNoName      = 200
-	codeNoPassword  = 201
-	codeNameTaken   = 202
-	codeEmailTaken  = 203
-	codeNoEmail     = 204
-	codeNoEmailUser = 205
-	codeNoSession   = 206
-	codePassword    = 210
-	codeNoPhone     = 212
-	codeNoPhoneUser = 213
-	codePhoneTaken  = 214
-	codeUnverified  = 215
-	codeLocked      = 219
-	codeNoThirdID   = 250
-	codeThirdParty  = 251
-	codeCodesTooFar = 601
-	codeNotSent     = 602
-	codeWrongCode   = 603
+	codeReadOnly     = 117
+	codeBadEmail     = 125
+	codeBadPhone     = 127
+	codeTaken        = 137
+	codeNoName       = 200
+	codeNoPassword   = 201
+	codeNameTaken    = 202
+	codeEmailTaken   = 203
+	codeNoEmail      = 204
+	codeNoEmailUser  = 205
+	codeNoSession    = 206
+	codePassword     = 210
+	codeNoPhone      = 212
+	codeNoPhoneUser  = 213
+	codePhoneTaken   = 214
+	codeUnverified   = 215
+	codeLocked       = 219
+	codeNoLinkedID   = 250
+	codeThirdParty   = 251
+	codeTooManyCodes = 601
+	codeNotSent      = 602
+	codeWrongCode    = 603
 )
 
-// cause is why nothing is done.
+// cause maps an error to its HTTP status and LeanCloud code.
 type cause struct {
 	err          error
 	status, code int
-	whole        bool // all that the error says is for whoever asks, and not its cause alone
+	fullText     bool // send the client the whole error message, not only the text of err
 }
 
-// causes are why nothing is done with objects and accounts, and what that is answered with. Of
-// an error that has two the first one counts.
+// causes lists the errors about objects and accounts. If an error matches several entries, the first one applies.
 func causes() []cause {
 	return []cause{
 		{people.ErrNoUser, http.StatusBadRequest, codeNoUser, false},
@@ -62,13 +61,13 @@ func causes() []cause {
 		{people.ErrNoEmailUser, http.StatusBadRequest, codeNoEmailUser, false},
 		{people.ErrBadEmail, http.StatusBadRequest, codeBadEmail, false},
 		{people.ErrCode, http.StatusBadRequest, codeWrongCode, false},
-		{people.ErrTooSoon, http.StatusTooManyRequests, codeCodesTooFar, false},
+		{people.ErrTooSoon, http.StatusTooManyRequests, codeTooManyCodes, false},
 		{people.ErrNotSent, http.StatusBadGateway, codeNotSent, false},
 		{people.ErrServer, http.StatusBadGateway, codeNotSent, false},
 		{people.ErrNoServer, http.StatusBadRequest, codeNotSent, false},
 		{people.ErrThirdParty, http.StatusBadRequest, codeThirdParty, false},
 		{people.ErrThirdClosed, http.StatusForbidden, codeThirdParty, false},
-		{people.ErrNoThirdID, http.StatusBadRequest, codeNoThirdID, false},
+		{people.ErrNoThirdID, http.StatusBadRequest, codeNoLinkedID, false},
 		{data.ErrIndexing, http.StatusServiceUnavailable, codeInternal, false},
 		{data.ErrOldScan, http.StatusServiceUnavailable, codeInternal, false},
 		{classes.ErrBackfilling, http.StatusServiceUnavailable, codeInternal, false},
@@ -86,8 +85,7 @@ func causes() []cause {
 	}
 }
 
-// causeOf is what a client gets to know of an error about objects and accounts; nil: it has
-// another cause.
+// causeOf converts an error about objects or accounts to a failure. It returns nil for any other error.
 func causeOf(err error) *failure {
 	if f := accountLimitFailure(err); f != nil {
 		return f
@@ -99,24 +97,24 @@ func causeOf(err error) *failure {
 		return &failure{status: http.StatusTooManyRequests, code: codeLocked, text: locked.Error(), after: max(locked.After, time.Second)}
 	}
 	if duplicate, ok := errors.AsType[*data.DuplicateError](err); ok {
-		return wrong(codeTaken, "%s (%v)", sentenceTaken, duplicate)
+		return badRequest(codeTaken, "%s (%v)", sentenceTaken, duplicate)
 	}
 	if taken, ok := errors.AsType[*data.TakenError](err); ok {
-		if strings.Contains(taken.Column, ".") { // none of the app's
-			return wrong(codeTaken, "another user has this login")
+		if strings.Contains(taken.Column, ".") { // an internal column for logins, not one of the app's
+			return badRequest(codeTaken, "another user has this login")
 		}
 		code := map[string]int{"username": codeNameTaken, "email": codeEmailTaken, "mobilePhoneNumber": codePhoneTaken}[taken.Column]
 		if code == 0 {
-			return wrong(codeTaken, "%s (%v)", sentenceTaken, taken)
+			return badRequest(codeTaken, "%s (%v)", sentenceTaken, taken)
 		}
-		return wrong(code, "%v", taken)
+		return badRequest(code, "%v", taken)
 	}
 	for _, one := range causes() {
 		if !errors.Is(err, one.err) {
 			continue
 		}
 		f := &failure{status: one.status, code: one.code, text: one.err.Error()}
-		if one.whole {
+		if one.fullText {
 			f.text = strings.TrimPrefix(strings.TrimPrefix(err.Error(), data.ErrInvalid.Error()+": "), people.ErrInvalid.Error()+": ")
 		}
 		if one.status == http.StatusServiceUnavailable {

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The codes of the dialect that this door gives.
+// LeanCloud's error codes that this frontend returns.
 const (
 	codeOther               = 1
 	codeObjectNotFound      = 101
@@ -60,23 +60,22 @@ const (
 	codeTemporarilySilenced = 4315
 )
 
-// failure is why a request is not done, as it is answered.
+// failure is an error response: an HTTP status, a LeanCloud code and a message.
 type failure struct {
 	status, code int
 	text         string
-	after        time.Duration // ask again then; 0: it does not help
+	after        time.Duration // the Retry-After delay; 0 if a retry would not help
 }
 
 func (f *failure) Error() string { return fmt.Sprintf("%d: %s", f.code, f.text) }
 
-// wrong says what a request has that it must not have.
-func wrong(code int, format string, args ...any) *failure {
+// badRequest returns a failure with status 400.
+func badRequest(code int, format string, args ...any) *failure {
 	return &failure{status: http.StatusBadRequest, code: code, text: fmt.Sprintf(format, args...)}
 }
 
-// refusals says what a refusal is answered with, where an operation has no
-// answer of its own for it.
-func refusals(r kernel.Refusal) (status, code int) {
+// refusalCodes returns the default HTTP status and LeanCloud code for a shard's refusal. Some operations override them.
+func refusalCodes(r kernel.Refusal) (status, code int) {
 	switch r {
 	case kernel.NotFound, kernel.Gone:
 		return http.StatusNotFound, codeConvNotFound
@@ -105,16 +104,16 @@ func refusals(r kernel.Refusal) (status, code int) {
 	}
 }
 
-// refused is the failure for a refusal.
+// refused converts a shard's refusal to a failure.
 func refused(r kernel.Refusal, text string) *failure {
-	status, code := refusals(r)
+	status, code := refusalCodes(r)
 	if text == "" {
 		text = r.String()
 	}
 	return &failure{status: status, code: code, text: text}
 }
 
-// failure404 returns the failure if an error says that something is not there.
+// failure404 returns the failure for err if its status is 404, and otherwise nil.
 func failure404(err error) *failure {
 	if err == nil {
 		return nil
@@ -125,7 +124,7 @@ func failure404(err error) *failure {
 	return nil
 }
 
-// failureOf is what a client gets to know of an error.
+// failureOf converts any error to the failure that the client sees. Unknown errors become status 500, without details.
 func failureOf(err error) *failure {
 	if f, ok := errors.AsType[*failure](err); ok {
 		return f

@@ -15,7 +15,7 @@ import (
 // listAppMessages reads messages of all conversations of the app.
 func listAppMessages(q *request) (any, error) { return q.exportMessages("") }
 
-// listSentMessages reads what one user has sent.
+// listSentMessages lists the messages that one user has sent.
 func listSentMessages(q *request) (any, error) {
 	from, err := user("the user's id", q.http.PathValue("client"))
 	if err != nil {
@@ -24,7 +24,7 @@ func listSentMessages(q *request) (any, error) {
 	return q.exportMessages(from)
 }
 
-// exportMessages reads messages of all conversations, or of them those of one sender.
+// exportMessages lists messages from all conversations. If from is set, it lists only that sender's.
 func (q *request) exportMessages(from wire.UserID) (any, error) {
 	if q.role != leansign.Master {
 		return nil, &failure{status: 403, code: codeForbidden, text: "this wants the app's master key"}
@@ -51,15 +51,15 @@ func (q *request) exportMessages(from wire.UserID) (any, error) {
 	return q.screenMessages(items, found)
 }
 
-// exporter shows messages of all kinds of conversations.
+// exporter converts messages from all kinds of conversations to list items.
 type exporter struct {
 	request *request
 
-	users map[wire.ConversationID]wire.UserID // of threads
+	users map[wire.ConversationID]wire.UserID // cache for userOf, by thread
 }
 
-// item is a message as it is listed, in the order of the times. One that was brought in
-// late has its place behind what was there, and says beside it when it was sent.
+// item converts a message for a list that is sorted by timestamp. A message that was imported late sorts after the
+// messages that already existed, so its real send time goes into Original.
 func (e *exporter) item(m *ask.AppMessage) (item, error) {
 	one, err := e.itemOf(m)
 	if sent := m.Message.Sent(); sent != m.Message.Timestamp {
@@ -68,9 +68,9 @@ func (e *exporter) item(m *ask.AppMessage) (item, error) {
 	return one, err
 }
 
-// itemOf is item as the message's conversation has it. What services say to all users is shown as
-// theirs; version 1.1 leaves it out. What a user and a service say to each other
-// has an id of its own in lists: a digest of the two.
+// itemOf converts a message according to the kind of its conversation. A broadcast is attributed to its service
+// conversation (version 1.1 does not list broadcasts). A message between a user and a service gets the conversation id
+// from publicThreadID.
 func (e *exporter) itemOf(m *ask.AppMessage) (item, error) {
 	switch m.Preset {
 	case state.PresetBroadcast:
@@ -85,7 +85,7 @@ func (e *exporter) itemOf(m *ask.AppMessage) (item, error) {
 			return item{}, err
 		}
 		service, _ := state.ServiceOf(m.Conversation)
-		one := itemOf(m.Message, threadShown(service, user), state.PresetSystem)
+		one := itemOf(m.Message, publicThreadID(service, user), state.PresetSystem)
 		one.To = string(service)
 		return one, nil
 	default:
@@ -93,13 +93,13 @@ func (e *exporter) itemOf(m *ask.AppMessage) (item, error) {
 	}
 }
 
-// threadShown is the id of a thread in lists of messages.
-func threadShown(service wire.ConversationID, user wire.UserID) string {
+// publicThreadID returns the id of a thread in message lists: an MD5 digest of the service and the user.
+func publicThreadID(service wire.ConversationID, user wire.UserID) string {
 	sum := md5.Sum([]byte(string(service) + ":" + string(user)))
 	return hex.EncodeToString(sum[:])
 }
 
-// userOf returns the user of a thread; empty: he is not in it any more.
+// userOf returns the user of a thread, or "" if they have left it.
 func (e *exporter) userOf(thread wire.ConversationID) (wire.UserID, error) {
 	if u, ok := e.users[thread]; ok {
 		return u, nil

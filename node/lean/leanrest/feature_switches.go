@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/node/door"
 )
 
-// feature is something that an app must switch on before a route answers.
+// feature is an option that an app must enable before it can use a route.
 type feature int
 
 const (

@@ -26,38 +26,38 @@ import (
 
 const (
 	filesPath = files.Path
-	// leaveName is the parameter of an upload's URL that has its leave.
-	leaveName = "leave"
+	// uploadTokenParameter is the query parameter of an upload URL that carries the upload token.
+	uploadTokenParameter = "leave"
 
-	// A sender has pieceTime for each pieceSize: what a slow phone manages, and who sends a
-	// byte now and then does not.
-	pieceSize = 16 << 10
-	pieceTime = 30 * time.Second
-	// After startTime all that has come must have come at slowest bytes a second: who is
-	// slower would keep others out for days.
-	startTime, slowest = time.Minute, 4 << 10
+	// A client must send each chunkSize bytes within chunkTimeout. A slow phone manages that, but a client that
+	// trickles single bytes does not.
+	chunkSize    = 16 << 10
+	chunkTimeout = 30 * time.Second
+	// After uploadGrace, an upload must average at least minUploadRate bytes per second. A slower one could occupy a
+	// transfer slot for days.
+	uploadGrace, minUploadRate = time.Minute, 4 << 10
 
-	// busyTime is when who found no place for a file is to ask again: most pictures take less.
-	busyTime = 2 * time.Second
+	// busyRetryAfter is the Retry-After delay when no transfer slot is free. Most images take less time to transfer.
+	busyRetryAfter = 2 * time.Second
 
 	// cacheForever is the Cache-Control of a file: its content never changes.
 	cacheForever = "public, max-age=31536000, immutable"
 )
 
-// contents serves the bytes of files, to whoever knows their URL, and takes them.
-type contents struct {
+// contentServer serves file contents to anyone who knows their URL, and accepts uploads.
+type contentServer struct {
 	host       Host
 	thumbnails *thumbnail.Service
-	limits     *ratelimit.Table // of uploads; each node counts its own
+	limits     *ratelimit.Table // upload rate limits, counted separately on each node
 	logger     *slog.Logger
 }
 
-func newContents(host Host, logger *slog.Logger) *contents {
-	return &contents{host: host, thumbnails: thumbnailsOf(host), limits: ratelimit.NewTable(host.Millis), logger: logger}
+func newContentServer(host Host, logger *slog.Logger) *contentServer {
+	return &contentServer{host: host, thumbnails: thumbnailsOf(host), limits: ratelimit.NewTable(host.Millis), logger: logger}
 }
 
 // ServeHTTP implements http.Handler.
-func (c *contents) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
+func (c *contentServer) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	var err error
 	switch r.Method {
 	case http.MethodOptions:
@@ -65,7 +65,7 @@ func (c *contents) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	case http.MethodGet, http.MethodHead:
 		err = c.serve(rw, r)
 	case http.MethodPut:
-		err = c.take(r)
+		err = c.receiveUpload(r)
 	default:
 		err = &failure{status: http.StatusMethodNotAllowed, code: codeOther, text: "files are read with GET, and stored with PUT"}
 	}
@@ -74,12 +74,12 @@ func (c *contents) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// find returns the object that a URL is about.
-func (c *contents) find(r *http.Request) (*data.Object, files.Place, error) {
+// find returns the file object that the request's URL refers to.
+func (c *contentServer) find(r *http.Request) (*data.Object, files.Place, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
 	defer cancel()
 	if !strings.HasPrefix(r.URL.Path, filesPath) {
-		return c.findOld(ctx, r)
+		return c.findImported(ctx, r)
 	}
 	app, rest, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, filesPath), "/")
 	id := rest
@@ -88,18 +88,18 @@ func (c *contents) find(r *http.Request) (*data.Object, files.Place, error) {
 	}
 	at := files.Place{App: wire.AppID(app), ID: id}
 	if !edgescope.Allows(ctx, at.App) {
-		return c.findOld(ctx, r)
+		return c.findImported(ctx, r)
 	}
 	found, err := c.host.Objects().Get(ctx, data.Place{App: at.App, Class: files.Class, ID: id}, data.Asker{Node: true})
-	if errors.Is(err, data.ErrNotFound) && c.host.FileDomain(hostname(r)) != "" { // an old one may begin so, too
-		return c.findOld(ctx, r)
+	if errors.Is(err, data.ErrNotFound) && c.host.FileDomain(hostname(r)) != "" { // a URL from before an import may also begin with filesPath
+		return c.findImported(ctx, r)
 	}
 	return found, at, err
 }
 
-// findOld returns the object of a file by the URL that it had before it was brought in: it
-// stands in messages, and in what apps have written down.
-func (c *contents) findOld(ctx context.Context, r *http.Request) (*data.Object, files.Place, error) {
+// findImported finds a file by the URL that it had before it was imported. Such URLs remain in messages and in the
+// apps' own data.
+func (c *contentServer) findImported(ctx context.Context, r *http.Request) (*data.Object, files.Place, error) {
 	at := files.Place{App: c.host.FileDomain(hostname(r))}
 	if at.App == "" || !edgescope.Allows(ctx, at.App) {
 		return nil, at, data.ErrNotFound
@@ -119,12 +119,13 @@ func (c *contents) findOld(ctx context.Context, r *http.Request) (*data.Object, 
 func hostname(r *http.Request) string { return (&url.URL{Host: r.Host}).Hostname() }
 
 func jsonText(v any) string {
-	text, _ := json.Marshal(v) // of a number or a string
+	text, _ := json.Marshal(v) // cannot fail: v is a number or a string
 	return string(text)
 }
 
-// take stores the content of a file whose object is there, for who has its leave.
-func (c *contents) take(r *http.Request) error {
+// receiveUpload handles a PUT that stores the content of an existing file object. The URL must carry the file's upload
+// token.
+func (c *contentServer) receiveUpload(r *http.Request) error {
 	object, at, err := c.find(r)
 	if err != nil {
 		return err
@@ -133,9 +134,9 @@ func (c *contents) take(r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	leave := r.URL.Query().Get(leaveName)
-	app, err = door.TryKeys(r.Context(), c.host, app, leave, func(keys auth.Keys) error {
-		u, err := auth.ReadUpload(at.App, leave, keys, time.UnixMilli(c.host.Millis()))
+	token := r.URL.Query().Get(uploadTokenParameter)
+	app, err = door.TryKeys(r.Context(), c.host, app, token, func(keys auth.Keys) error {
+		u, err := auth.ReadUpload(at.App, token, keys, time.UnixMilli(c.host.Millis()))
 		if err == nil && u.File != at.ID {
 			err = auth.ErrRefused
 		}
@@ -156,12 +157,12 @@ func (c *contents) take(r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return c.name(r.Context(), object, at, got)
+	return c.setContent(r.Context(), object, at, got)
 }
 
-// name has a file's object say what is in it, once and for all: URLs are cached. Only content
-// that an import has approved replaces other content.
-func (c *contents) name(ctx context.Context, object *data.Object, at files.Place, got received) error {
+// setContent records uploaded content in the file's object. The content can be set only once, because responses for its
+// URL are cached. The exception is a replacement that an import has approved.
+func (c *contentServer) setContent(ctx context.Context, object *data.Object, at files.Place, got received) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	place := data.Place{App: at.App, Class: files.Class, ID: at.ID}
@@ -179,40 +180,41 @@ func (c *contents) name(ctx context.Context, object *data.Object, at files.Place
 	if got.content.Bucket != "" {
 		save.Secrets = map[string]json.RawMessage{files.SecretBucketSum: json.RawMessage(jsonText(got.sum.String()))}
 	}
-	quiet := save // the file keeps its updatedAt, unless it was edited meanwhile
-	quiet.If, quiet.Updated, quiet.Token = object.Version, object.Updated, kernel.Token{Random: randomText()}
-	_, err := c.host.Objects().Save(ctx, &quiet)
+	keepUpdatedAt := save // the file keeps its updatedAt, unless it was edited meanwhile
+	keepUpdatedAt.If, keepUpdatedAt.Updated, keepUpdatedAt.Token = object.Version, object.Updated, kernel.Token{Random: randomText()}
+	_, err := c.host.Objects().Save(ctx, &keepUpdatedAt)
 	if errors.Is(err, data.ErrCondition) {
 		_, err = c.host.Objects().Save(ctx, &save)
 	}
 	if !errors.Is(err, data.ErrCondition) {
 		return err
 	}
-	// It has come before, and the answer was lost: or it is another one.
-	there, err := c.host.Objects().Get(ctx, place, data.Asker{Node: true})
+	// The file already has content. Either this upload is a retry after a lost response, or the content differs.
+	current, err := c.host.Objects().Get(ctx, place, data.Asker{Node: true})
 	if err != nil {
 		return err
 	}
-	if had, ok := files.ContentOf(there.Columns[files.ColumnContent]); !ok || had != got.content {
+	if had, ok := files.ContentOf(current.Columns[files.ColumnContent]); !ok || had != got.content {
 		return &failure{status: http.StatusConflict, code: codeOther, text: "the file has another content already: make a new one"}
 	}
 	return nil
 }
 
-// uploads are the files that clients have said to come.
-func (c *contents) uploads() files.Uploads {
+// uploads returns the manager for uploads that clients have announced.
+func (c *contentServer) uploads() files.Uploads {
 	return files.Uploads{Store: c.host.Files(), Objects: c.host.Objects()}
 }
 
-// measure refuses a file that went past the nodes and is larger than its app allowed then.
-func (c *contents) measure(ctx context.Context, object *data.Object, at files.Place) error {
+// checkBucketSize refuses a file that was uploaded directly to a bucket and exceeds the size limit that applied to the
+// upload.
+func (c *contentServer) checkBucketSize(ctx context.Context, object *data.Object, at files.Place) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	err := c.uploads().Measure(ctx, at, object, time.UnixMilli(c.host.Millis()))
 	if large, ok := errors.AsType[*files.TooLargeError](err); ok {
 		return tooLarge(int(large.Most))
 	}
-	return nil // what else went wrong the store tells the client itself
+	return nil // other errors are left for the store to report during the download
 }
 
 // storedFile is a file whose content has arrived.
@@ -222,34 +224,34 @@ type storedFile struct {
 	content files.Content
 }
 
-// bringsFile tells whether a request's body is a file, and not JSON. One without the app's
-// id in its header has it in a body that is wrapped: see unwrap.
-func bringsFile(r *http.Request) bool {
+// isFileUpload reports whether a request's body is file content instead of JSON. A request without an app id header is
+// not an upload: it carries the id in a text/plain body (see unwrap).
+func isFileUpload(r *http.Request) bool {
 	named := r.Header.Get("X-LC-Id") + r.Header.Get("X-AVOSCloud-Application-Id")
-	return r.Method == http.MethodPost && strings.HasPrefix(straight(r).URL.Path, "/1.1/files/") && named != ""
+	return r.Method == http.MethodPost && strings.HasPrefix(normalizePath(r).URL.Path, "/1.1/files/") && named != ""
 }
 
-// patient reads a body whose sender must go on, however long it all takes.
-type patient struct {
+// minRateReader enforces a minimum transfer rate on a request body. It does not limit the total duration.
+type minRateReader struct {
 	io.ReadCloser
 
 	deadlines *http.ResponseController
 	began     time.Time
-	wanted    int64 // bytes until the deadline
-	left      int   // of them
+	due       int64 // total bytes that must have arrived by the current deadline
+	left      int   // how many of those bytes are still missing
 }
 
 // Read implements io.Reader.
-func (p *patient) Read(b []byte) (int, error) {
+func (p *minRateReader) Read(b []byte) (int, error) {
 	if p.left <= 0 {
 		now := time.Now()
 		if p.began.IsZero() {
 			p.began = now
 		}
-		p.wanted += pieceSize
-		p.left += pieceSize
-		most := p.began.Add(startTime + time.Duration(p.wanted)*time.Second/slowest).Sub(now)
-		_ = p.deadlines.SetReadDeadline(now.Add(min(max(most, time.Second), pieceTime))) // what is no connection has none
+		p.due += chunkSize
+		p.left += chunkSize
+		remaining := p.began.Add(uploadGrace + time.Duration(p.due)*time.Second/minUploadRate).Sub(now)
+		_ = p.deadlines.SetReadDeadline(now.Add(min(max(remaining, time.Second), chunkTimeout))) // fails if the writer does not support deadlines
 	}
 	n, err := p.ReadCloser.Read(b)
 	p.left -= n

@@ -12,7 +12,7 @@ import (
 )
 
 // serve sends the content of a file.
-func (c *contents) serve(rw http.ResponseWriter, r *http.Request) error {
+func (c *contentServer) serve(rw http.ResponseWriter, r *http.Request) error {
 	object, at, err := c.find(r)
 	if err == nil {
 		err = c.authorize(r, object, at)
@@ -24,23 +24,23 @@ func (c *contents) serve(rw http.ResponseWriter, r *http.Request) error {
 	if !ok {
 		return &failure{status: http.StatusNotFound, code: codeObjectNotFound, text: "the file has not arrived here"}
 	}
-	if err := c.measure(r.Context(), object, at); err != nil {
+	if err := c.checkBucketSize(r.Context(), object, at); err != nil {
 		return err
 	}
 	file := storedFile{object, at, content}
-	if query := r.URL.RawQuery; query == aboutPicture || query == aboutSound {
+	if query := r.URL.RawQuery; query == imageInfoQuery || query == avInfoQuery {
 		return c.serveInfo(rw, r, file)
 	}
 	if wanted, ok := thumbnail.Parse(r.URL.RawQuery); ok {
 		return c.serveThumbnail(rw, r, file, wanted)
 	}
-	served, _ := file.served(r.Method)
+	served, _ := file.headers(r.Method)
 	link, err := c.host.Files().Link(r.Context(), at, content, served)
 	if err != nil {
 		return err
 	}
-	cacheFile, cacheLink := cacheForever, "public, max-age=1800" // the link is good for longer
-	if r.URL.Query().Has(fileurl.ExportParameter) {              // a CDN that ignores queries would serve it by its id
+	cacheFile, cacheLink := cacheForever, "public, max-age=1800" // shorter than the link's validity
+	if r.URL.Query().Has(fileurl.ExportParameter) {              // a CDN that ignores queries would serve the cached file without the token
 		cacheFile, cacheLink = "no-store", "no-store"
 	}
 	if link == "" {
@@ -51,12 +51,12 @@ func (c *contents) serve(rw http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// served returns the headers of a file, and whether a browser may show it.
-func (f storedFile) served(method string) (_ files.Served, shown bool) {
+// headers returns the response headers for a file, and whether a browser may display it inline.
+func (f storedFile) headers(method string) (_ files.Served, inline bool) {
 	var name, kind string
-	_, _ = json.Unmarshal(f.object.Columns["name"], &name), json.Unmarshal(f.object.Columns["mime_type"], &kind) // else they are empty
-	kind, shown = mediatype.Harmless(kind)
-	return files.Served{Method: method, Type: kind, Disposition: mediatype.Disposition(shown, name)}, shown
+	_, _ = json.Unmarshal(f.object.Columns["name"], &name), json.Unmarshal(f.object.Columns["mime_type"], &kind) // both stay empty on an error
+	kind, inline = mediatype.Harmless(kind)
+	return files.Served{Method: method, Type: kind, Disposition: mediatype.Disposition(inline, name)}, inline
 }
 
 // repaired reports whether an import may have replaced the content.
@@ -73,7 +73,8 @@ func (f storedFile) etag() string {
 	return f.object.ID
 }
 
-// modified is the Last-Modified time. Replaced content has none, so that no cache keeps the old one by its date.
+// modified returns the Last-Modified time. It is zero for replaced content, so that no cache can revalidate the old
+// content by its date.
 func (f storedFile) modified() time.Time {
 	if f.repaired() {
 		return time.Time{}
@@ -82,14 +83,14 @@ func (f storedFile) modified() time.Time {
 }
 
 // serveOriginal sends a file as it is stored.
-func (c *contents) serveOriginal(rw http.ResponseWriter, r *http.Request, f storedFile, cacheControl string) error {
+func (c *contentServer) serveOriginal(rw http.ResponseWriter, r *http.Request, f storedFile, cacheControl string) error {
 	from, err := c.host.Files().Open(r.Context(), f.at, f.content)
 	if err != nil {
 		return storeFailed(err)
 	}
 	defer func() { _ = from.Close() }()
-	served, shown := f.served(r.Method)
-	if !shown {
+	served, inline := f.headers(r.Method)
+	if !inline {
 		rw.Header().Set("Content-Security-Policy", mediatype.Sandbox)
 	}
 	mediatype.SetHeaders(rw.Header(), served.Type, served.Disposition, f.etag(), cacheControl)

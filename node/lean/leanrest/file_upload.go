@@ -16,11 +16,12 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-func tooLarge(most int) error {
-	return &failure{status: http.StatusRequestEntityTooLarge, code: codeTooLarge, text: "the file has more than " + jsonText(most) + " bytes, which the app's setting files.size allows"}
+func tooLarge(limit int) error {
+	return &failure{status: http.StatusRequestEntityTooLarge, code: codeTooLarge, text: "the file has more than " + jsonText(limit) + " bytes, which the app's setting files.size allows"}
 }
 
-// received is content that a node has stored. Content in a bucket does not state its size and hash itself.
+// received describes content that a node has stored. The size and hash are separate fields, because a files.Content in
+// a bucket does not have them.
 type received struct {
 	content files.Content
 	size    int64
@@ -28,12 +29,12 @@ type received struct {
 }
 
 // put stores a request's body.
-func (c *contents) put(r *http.Request, at files.Place, u *upload) (received, error) {
-	if err := u.fits(r.ContentLength); err != nil {
+func (c *contentServer) put(r *http.Request, at files.Place, u *upload) (received, error) {
+	if err := u.checkSize(r.ContentLength); err != nil {
 		return received{}, err
 	}
-	most := u.settings.MaxBytes
-	body := &uploadBody{Reader: http.MaxBytesReader(nil, r.Body, int64(most)), upload: u}
+	limit := u.settings.MaxBytes
+	body := &uploadBody{Reader: http.MaxBytesReader(nil, r.Body, int64(limit)), upload: u}
 	hash := sha256.New()
 	content, err := c.host.Files().Put(r.Context(), at, io.TeeReader(body, hash))
 	if err == nil {
@@ -44,22 +45,22 @@ func (c *contents) put(r *http.Request, at files.Place, u *upload) (received, er
 	case body.refusal != nil:
 		return received{}, body.refusal
 	case errors.As(err, new(*http.MaxBytesError)):
-		return received{}, tooLarge(most)
+		return received{}, tooLarge(limit)
 	default:
 		return received{}, storeFailed(err)
 	}
 }
 
-// storeFailed is what a client gets to know of an error of the files' store.
+// storeFailed converts an error from the file store to the failure that the client sees.
 func storeFailed(err error) error {
 	later := &failure{status: http.StatusServiceUnavailable, code: codeInternal, after: time.Second}
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, files.ErrShare):
-		return &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: "the app has too many files on their way at this node: ask again", after: busyTime}
+		return &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: "the app has too many files on their way at this node: ask again", after: busyRetryAfter}
 	case errors.Is(err, files.ErrBusy):
-		later.text, later.after = "too many files are on their way at this node: ask again", busyTime
+		later.text, later.after = "too many files are on their way at this node: ask again", busyRetryAfter
 	case errors.Is(err, files.ErrFull):
 		later.text = "the disks of the cluster are full"
 	case errors.Is(err, files.ErrNotOwner):
@@ -69,13 +70,13 @@ func storeFailed(err error) error {
 	case errors.Is(err, files.ErrTooFew), errors.Is(err, files.ErrAbsent):
 		later.text = "too few nodes can be reached: ask again"
 	default:
-		return wrong(codeOther, "the file did not arrive whole: nothing was stored")
+		return badRequest(codeOther, "the file did not arrive whole: nothing was stored")
 	}
 	return later
 }
 
-// createPendingFile makes the object of a file that is still to come.
-func (q *request) createPendingFile(id string, f *sentFile, content files.Content, until time.Time) (*data.Object, error) {
+// createPendingFile creates the object for a file whose content has not been uploaded yet.
+func (q *request) createPendingFile(id string, f *fileSpec, content files.Content, until time.Time) (*data.Object, error) {
 	content.Until = until.UnixMilli()
 	if content.Bucket != "" {
 		content.Size = int64(q.settings.Files.MaxBytes)
@@ -84,7 +85,7 @@ func (q *request) createPendingFile(id string, f *sentFile, content files.Conten
 }
 
 func beginFile(q *request) (any, error) {
-	f, err := q.readSentFile()
+	f, err := q.readFileSpec()
 	if err != nil {
 		return nil, err
 	}
@@ -92,11 +93,11 @@ func beginFile(q *request) (any, error) {
 		return nil, err
 	}
 	id, served := q.newFile(f)
-	elsewhere, content, err := q.host.Files().Begin(q.ctx(), files.Place{App: q.app.ID, ID: id}, files.UploadLife)
+	uploadURL, content, err := q.host.Files().Begin(q.ctx(), files.Place{App: q.app.ID, ID: id}, files.UploadLife)
 	if err != nil {
 		return nil, err
 	}
-	if err := q.newUpload().beginWithToken(f.Meta, elsewhere != ""); err != nil {
+	if err := q.newUpload().beginWithToken(f.Meta, uploadURL != ""); err != nil {
 		return nil, err
 	}
 	until := time.UnixMilli(q.host.Millis()).Add(files.UploadLife)
@@ -104,40 +105,41 @@ func beginFile(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	leave := auth.IssueUpload(auth.Upload{App: q.app.ID, File: id, Until: until}, auth.KeysOf(&q.app))
-	if elsewhere == "" {
-		elsewhere = q.fileBaseURL() + served + "?" + leaveName + "=" + leave + q.uploadExemption(id, until) + q.uploadUser(id, until)
+	token := auth.IssueUpload(auth.Upload{App: q.app.ID, File: id, Until: until}, auth.KeysOf(&q.app))
+	if uploadURL == "" {
+		uploadURL = q.fileBaseURL() + served + "?" + uploadTokenParameter + "=" + token + q.uploadExemption(id, until) + q.uploadUser(id, until)
 	}
 	return map[string]any{
-		"objectId": id, "createdAt": leandoc.Time(made.Created), "url": f.URL, "mime_type": f.Type, "name": f.Name, "upload_url": elsewhere, "token": leave,
+		"objectId": id, "createdAt": leandoc.Time(made.Created), "url": f.URL, "mime_type": f.Type, "name": f.Name, "upload_url": uploadURL, "token": token,
 		"provider": "s3", "bucket": string(q.app.ID), "key": f.Key,
 	}, nil
 }
 
-// endFile forgets a file that has not arrived.
+// endFile handles the client's report on an upload. It checks the size after a success, and deletes the pending file
+// after a failure.
 func endFile(r *request) (any, error) {
-	var said struct {
+	var body struct {
 		Token  string `json:"token"`
 		Result *bool  `json:"result"`
 	}
-	if err := r.decode(&said); err != nil {
+	if err := r.decode(&body); err != nil {
 		return nil, err
 	}
-	leave, err := auth.ReadUpload(r.app.ID, said.Token, auth.KeysOf(&r.app), time.UnixMilli(r.host.Millis()))
-	if err != nil || said.Result == nil {
-		return struct{}{}, nil //nolint:nilerr // it is nothing but a hint
+	token, err := auth.ReadUpload(r.app.ID, body.Token, auth.KeysOf(&r.app), time.UnixMilli(r.host.Millis()))
+	if err != nil || body.Result == nil {
+		return struct{}{}, nil //nolint:nilerr // the callback is only a hint
 	}
-	if *said.Result {
-		return struct{}{}, r.checkUploadedSize(leave.File)
+	if *body.Result {
+		return struct{}{}, r.checkUploadedSize(token.File)
 	}
-	err = r.removeFile(leave.File, json.RawMessage(files.NotArrived))
+	err = r.removeFile(token.File, json.RawMessage(files.NotArrived))
 	if failure404(err) != nil || failureOf(err).code == codeCondition {
 		err = nil
 	}
 	return struct{}{}, err
 }
 
-// checkUploadedSize removes a file that is too large, and went past the nodes.
+// checkUploadedSize deletes a file that was uploaded directly to a bucket and is too large.
 func (q *request) checkUploadedSize(id string) error {
 	object, err := q.host.Objects().Get(q.ctx(), data.Place{App: q.app.ID, Class: files.Class, ID: id}, data.Asker{Node: true})
 	if err != nil {
@@ -160,7 +162,7 @@ func (q *request) checkUploadedSize(id string) error {
 
 // storeFile stores the request's body.
 func storeFile(q *request) (any, error) {
-	f := &sentFile{Name: q.http.PathValue("name"), Type: q.http.Header.Get("Content-Type")}
+	f := &fileSpec{Name: q.http.PathValue("name"), Type: q.http.Header.Get("Content-Type")}
 	if err := q.checkNewFile(f); err != nil {
 		return nil, err
 	}
@@ -175,9 +177,9 @@ func storeFile(q *request) (any, error) {
 	return map[string]any{"objectId": id, "createdAt": leandoc.Time(made.Created), "url": f.URL, "name": f.Name, "size": size}, nil
 }
 
-// storeContent stores the body, and makes its object: before, if the content goes to a bucket, since without one
-// nobody would remove it there.
-func (q *request) storeContent(at files.Place, f *sentFile) (made *data.Object, size int64, err error) {
+// storeContent stores the request's body and creates the file's object. If the content goes to a bucket, the object is
+// created first, because content without an object would never be deleted there.
+func (q *request) storeContent(at files.Place, f *fileSpec) (made *data.Object, size int64, err error) {
 	_, content, err := q.host.Files().Begin(q.ctx(), at, files.UploadLife)
 	if err == nil && content.Bucket != "" {
 		made, err = q.createPendingFile(at.ID, f, content, time.UnixMilli(q.host.Millis()).Add(files.UploadLife))
@@ -185,14 +187,14 @@ func (q *request) storeContent(at files.Place, f *sentFile) (made *data.Object, 
 	if err != nil {
 		return nil, 0, err
 	}
-	got, err := q.door.contents.put(q.http, at, q.newUpload())
+	got, err := q.handler.contents.put(q.http, at, q.newUpload())
 	if err != nil {
 		return nil, 0, err
 	}
 	ctx, cancel := context.WithTimeout(q.ctx(), requestTimeout)
 	defer cancel()
 	if made != nil {
-		return made, got.size, q.door.contents.name(ctx, made, at, got)
+		return made, got.size, q.handler.contents.setContent(ctx, made, at, got)
 	}
 	f.Meta, _ = json.Marshal(map[string]int64{"size": got.size}) // never fails
 	q.http = q.http.WithContext(ctx)

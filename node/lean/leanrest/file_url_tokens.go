@@ -16,18 +16,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Anybody may see a file's id in an object that refers to it. So a download needs the token in
-// the file's URL, which only the readers of the file's own object are shown.
+// A file's id is not secret, because any object that refers to the file reveals it. A download therefore needs the
+// token in the file's URL. Only callers who may read the file's own object can see that URL.
 
 // authorize refuses a download whose URL lacks the file's token, as if the file did not exist.
-func (c *contents) authorize(r *http.Request, object *data.Object, at files.Place) error {
-	asked, byID := fileurl.Parse(r.URL.Path, at.ID)
+func (c *contentServer) authorize(r *http.Request, object *data.Object, at files.Place) error {
+	requested, byID := fileurl.Parse(r.URL.Path, at.ID)
 	if !byID { // it was found by its key, under one of the app's domains
 		return nil
 	}
 	own := files.Secret(object, files.SecretURLToken)
-	stored, _ := parseURLColumn(object.Columns["url"], at.ID) // another cluster may have made its token
-	if asked.Token != "" && (auth.SameSecret(asked.Token, own) || auth.SameSecret(asked.Token, stored.Token)) {
+	stored, _ := parseURLColumn(object.Columns["url"], at.ID) // its token may come from another cluster
+	if requested.Token != "" && (auth.SameSecret(requested.Token, own) || auth.SameSecret(requested.Token, stored.Token)) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), requestTimeout)
@@ -42,11 +42,11 @@ func (c *contents) authorize(r *http.Request, object *data.Object, at files.Plac
 	if own == "" && door.ParseSettings(app.Settings).Files.IDURLs || slices.ContainsFunc(auth.KeysOf(&app).MasterKeys(), exports) {
 		return nil
 	}
-	if own != "" || asked.Token == "" {
+	if own != "" || requested.Token == "" {
 		return data.ErrNotFound
 	}
 	token, err := (&legacyURLs{objects: c.host.Objects(), app: at.App}).token(ctx, at.ID)
-	if err == nil && !auth.SameSecret(asked.Token, token) {
+	if err == nil && !auth.SameSecret(requested.Token, token) {
 		return data.ErrNotFound
 	}
 	return err
@@ -58,12 +58,13 @@ func parseURLColumn(column json.RawMessage, id string) (fileurl.URL, bool) {
 	return fileurl.Parse(text, id)
 }
 
-// The object that holds an app's seed for the tokens of legacy files, as a secret. No route serves its class.
+// The class and id of the object that stores an app's seed for legacy file tokens. The seed is one of the object's
+// secrets, and no route serves the class.
 const seedClass, seedName = "_FileURL", "seed"
 
-// legacyURLs gives tokens to legacy files once their id URLs are turned off. The tokens are derived
-// from one random seed for each app, so no file has to be rewritten and the app's keys may change.
-// It serves one request.
+// legacyURLs adds tokens to the URLs of legacy files once the app has disabled URLs without a token (files.id-urls).
+// The tokens are derived from one random seed per app, so no file has to be rewritten and the app's keys may change.
+// Each value serves one request.
 type legacyURLs struct {
 	objects data.Store
 	app     wire.AppID
@@ -99,7 +100,7 @@ func (l *legacyURLs) token(ctx context.Context, id string) (string, error) {
 	return fileurl.DeriveToken(l.seed, id), nil
 }
 
-// addToken replaces an id URL that no longer works, in the document of a file.
+// addToken adds the token to the URL in a file's document, if the URL has none and would no longer work.
 func (l *legacyURLs) addToken(ctx context.Context, document map[string]any) error {
 	if l.idURLs {
 		return nil

@@ -13,34 +13,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The key of a file is the end of its URL.
+// A file's key is the last part of its URL.
 
-// checkFileKey checks the prefix, and keeps the key that the master key has chosen. Older SDKs send a random key with every
-// upload and use the one in the answer, so a client's key is replaced and not refused.
-func (q *request) checkFileKey(f *sentFile) error {
+// checkFileKey validates the prefix and the key of a new file. Only the master key may choose a key. A client's key is
+// discarded instead of refused, because older SDKs send a random key with every upload and then use the key in the
+// response.
+func (q *request) checkFileKey(f *fileSpec) error {
 	if q.role != leansign.Master {
 		f.Key = ""
 	}
 	if f.Prefix = strings.Trim(f.Prefix, "/"); f.Prefix != "" && !isRelativePath(f.Prefix) {
-		return wrong(codeOther, "Unsupported file prefix: use a relative path of at most %d bytes, such as gamesaves", mostNamed)
+		return badRequest(codeOther, "Unsupported file prefix: use a relative path of at most %d bytes, such as gamesaves", maxFileNameBytes)
 	}
 	if f.Key == "" {
 		return nil
 	}
 	if !isRelativePath(f.Key) || Serves(f.Key) {
-		return wrong(codeOther, "Unsupported file key: use a relative path of at most %d bytes, such as img/logo.png, that does not begin with files/, 1.1/ or 1.2/", mostNamed)
+		return badRequest(codeOther, "Unsupported file key: use a relative path of at most %d bytes, such as img/logo.png, that does not begin with files/, 1.1/ or 1.2/", maxFileNameBytes)
 	}
 	f.chosen = true
 	return nil
 }
 
 func isRelativePath(text string) bool {
-	odd := slices.ContainsFunc(strings.Split(text, "/"), func(part string) bool { return part == "" || dots(part) })
-	return !odd && len(text) <= mostNamed && !strings.ContainsFunc(text, func(c rune) bool { return c < ' ' })
+	odd := slices.ContainsFunc(strings.Split(text, "/"), func(part string) bool { return part == "" || isDotSegment(part) })
+	return !odd && len(text) <= maxFileNameBytes && !strings.ContainsFunc(text, func(c rune) bool { return c < ' ' })
 }
 
 // newFile returns the id of a new file and the path at which every node serves it. It sets the file's token, key and URL.
-func (q *request) newFile(f *sentFile) (id, served string) {
+func (q *request) newFile(f *fileSpec) (id, served string) {
 	id = string(wire.NewConversationID(q.host.Millis()/1000, rand.Uint64())) // ids of all objects have this form
 	f.token = fileurl.NewToken()
 	root := id + "." + f.token
@@ -64,7 +65,7 @@ func (q *request) newFile(f *sentFile) (id, served string) {
 	return id, served
 }
 
-// fileDomain returns the base URL under which a key alone finds a file of the app; empty: it has none.
+// fileDomain returns the base URL under which the app's files are served by key alone, or "" if there is none.
 func (q *request) fileDomain() string {
 	domains := fileurl.OwnDomains(q.settings.Files.Domains)
 	if len(domains) == 0 {

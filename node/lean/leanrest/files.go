@@ -21,14 +21,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Files of version 1.1. An SDK asks for a token, sends the content to the URL that comes
-// with it, says how that went, and puts the file's URL into a message.
-// Uploads are in file_upload.go, and downloads in file_download.go.
+// This file has the file routes of version 1.1. An SDK requests an upload token, sends the content to the URL that
+// comes with the token, and reports the result. It then puts the file's URL into a message. Uploads are in
+// file_upload.go, and downloads in file_download.go.
 
-// mostNamed is how many characters a file's name may have.
-const mostNamed = 250
+// maxFileNameBytes limits the length of a file's name, MIME type, key and prefix.
+const maxFileNameBytes = 250
 
-// Who may use the routes that are closed by default.
+// OpenAPI descriptions of who may use the file routes that are closed by default.
 const (
 	whoDeletesFile = "It wants the master key, unless the permissions of the class _File grant delete and the file's ACL allows it."
 	whoFindsFiles  = "It wants the master key, unless the permissions of the class _File grant find. Without such a permission, leanmessage.rest.open opens it to any key of the app."
@@ -38,21 +38,21 @@ func fileRoutes() []route {
 	const class = "/1.1/classes/" + files.Class
 	const columns = "name mime_type metaData:object ACL:object"
 	return []route{
-		{method: post, path: "/1.1/fileTokens", does: "Begin to store a file, whose content then goes to upload_url with a PUT", need: needKey, body: columns + " keep_file_name:boolean key prefix", answer: "objectId createdAt url upload_url token provider bucket key mime_type", created: true, handle: beginFile},
-		{method: post, path: "/1.1/fileCallback", does: "Say whether the content has arrived", need: needKey, body: "token result:boolean", answer: "nothing", handle: endFile},
-		{method: post, path: "/1.1/files", does: "Name a file that is somewhere else", need: needKey, query: "fetchWhenSave:boolean", body: columns + " url!", answer: "objectId createdAt url", created: true, handle: nameFile},
-		{method: post, path: "/1.1/files/{name}", does: "Store the body as a file", need: needKey, raw: true, answer: "objectId createdAt url name size:integer", created: true, handle: storeFile},
-		{method: get, path: "/1.1/files/{id}", does: "Say what is known of a file", need: needKey, may: whoMayObject, query: "keys include", answer: "file", handle: getFile},
-		{method: remove, path: "/1.1/files/{id}", does: "Remove a file", need: needKey, may: whoDeletesFile, answer: "nothing", handle: deleteFile},
-		{method: post, path: class, does: "Name a file that is somewhere else", need: needKey, query: "fetchWhenSave:boolean", body: columns + " url!", answer: "objectId createdAt url", created: true, handle: nameFile},
-		{method: get, path: class, does: "Look for files", need: needKey, may: whoFindsFiles, query: "where skip:integer limit:integer order keys include count:boolean", answer: "results:objects count:integer", handle: listFiles},
-		{method: get, path: class + "/{id}", does: "Say what is known of a file", need: needKey, may: whoMayObject, query: "keys include", answer: "file", handle: getFile},
-		{method: remove, path: class + "/{id}", does: "Remove a file", need: needKey, may: whoDeletesFile, answer: "nothing", handle: deleteFile},
+		{method: post, path: "/1.1/fileTokens", summary: "Begin to store a file, whose content then goes to upload_url with a PUT", need: needKey, body: columns + " keep_file_name:boolean key prefix", response: "objectId createdAt url upload_url token provider bucket key mime_type", created: true, handle: beginFile},
+		{method: post, path: "/1.1/fileCallback", summary: "Say whether the content has arrived", need: needKey, body: "token result:boolean", response: "nothing", handle: endFile},
+		{method: post, path: "/1.1/files", summary: "Name a file that is somewhere else", need: needKey, query: "fetchWhenSave:boolean", body: columns + " url!", response: "objectId createdAt url", created: true, handle: createExternalFile},
+		{method: post, path: "/1.1/files/{name}", summary: "Store the body as a file", need: needKey, raw: true, response: "objectId createdAt url name size:integer", created: true, handle: storeFile},
+		{method: get, path: "/1.1/files/{id}", summary: "Say what is known of a file", need: needKey, access: whoMayObject, query: "keys include", response: "file", handle: getFile},
+		{method: remove, path: "/1.1/files/{id}", summary: "Remove a file", need: needKey, access: whoDeletesFile, response: "nothing", handle: deleteFile},
+		{method: post, path: class, summary: "Name a file that is somewhere else", need: needKey, query: "fetchWhenSave:boolean", body: columns + " url!", response: "objectId createdAt url", created: true, handle: createExternalFile},
+		{method: get, path: class, summary: "Look for files", need: needKey, access: whoFindsFiles, query: "where skip:integer limit:integer order keys include count:boolean", response: "results:objects count:integer", handle: listFiles},
+		{method: get, path: class + "/{id}", summary: "Say what is known of a file", need: needKey, access: whoMayObject, query: "keys include", response: "file", handle: getFile},
+		{method: remove, path: class + "/{id}", summary: "Remove a file", need: needKey, access: whoDeletesFile, response: "nothing", handle: deleteFile},
 	}
 }
 
-// sentFile is what a client says of one.
-type sentFile struct {
+// fileSpec is a client's description of a new file.
+type fileSpec struct {
 	Name     string          `json:"name"`
 	Type     string          `json:"mime_type"`
 	Meta     json.RawMessage `json:"metaData"`
@@ -60,18 +60,18 @@ type sentFile struct {
 	URL      string          `json:"url"`
 	KeepName bool            `json:"keep_file_name"`
 	Key      string          `json:"key"`
-	Prefix   string          `json:"prefix"` // of a key that is not chosen
+	Prefix   string          `json:"prefix"` // prefix for a generated key
 
-	token    string        // in its URL; an external file has none
+	token    string        // the token in the file's URL; empty for an external file
 	chosen   bool          // the caller chose the key, and no other file may have it
-	defaults []data.Change // of the class: see [request.admit]
-	edits    classes.Edits // of its hook
+	defaults []data.Change // the class's default values: see [request.checkNewFile]
+	edits    classes.Edits // changes made by the beforeSave hook
 	uploader string        // the account of the request's session, if it has one
 }
 
-// readSentFile reads what the body says.
-func (q *request) readSentFile() (*sentFile, error) {
-	f := &sentFile{}
+// readFileSpec parses and validates the description of a new file in the body.
+func (q *request) readFileSpec() (*fileSpec, error) {
+	f := &fileSpec{}
 	if err := q.decode(f); err != nil {
 		return nil, err
 	}
@@ -89,8 +89,9 @@ func (q *request) readSentFile() (*sentFile, error) {
 	return f, q.checkNewFile(f)
 }
 
-// checkNewFile checks a new file against the rules of its class before anything is stored, and notes the defaults.
-func (q *request) checkNewFile(f *sentFile) error {
+// checkNewFile checks a new file against the rules of its class before anything is stored. It also sets the file's
+// defaults and uploader.
+func (q *request) checkNewFile(f *fileSpec) error {
 	if err := f.check(); err != nil {
 		return err
 	}
@@ -98,7 +99,7 @@ func (q *request) checkNewFile(f *sentFile) error {
 	defer cancel()
 	bounded := *q
 	bounded.http = q.http.WithContext(ctx)
-	r, err := requestAbout(&bounded, files.Class)
+	r, err := newObjectRequest(&bounded, files.Class)
 	if err == nil {
 		err = r.findOwner()
 	}
@@ -112,23 +113,23 @@ func (q *request) checkNewFile(f *sentFile) error {
 	return err
 }
 
-func (f *sentFile) check() error {
+func (f *fileSpec) check() error {
 	if f.Type == "" {
 		f.Type = mediatype.OfName(f.Name)
 	}
-	if len(f.Name) > mostNamed {
-		return wrong(codeOther, "the name has %d bytes, want at most %d", len(f.Name), mostNamed)
+	if len(f.Name) > maxFileNameBytes {
+		return badRequest(codeOther, "the name has %d bytes, want at most %d", len(f.Name), maxFileNameBytes)
 	}
-	if strings.ContainsFunc(f.Name+f.Type, func(c rune) bool { return c < ' ' }) || len(f.Type) > mostNamed {
-		return wrong(codeOther, "the name or mime_type of a file has characters that it cannot have")
+	if strings.ContainsFunc(f.Name+f.Type, func(c rune) bool { return c < ' ' }) || len(f.Type) > maxFileNameBytes {
+		return badRequest(codeOther, "the name or mime_type of a file has characters that it cannot have")
 	}
 	return nil
 }
 
 func present(value json.RawMessage) bool { return len(value) > 0 && string(value) != "null" }
 
-// columns are those that the file's object begins with.
-func (f *sentFile) columns() []data.Change {
+// columns returns the initial columns of the file's object.
+func (f *fileSpec) columns() []data.Change {
 	text := func(s string) json.RawMessage {
 		b, _ := json.Marshal(s) // never fails
 		return b
@@ -146,8 +147,8 @@ func (f *sentFile) columns() []data.Change {
 	return all
 }
 
-// createFile makes the object of a file.
-func (q *request) createFile(id string, f *sentFile, more ...data.Change) (*data.Object, error) {
+// createFile creates the object of a file.
+func (q *request) createFile(id string, f *fileSpec, more ...data.Change) (*data.Object, error) {
 	changes, err := f.edits.Apply(slices.Concat(f.defaults, f.columns()))
 	if err != nil {
 		return nil, err
@@ -171,7 +172,7 @@ func (q *request) createFile(id string, f *sentFile, more ...data.Change) (*data
 	return q.host.Objects().Save(q.ctx(), save)
 }
 
-// fileBaseURL is the address at which the client has asked: a domain of the app, which leads to
+// fileBaseURL returns the base URL that the client used for this request. It is a domain of the app, and may lead to
 // any node.
 func (q *request) fileBaseURL() string {
 	if edge := edgescope.Of(q.ctx()); edge != nil {
@@ -182,23 +183,23 @@ func (q *request) fileBaseURL() string {
 
 // removeFile removes a file's object, and its content.
 func (q *request) removeFile(id string, condition json.RawMessage) error {
-	err := q.door.contents.uploads().Forget(q.ctx(), files.Place{App: q.app.ID, ID: id}, condition)
+	err := q.handler.contents.uploads().Forget(q.ctx(), files.Place{App: q.app.ID, ID: id}, condition)
 	if errors.Is(err, files.ErrBucket) {
 		return storeFailed(err)
 	}
 	return err
 }
 
-// nameFile makes the object of a file that is not kept here.
-func nameFile(q *request) (any, error) {
-	f, err := q.readSentFile()
+// createExternalFile creates the object for a file that is hosted elsewhere.
+func createExternalFile(q *request) (any, error) {
+	f, err := q.readFileSpec()
 	if err != nil {
 		return nil, err
 	}
 	if u, err := url.Parse(f.URL); err != nil || u.Host == "" {
-		return nil, wrong(codeOther, "url is %.200q, want where the file is; to store one, begin with /1.1/fileTokens", f.URL)
+		return nil, badRequest(codeOther, "url is %.200q, want where the file is; to store one, begin with /1.1/fileTokens", f.URL)
 	}
-	f.Key = "" // only a file that is stored here has one
+	f.Key = "" // only files that are stored here have a key
 	if err := q.newUpload().begin(0); err != nil {
 		return nil, err
 	}
@@ -206,12 +207,12 @@ func nameFile(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := q.toggle("fetchWhenSave")
+	all, err := q.boolean("fetchWhenSave")
 	if err != nil {
 		return nil, err
 	}
 	if all {
-		if document, err := readFile(q, made.ID); err == nil { // else the caller may not read it
+		if document, err := readFile(q, made.ID); err == nil { // fails if the caller may not read the file
 			return document, nil
 		}
 	}
@@ -227,7 +228,7 @@ func getFile(r *request) (any, error) {
 }
 
 func readFile(r *request, id string) (map[string]any, error) {
-	q, err := requestAbout(r, files.Class)
+	q, err := newObjectRequest(r, files.Class)
 	if err != nil {
 		return nil, err
 	}
@@ -239,7 +240,7 @@ func readFile(r *request, id string) (map[string]any, error) {
 }
 
 func listFiles(r *request) (any, error) {
-	q, err := requestAbout(r, files.Class)
+	q, err := newObjectRequest(r, files.Class)
 	if err != nil {
 		return nil, err
 	}
@@ -248,7 +249,7 @@ func listFiles(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.Count, err = q.toggle("count"); err != nil {
+	if s.Count, err = q.boolean("count"); err != nil {
 		return nil, err
 	}
 	found, err := q.classes.Find(q.ctx(), q.visit, s)
@@ -272,7 +273,7 @@ func listFiles(r *request) (any, error) {
 }
 
 func deleteFile(r *request) (any, error) {
-	q, err := requestAbout(r, files.Class)
+	q, err := newObjectRequest(r, files.Class)
 	if err != nil {
 		return nil, err
 	}
@@ -286,8 +287,8 @@ func deleteFile(r *request) (any, error) {
 	return struct{}{}, r.removeFile(id, nil)
 }
 
-// shownFile is what clients see of a file.
-func shownFile(ctx context.Context, o *data.Object, urls *legacyURLs) (map[string]any, error) {
+// fileDocument returns the JSON document that clients see for a file.
+func fileDocument(ctx context.Context, o *data.Object, urls *legacyURLs) (map[string]any, error) {
 	shown := map[string]any{"objectId": o.ID, "createdAt": leandoc.Time(o.Created), "updatedAt": leandoc.Time(o.Updated)}
 	for column, value := range o.Columns {
 		if column != files.ColumnContent {

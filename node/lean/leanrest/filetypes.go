@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// extension returns what a name ends with, if a URL can have it as it is.
+// extension returns the lowercase extension of a file name. It returns "" unless the extension has 1 to 9 letters or
+// digits, which need no escaping in a URL.
 func extension(name string) string {
 	ext := strings.ToLower(path.Ext(name))
 	plain := func(c rune) bool { return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' }

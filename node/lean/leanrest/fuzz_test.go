@@ -28,7 +28,7 @@ func FuzzRequest(f *testing.F) {
 		if a.status == http.StatusMovedPermanently || a.status == http.StatusTemporaryRedirect {
 			return // the path was not in its normal form
 		}
-		if a.status >= http.StatusInternalServerError && a.status != http.StatusNotImplemented || !json.Valid([]byte(a.text)) && r.answer != answerPage {
+		if a.status >= http.StatusInternalServerError && a.status != http.StatusNotImplemented || !json.Valid([]byte(a.text)) && r.response != htmlResponse {
 			t.Errorf("%s %s?%s with %q: %d %s", r.method, path, query, body, a.status, a.text)
 		}
 	})

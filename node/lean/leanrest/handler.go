@@ -28,24 +28,23 @@ import (
 const (
 	// requestTimeout bounds one request.
 	requestTimeout = 10 * time.Second
-	// readTimeout is how long what is sent with one may be on its way, and
-	// writeTimeout how long it all may take, with the answer: who sends or reads a
-	// byte now and then would hold what a request holds for ever.
+	// readTimeout limits the time to read a request, and writeTimeout the time until its response is written. Without
+	// them, a client that sends or reads very slowly could hold a request's resources forever.
 	readTimeout, writeTimeout = 20 * time.Second, 60 * time.Second
 )
 
-// Host is the node that the door stands in.
+// Host is the node that this frontend runs on.
 type Host interface {
 	door.Host
 
-	// OnlineCount says how many users of the app have a session on any node.
+	// OnlineCount returns how many of the app's users have a session on any node.
 	OnlineCount(ctx context.Context, app wire.AppID) (int, error)
-	// Objects keeps the objects of apps.
+	// Objects returns the store for the apps' objects.
 	Objects() data.Store
-	// Files keeps what files have in them.
+	// Files returns the store for file contents.
 	Files() files.Store
-	// FileDomain returns the app whose files were under a name before they were brought in;
-	// empty: there is none.
+	// FileDomain returns the app whose files were served under a host name before they were imported, or "" if there is
+	// none.
 	FileDomain(name string) wire.AppID
 }
 
@@ -56,27 +55,29 @@ type handler struct {
 	rates    *rates
 	people   *people.People
 	bans     *userban.Checker
-	ends     *signingOut
-	contents *contents
+	sessions *sessionEnder
+	contents *contentServer
 	classes  *classes.Classes
 	upstream *upstream.Passage
 
-	audit     *audit.Recorder // nil, as is operators, unless the host is an audit.Host
+	audit     *audit.Recorder // audit and operators are nil unless the host is an audit.Host
 	operators audit.Authenticator
 	admission *admission.Controller // nil unless the host is a capability.Admitter
 }
 
-// Handler returns what answers requests under /1.1/, /1.2/ and /files/. It needs no
-// closing: nothing runs when no request does. Accounts has all but the time; servers leads to
-// those of the apps.
+// Handler returns the handler for requests under /1.1/, /1.2/ and /files/. It needs no closing, because it owns no
+// goroutines between requests.
+//
+// Handler sets the fields Millis, Ended and Since of accounts itself. It uses servers to proxy requests to the apps'
+// own servers.
 func Handler(host Host, accounts people.Options, servers *upstream.Passage) http.Handler {
 	h := &handler{host: host, mux: http.NewServeMux(), rates: newRates(), classes: classes.New(host.Objects(), host.Millis)}
 	if accounts.Logger == nil {
 		accounts.Logger = slog.New(slog.DiscardHandler)
 	}
-	h.contents = newContents(host, accounts.Logger)
-	h.ends = &signingOut{host: host, places: make(chan struct{}, maxSigningOut), logger: accounts.Logger}
-	accounts.Millis, accounts.Ended, accounts.Since, h.upstream = host.Millis, h.ends.all, h.ends.since, servers
+	h.contents = newContentServer(host, accounts.Logger)
+	h.sessions = &sessionEnder{host: host, retrySlots: make(chan struct{}, maxPendingSignOuts), logger: accounts.Logger}
+	accounts.Millis, accounts.Ended, accounts.Since, h.upstream = host.Millis, h.sessions.endAll, h.sessions.validAfter, servers
 	if audited, ok := host.(audit.Host); ok {
 		h.audit, h.operators = audited.Audit()
 	}
@@ -89,7 +90,7 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 		h.mux.HandleFunc(r.method+" "+r.path, h.serve(r))
 	}
 	for _, r := range unservedRoutes() {
-		h.mux.HandleFunc(r.method+" "+r.path, h.absent)
+		h.mux.HandleFunc(r.method+" "+r.path, h.serveNoRoute)
 	}
 	return h
 }
@@ -97,13 +98,14 @@ func Handler(host Host, accounts people.Options, servers *upstream.Passage) http
 // ServeHTTP implements http.Handler.
 func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	allowOrigins(rw.Header(), r.Header.Get("Access-Control-Request-Headers"))
-	if r.Header.Get(exportHeader) != "" { // so that a fetch notices when LeanCloud's domain has moved here
+	if r.Header.Get(exportHeader) != "" { // lets "leancloud fetch" detect that LeanCloud's domain now points to this cluster
 		rw.Header().Set(exportHeader, "supported")
 	}
-	// The server undoes it after the answer; what is no connection has no deadlines.
+	// The server resets the deadlines after the response. Errors are ignored, because some writers do not support
+	// deadlines.
 	deadlines, now := http.NewResponseController(rw), time.Now()
-	if isFile := strings.HasPrefix(r.URL.Path, filesPath) || !Serves(r.URL.Path); isFile || bringsFile(r) {
-		r.Body = &patient{ReadCloser: r.Body, deadlines: deadlines}
+	if isFile := strings.HasPrefix(r.URL.Path, filesPath) || !Serves(r.URL.Path); isFile || isFileUpload(r) {
+		r.Body = &minRateReader{ReadCloser: r.Body, deadlines: deadlines}
 		if isFile {
 			h.contents.ServeHTTP(rw, r)
 			return
@@ -117,7 +119,7 @@ func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		rw.WriteHeader(http.StatusNoContent)
 		return
 	}
-	r, answered := connect(r, deadlines, budget.PoolOf(h.host))
+	r, answered := withConnection(r, deadlines, budget.PoolOf(h.host))
 	defer answered()
 	r, err := unwrap(r)
 	if err != nil {
@@ -127,27 +129,27 @@ func (h *handler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	h.route(rw, r)
 }
 
-// route answers a request that is as it was meant.
+// route dispatches a request to its handler. A text/plain request must already be unwrapped.
 func (h *handler) route(rw http.ResponseWriter, r *http.Request) {
-	r = straight(r)
+	r = normalizePath(r)
 	if _, pattern := h.mux.Handler(r); pattern == "" {
-		h.absent(rw, r)
+		h.serveNoRoute(rw, r)
 		return
 	}
 	h.mux.ServeHTTP(rw, r)
 }
 
-// Serves tells whether a path is this door's, however many slashes it has. Others are if
-// they are under a [Host.FileDomain], and nothing else is there.
+// Serves reports whether a path belongs to this frontend. It ignores repeated leading slashes. Other paths also belong
+// to it if the host name is a [Host.FileDomain] and nothing else serves them.
 func Serves(path string) bool {
 	path = "/" + strings.TrimLeft(path, "/")
 	return strings.HasPrefix(path, "/1.1/") || strings.HasPrefix(path, "/1.2/") || strings.HasPrefix(path, filesPath)
 }
 
-// straight takes slashes away that are too many: a base URL often ends with one. SDKs for iOS
-// spell the class of files in their own way.
-func straight(r *http.Request) *http.Request {
-	path := r.URL.EscapedPath() // in which a slash of an id is none
+// normalizePath removes redundant slashes, which are common because base URLs often end with one. It also corrects
+// "_file", the iOS SDKs' spelling of the class "_File".
+func normalizePath(r *http.Request) *http.Request {
+	path := r.URL.EscapedPath() // escaped, so that a slash inside an id is not a separator
 	fields := strings.FieldsFunc(path, func(c rune) bool { return c == '/' })
 	if len(fields) > 2 && fields[1] == "classes" && fields[2] == "_file" {
 		fields[2] = "_File"
@@ -165,17 +167,17 @@ func straight(r *http.Request) *http.Request {
 func (h *handler) serve(r route) http.HandlerFunc {
 	return func(rw http.ResponseWriter, hr *http.Request) {
 		ctx, cancel := hr.Context(), context.CancelFunc(func() {})
-		if !r.raw { // how long a file may take hangs on its size
+		if !r.raw { // the duration of an upload depends on its size
 			ctx, cancel = context.WithTimeout(ctx, requestTimeout)
 		}
 		defer cancel()
-		var own *budget.Budget // nil within a batch, whose requests share one
+		var own *budget.Budget // nil in a subrequest, which shares the budget of its batch
 		if budget.Of(ctx) == nil {
 			ctx, own = budget.Begin(ctx, budget.PoolOf(h.host))
 			defer own.End()
 		}
-		answer, err := h.answer(hr.WithContext(ctx), r, own == nil)
-		if write, ok := answer.(written); ok && err == nil {
+		answer, err := h.execute(hr.WithContext(ctx), r, own == nil)
+		if write, ok := answer.(rawResponse); ok && err == nil {
 			if err = write(rw); err == nil {
 				return
 			}
@@ -185,15 +187,15 @@ func (h *handler) serve(r route) http.HandlerFunc {
 			return
 		}
 		status := http.StatusOK
-		if _, was := answer.(there); r.created && !was {
+		if _, was := answer.(existingObject); r.created && !was {
 			status = http.StatusCreated
 			setLocation(rw.Header(), &r, hr, answer)
 		}
-		respond(sending{rw, own}, status, answer)
+		respond(budgetWriter{rw, own}, status, answer)
 	}
 }
 
-// setLocation says where a new object can be read. The path is relative to the host that was asked.
+// setLocation sets the Location header for a new object. The value is a path without a host.
 func setLocation(header http.Header, r *route, hr *http.Request, answer any) {
 	document, _ := answer.(map[string]any)
 	id, ok := document["objectId"]
@@ -204,29 +206,29 @@ func setLocation(header http.Header, r *route, hr *http.Request, answer any) {
 	switch {
 	case strings.HasPrefix(r.path, "/1.1/file"):
 		class = "/1.1/files"
-	case r.answer == "user":
+	case r.response == "user":
 		class = "/1.1/users"
 	}
 	header.Set("Location", class+"/"+url.PathEscape(fmt.Sprint(id)))
 }
 
-// answer admits a request and runs its handler.
-func (h *handler) answer(hr *http.Request, r route, inBatch bool) (any, error) {
+// execute admits a request and runs its handler.
+func (h *handler) execute(hr *http.Request, r route, inBatch bool) (any, error) {
 	q, err := h.admit(hr, r)
 	if err != nil {
 		return nil, err
 	}
 	if !inBatch { // a batch is admitted as a whole
-		permit, err := q.awaitTurn()
+		permit, err := q.awaitAdmission()
 		if err != nil {
 			return nil, err
 		}
 		defer permit.Release()
 	}
 	entry := q.beginAudit()
-	answer, err := handleWithin(q)
-	if write, ok := answer.(written); ok && err == nil {
-		return written(func(rw http.ResponseWriter) error {
+	answer, err := handleWithinBudget(q)
+	if write, ok := answer.(rawResponse); ok && err == nil {
+		return rawResponse(func(rw http.ResponseWriter) error {
 			err := write(rw)
 			q.endAudit(entry, err)
 			return err
@@ -236,8 +238,8 @@ func (h *handler) answer(hr *http.Request, r route, inBatch bool) (any, error) {
 	return answer, err
 }
 
-// there is the answer to a request that would have made something, and has found it.
-type there map[string]any
+// existingObject is the response to a create request that found an existing object. It gets status 200 instead of 201.
+type existingObject map[string]any
 
 func respond(rw http.ResponseWriter, status int, body any) {
 	rw.Header().Set("Content-Type", "application/json; charset=utf-8")
@@ -245,16 +247,16 @@ func respond(rw http.ResponseWriter, status int, body any) {
 	rw.WriteHeader(status)
 	e := json.NewEncoder(rw)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(body) // the client has gone if this fails
+	_ = e.Encode(body) // fails if the client has disconnected
 }
 
-// WriteError answers a request that cannot reach the handler with an error in the API's format.
+// WriteError writes an error in the API's format, for a request that cannot reach the handler.
 func WriteError(rw http.ResponseWriter, r *http.Request, err error) {
 	allowOrigins(rw.Header(), r.Header.Get("Access-Control-Request-Headers"))
 	fail(rw, err)
 }
 
-// fail answers with an error.
+// fail writes an error response.
 func fail(rw http.ResponseWriter, err error) {
 	f := failureOf(err)
 	if f.after > 0 {

@@ -17,41 +17,40 @@ import (
 )
 
 const (
-	usualMessages = 100
-	mostMessages  = 1000
-	mostTime      = 1 << 52
+	defaultHistoryLimit = 100
+	maxHistoryLimit     = 1000
+	maxTimestamp        = 1 << 52
 )
 
-// span is which messages somebody wants: those after start, in the direction,
-// up to end.
+// span is a requested range of messages. It runs from start to end, in the direction given by newer.
 type span struct {
 	start, end ask.Place
 	newer      bool // oldest first
 	limit      int
 }
 
-// historySpan reads it from the query.
+// historySpan parses the range of messages from the query.
 func (q *request) historySpan() (span, error) {
 	s := span{start: ask.Place{Message: wire.MessageID(q.parameter("msgid"))}, end: ask.Place{Message: wire.MessageID(q.parameter("till_msgid"))}}
 	var errs [6]error
 	var limit int64
 	alias := "timestamp"
 	if q.parameter(alias) == "" && q.parameter("max_ts") != "" {
-		alias = "max_ts" // of old back ends
+		alias = "max_ts" // the name that old back ends use
 	}
-	s.start.Time, errs[0] = q.number(alias, 0, 0, mostTime)
-	s.end.Time, errs[1] = q.number("till_timestamp", 0, 0, mostTime)
-	s.start.Included, errs[2] = q.toggle("include_start")
-	s.end.Included, errs[3] = q.toggle("include_stop")
-	s.newer, errs[4] = q.toggle("reversed")
-	limit, errs[5] = q.number("limit", usualMessages, 1, mostMessages)
+	s.start.Time, errs[0] = q.number(alias, 0, 0, maxTimestamp)
+	s.end.Time, errs[1] = q.number("till_timestamp", 0, 0, maxTimestamp)
+	s.start.Included, errs[2] = q.boolean("include_start")
+	s.end.Included, errs[3] = q.boolean("include_stop")
+	s.newer, errs[4] = q.boolean("reversed")
+	limit, errs[5] = q.number("limit", defaultHistoryLimit, 1, maxHistoryLimit)
 	s.limit = int(limit)
 	if err := errors.Join(errs[:]...); err != nil {
 		return s, firstFailure(errs[:])
 	}
 	for _, p := range []ask.Place{s.start, s.end} {
 		if p.Message != "" && p.Time == 0 {
-			return s, wrong(codeMissing, "a message is named by its id and its timestamp")
+			return s, badRequest(codeMissing, "a message is named by its id and its timestamp")
 		}
 	}
 	return s, nil
@@ -62,7 +61,7 @@ func firstFailure(errs []error) error {
 	return errs[i]
 }
 
-// item is a message as it is listed.
+// item is the JSON form of a message in a list.
 type item struct {
 	ID           wire.MessageID `json:"msg-id"`
 	Conversation string         `json:"conv-id"`
@@ -73,20 +72,20 @@ type item struct {
 	Binary       bool           `json:"bin"`
 	IsConv       bool           `json:"is-conv"`
 	IsRoom       bool           `json:"is-room"`
-	FromIP       string         `json:"from-ip"` // not kept
+	FromIP       string         `json:"from-ip"` // always empty: the address is not stored
 	AckAt        int64          `json:"ack-at,omitempty"`
 	PatchedAt    int64          `json:"patch-timestamp,omitempty"`
 	Recalled     bool           `json:"recall,omitempty"`
 	MentionAll   bool           `json:"mention-all,omitempty"`
 	Mentions     []wire.UserID  `json:"mention-client-ids,omitempty"`
 
-	// Original is when the message was sent, in lists whose order needs another Timestamp.
+	// Original is the real send time. It is set only in lists that are sorted by a different Timestamp.
 	Original int64 `json:"original-timestamp,omitempty"`
 }
 
-func itemOf(m *state.Message, shown string, preset state.Preset) item {
+func itemOf(m *state.Message, publicID string, preset state.Preset) item {
 	i := item{
-		ID: m.ID, Conversation: shown, To: shown, From: m.From, Timestamp: m.Sent(),
+		ID: m.ID, Conversation: publicID, To: publicID, From: m.From, Timestamp: m.Sent(),
 		IsConv: preset != state.PresetRoom, IsRoom: preset == state.PresetRoom,
 		PatchedAt: m.Edited, Recalled: m.Recalled, MentionAll: m.MentionAll, Mentions: m.Mentions,
 	}
@@ -102,18 +101,17 @@ func listMessages(q *request) (any, error) {
 	return q.history(q.http.PathValue("id"))
 }
 
-// history reads messages of a conversation, for the app or for the user who has
-// a signature for it.
-func (q *request) history(shown string) (any, error) {
+// history lists a conversation's messages, either for the app or for a user who presents a signature.
+func (q *request) history(publicID string) (any, error) {
 	s, err := q.historySpan()
 	if err != nil {
 		return nil, err
 	}
-	reader, err := q.historyReader(shown)
+	reader, err := q.historyReader(publicID)
 	if err != nil {
 		return nil, err
 	}
-	id, err := q.conversationOf(shown, q.route.kind, codeConvNotFound)
+	id, err := q.conversationOf(publicID, q.route.kind, codeConvNotFound)
 	if err != nil {
 		return nil, err
 	}
@@ -126,11 +124,11 @@ func (q *request) history(shown string) (any, error) {
 		}
 		return nil, err
 	}
-	shown = leandoc.ShownID(id, a.History.Preset)
+	publicID = leandoc.ShownID(id, a.History.Preset)
 	items := make([]item, len(a.History.Messages))
 	for i := range a.History.Messages {
 		m := &a.History.Messages[i]
-		items[i] = itemOf(m.Message, shown, a.History.Preset)
+		items[i] = itemOf(m.Message, publicID, a.History.Preset)
 		items[i].AckAt = m.AckAt
 	}
 	if !s.newer {
@@ -139,9 +137,9 @@ func (q *request) history(shown string) (any, error) {
 	return items, nil
 }
 
-// historyReader says for whom messages are read: for the app, with its master
-// key, or for the user who is allowed by a signature, if the app wants one.
-func (q *request) historyReader(shown string) (wire.UserID, error) {
+// historyReader returns the user on whose behalf history is read, or "" for the master key. Without the master key, the
+// app must have enabled history signatures, and the request must have a valid one.
+func (q *request) historyReader(publicID string) (wire.UserID, error) {
 	if q.role == leansign.Master {
 		return "", nil
 	}
@@ -150,13 +148,13 @@ func (q *request) historyReader(shown string) (wire.UserID, error) {
 	}
 	client := q.parameter("client_id")
 	if client == "" {
-		client = q.parameter("peerid") // of version 1.1
+		client = q.parameter("peerid") // the name in version 1.1
 	}
 	reader, err := user("client_id", client)
 	if err != nil {
 		return "", err
 	}
-	at, err := q.number("signature_ts", 0, 0, mostTime)
+	at, err := q.number("signature_ts", 0, 0, maxTimestamp)
 	if err != nil {
 		return "", err
 	}
@@ -164,7 +162,7 @@ func (q *request) historyReader(shown string) (wire.UserID, error) {
 	if err != nil {
 		return "", err
 	}
-	action := leansign.Action{Verb: leansign.History, App: string(q.app.ID), Client: client, Conversation: shown}
+	action := leansign.Action{Verb: leansign.History, App: string(q.app.ID), Client: client, Conversation: publicID}
 	given := leansign.Given{Signature: q.parameter("signature"), Timestamp: at, Nonce: q.parameter("nonce")}
 	err = q.tryKeys(given.Signature, func(keys auth.Keys) error {
 		_, err := leansign.CheckAny(keys.MasterKeys(), action, given, leansign.Window{Now: q.host.Millis(), After: after})
@@ -179,7 +177,7 @@ func (q *request) historyReader(shown string) (wire.UserID, error) {
 	return reader, nil
 }
 
-// validAfter asks since when what a user shows is good.
+// validAfter returns the time before which a user's signatures and tokens are invalid.
 func (q *request) validAfter(u wire.UserID) (int64, error) {
 	return validAfter(q.ctx(), q.host, q.app.ID, u)
 }

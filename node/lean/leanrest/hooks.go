@@ -20,28 +20,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Where requests meet the class and account hooks of an app's LeanEngine.
+// This file connects requests to the class and account hooks in an app's LeanEngine.
 
-// The codes for a hook that has not answered in time, and for one that has refused or cannot be reached.
+// The error codes for a hook that timed out, and for a hook that refused or is unreachable.
 const codeHookTimeout, codeHookFailed = 141, 142
 
-// hookRefusal begins the error of a hook. Apps cut it off to get at the hook's own message.
+// hookRefusal is the prefix of a hook's error. Apps strip it to get the hook's own message.
 const hookRefusal = "Cloud Code validation failed. Error detail : "
 
-// hookByteWork is what a byte of a hook's answer costs: the object was previewed and encoded, and the
-// answer is decoded and compared.
+// hookByteWork is the work charged per byte of a hook's response. It covers previewing and encoding the object, and
+// decoding and comparing the response.
 const hookByteWork = 2 * inputByteWork
 
 // HookHost is a [Host] that calls class hooks.
 type HookHost interface {
-	// ClassHooks returns those of an app; nil: it has none.
+	// ClassHooks returns an app's class hooks, or nil if it has none.
 	ClassHooks(app wire.AppID) *hooks.Classes
-	// QueuesEvents reports whether all nodes can store the events for after-hooks. If not, it logs that
-	// this hook is left out.
+	// QueuesEvents reports whether all nodes can store the events for after-hooks. If not, it logs that h is skipped.
 	QueuesEvents(app wire.AppID, h hooks.Hook) bool
 }
 
-// readMarks takes the marks that turn hooks off out of the body: they are neither columns nor parameters.
+// readMarks moves the marks that disable hooks from the body to q.marks. They are neither columns nor parameters.
 func (q *request) readMarks() error {
 	names := []string{"__ignore_hooks", "__before", "__after"}
 	marked := false
@@ -65,11 +64,11 @@ func (q *request) readMarks() error {
 	if len(marks) == 0 {
 		return nil
 	}
-	text, _ := json.Marshal(marks) // it was read as JSON
+	text, _ := json.Marshal(marks) // cannot fail: the values were parsed as JSON
 	var rest bytes.Buffer
 	e := json.NewEncoder(&rest)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(columns) // likewise
+	_ = e.Encode(columns) // cannot fail either
 	q.body = rest.Bytes()
 	return decode(text, &q.marks, "")
 }
@@ -80,10 +79,10 @@ type requestHooks struct {
 	host    HookHost
 	engine  *hooks.Classes
 	nested  bool                         // the request has the hook key, so the engine has sent it
-	caller  func() (*data.Object, error) // the account of the request's session; nil: it has none
+	caller  func() (*data.Object, error) // returns the account of the request's session, or nil
 }
 
-// hooksOf returns the hooks of a request; nil: its app has none.
+// hooksOf returns the hooks for a request, or nil if its app has none.
 func hooksOf(q *request) classes.Hooks {
 	host, ok := q.host.(HookHost)
 	if !ok {
@@ -99,20 +98,20 @@ func hooksOf(q *request) classes.Hooks {
 	}
 }
 
-// wants reports whether the request calls a hook.
-func (r *requestHooks) wants(ctx context.Context, h hooks.Hook) (bool, error) {
+// shouldCall reports whether a hook exists and the request has not disabled it.
+func (r *requestHooks) shouldCall(ctx context.Context, h hooks.Hook) (bool, error) {
 	if r.engine.Skips(&r.request.marks, r.nested || r.request.role == leansign.Master, h) {
 		return false, nil
 	}
 	return r.engine.Has(ctx, h)
 }
 
-// call calls a before-hook. Without an error, a nil answer says that the hook is gone.
+// call calls a before-hook. It returns nil and no error if the hook is no longer defined.
 func (r *requestHooks) call(ctx context.Context, call *hooks.Call) (map[string]json.RawMessage, error) {
 	if err := budget.Of(ctx).Check(); err != nil {
 		return nil, err
 	}
-	if err := expandFiles(ctx, r.request.door.classes, r.request.legacyURLs(), call); err != nil {
+	if err := expandFiles(ctx, r.request.handler.classes, r.request.legacyURLs(), call); err != nil {
 		return nil, err
 	}
 	call.Address, call.Nested = addressOf(r.request.http), r.nested
@@ -131,7 +130,7 @@ func (r *requestHooks) call(ctx context.Context, call *hooks.Call) (map[string]j
 // Before implements [classes.Hooks].
 func (r *requestHooks) Before(ctx context.Context, class string, write data.Write) (classes.BeforeHook, error) {
 	h := hooks.Hook{Class: class, Name: [...]string{data.Created: hooks.BeforeSave, data.Updated: hooks.BeforeUpdate, data.Deleted: hooks.BeforeDelete}[write]}
-	if wanted, err := r.wants(ctx, h); !wanted {
+	if wanted, err := r.shouldCall(ctx, h); !wanted {
 		return nil, err
 	}
 	return func(ctx context.Context, object map[string]any) (map[string]json.RawMessage, error) {
@@ -151,7 +150,7 @@ func (r *requestHooks) After(ctx context.Context, at data.Place, write data.Writ
 
 func (r *requestHooks) queue(ctx context.Context, at data.Place, write data.Write, notice stored.Notice) (context.Context, error) {
 	h := hooks.Hook{Class: at.Class, Name: notice.Hook}
-	if wanted, err := r.wants(ctx, h); !wanted || !r.host.QueuesEvents(at.App, h) {
+	if wanted, err := r.shouldCall(ctx, h); !wanted || !r.host.QueuesEvents(at.App, h) {
 		return ctx, err
 	}
 	caller, err := r.caller()
@@ -162,7 +161,7 @@ func (r *requestHooks) queue(ctx context.Context, at data.Place, write data.Writ
 	return data.WithNotice(ctx, at, write, notice), err
 }
 
-// hookAccount is an account as hooks get it; nil for none.
+// hookAccount returns the document that hooks receive for an account, or nil if account is nil.
 func hookAccount(account *data.Object) map[string]any {
 	if account == nil {
 		return nil
@@ -177,7 +176,7 @@ type accountHooks struct {
 	objects objectRequest
 }
 
-// accountHooksOf returns the hooks of a request about accounts; nil: its app has none.
+// accountHooksOf returns the account hooks for a request, or nil if its app has none.
 func accountHooksOf(q objectRequest) people.Hooks {
 	if r, ok := q.visit.Hooks.(*requestHooks); ok {
 		return accountHooks{r, q}
@@ -198,7 +197,7 @@ func (a accountHooks) BeforeWrite(ctx context.Context, p *classes.Pending) (cont
 // AuthData implements [people.Hooks].
 func (a accountHooks) AuthData(ctx context.Context, logins json.RawMessage) (json.RawMessage, error) {
 	h := hooks.Hook{Class: people.Class, Name: hooks.OnAuthData}
-	if wanted, err := a.wants(ctx, h); !wanted {
+	if wanted, err := a.shouldCall(ctx, h); !wanted {
 		return nil, err
 	}
 	answer, err := a.call(ctx, &hooks.Call{Hook: h, AuthData: logins})
@@ -217,8 +216,8 @@ func (a accountHooks) Verified(ctx context.Context, at data.Place, phone bool) (
 	return a.queue(ctx, at, data.Updated, notice)
 }
 
-// loggedIn passes a user who has proved who they are through onLogin, before they get their session.
-// A new account has passed beforeSave instead.
+// loggedIn runs the ban check and the onLogin hook for an authenticated user, before they get their session. A new
+// account skips onLogin, because it has passed beforeSave.
 func (q userRequest) loggedIn(u *people.User, err error) (*people.User, error) {
 	u, err = q.refuseBanned(u, err)
 	r, ok := q.objects.visit.Hooks.(*requestHooks)
@@ -226,7 +225,7 @@ func (q userRequest) loggedIn(u *people.User, err error) (*people.User, error) {
 		return u, err
 	}
 	h := hooks.Hook{Class: people.Class, Name: hooks.OnLogin}
-	wanted, err := r.wants(q.ctx(), h)
+	wanted, err := r.shouldCall(q.ctx(), h)
 	if wanted {
 		_, err = r.call(q.ctx(), &hooks.Call{Hook: h, Object: accountDocument(u)})
 	}
@@ -236,7 +235,7 @@ func (q userRequest) loggedIn(u *people.User, err error) (*people.User, error) {
 	return u, nil
 }
 
-// hookFailure is the answer to a request that a hook has stopped; nil: the error is another one.
+// hookFailure converts a hook's error to a failure. It returns nil for any other error.
 func hookFailure(err error) *failure {
 	if refused, ok := errors.AsType[*hooks.RefusedError](err); ok {
 		f := &failure{status: http.StatusBadRequest, code: codeHookFailed, text: hookRefusal + refused.Detail}
@@ -257,8 +256,8 @@ func hookFailure(err error) *failure {
 	}
 }
 
-// EventCall returns what the after-hook of an event gets. Events hold no secrets, so the session and
-// the logins of an account are those that it has now.
+// EventCall builds the after-hook call for an event. Events store no secrets, so the call has an account's current
+// session and logins, not those from the time of the event.
 func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) (*hooks.Call, error) {
 	store := host.Objects()
 	account := func(id string) (*data.Object, error) {
@@ -282,7 +281,7 @@ func EventCall(ctx context.Context, host Host, app wire.AppID, e *stored.Event) 
 		if now != nil {
 			o.Secrets = now.Secrets
 		}
-		if call.Object = hookAccount(o); e.Hook != hooks.VerifiedSMS && e.Hook != hooks.VerifiedEmail { // there the object is the user
+		if call.Object = hookAccount(o); e.Hook != hooks.VerifiedSMS && e.Hook != hooks.VerifiedEmail { // in the verification hooks, the object is the user and keeps its token
 			delete(call.Object, "sessionToken")
 		}
 	}

@@ -11,7 +11,8 @@ import (
 	"github.com/quorate/quorate/node/hooks"
 )
 
-// expandFiles puts whole files into the file columns of what a hook gets. Engines fail on a bare reference.
+// expandFiles replaces the file references in a hook call with whole file objects. LeanEngine fails on a bare
+// reference.
 func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call *hooks.Call) error {
 	var failed error
 	if call.Hook.Class == files.Class {
@@ -19,7 +20,7 @@ func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call
 	}
 	documents := slices.DeleteFunc([]map[string]any{call.Object, call.User}, func(d map[string]any) bool { return !classes.NamesFile(d) })
 	err := c.Include(ctx, &classes.Visit{App: urls.app, By: data.Asker{Node: true}}, documents, "", func(o *data.Object) map[string]any {
-		document, err := shownFile(ctx, o, urls)
+		document, err := fileDocument(ctx, o, urls)
 		failed = cmp.Or(failed, err)
 		document["__type"], document["id"] = "File", o.ID
 		delete(document, "ACL")
@@ -28,9 +29,9 @@ func expandFiles(ctx context.Context, c *classes.Classes, urls *legacyURLs, call
 	return cmp.Or(err, failed)
 }
 
-// beforeFileSave passes a new file through the hook of _File, before any content is stored. A file that is
-// kept here has no URL yet, and the hook cannot give it one, nor a key.
-func (q *request) beforeFileSave(r objectRequest, f *sentFile) error {
+// beforeFileSave runs the beforeSave hook of _File, before any content is stored. A file that is stored here has no URL
+// yet, and the hook cannot set its URL or its key.
+func (q *request) beforeFileSave(r objectRequest, f *fileSpec) error {
 	changes := slices.DeleteFunc(slices.Concat(f.defaults, f.columns()), func(one data.Change) bool { return one.Path == "url" && f.URL == "" })
 	ctx, edits, err := r.classes.BeforeCreate(q.ctx(), r.visit, files.Class, changes)
 	if err != nil {
@@ -50,7 +51,7 @@ func (q *request) beforeFileSave(r objectRequest, f *sentFile) error {
 	return f.check()
 }
 
-// beforeFileDelete passes the removal of a file through its hook.
+// beforeFileDelete runs the beforeDelete hook of _File.
 func (q *request) beforeFileDelete(r objectRequest, id string) error {
 	ctx, err := r.classes.BeforeWrite(q.ctx(), r.visit, &classes.Pending{Place: r.at(id), Write: data.Deleted, By: data.Asker{Node: true}})
 	q.http = q.http.WithContext(ctx)

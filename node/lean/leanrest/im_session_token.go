@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// session returns the user whose open session a request belongs to.
+// session verifies the request's messaging session token, and returns its user.
 func (q *request) session() (wire.UserID, error) {
 	token := q.http.Header.Get("X-LC-IM-Session-Token")
 	if token == "" {
@@ -25,7 +25,7 @@ func (q *request) session() (wire.UserID, error) {
 		s, err = auth.VerifyLean(q.app.ID, keys, token, time.UnixMilli(q.host.Millis()))
 		return err
 	})
-	if err == nil && s.Signer == 0 && q.settings.Sign.Login { // it is from when anybody could sign in as this user
+	if err == nil && s.Signer == 0 && q.settings.Sign.Login { // issued before the app required login signatures, when anyone could sign in as this user
 		err = auth.ErrRefused
 	}
 	if err == nil {
@@ -54,16 +54,16 @@ func (q *request) checkLogin(u wire.UserID, c state.Credential) error {
 
 // sessionMemberInfos lists the roles in a conversation for one of its members.
 func sessionMemberInfos(q *request) (any, error) {
-	wanted, err := q.memberInfosWanted()
+	filter, err := q.readMemberInfoFilter()
 	if err != nil {
 		return nil, err
 	}
-	id, _ := leandoc.StoredID(wanted.Conversation)
+	id, _ := leandoc.StoredID(filter.Conversation)
 	member, room, err := q.isMember(id, q.sessionUser)
 	if err != nil {
 		return nil, err
 	}
-	if room { // it stores no members, so nobody has a role but its creator, whom clients know
+	if room { // a chat room stores no members; only its creator has a role, and clients know the creator
 		return map[string]any{"results": []sessionInfoRow{}}, nil
 	}
 	if !member {
@@ -73,19 +73,18 @@ func sessionMemberInfos(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Clients know by the creator who the owner is; some know no such role.
+	// The owner is omitted. Clients derive it from the creator, and some of them do not know that role.
 	rows := infoRows(id, all, func(m *state.Member, role string) bool {
-		return m.Role != state.RoleOwner && (wanted.User == "" || wanted.User == string(m.User)) && (wanted.Role == "" || wanted.Role == role)
+		return m.Role != state.RoleOwner && (filter.User == "" || filter.User == string(m.User)) && (filter.Role == "" || filter.Role == role)
 	})
-	told := []sessionInfoRow{}
-	for _, row := range rows[min(wanted.skip, len(rows)):min(wanted.skip+wanted.limit, len(rows))] {
-		told = append(told, sessionInfoRow{infoRow: row, ConversationID: row.Conversation, PeerID: row.Client, InfoID: row.ID})
+	results := []sessionInfoRow{}
+	for _, row := range rows[min(filter.skip, len(rows)):min(filter.skip+filter.limit, len(rows))] {
+		results = append(results, sessionInfoRow{infoRow: row, ConversationID: row.Conversation, PeerID: row.Client, InfoID: row.ID})
 	}
-	return map[string]any{"results": told}, nil
+	return map[string]any{"results": results}, nil
 }
 
-// sessionInfoRow is a row with the names that version 6 of the SDK for Java looks
-// for beside those that all others do.
+// sessionInfoRow is an infoRow with the additional field names that version 6 of the Java SDK expects.
 type sessionInfoRow struct {
 	infoRow
 
@@ -94,32 +93,32 @@ type sessionInfoRow struct {
 	InfoID         string              `json:"infoId"`
 }
 
-// infosWanted says which roles somebody wants to know.
-type infosWanted struct {
+// memberInfoFilter selects the member roles to list.
+type memberInfoFilter struct {
 	Conversation string `json:"cid"`
 	User         string `json:"peerId"`
-	Client       string `json:"clientId"` // another name of it
+	Client       string `json:"clientId"` // alias of peerId
 	Role         string `json:"role"`
 
 	skip, limit int
 }
 
-func (q *request) memberInfosWanted() (infosWanted, error) {
-	w := infosWanted{Conversation: q.parameter("cid")}
+func (q *request) readMemberInfoFilter() (memberInfoFilter, error) {
+	w := memberInfoFilter{Conversation: q.parameter("cid")}
 	if text := q.parameter("where"); text != "" {
 		conditions := json.NewDecoder(strings.NewReader(text))
 		conditions.DisallowUnknownFields()
 		if !json.Valid([]byte(text)) || conditions.Decode(&w) != nil {
-			return w, wrong(codeQuery, "where takes a cid, and optionally a peerId and a role, each as a string")
+			return w, badRequest(codeQuery, "where takes a cid, and optionally a peerId and a role, each as a string")
 		}
 	}
 	if w.User == "" {
 		w.User = w.Client
 	}
 	if wire.ValidID(w.Conversation) != nil {
-		return w, wrong(codeMissing, "cid is missing")
+		return w, badRequest(codeMissing, "cid is missing")
 	}
-	limit, err := q.number("limit", usualFound, 0, mostFound)
+	limit, err := q.number("limit", defaultQueryLimit, 0, maxQueryLimit)
 	if err != nil {
 		return w, err
 	}
@@ -128,7 +127,7 @@ func (q *request) memberInfosWanted() (infosWanted, error) {
 	return w, err
 }
 
-// isMember tells whether a user is in a conversation, and whether it is a chat room.
+// isMember reports whether a user is in a conversation, and whether the conversation is a chat room.
 func (q *request) isMember(id wire.ConversationID, u wire.UserID) (member, room bool, err error) {
 	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(id), &ask.Request{Kinds: &ask.Kinds{Of: []wire.ConversationID{id}}})
 	if err != nil || len(a.Kinds.Kinds) != 1 {

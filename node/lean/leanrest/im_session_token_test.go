@@ -243,10 +243,10 @@ func TestLM027_NotificationsAreCut(t *testing.T) {
 	for i := range events {
 		events[i] = ask.EventIn{Event: leandoc.Event{Conversation: wire.ConversationID(fmt.Sprint(i)), Millis: int64(i / 30)}}
 	}
-	if n := len(ofConversations(events, 100)); n != 90 {
+	if n := len(limitConversations(events, 100)); n != 90 {
 		t.Errorf("%d of 150 are of the first 100 conversations and whole times, want 90", n)
 	}
-	if n := len(ofConversations(events[:30], 10)); n != 10 {
+	if n := len(limitConversations(events[:30], 10)); n != 10 {
 		t.Errorf("%d of one time, want 10", n)
 	}
 }

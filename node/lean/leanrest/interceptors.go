@@ -12,11 +12,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// interceptMessage has a message, or the change of one, pass the app's gates before it is stored. They
-// may change the command.
+// interceptMessage runs the app's interceptors on a send, edit or recall before it is stored. The interceptors may
+// modify the command.
 func (q *request) interceptMessage(c kernel.Command, transient bool) error {
-	line := q.host.Gates(q.app.ID)
-	if line == nil {
+	chain := q.host.Gates(q.app.ID)
+	if chain == nil {
 		return nil
 	}
 	act := &gate.Act{App: q.app.ID, By: q.header().Actor, Address: addressOf(q.http)}
@@ -29,7 +29,7 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 		m.Targets, m.Receipt = c.Targets, c.Receipt
 		defer func() {
 			if c.Body, c.ContentType, c.Targets = m.Body, m.ContentType, m.Targets; act.Change != nil {
-				c.Push = nil // it may say what was taken out
+				c.Push = nil // it may contain text that an interceptor removed
 			}
 		}()
 	case *state.EditMessage:
@@ -38,10 +38,10 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 		defer func() { c.Body, c.ContentType = m.Body, m.ContentType }()
 	case *state.RecallMessage:
 		act.Kind, act.Conversation, m.From, m.ID = gate.Recall, c.Conversation, c.From, c.ID
-	default: // the app takes away or replaces what its history has, without a word to anybody
+	default: // silent deletes and replacements in the history are not intercepted
 		return nil
 	}
-	refusal := line.Wait(q.ctx(), act)
+	refusal := chain.Wait(q.ctx(), act)
 	if refusal == nil {
 		return nil
 	}
@@ -52,10 +52,10 @@ func (q *request) interceptMessage(c kernel.Command, transient bool) error {
 	return &failure{status: http.StatusForbidden, code: code, text: refusal.Error()}
 }
 
-// passesLogin has the signature for a user's login pass the app's gates.
-func passesLogin(q *request, u *people.User) error {
-	line := q.host.Gates(q.app.ID)
-	if line == nil {
+// interceptLogin runs the app's sign-in interceptors before a login signature is issued.
+func interceptLogin(q *request, u *people.User) error {
+	chain := q.host.Gates(q.app.ID)
+	if chain == nil {
 		return nil
 	}
 	account, err := json.Marshal(documentOf(u))
@@ -63,7 +63,7 @@ func passesLogin(q *request, u *people.User) error {
 		return fmt.Errorf("write an account for its gates: %w", err)
 	}
 	act := &gate.Act{Kind: gate.SignIn, App: q.app.ID, By: wire.UserID(u.ID), Address: addressOf(q.http), Attributes: account}
-	if refusal := line.Wait(q.ctx(), act); refusal != nil {
+	if refusal := chain.Wait(q.ctx(), act); refusal != nil {
 		return &failure{status: http.StatusForbidden, code: codeForbidden, text: refusal.Error()}
 	}
 	return nil
@@ -72,8 +72,8 @@ func passesLogin(q *request, u *people.User) error {
 // filterName applies the app's word lists to the name among a conversation's columns.
 func (q *request) filterName(columns []byte) ([]byte, error) {
 	act := &gate.Act{Kind: gate.Name, App: q.app.ID, By: q.header().Actor, Attributes: columns}
-	if line := q.host.Gates(q.app.ID); line != nil {
-		if refusal := line.Wait(q.ctx(), act); refusal != nil {
+	if chain := q.host.Gates(q.app.ID); chain != nil {
+		if refusal := chain.Wait(q.ctx(), act); refusal != nil {
 			return nil, &failure{status: http.StatusForbidden, code: codeNameRejected, text: refusal.Error()}
 		}
 	}

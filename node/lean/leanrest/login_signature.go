@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// signLogin makes the signature with which a user opens a session.
+// signLogin issues the signature with which a user opens a messaging session.
 func signLogin(q *request) (any, error) {
 	var body struct {
 		Token string `json:"session_token"`
@@ -24,16 +24,16 @@ func signLogin(q *request) (any, error) {
 		body.Token = q.parameter("session_token")
 	}
 	if body.Token == "" {
-		return nil, wrong(codeMissing, "session_token is missing")
+		return nil, badRequest(codeMissing, "session_token is missing")
 	}
 	now := q.host.Millis()
-	if isAccount(body.Token) {
+	if isAccountToken(body.Token) {
 		return signAccount(q, body.Token, now)
 	}
 	var id auth.Identity
 	var masters auth.Keys
 	err := q.tryKeys(body.Token, func(keys auth.Keys) (err error) {
-		// What the app's key has signed does not count: clients have that key.
+		// Accept only tokens signed with a master key, because clients have the app key.
 		masters = keys
 		masters.Key, masters.OlderKeys = "", nil
 		id, err = auth.Verify(q.app.ID, masters, body.Token, time.UnixMilli(now))
@@ -44,65 +44,69 @@ func signLogin(q *request) (any, error) {
 	}
 	if err == nil && id.User != "" {
 		credential := id.Credential()
-		credential.IssuedAt = id.Issued.UnixMilli() // a signature outlives the token, so the second of a sign-out does not count
+		credential.IssuedAt = id.Issued.UnixMilli() // the signature outlives the token, so refuse a token from the same second as a sign-out
 		err = q.checkLogin(id.User, credential)
 	}
-	// A signature of the newest key would outlive the one that the token is of.
+	// Sign with the key that signed the token. A signature from the newest key would stay valid after that key is
+	// retired.
 	secret, ok := masters.MasterOf(id)
 	if err != nil || id.User == "" || !ok {
-		return nil, noUserOf(errors.New("it must be the token of a user's session, or a token for the user that the app's back end has signed with the master key"))
+		return nil, invalidSessionToken(errors.New("it must be the token of a user's session, or a token for the user that the app's back end has signed with the master key"))
 	}
 	return signedLogin(q, secret, id.User, now), nil
 }
 
-// signedLogin is a signature with which a user opens a session.
+// signedLogin returns the response that carries a login signature.
 func signedLogin(q *request, secret string, user wire.UserID, now int64) map[string]any {
 	nonce := randomText()
 	action := leansign.Action{Verb: leansign.Login, App: string(q.app.ID), Client: string(user)}
 	return map[string]any{"signature": leansign.Sign(secret, action, now, nonce), "timestamp": now, "nonce": nonce, "client_id": user}
 }
 
-// sinceSignOut is when the signature of a user is made. If he was signed out a moment ago, by a leader
-// whose clock is ahead of ours, it is after that, provided that his session is a new one.
-func sinceSignOut(q *request, v *people.Visit, token string, u *people.User, now int64) int64 {
+// signatureTime returns the timestamp for a user's login signature, which is normally now. A leader whose clock is
+// ahead of ours may just have signed the user out. In that case it returns the time of the sign-out, provided that the
+// account's session is still valid.
+func signatureTime(q *request, v *people.Visit, token string, u *people.User, now int64) int64 {
 	after, err := q.validAfter(wire.UserID(u.ID))
-	if err == nil && after < u.Ended { // the node has died that was about to do it
-		q.door.ends.all(q.ctx(), q.app.ID, u.ID)
+	if err == nil && after < u.Ended { // the node that should have ended the messaging sessions crashed first
+		q.handler.sessions.endAll(q.ctx(), q.app.ID, u.ID)
 		after, err = q.validAfter(wire.UserID(u.ID))
 	}
 	if err != nil || after <= now {
-		return now // if his shard does not answer, nobody opens anything
+		return now // on an error the user's shard is unavailable, so no session can be opened anyway
 	}
-	if again, err := q.door.people.Session(q.ctx(), v, token); err != nil || again.ID != u.ID {
+	if again, err := q.handler.people.Session(q.ctx(), v, token); err != nil || again.ID != u.ID {
 		return now
 	}
 	return after
 }
 
-func noUserOf(reason error) *failure {
+func invalidSessionToken(reason error) *failure {
 	return &failure{status: http.StatusBadRequest, code: codeNoUser, text: "session_token is of no user: " + reason.Error()}
 }
 
-// signAccount signs for the user of an account's session. A refusal ends apps on Android. So
-// SDKs, which post, are given a signature that does not hold if the session is over: where none
-// is wanted the user is let in, and elsewhere his app is told that it failed.
+// signAccount issues a login signature for the user of an account session.
+//
+// An error response crashes Android apps. So if the session has ended, a POST (which is what SDKs send) gets an invalid
+// signature instead. The user can then sign in if the app does not require signatures. Otherwise the sign-in fails with
+// an ordinary error.
 func signAccount(q *request, token string, now int64) (any, error) {
-	v := strangerOf(q)
-	u, err := q.door.people.Session(q.ctx(), v, token)
+	v := anonymousVisit(q)
+	u, err := q.handler.people.Session(q.ctx(), v, token)
 	switch {
 	case err == nil:
-		if err := passesLogin(q, u); err != nil {
+		if err := interceptLogin(q, u); err != nil {
 			return nil, err
 		}
-		return signedLogin(q, v.Secret, wire.UserID(u.ID), sinceSignOut(q, v, token, u, now)), nil
+		return signedLogin(q, v.Secret, wire.UserID(u.ID), signatureTime(q, v, token, u, now)), nil
 	case q.http.Method == http.MethodPost:
 		return map[string]any{"signature": "of-no-account", "timestamp": now, "nonce": randomText()}, nil
 	case errors.Is(err, people.ErrNoUser):
-		return nil, noUserOf(errors.New("the session is over"))
+		return nil, invalidSessionToken(errors.New("the session is over"))
 	default:
 		return nil, err
 	}
 }
 
-// isAccount tells the token of an account's session, which is no JWT.
-func isAccount(token string) bool { return !strings.Contains(token, ".") }
+// isAccountToken reports whether a token is an account session token instead of a JWT.
+func isAccountToken(token string) bool { return !strings.Contains(token, ".") }

@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// memberInfo is what is sent of a member's role.
+// memberInfo is the body of a request that sets a member's role.
 type memberInfo struct {
 	Client string `json:"clientId"`
 	Role   string `json:"role"`
 }
 
-// infoID is the id of the row that says a member's role.
+// infoID returns the objectId of a member's infoRow.
 func infoID(id wire.ConversationID, u wire.UserID) string {
 	return string(id) + hex.EncodeToString([]byte(u))
 }
@@ -49,7 +49,7 @@ func (q *request) putMemberInfo(info string) (any, error) {
 	return q.setRole(info, body)
 }
 
-// setRole gives a member a role: the one of the row, or the one named.
+// setRole sets a member's role. The member is identified by the row id info or, if that is empty, by m.Client.
 func (q *request) setRole(info string, m memberInfo) (any, error) {
 	id, err := q.conversation(codeConvNotFound)
 	if err != nil {
@@ -66,7 +66,7 @@ func (q *request) setRole(info string, m memberInfo) (any, error) {
 	}
 	role, ok := leandoc.RoleNamed(m.Role)
 	if !ok {
-		return nil, wrong(codeUnknownRole, "role is %q, want Member, Manager or Owner", m.Role)
+		return nil, badRequest(codeUnknownRole, "role is %q, want Member, Manager or Owner", m.Role)
 	}
 	result, err := q.change(&state.SetRole{Conversation: id, User: u, Role: role})
 	if err != nil {
@@ -86,7 +86,7 @@ func listMemberInfos(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	limit, err := q.number("limit", usualFound, 0, mostFound)
+	limit, err := q.number("limit", defaultQueryLimit, 0, maxQueryLimit)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func listMemberInfos(q *request) (any, error) {
 	return q.screenUsers(map[string]any{"results": rows}, len(rows), func(i int) wire.UserID { return rows[i].Client })
 }
 
-// infoRow says the role of one member. Who has none above the others has no row.
+// infoRow is the JSON form of a member's role. Ordinary members have no row.
 type infoRow struct {
 	ID           string              `json:"objectId"`
 	Conversation wire.ConversationID `json:"cid"`

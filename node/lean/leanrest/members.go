@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// clientIDs is what is sent about several users.
+// clientIDs is the body of a request about several users.
 type clientIDs struct {
 	IDs []string `json:"client_ids"`
 }
@@ -25,13 +25,13 @@ func (q *request) conversationAndUsers() (wire.ConversationID, []wire.UserID, er
 		return "", nil, err
 	}
 	if len(list) > wire.MaxMembersAdded {
-		return "", nil, wrong(codeConvFull, "%d client_ids, want at most %d", len(list), wire.MaxMembersAdded)
+		return "", nil, badRequest(codeConvFull, "%d client_ids, want at most %d", len(list), wire.MaxMembersAdded)
 	}
 	id, err := q.conversation(codeConvNotFound)
 	return id, list, err
 }
 
-// applyToUsers has something done to several users of a conversation.
+// applyToUsers runs a command for the conversation and the users in the request.
 func (q *request) applyToUsers(command func(wire.ConversationID, []wire.UserID) kernel.Command) (wire.ConversationID, kernel.Result, error) {
 	id, list, err := q.conversationAndUsers()
 	if err != nil {
@@ -41,9 +41,9 @@ func (q *request) applyToUsers(command func(wire.ConversationID, []wire.UserID) 
 	return id, result, err
 }
 
-// changeUsers has something done to some users. It fails if it was done for
-// none of them, but not because it was so already.
-func (q *request) changeUsers(c kernel.Command, asked int) (kernel.Result, error) {
+// changeUsers runs a command that affects several users. It fails if the command as a whole is refused, or if it is
+// refused for every user. A user who is already in the requested state does not count as an error.
+func (q *request) changeUsers(c kernel.Command, count int) (kernel.Result, error) {
 	result, err := q.host.Change(q.ctx(), q.header(), c)
 	if err != nil {
 		return result, err
@@ -52,7 +52,7 @@ func (q *request) changeUsers(c kernel.Command, asked int) (kernel.Result, error
 	if result.Refusal != kernel.None && !already(result.Refusal) {
 		return result, refused(result.Refusal, result.Text)
 	}
-	if len(result.Users) == asked && asked > 0 {
+	if len(result.Users) == count && count > 0 {
 		for _, u := range result.Users {
 			if !already(u.Refusal) {
 				return result, refused(u.Refusal, "")
@@ -135,18 +135,18 @@ func unmutePushes(q *request) (any, error) {
 	return updated(id, result.Timestamp), err
 }
 
-// roomMembers names some of those who are in a chat room now.
+// roomMembers lists a sample of the users who are now in a chat room.
 func roomMembers(q *request) (any, error) {
-	there, err := q.roomPresence(q.http.PathValue("id"))
+	presence, err := q.roomPresence(q.http.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}
-	return map[string]any{"result": append([]wire.UserID{}, there.Users...)}, nil
+	return map[string]any{"result": append([]wire.UserID{}, presence.Users...)}, nil
 }
 
 func roomCount(q *request) (any, error) {
-	there, err := q.roomPresence(q.http.PathValue("id"))
-	return map[string]any{"result": there.Count}, err
+	presence, err := q.roomPresence(q.http.PathValue("id"))
+	return map[string]any{"result": presence.Count}, err
 }
 
 func silence(q *request) (any, error) {
@@ -163,8 +163,8 @@ func unsilence(q *request) (any, error) {
 	return struct{}{}, err
 }
 
-// silenceForNow mutes one user for some seconds.
-func silenceForNow(q *request) (any, error) {
+// silenceTemporarily mutes one user for a number of seconds.
+func silenceTemporarily(q *request) (any, error) {
 	var body struct {
 		Client string `json:"client_id"`
 		TTL    int64  `json:"ttl"`
@@ -184,14 +184,14 @@ func (q *request) silenceOne(id wire.ConversationID, client string, seconds int6
 	if err != nil {
 		return err
 	}
-	if most := int64(q.settings.Time.MuteLife / time.Second); seconds < 1 || seconds > most {
-		return wrong(codeOther, "ttl is %d, want 1 to %d seconds", seconds, most)
+	if limit := int64(q.settings.Time.MuteLife / time.Second); seconds < 1 || seconds > limit {
+		return badRequest(codeOther, "ttl is %d, want 1 to %d seconds", seconds, limit)
 	}
 	_, err = q.change(&state.Mute{Conversation: id, Users: []wire.UserID{u}, Millis: seconds * 1000})
 	return err
 }
 
-func unsilenceForNow(q *request) (any, error) {
+func endTemporarySilence(q *request) (any, error) {
 	id, err := q.conversation(codeConvNotFound)
 	if err != nil {
 		return nil, err
@@ -208,9 +208,9 @@ func blockMembers(q *request) (any, error) { return q.setUsersBlocked(false) }
 
 func unblockMembers(q *request) (any, error) { return q.setUsersBlocked(true) }
 
-func (q *request) setUsersBlocked(not bool) (any, error) {
+func (q *request) setUsersBlocked(unblock bool) (any, error) {
 	_, _, err := q.applyToUsers(func(id wire.ConversationID, list []wire.UserID) kernel.Command {
-		return &state.BlockMembers{Conversation: id, Users: list, Unblock: not}
+		return &state.BlockMembers{Conversation: id, Users: list, Unblock: unblock}
 	})
 	return struct{}{}, err
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// messageChange is what is sent to change a message.
+// messageChange is the body of a request that edits or recalls a message.
 type messageChange struct {
 	From      string   `json:"from_client"`
 	Message   string   `json:"message"`
@@ -17,8 +17,8 @@ type messageChange struct {
 	ToClients []string `json:"to_clients"`
 }
 
-// readMessageChange reads which message a request of version 1.2 is about.
-func (q *request) readMessageChange() (messageChange, *ask.Message, wire.ConversationID, error) { //nolint:revive // the four are one thing
+// readMessageChange parses an edit or recall of version 1.2, and looks up its message.
+func (q *request) readMessageChange() (messageChange, *ask.Message, wire.ConversationID, error) { //nolint:revive // the four results belong together
 	var c messageChange
 	if err := q.decode(&c); err != nil {
 		return c, nil, "", err
@@ -31,10 +31,10 @@ func (q *request) readMessageChange() (messageChange, *ask.Message, wire.Convers
 	return c, m, id, err
 }
 
-// findMessage reads a message that is named by its id, its time and its sender.
+// findMessage looks up a message by its id, and checks its sender and timestamp.
 func (q *request) findMessage(id wire.ConversationID, mid, from string, timestamp int64) (*ask.Message, error) {
 	if timestamp <= 0 {
-		return nil, wrong(codeMissing, "timestamp is missing")
+		return nil, badRequest(codeMissing, "timestamp is missing")
 	}
 	m, err := q.messageByID(id, mid, from)
 	if err == nil && m.Sent() != timestamp && m.Timestamp != timestamp {
@@ -47,7 +47,7 @@ func noMessage() *failure {
 	return &failure{status: http.StatusNotFound, code: codeMessageNotFound, text: "there is no such message with this timestamp"}
 }
 
-// messageByID reads a message of a sender.
+// messageByID looks up a message by its id, and checks its sender.
 func (q *request) messageByID(id wire.ConversationID, mid, from string) (*ask.Message, error) {
 	if _, err := user("the sender", from); err != nil {
 		return nil, err
@@ -83,10 +83,10 @@ func editMessage(q *request) (any, error) {
 // replaceMessage replaces a message's text; its mentions stay.
 func (q *request) replaceMessage(id wire.ConversationID, m *ask.Message, text string) error {
 	if text == "" {
-		return wrong(codeMissing, "message is missing")
+		return badRequest(codeMissing, "message is missing")
 	}
 	if len(text) > q.settings.Limit.MessageBytes {
-		return wrong(codeFrameTooLong, "the message has %d bytes, want at most %d", len(text), q.settings.Limit.MessageBytes)
+		return badRequest(codeFrameTooLong, "the message has %d bytes, want at most %d", len(text), q.settings.Limit.MessageBytes)
 	}
 	return q.changeMessage(&state.EditMessage{
 		Conversation: id, ID: m.ID, Body: []byte(text), Mentions: m.Mentions, MentionAll: m.MentionAll, From: m.From,
@@ -101,8 +101,8 @@ func recallMessage(q *request) (any, error) {
 	return struct{}{}, q.changeMessage(&state.RecallMessage{Conversation: id, ID: m.ID, From: m.From})
 }
 
-// changeMessage changes a message, of which somebody has just looked that it is
-// there.
+// changeMessage runs a command that edits, recalls, replaces or deletes a message. Callers have usually just looked the
+// message up, so a missing message is reported as no longer existing.
 func (q *request) changeMessage(c kernel.Command) error {
 	if err := q.interceptMessage(c, false); err != nil {
 		return err
@@ -121,7 +121,7 @@ func (q *request) changeMessage(c kernel.Command) error {
 	return nil
 }
 
-// deleteMessage takes a message away without a word to clients.
+// deleteMessage deletes a message without notifying clients.
 func deleteMessage(q *request) (any, error) {
 	id, err := q.conversation(codeInvalidTarget)
 	if err != nil {

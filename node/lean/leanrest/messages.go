@@ -13,45 +13,45 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// newMessage is what is sent for a message, by version 1.2 or by 1.1.
+// newMessage is the body of a send request, in version 1.2 or 1.1.
 type newMessage struct {
 	From         string          `json:"from_client"`
 	Message      string          `json:"message"`
 	Transient    *bool           `json:"transient"`
 	NoSync       bool            `json:"no_sync"`
 	PushData     json.RawMessage `json:"push_data"`
-	Push         json.RawMessage `json:"push"` // the same, of what a service says to many
+	Push         json.RawMessage `json:"push"` // alias of push_data, in a service's messages to many users
 	Priority     string          `json:"priority"`
 	MentionAll   bool            `json:"mention_all"`
 	Mentions     []string        `json:"mention_client_ids"`
-	Binary       bool            `json:"bin"` // the message is bytes in base64
+	Binary       bool            `json:"bin"` // Message is base64-encoded binary data
 	ToClients    []string        `json:"to_clients"`
 	Conversation string          `json:"conv_id"`
 	FromPeer     string          `json:"from_peer"`
 	ToPeers      []string        `json:"to_peers"`
-	ValidTill    int64           `json:"valid_till"` // of a broadcast
+	ValidTill    int64           `json:"valid_till"` // only for a broadcast
 }
 
-// check refuses what can be no message, and returns it with its body.
+// check validates the message, and returns the command that sends it.
 func (n *newMessage) check(s *door.Settings) (*state.SendMessage, error) {
 	from, err := user("from_client", n.From)
 	if err != nil {
 		return nil, err
 	}
 	if n.Message == "" {
-		return nil, wrong(codeMissing, "message is missing")
+		return nil, badRequest(codeMissing, "message is missing")
 	}
 	if size := len(n.Message) + len(n.PushData); size > s.Limit.MessageBytes {
-		return nil, wrong(codeFrameTooLong, "the message has %d bytes, want at most %d", size, s.Limit.MessageBytes)
+		return nil, badRequest(codeFrameTooLong, "the message has %d bytes, want at most %d", size, s.Limit.MessageBytes)
 	}
 	if len(n.Mentions) > s.Limit.Recipients {
-		return nil, wrong(codeOther, "%d mention_client_ids, want at most %d", len(n.Mentions), s.Limit.Recipients)
+		return nil, badRequest(codeOther, "%d mention_client_ids, want at most %d", len(n.Mentions), s.Limit.Recipients)
 	}
 	priority, known := map[string]state.Priority{
 		"": state.PriorityNormal, "normal": state.PriorityNormal, "high": state.PriorityHigh, "low": state.PriorityLow,
 	}[strings.ToLower(n.Priority)]
 	if !known {
-		return nil, wrong(codeOther, "priority is %q, want high, normal or low", n.Priority)
+		return nil, badRequest(codeOther, "priority is %q, want high, normal or low", n.Priority)
 	}
 	c := &state.SendMessage{From: from, Body: []byte(n.Message), MentionAll: n.MentionAll, Push: pushData(n.PushData)}
 	c.SetPriority(priority)
@@ -63,13 +63,13 @@ func (n *newMessage) check(s *door.Settings) (*state.SendMessage, error) {
 	if n.Binary {
 		c.ContentType = ask.BinaryContent
 		if c.Body, err = base64.StdEncoding.DecodeString(n.Message); err != nil {
-			return nil, wrong(codeOther, "the message is no base64")
+			return nil, badRequest(codeOther, "the message is no base64")
 		}
 	}
 	return c, nil
 }
 
-// pushData are what was sent for them, if they say anything.
+// pushData returns the push payload of a request, or nil if it is null or an empty string.
 func pushData(sent json.RawMessage) []byte {
 	if text := string(sent); text == "null" || text == `""` {
 		return nil
@@ -93,7 +93,7 @@ func sendMessage(q *request) (any, error) {
 	return q.sendToConversation(c, n.Transient != nil && *n.Transient, n.NoSync || q.route.kind == state.PresetRoom)
 }
 
-// sendToConversation sends a message, and says its id and time.
+// sendToConversation sends a message, and returns its id and timestamp.
 func (q *request) sendToConversation(c *state.SendMessage, transient, silent bool) (any, error) {
 	h := q.header()
 	if silent {
@@ -109,14 +109,14 @@ func (q *request) sendToConversation(c *state.SendMessage, transient, silent boo
 	if err == nil && result.Refusal != kernel.None {
 		err = targetRefused(result)
 	}
-	return sent(result.MessageID, result.Timestamp), err
+	return sendResponse(result.MessageID, result.Timestamp), err
 }
 
-func sent(id wire.MessageID, millis int64) map[string]any {
+func sendResponse(id wire.MessageID, millis int64) map[string]any {
 	return map[string]any{"msg-id": id, "timestamp": millis}
 }
 
-// targetRefused is why a message was not sent.
+// targetRefused converts a shard's refusal of a send to a failure.
 func targetRefused(result kernel.Result) error {
 	if result.Refusal == kernel.NotFound || result.Refusal == kernel.Gone {
 		return &failure{status: http.StatusNotFound, code: codeInvalidTarget, text: "there is no such conversation"}
@@ -124,7 +124,7 @@ func targetRefused(result kernel.Result) error {
 	return refused(result.Refusal, result.Text)
 }
 
-// sendTransient tells a message to those who are there.
+// sendTransient delivers a message to the members who are online, without storing it.
 func (q *request) sendTransient(c *state.SendMessage, from kernel.Origin) (any, error) {
 	m := q.transientMessage(c)
 	return q.awaitSignal(m, func(done func(error)) {
@@ -132,7 +132,7 @@ func (q *request) sendTransient(c *state.SendMessage, from kernel.Origin) (any, 
 	})
 }
 
-// transientMessage is what is sent as a message that is not stored.
+// transientMessage builds a transient message from a send command.
 func (q *request) transientMessage(c *state.SendMessage) *state.Message {
 	m := &state.Message{
 		ID: wire.MessageID(randomText()), Imported: true, From: c.From, Timestamp: q.host.Millis(), Body: c.Body, ContentType: c.ContentType,
@@ -147,7 +147,7 @@ func (q *request) awaitSignal(m *state.Message, signal func(done func(error))) (
 	signal(func(err error) { done <- err })
 	select {
 	case err := <-done:
-		return sent(m.ID, m.Timestamp), err
+		return sendResponse(m.ID, m.Timestamp), err
 	case <-q.ctx().Done():
 		return nil, q.ctx().Err()
 	}

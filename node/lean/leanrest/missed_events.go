@@ -16,17 +16,17 @@ import (
 )
 
 const (
-	// notificationPage is how many notifications one answer has, about.
+	// notificationPage is the approximate number of notifications in one response.
 	notificationPage = 100
-	// notifiedConversations is how many conversations an answer speaks of to clients
-	// that ask for no second page: they look all of them up, in one query.
+	// notifiedConversations limits the conversations in a response for clients that never request a second page. Those
+	// clients look up all the conversations in one query.
 	notifiedConversations = 100
 )
 
-// notifications tells a client that comes back what it was not there for: who
-// came and went, what was changed, and how far its messages came.
+// notifications returns the events that a client missed while it was offline: joins and leaves, changes to
+// conversations, and receipts for its messages.
 func notifications(q *request) (any, error) {
-	since, err := q.number("start_ts", 0, 0, mostTime)
+	since, err := q.number("start_ts", 0, 0, maxTimestamp)
 	if err != nil {
 		return nil, err
 	}
@@ -38,30 +38,30 @@ func notifications(q *request) (any, error) {
 	switch kind := q.parameter("notification_type"); kind {
 	case "permanent":
 		events, more := n.page(func(e *ask.EventIn) bool { return e.Receipt == nil })
-		return map[string]any{"notifications": form{}.all(events, q.host.Millis()), "hasMore": more}, nil
+		return map[string]any{"notifications": eventFormat{}.all(events, q.host.Millis()), "hasMore": more}, nil
 	case "droppable":
-		return form{}.droppable(n, q.host.Millis()), nil
+		return eventFormat{}.droppable(n, q.host.Millis()), nil
 	case "":
 		events, more := n.page(func(e *ask.EventIn) bool { return e.Receipt == nil })
-		some := ofConversations(events, notifiedConversations)
+		some := limitConversations(events, notifiedConversations)
 		more = more || len(some) < len(events)
-		n.incomplete = n.incomplete || more // so that a client that does not go on loads them anew
+		n.incomplete = n.incomplete || more // makes a client that does not page reload its conversations
 		return map[string]any{
-			"permanent": map[string]any{"notifications": form{nested: true}.all(some, q.host.Millis()), "hasMore": more},
-			"droppable": form{nested: true}.droppable(n, q.host.Millis()),
+			"permanent": map[string]any{"notifications": eventFormat{nested: true}.all(some, q.host.Millis()), "hasMore": more},
+			"droppable": eventFormat{nested: true}.droppable(n, q.host.Millis()),
 		}, nil
 	default:
 		return nil, &failure{status: http.StatusBadRequest, code: codeOther, text: "notification_type is " + kind + ", want permanent or droppable"}
 	}
 }
 
-// missed is what a user was not there for.
+// missed holds the events that a user missed while offline.
 type missed struct {
 	events     []ask.EventIn
-	incomplete bool // some of it is not known any more
+	incomplete bool // some events are no longer available
 }
 
-// missedEvents asks the user's own log, and then the logs of what he is in or was in.
+// missedEvents reads the user's own log, and then the logs of their current and former conversations.
 func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 	var n missed
 	a, err := q.host.Ask(q.ctx(), q.app.ID, u, string(u), &ask.Request{UserSince: &ask.UserSince{Since: since}})
@@ -99,7 +99,7 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 		return n, err
 	}
 	for i := range moves.Entries {
-		n.addMove(&moves.Entries[i], kinds)
+		n.addMembershipChange(&moves.Entries[i], kinds)
 	}
 	for _, ban := range moves.Bans {
 		n.addUserEntry(&state.Entry{Kind: ban.Kind, Conversation: ban.Conversation, Actor: ban.By, Stamp: ban.Millis}, kinds[ban.Conversation])
@@ -107,11 +107,11 @@ func (q *request) missedEvents(u wire.UserID, since int64) (missed, error) {
 	return n, q.addConversationEvents(&n, u, of, since)
 }
 
-// addMove adds that the user came or went.
-func (n *missed) addMove(m *ask.UserEntry, kinds map[wire.ConversationID]ask.Kind) {
+// addMembershipChange adds the event for the user joining or leaving a conversation.
+func (n *missed) addMembershipChange(m *ask.UserEntry, kinds map[wire.ConversationID]ask.Kind) {
 	k, known := kinds[m.Conversation]
 	if !known {
-		k.Preset = state.PresetBasic // it has ended: then he has left
+		k.Preset = state.PresetBasic // the conversation was deleted, so only a leave is reported
 	}
 	e := &state.Entry{Kind: state.EntryLeft, Conversation: m.Conversation, ConversationOffset: m.Offset, Actor: m.By, Stamp: m.Millis, Expired: m.Expired}
 	if m.Joined {
@@ -154,7 +154,7 @@ func rootsOf(of map[wire.ConversationID]ask.SinceIn) []string {
 	return roots
 }
 
-// addConversationEvents adds what happened in conversations.
+// addConversationEvents adds the events from the conversations' logs.
 func (q *request) addConversationEvents(n *missed, u wire.UserID, of map[wire.ConversationID]ask.SinceIn, since int64) error {
 	answers, err := door.AskEach(q.ctx(), q.host, door.Asker{App: q.app.ID, User: u}, rootsOf(of), func(roots []string) *ask.Request {
 		one := &ask.Since{Since: since}
@@ -173,13 +173,12 @@ func (q *request) addConversationEvents(n *missed, u wire.UserID, of map[wire.Co
 	return nil
 }
 
-// page returns the first events of a class, and whether there are more: then the
-// client asks again from the time of the last one, so a page ends where the time
-// changes.
-func (n *missed) page(class func(*ask.EventIn) bool) (events []ask.EventIn, more bool) {
+// page returns the first events that match, and whether more remain. The client resumes from the timestamp of the last
+// event, so a page never ends between events with the same timestamp.
+func (n *missed) page(match func(*ask.EventIn) bool) (events []ask.EventIn, more bool) {
 	for i := range n.events {
 		e := &n.events[i]
-		if !class(e) {
+		if !match(e) {
 			continue
 		}
 		if len(events) >= notificationPage && e.Millis > events[len(events)-1].Millis {
@@ -190,27 +189,27 @@ func (n *missed) page(class func(*ask.EventIn) bool) (events []ask.EventIn, more
 	return events, false
 }
 
-// ofConversations returns the first events, of at most so many conversations. It
-// ends where the time changes, too, unless all are of one time.
-func ofConversations(events []ask.EventIn, most int) []ask.EventIn {
+// limitConversations returns a prefix of events that covers at most limit conversations. Like a page, the prefix ends
+// where the timestamp changes, unless all its events have the same timestamp.
+func limitConversations(events []ask.EventIn, limit int) []ask.EventIn {
 	seen := map[wire.ConversationID]bool{}
-	whole := 0 // up to where the time changed last
+	boundary := 0 // index at which the timestamp last changed
 	for i := range events {
 		if i > 0 && events[i].Millis > events[i-1].Millis {
-			whole = i
+			boundary = i
 		}
-		if seen[events[i].Conversation] = true; len(seen) > most {
-			return events[:cmp.Or(whole, i)]
+		if seen[events[i].Conversation] = true; len(seen) > limit {
+			return events[:cmp.Or(boundary, i)]
 		}
 	}
 	return events
 }
 
-// form is how notifications are written: for clients that decode them as the
-// commands of the socket or, nested, for those that have classes for them.
-type form struct{ nested bool }
+// eventFormat selects the JSON format of notifications. The default is for clients that decode them as WebSocket
+// commands. The nested format is for clients that have dedicated classes for them.
+type eventFormat struct{ nested bool }
 
-func (s form) all(events []ask.EventIn, now int64) []map[string]any {
+func (s eventFormat) all(events []ask.EventIn, now int64) []map[string]any {
 	list := make([]map[string]any, len(events))
 	for i := range events {
 		list[i] = s.one(&events[i], now)
@@ -218,8 +217,9 @@ func (s form) all(events []ask.EventIn, now int64) []map[string]any {
 	return list
 }
 
-// droppable is what may be replaced by the hint that a client's cache is stale.
-func (s form) droppable(n missed, now int64) map[string]any {
+// droppable returns the receipts, which may be incomplete, and the flag that marks the client's conversation cache as
+// stale.
+func (s eventFormat) droppable(n missed, now int64) map[string]any {
 	receipts, _ := n.page(func(e *ask.EventIn) bool { return e.Receipt != nil })
 	answer := map[string]any{"notifications": s.all(receipts, now), "invalidLocalConvCache": n.incomplete}
 	if !s.nested {
@@ -228,7 +228,7 @@ func (s form) droppable(n missed, now int64) map[string]any {
 	return answer
 }
 
-func (s form) one(e *ask.EventIn, now int64) map[string]any {
+func (s eventFormat) one(e *ask.EventIn, now int64) map[string]any {
 	o := map[string]any{
 		"cmd": "conv", "cid": leandoc.ShownID(e.Conversation, e.Preset), "serverTs": e.Millis, "notificationType": 1,
 	}
@@ -259,8 +259,9 @@ func (s form) one(e *ask.EventIn, now int64) map[string]any {
 	return o
 }
 
-// document writes JSON as text within an object or, nested, as it is.
-func (s form) document(text []byte) any {
+// document embeds JSON in a notification: unchanged in the nested format, and otherwise as a string in the member
+// "data".
+func (s eventFormat) document(text []byte) any {
 	if !s.nested {
 		return map[string]any{"data": string(text)}
 	}

@@ -13,15 +13,15 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Apps search error messages for LeanCloud's sentences, so errors about objects begin with those.
+// Apps search error messages for LeanCloud's wording, so errors about objects begin with LeanCloud's sentences.
 
 const (
 	codeWrongType     = 111
 	codeNotForClients = 119
 )
 
-// batchedKey marks the context of a request inside a batch.
-type batchedKey struct{}
+// inBatchKey marks the context of a subrequest in a batch.
+type inBatchKey struct{}
 
 const (
 	sentenceNoClass   = "Class or object doesn't exists."
@@ -29,13 +29,13 @@ const (
 	sentenceTaken     = "A unique field was given a value that is already taken."
 )
 
-// objectFailure returns the failure for an error that LeanCloud has a sentence for, or nil.
+// objectFailure converts an error for which LeanCloud has a standard message. It returns nil for any other error.
 func objectFailure(err error) *failure {
 	if e, ok := errors.AsType[*classes.TypeError](err); ok {
-		return wrong(codeWrongType, "Invalid value type for field '%s',expect type is %s,but it is '%s'.", e.Column, typeText(e.Want), typeText(e.Got))
+		return badRequest(codeWrongType, "Invalid value type for field '%s',expect type is %s,but it is '%s'.", e.Column, typeText(e.Want), typeText(e.Got))
 	}
 	if e, ok := errors.AsType[*classes.DeniedError](err); ok && e.Op != "" {
-		if f := unbuiltAt("classes/" + e.Class); f != nil { // in a subquery
+		if f := unsupportedPath("classes/" + e.Class); f != nil { // a subquery named an unsupported class
 			return f
 		}
 		op := e.Op
@@ -48,7 +48,7 @@ func objectFailure(err error) *failure {
 		return &failure{status: http.StatusForbidden, code: codeNotForClients, text: fmt.Sprintf("That operation isn't allowed for clients. (%v)", err)}
 	}
 	if errors.Is(err, data.ErrCondition) {
-		return wrong(codeCondition, sentenceCondition)
+		return badRequest(codeCondition, sentenceCondition)
 	}
 	return operationFailure(err)
 }
@@ -62,7 +62,7 @@ func operationFailure(err error) *failure {
 	_, text, _ := strings.Cut(err.Error(), data.ErrInvalid.Error()+": ")
 	for _, cause := range []error{jsonop.ErrValue, jsonop.ErrPath} {
 		if path, ok := strings.CutSuffix(text, ": "+cause.Error()); ok {
-			return wrong(codeWrongType, "Invalid value type for field '%s'. (the operation does not fit the stored value or its operand)", path)
+			return badRequest(codeWrongType, "Invalid value type for field '%s'. (the operation does not fit the stored value or its operand)", path)
 		}
 	}
 	return nil
@@ -75,8 +75,8 @@ func typeText(t leandoc.ColumnType) string {
 	return fmt.Sprintf("{:type %q, :className %q}", t.Type, t.Class)
 }
 
-// updateFailed is the error of an update. An object that the caller may neither read nor write is
-// reported like a missing one.
+// updateFailed converts the error of an update. An object that the caller may neither read nor write is reported as
+// missing.
 func updateFailed(at data.Place, condition json.RawMessage, err error) error {
 	switch {
 	case errors.Is(err, data.ErrNotFound) && len(condition) > 0:
@@ -88,7 +88,7 @@ func updateFailed(at data.Place, condition json.RawMessage, err error) error {
 	}
 }
 
-// aclFailed words a refusal by the ACL of an object, and leaves other errors as they are.
+// aclFailed converts a refusal by an object's ACL to LeanCloud's message. It returns other errors unchanged.
 func aclFailed(at data.Place, err error) error {
 	if _, byRule := errors.AsType[*classes.DeniedError](err); byRule || !errors.Is(err, data.ErrForbidden) {
 		return err
@@ -96,14 +96,14 @@ func aclFailed(at data.Place, err error) error {
 	return &failure{status: http.StatusForbidden, code: codeForbidden, text: fmt.Sprintf("Forbidden writing by object's ACL, the object id is %s.", at.ID)}
 }
 
-// missing answers a read of an object that does not exist, or that the caller may not read: with {},
-// which is null inside a batch. Only a class that does not exist is an error.
+// missing returns the response for an object that does not exist, or that the caller may not read. The response is {},
+// or null inside a batch. It is an error only if the class does not exist.
 func (q objectRequest) missing() (any, error) {
 	exists, err := q.classes.Exists(q.ctx(), q.visit, q.class)
 	if err == nil && !exists {
 		err = &failure{status: http.StatusNotFound, code: codeObjectNotFound, text: sentenceNoClass}
 	}
-	if q.ctx().Value(batchedKey{}) != nil {
+	if q.ctx().Value(inBatchKey{}) != nil {
 		return nil, err
 	}
 	return struct{}{}, err

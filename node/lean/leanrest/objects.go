@@ -15,17 +15,17 @@ import (
 	"github.com/quorate/quorate/node/lean/leansign"
 )
 
-// The objects of an app's own classes.
+// This file serves the objects of an app's own classes.
 
 const (
-	objectsQuery  = "where skip:integer limit:page order keys include count:boolean returnACL:boolean redirectClassNameForKey"
-	objectsAnswer = "results:objects count:integer"
+	objectsQuery    = "where skip:integer limit:page order keys include count:boolean returnACL:boolean redirectClassNameForKey"
+	objectsResponse = "results:objects count:integer"
 )
 
 func objectRoutes() []route {
 	const class, roles, devices = "/1.1/classes/{class}", "/1.1/roles", "/1.1/installations"
 	var all []route
-	scan := route{method: get, path: "/1.1/scan/classes/{class}", does: "Go through all objects of a class, by their ids or by scan_key", need: needMaster, query: "where limit:page scan_key cursor keys include", answer: "results:objects cursor", handle: ofClass(objectRequest.scan)}
+	scan := route{method: get, path: "/1.1/scan/classes/{class}", summary: "Go through all objects of a class, by their ids or by scan_key", need: needMaster, query: "where limit:page scan_key cursor keys include", response: "results:objects cursor", handle: ofClass(objectRequest.scan)}
 	for _, path := range []string{class, roles, devices} {
 		makes, searches, removes := whoMayObject, whoMayObject, whoMayObject
 		switch path {
@@ -35,18 +35,18 @@ func objectRoutes() []route {
 			searches, removes = whoMaster, whoMaster
 		}
 		all = append(all,
-			route{method: post, path: path, does: "Make an object", may: makes, query: "fetchWhenSave:boolean new:boolean where", body: "ACL:object", answer: "objectId createdAt", created: true, handle: ofClass(makeObject)},
-			route{method: get, path: path, does: "Search a class", may: searches, query: objectsQuery, answer: objectsAnswer, handle: ofClass(objectRequest.find)},
-			route{method: get, path: path + "/{id}", does: "Read an object", may: whoMayObject, query: "keys include returnACL:boolean", answer: "objectId createdAt updatedAt", handle: ofClass(readObject)},
-			route{method: put, path: path + "/{id}", does: "Change columns of an object, by values or operations", may: whoMayObject, query: saveQuery + " new:boolean", body: "ACL:object", answer: "objectId updatedAt", handle: ofClass(changeObject)},
-			route{method: remove, path: path + "/{id}", does: "Remove an object, or several with commas between their ids", may: removes, query: "where", answer: "nothing", handle: ofClass(removeObjects)},
+			route{method: post, path: path, summary: "Make an object", access: makes, query: "fetchWhenSave:boolean new:boolean where", body: "ACL:object", response: "objectId createdAt", created: true, handle: ofClass(makeObject)},
+			route{method: get, path: path, summary: "Search a class", access: searches, query: objectsQuery, response: objectsResponse, handle: ofClass(objectRequest.find)},
+			route{method: get, path: path + "/{id}", summary: "Read an object", access: whoMayObject, query: "keys include returnACL:boolean", response: "objectId createdAt updatedAt", handle: ofClass(readObject)},
+			route{method: put, path: path + "/{id}", summary: "Change columns of an object, by values or operations", access: whoMayObject, query: saveQuery + " new:boolean", body: "ACL:object", response: "objectId updatedAt", handle: ofClass(changeObject)},
+			route{method: remove, path: path + "/{id}", summary: "Remove an object, or several with commas between their ids", access: removes, query: "where", response: "nothing", handle: ofClass(removeObjects)},
 		)
 	}
-	all = append(all, route{method: post, path: "/1.1/batch/save", does: "Save several objects, which may point at each other", body: "requests!:objects", answer: "nothing", handle: batchSave})
+	all = append(all, route{method: post, path: "/1.1/batch/save", summary: "Save several objects, which may point at each other", body: "requests!:objects", response: "nothing", handle: batchSave})
 	return append(needingKey(all), scan)
 }
 
-// objectRequest is about objects of a class.
+// objectRequest is a request about the objects of one class.
 type objectRequest struct {
 	*request
 
@@ -56,7 +56,7 @@ type objectRequest struct {
 }
 
 func objectsOf(q *request) (objectRequest, error) {
-	r := objectRequest{request: q, classes: q.door.classes, class: q.http.PathValue("class")}
+	r := objectRequest{request: q, classes: q.handler.classes, class: q.http.PathValue("class")}
 	if r.class == "" {
 		r.class = classes.RoleClass
 		if strings.HasPrefix(q.route.path, "/1.1/installations") {
@@ -65,22 +65,22 @@ func objectsOf(q *request) (objectRequest, error) {
 	}
 	scansFiles := r.class == files.Class && q.route.need == needMaster
 	if strings.HasPrefix(r.class, "_") && !scansFiles && !slices.Contains([]string{classes.RoleClass, classes.PermissionClass, classes.InstallationClass}, r.class) {
-		return r, absent(q.http)
+		return r, noRoute(q.http)
 	}
 	if many := q.http.Method == get && q.http.PathValue("id") == "" && !q.redirected() || q.http.Method == remove; many && r.class == classes.InstallationClass && q.role != leansign.Master {
 		return r, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key: devices can be told messages by what is known of them"}
 	}
-	return requestAbout(q, r.class)
+	return newObjectRequest(q, r.class)
 }
 
-// ofClass handles a request that is about objects of a class.
-func ofClass(answer func(objectRequest) (any, error)) func(*request) (any, error) {
+// ofClass adapts a handler of an objectRequest to the route table.
+func ofClass(handle func(objectRequest) (any, error)) func(*request) (any, error) {
 	return func(r *request) (any, error) {
 		q, err := objectsOf(r)
 		if err != nil {
 			return nil, err
 		}
-		return answer(q)
+		return handle(q)
 	}
 }
 
@@ -88,17 +88,17 @@ func (q objectRequest) at(id string) data.Place {
 	return data.Place{App: q.app.ID, Class: q.class, ID: id}
 }
 
-// columnsOf reads the body, which says what an object or an account has.
+// columnsOf decodes the body as the columns of an object or an account.
 func columnsOf(q *request) (map[string]json.RawMessage, error) {
 	columns := map[string]json.RawMessage{}
 	return columns, q.decode(&columns)
 }
 
-// makeObject accepts where, which SDKs send with every conditional save. A condition is about the
-// stored object, and a new one has none.
+// makeObject creates an object. It ignores a where, which SDKs send with every conditional save: the condition applies
+// to the stored object, and none exists yet.
 func makeObject(q objectRequest) (any, error) {
 	if q.class == classes.InstallationClass && q.query.Has("where") {
-		return nil, wrong(codeOther, "a POST may change a known installation, so it takes no where: use PUT with its id")
+		return nil, badRequest(codeOther, "a POST may change a known installation, so it takes no where: use PUT with its id")
 	}
 	columns, err := columnsOf(q.request)
 	if err != nil {
@@ -114,11 +114,11 @@ func makeObject(q objectRequest) (any, error) {
 	return q.saved(o, map[string]any{"objectId": o.ID, "createdAt": leandoc.Time(o.Created)}), nil
 }
 
-// saved answers a change, or all that is stored now, if the request asks for that. It never fails:
-// the change is made, and a client that gets an error repeats it.
+// saved returns the response to a write: short by default, or the whole object if the request has fetchWhenSave or new.
+// It never fails, because the write has succeeded and a client would repeat it after an error.
 func (q objectRequest) saved(o *data.Object, short map[string]any) map[string]any {
 	for _, name := range []string{"fetchWhenSave", "new"} {
-		if whole, err := q.toggle(name); err != nil || !whole {
+		if whole, err := q.boolean(name); err != nil || !whole {
 			continue
 		}
 		if o.Columns == nil { // the caller may not read it
@@ -154,13 +154,13 @@ func removeObjects(q objectRequest) (any, error) {
 		return nil, err
 	}
 	ids := strings.Split(q.http.PathValue("id"), ",")
-	if len(ids) > mostBatched {
-		return nil, wrong(codeOther, "%d objects, want at most %d", len(ids), mostBatched)
+	if len(ids) > maxBatchItems {
+		return nil, badRequest(codeOther, "%d objects, want at most %d", len(ids), maxBatchItems)
 	}
 	return struct{}{}, removeEach(q.request, ids, func(id string) error {
 		err := q.classes.Delete(q.ctx(), q.visit, q.at(id), condition)
 		if errors.Is(err, data.ErrNotFound) && len(ids) > 1 {
-			return nil // of several, those that are gone are passed over
+			return nil // in a list, ids that do not exist are skipped
 		}
 		if errors.Is(err, data.ErrNotFound) && len(condition) > 0 {
 			return data.ErrCondition
@@ -177,24 +177,23 @@ func readObject(q objectRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	shown, err := q.shown(*o)
+	shown, err := q.documents(*o)
 	if err != nil {
 		return nil, err
 	}
 	return shown[0], nil
 }
 
-// shown are objects as the request wants them: with what is included, and only some
-// columns.
-func (q objectRequest) shown(objects ...data.Object) ([]map[string]any, error) {
-	acl, err := q.toggle("returnACL")
+// documents converts objects to response documents, and applies the parameters include, keys and returnACL.
+func (q objectRequest) documents(objects ...data.Object) ([]map[string]any, error) {
+	acl, err := q.boolean("returnACL")
 	if err != nil {
 		return nil, err
 	}
-	moving := q.exporting()
+	exporting := q.exporting()
 	documents := make([]map[string]any, len(objects))
 	for i := range objects {
-		if moving {
+		if exporting {
 			if documents[i], err = q.exported(&objects[i]); err != nil {
 				return nil, err
 			}
@@ -207,7 +206,7 @@ func (q objectRequest) shown(objects ...data.Object) ([]map[string]any, error) {
 			delete(documents[i], "ACL")
 		}
 	}
-	if moving && !q.query.Has("include") { // an export has file columns as they are stored
+	if exporting && !q.query.Has("include") { // an export has file columns as they are stored
 		return documents, q.selectKeys(documents...)
 	}
 	return documents, q.expand(documents...)
@@ -222,7 +221,7 @@ func (q objectRequest) expand(documents ...map[string]any) error {
 	return q.selectKeys(documents...)
 }
 
-// include puts in what columns point at, as far as the request wants it.
+// include expands file columns, and the pointers that the parameter include names.
 func (q objectRequest) include(documents ...map[string]any) error {
 	var failed error
 	err := q.classes.Include(q.ctx(), q.visit, documents, q.parameter("include"), func(o *data.Object) map[string]any {
@@ -231,7 +230,7 @@ func (q objectRequest) include(documents ...map[string]any) error {
 			failed = err
 			return map[string]any{}
 		}
-		if o.Class == files.Class { // SDKs make a file of it
+		if o.Class == files.Class { // so that SDKs decode it as a file
 			document["__type"], document["id"] = "File", o.ID
 		}
 		delete(document, "ACL")
@@ -240,9 +239,9 @@ func (q objectRequest) include(documents ...map[string]any) error {
 	return cmp.Or(err, failed)
 }
 
-// search reads which objects are wanted.
+// search parses the parameters of a search.
 func (q objectRequest) search() (*data.Search, error) {
-	limit, err := q.number("limit", usualFound, 0, mostFound)
+	limit, err := q.number("limit", defaultQueryLimit, 0, maxQueryLimit)
 	if err != nil {
 		return nil, err
 	}
@@ -261,13 +260,13 @@ func (q objectRequest) search() (*data.Search, error) {
 // The path then names the owner's class, and the permissions of the members' class apply.
 func (q *request) redirected() bool { return q.query.Has("redirectClassNameForKey") }
 
-// find answers a search.
+// find runs a search.
 func (q objectRequest) find() (any, error) {
 	s, err := q.search()
 	if err != nil {
 		return nil, err
 	}
-	if s.Count, err = q.toggle("count"); err != nil {
+	if s.Count, err = q.boolean("count"); err != nil {
 		return nil, err
 	}
 	if q.redirected() {
@@ -282,7 +281,7 @@ func (q objectRequest) find() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	shown, err := q.shown(found.Objects...)
+	shown, err := q.documents(found.Objects...)
 	if err != nil {
 		return nil, err
 	}
@@ -296,8 +295,8 @@ func (q objectRequest) find() (any, error) {
 	return q.screenObjects(answer, found.Objects)
 }
 
-// changeFailed is the error of what must not be done twice: nobody is told to ask again while it
-// is not known whether it was done.
+// changeFailed converts the error of a write that is not idempotent. If the outcome is unknown, it removes Retry-After,
+// so that clients do not repeat the write blindly.
 func changeFailed(err error) error {
 	f := failureOf(err)
 	if f.after == 0 || errors.Is(err, classes.ErrBackfilling) {

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// describe answers the OpenAPI document of the routes.
+// describe serves the OpenAPI document.
 func describe(*request) (any, error) { return document(), nil }
 
-// document describes the routes as OpenAPI 3.1 has it.
+// document builds the OpenAPI 3.1 document from the route table.
 func document() map[string]any {
 	paths := map[string]map[string]any{}
 	for _, r := range routes() {
@@ -82,7 +82,7 @@ func ref(name string) map[string]any {
 // operation describes one route.
 func operation(r *route) map[string]any {
 	op := map[string]any{
-		"operationId": operationID(r), "summary": r.does, "description": cmp.Or(r.may, r.need.text()),
+		"operationId": operationID(r), "summary": r.summary, "description": cmp.Or(r.access, r.need.text()),
 		"tags": []string{strings.Split(strings.Trim(r.path, "/"), "/")[0]},
 	}
 	var parameters []any
@@ -112,10 +112,10 @@ func operation(r *route) map[string]any {
 		status = "201"
 	}
 	op["responses"] = map[string]any{
-		status:    map[string]any{"description": "It is done.", "content": content(answerOf(r))},
+		status:    map[string]any{"description": "It is done.", "content": content(responseSchema(r))},
 		"default": map[string]any{"$ref": "#/components/responses/Error"},
 	}
-	if r.answer == answerPage {
+	if r.response == htmlResponse {
 		describePage(op, r)
 	}
 	op["security"] = r.need.security()
@@ -131,7 +131,8 @@ func operationID(r *route) string {
 	return strings.ToLower(r.method) + "_" + replaced
 }
 
-// parameter is a named value: "name", "name!" if it must be there, "name:type".
+// parameter is a parameter or field in the route table. It is written as "name" or "name:type". A "!" after the name
+// marks it as required.
 type parameter struct {
 	name, kind string
 	required   bool
@@ -148,7 +149,7 @@ func parse(text string) []parameter {
 }
 
 func (p parameter) schema() map[string]any {
-	if p.kind == "object" { // an operation, where others have a list
+	if p.kind == "object" { // an operation object, so the limits for a list of the same name do not apply
 		return p.typed()
 	}
 	return withLimits(p.typed(), limitsOf(p.name))
@@ -163,11 +164,11 @@ func (p parameter) typed() map[string]any {
 	case "objects":
 		return map[string]any{"type": "array", "items": typed("object")}
 	case "page":
-		return map[string]any{"type": "integer", "minimum": 0, "maximum": mostFound}
+		return map[string]any{"type": "integer", "minimum": 0, "maximum": maxQueryLimit}
 	case "history":
-		return map[string]any{"type": "integer", "minimum": 1, "maximum": mostMessages}
+		return map[string]any{"type": "integer", "minimum": 1, "maximum": maxHistoryLimit}
 	case "few":
-		return map[string]any{"type": "integer", "minimum": 1, "maximum": mostListed}
+		return map[string]any{"type": "integer", "minimum": 1, "maximum": maxListLimit}
 	default:
 		return typed(p.kind)
 	}
@@ -185,16 +186,17 @@ func fields(text string) map[string]any {
 	return shape(properties, required...)
 }
 
-// answerOf is the schema of a route's answer. The last page of a scan has the cursor null.
-func answerOf(r *route) map[string]any {
-	schema := answerSchema(r.answer)
+// responseSchema returns the schema of a route's response. In a scan, the cursor is nullable, because the last page has
+// none.
+func responseSchema(r *route) map[string]any {
+	schema := schemaFor(r.response)
 	if properties, _ := schema["properties"].(map[string]any); properties["cursor"] != nil && strings.HasPrefix(r.path, "/1.1/scan/") {
 		properties["cursor"] = orNull("string")
 	}
 	return schema
 }
 
-func answerSchema(answer string) map[string]any {
+func schemaFor(answer string) map[string]any {
 	list := func(of string) map[string]any { return map[string]any{"type": "array", "items": ref(of)} }
 	switch answer {
 	case "nothing", "document", "file":
@@ -216,7 +218,7 @@ func answerSchema(answer string) map[string]any {
 	}
 }
 
-// Who may, of requests for which a key of the app is not all that counts.
+// OpenAPI descriptions of who may call the routes whose rules go beyond [route.need].
 const (
 	whoMaster    = "It wants the master key."
 	whoSigns     = "It wants the master key; or any key of the app, if the app has set leanmessage.sign.history and the request shows a signature."

@@ -8,9 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// limitsOf returns how long or large a value may be, by the name that it has in
-// all calls; nil: it is not bounded, but by the body. Lengths are of bytes. What an
-// app's settings can change is as it is at first.
+// limitsOf returns the JSON Schema limits for a parameter name, which are the same in all routes. It returns nil if
+// only the size of the body limits the value. Lengths are in bytes. Configurable limits have their default values.
 func limitsOf(name string) map[string]any {
 	id := map[string]any{"minLength": 1, "maxLength": wire.MaxIDBytes}
 	ids := func(most int) map[string]any {
@@ -22,27 +21,27 @@ func limitsOf(name string) map[string]any {
 	case "client_ids", "m":
 		return ids(wire.MaxMembersAdded)
 	case "to_clients", "to_peers", "mention_client_ids", "peers":
-		return ids(mostRecipients)
+		return ids(defaultMaxRecipients)
 	case "name":
 		return map[string]any{"maxLength": leandoc.MaxColumnBytes}
 	case "message":
 		return map[string]any{"maxLength": wire.MaxBodyBytes}
 	case "where":
-		return map[string]any{"maxLength": where.MaxBytes} // in a URL: a batch has room for more
+		return map[string]any{"maxLength": where.MaxBytes} // the limit in a URL; a batch allows more
 	case "skip":
 		return map[string]any{"minimum": 0, "maximum": maxSkip}
 	case "requests":
-		return map[string]any{"maxItems": mostBatched}
+		return map[string]any{"maxItems": maxBatchItems}
 	case "reason":
-		return map[string]any{"maxLength": mostReason}
+		return map[string]any{"maxLength": defaultMaxReason}
 	default:
 		return nil
 	}
 }
 
 const (
-	mostRecipients = 20 // of leanmessage.limit.recipients and leanmessage.limit.online
-	mostReason     = 20 // characters, of leanmessage.limit.kick-reason
+	defaultMaxRecipients = 20 // default of leanmessage.limit.recipients and leanmessage.limit.online
+	defaultMaxReason     = 20 // default of leanmessage.limit.kick-reason, in characters
 )
 
 func withLimits(schema, limits map[string]any) map[string]any {

@@ -26,7 +26,7 @@ func operatorKeyOf(r *http.Request) (string, bool) {
 
 // identifyOperator gives an operator key the rights of the master key, in the app that the request names.
 func (q *request) identifyOperator(secret string) error {
-	key, err := q.door.operators(q.ctx(), secret)
+	key, err := q.handler.operators(q.ctx(), secret)
 	if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeUnauthenticated {
 		return q.refuseKey(&failure{status: http.StatusUnauthorized, code: codeUnauthorized, text: e.Text})
 	} else if err != nil {
@@ -46,7 +46,7 @@ func (q *request) identifyOperator(secret string) error {
 	return nil
 }
 
-// The GET routes that read-only keys may call, beside those that return messages.
+// The GET routes that read-only keys may call, in addition to those that return messages.
 var (
 	plainReads = regexp.MustCompile(`^/1\.1/(schemas|classes|scan|roles)(/|$)|^/1\.1/users(/\{id\})?$|` +
 		`^/1\.1/rtm/(messages/unread|transient_group|conversation)/|` +
@@ -54,7 +54,7 @@ var (
 	pushReads = regexp.MustCompile(`^/1\.1/(notifications|tables/Notifications|scheduledPushMessages)(/|$)`)
 )
 
-// effect says what a request does when it has the rights of the master key.
+// effect classifies a request with the rights of the master key, for the audit log and for read-only keys.
 func (q *request) effect() audit.Effect {
 	switch r := q.route; {
 	case r.path == v1+"/online", r.path == v2+"/clients/check-online":
@@ -63,9 +63,9 @@ func (q *request) effect() audit.Effect {
 		return audit.Changes
 	case q.exporting(), q.http.PathValue("class") == classes.InstallationClass: // installations have push tokens
 		return audit.ReadsSecrets
-	case r.answer == "user" && !q.actor.ReadOnly: // it comes with authData
+	case r.response == "user" && !q.actor.ReadOnly: // the account includes authData
 		return audit.ReadsSecrets
-	case r.answer == "messages", pushReads.MatchString(r.path), q.readsFiles():
+	case r.response == "messages", pushReads.MatchString(r.path), q.readsFiles():
 		return audit.ReadsMessages
 	case plainReads.MatchString(r.path):
 		return audit.Reads
@@ -74,14 +74,14 @@ func (q *request) effect() audit.Effect {
 	}
 }
 
-// readsFiles reports whether a GET returns records of files, whose URLs lead to what users have sent.
+// readsFiles reports whether a GET returns file objects, whose URLs give access to users' content.
 func (q *request) readsFiles() bool {
 	path := strings.Replace(q.route.path, "{class}", q.http.PathValue("class"), 1)
 	return strings.HasPrefix(path, "/1.1/files/") || strings.Contains(path, "/classes/"+files.Class)
 }
 
-// checkReadOnlyQuery keeps a read-only key's query to the class in its path, and off hidden
-// columns. Otherwise its results could reveal what the key may not read.
+// checkReadOnlyQuery refuses a read-only key's query if it reaches another class or uses hidden columns. The results of
+// such a query could reveal data that the key may not read.
 func (q *request) checkReadOnlyQuery() error {
 	refuse := func(what string) error {
 		return q.refuseKey(&failure{status: http.StatusForbidden, code: codeForbidden, text: "a read-only operator key cannot use " + what})
@@ -98,7 +98,7 @@ func (q *request) checkReadOnlyQuery() error {
 		d.UseNumber()
 		for token, err := d.Token(); !errors.Is(err, io.EOF); token, err = d.Token() {
 			if err != nil {
-				return wrong(codeJSON, "where is not JSON: %v", err)
+				return badRequest(codeJSON, "where is not JSON: %v", err)
 			}
 			if word, ok := token.(string); ok {
 				words = append(words, word)
@@ -113,7 +113,7 @@ func (q *request) checkReadOnlyQuery() error {
 
 var revealing = regexp.MustCompile(`\$(select|dontSelect|inQuery|notInQuery)|sessionDigest|authDigests|authData|bcryptPassword`)
 
-// withoutSecrets removes what would let a read-only key sign in as an account.
+// withoutSecrets removes an account's credentials if the caller has a read-only key.
 func (q *request) withoutSecrets(account map[string]any) map[string]any {
 	if q.actor.ReadOnly {
 		delete(account, "sessionToken")

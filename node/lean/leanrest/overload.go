@@ -10,18 +10,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// overloadPatience is how long a request waits for its turn before it gets 429, which the SDKs do not retry.
-const overloadPatience = 3 * time.Second
+// admissionTimeout is how long a request waits for admission before it gets status 429, which the SDKs do not retry.
+const admissionTimeout = 3 * time.Second
 
-// awaitTurn takes the request's permit from the node's admission controller. The permit may be nil.
-// Clients are told apart by address, because finding their account is work too.
-func (q *request) awaitTurn() (*admission.Permit, error) {
+// awaitAdmission takes the request's permit from the node's admission controller. The permit may be nil.
+// Clients are identified by address, because looking up their account would add load.
+func (q *request) awaitAdmission() (*admission.Permit, error) {
 	if q.route.need == needNothing || q.actor.Kind == audit.Operator {
 		return nil, nil // a nil permit is valid
 	}
-	r := admission.Request{App: q.app.ID, Class: admission.Messages, Patience: overloadPatience}
+	r := admission.Request{App: q.app.ID, Class: admission.Messages, Patience: admissionTimeout}
 	if q.role != leansign.Master {
-		r.User = wire.UserID("REST client " + from(q.http))
+		r.User = wire.UserID("REST client " + clientAddress(q.http))
 	}
 	switch {
 	case isBatch(q.http.URL.Path), strings.HasPrefix(q.route.path, "/1.1/scan/"):
@@ -31,6 +31,6 @@ func (q *request) awaitTurn() (*admission.Permit, error) {
 	case strings.HasSuffix(q.route.path, "/{id}/messages"):
 		r.Conversation = q.http.PathValue("id")
 	}
-	permit, err := q.door.admission.Admit(q.ctx(), r)
+	permit, err := q.handler.admission.Admit(q.ctx(), r)
 	return permit, limitFailure(err, codeTooMany)
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// cursor is where a page ended. Who goes on from it misses nothing and gets nothing
-// twice, also among conversations with equal values.
+// cursor marks the end of a page. A client that resumes from it neither skips nor repeats results, even if their sort
+// values are equal.
 type cursor struct {
 	Order string          `json:"order"`
 	After json.RawMessage `json:"after"`
@@ -19,12 +19,12 @@ type cursor struct {
 func (c cursor) String() string {
 	text, err := json.Marshal(c)
 	if err != nil {
-		return "" // an edge is JSON
+		return "" // cannot happen: an edge is valid JSON
 	}
 	return base64.RawURLEncoding.EncodeToString(text)
 }
 
-// listConversations looks for conversations of the route's kind.
+// listConversations searches conversations of the route's kind.
 func listConversations(q *request) (any, error) {
 	s, err := q.conversationSearch(q.parameter("order"))
 	if err != nil {
@@ -41,21 +41,20 @@ func listConversations(q *request) (any, error) {
 	if edge != nil {
 		answer["cursor"] = cursor{s.sort, edge}.String()
 	}
-	counted, err := q.toggle("count")
+	counted, err := q.boolean("count")
 	if err != nil {
 		return nil, err
 	}
 	if counted {
 		s.after = nil
-		if answer["count"], err = door.Count(q.ctx(), q.host, s.of(q)); err != nil {
+		if answer["count"], err = door.Count(q.ctx(), q.host, s.doorSearch(q)); err != nil {
 			return nil, queryFailed(err)
 		}
 	}
 	return q.screenConversations(answer, found)
 }
 
-// scanObjects goes through all conversations, from cursor to cursor. Without a key
-// they come as they were made.
+// scanObjects pages through all conversations with a cursor. Without a scan_key, they are in creation order.
 func scanObjects(q *request) (any, error) {
 	s, err := q.conversationSearch(q.parameter("scan_key"))
 	if err != nil {
@@ -75,7 +74,7 @@ func scanObjects(q *request) (any, error) {
 	return q.screenConversations(answer, found)
 }
 
-// conversationSearch reads which page of which conversations is wanted.
+// conversationSearch parses the filter and paging parameters of a conversation search.
 func (q *request) conversationSearch(order string) (search, error) {
 	s := search{kind: q.route.kind, sort: order}
 	if text := strings.TrimSpace(q.parameter("where")); text != "null" {
@@ -84,7 +83,7 @@ func (q *request) conversationSearch(order string) (search, error) {
 	if _, err := where.Parse(s.where); err != nil {
 		return s, queryFailed(err)
 	}
-	limit, err := q.number("limit", usualFound, 0, mostFound)
+	limit, err := q.number("limit", defaultQueryLimit, 0, maxQueryLimit)
 	if err != nil {
 		return s, err
 	}
@@ -97,7 +96,7 @@ func (q *request) conversationSearch(order string) (search, error) {
 		var from cursor
 		decoded, err := base64.RawURLEncoding.DecodeString(text)
 		if err != nil || json.Unmarshal(decoded, &from) != nil || order != "" && order != from.Order {
-			return s, wrong(codeOther, "the cursor is not one of this order: give it as it was answered")
+			return s, badRequest(codeOther, "the cursor is not one of this order: give it as it was answered")
 		}
 		s.sort, s.after = from.Order, from.After
 	}

@@ -9,50 +9,50 @@ import (
 	"github.com/quorate/quorate/node/classes"
 )
 
-// checkParameters runs before a handler, so that a request with a parameter that cannot be honoured
-// changes nothing and gets no answer that looks right. Names that LeanCloud does not document for a
-// route pass, as they do there: SDKs and proxies add their own.
+// checkParameters refuses a request with a parameter that cannot be honoured. It runs before the handler, so that such
+// a request changes nothing and gets no misleading response. Like LeanCloud, it ignores names that are not documented
+// for the route, because SDKs and proxies add their own.
 func (q *request) checkParameters() error {
 	if q.http.Method != http.MethodGet && q.query.Has("where") && !q.route.takes("where") {
-		return wrong(codeOther, "this call takes no where: nothing was done")
+		return badRequest(codeOther, "this call takes no where: nothing was done")
 	}
 	for _, p := range parse(q.route.query) {
-		if err := q.settle(p.name); err != nil {
+		if err := q.mergeValues(p.name); err != nil {
 			return err
 		}
 		if p.kind != "boolean" {
 			continue
 		}
-		if _, err := q.toggle(p.name); err != nil {
+		if _, err := q.boolean(p.name); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// checkClassQuery refuses those of LeanCloud's query parameters that a route does not implement.
+// checkClassQuery refuses LeanCloud's standard query parameters on a route that does not implement them.
 func (q *request) checkClassQuery() error {
 	if !q.route.isClassQuery() {
 		return nil
 	}
 	for _, name := range []string{"where", "order", "skip", "limit", "count", "keys", "include", "cursor", "scan_key"} {
 		if !q.route.takes(name) && slices.ContainsFunc(q.query[name], hasEffect) {
-			return wrong(codeOther, "%s is not supported by this call: its parameters are %s", name, q.route.parameterNames())
+			return badRequest(codeOther, "%s is not supported by this call: its parameters are %s", name, q.route.parameterNames())
 		}
 	}
 	return nil
 }
 
-// settle leaves a parameter one value. Lists of columns may be repeated, or be JSON arrays; any other
-// parameter with two values is ambiguous.
-func (q *request) settle(name string) error {
+// mergeValues reduces a parameter to one value. The column lists keys, include and order may be repeated or be JSON
+// arrays, and are joined with commas. Any other parameter with two different values is an error.
+func (q *request) mergeValues(name string) error {
 	values := q.query[name]
 	if len(values) == 0 {
 		return nil
 	}
 	if name != "keys" && name != "include" && name != "order" {
 		if slices.ContainsFunc(values, func(v string) bool { return v != values[0] }) {
-			return wrong(codeOther, "%s is given more than once, with different values", name)
+			return badRequest(codeOther, "%s is given more than once, with different values", name)
 		}
 		return nil
 	}
@@ -75,7 +75,7 @@ func hasEffect(value string) bool {
 
 // isClassQuery reports whether a route lists the objects of a class, where LeanCloud's query parameters apply.
 func (r *route) isClassQuery() bool {
-	return r.method == http.MethodGet && strings.HasPrefix(r.answer, "results:objects") && !strings.Contains(r.path, "/rtm/")
+	return r.method == http.MethodGet && strings.HasPrefix(r.response, "results:objects") && !strings.Contains(r.path, "/rtm/")
 }
 
 // takes reports whether a route declares a query parameter.
@@ -96,7 +96,7 @@ func (q *request) shapeDocuments(documents ...map[string]any) ([]map[string]any,
 	if q.parameter("include") == "" && (q.exporting() || !slices.ContainsFunc(documents, classes.NamesFile)) {
 		return documents, q.selectKeys(documents...)
 	}
-	objects, err := requestAbout(q, "")
+	objects, err := newObjectRequest(q, "")
 	if err != nil {
 		return nil, err
 	}

@@ -11,24 +11,24 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// Where requests meet the rules of classes. Every stored object becomes an answer through
+// This file applies class permissions to requests. Every stored object in a response passes through
 // objectRequest.document or objectRequest.account.
 
-// requestAbout returns a request as one about the objects of a class, with its caller.
-func requestAbout(q *request, class string) (objectRequest, error) {
-	by, err := askerOf(q)
-	return requestBy(q, class, by), err
+// newObjectRequest looks up the caller, and returns the objectRequest for a class.
+func newObjectRequest(q *request, class string) (objectRequest, error) {
+	by, err := callerOf(q)
+	return objectRequestFor(q, class, by), err
 }
 
-func requestBy(q *request, class string, by data.Asker) objectRequest {
+func objectRequestFor(q *request, class string, by data.Asker) objectRequest {
 	visit := &classes.Visit{
 		App: q.app.ID, By: by, Users: q.settings.Users.Search, Contacts: q.settings.Users.Contacts,
 		NoNewClasses: q.settings.Abuse.AppCreatesClasses, Hooks: hooksOf(q),
 	}
-	return objectRequest{request: q, classes: q.door.classes, class: class, visit: visit}
+	return objectRequest{request: q, classes: q.handler.classes, class: class, visit: visit}
 }
 
-// findOwner notes whom a new object belongs to if the request has a session beside the master key.
+// findOwner sets the owner for a new object if the request has both the master key and a session.
 func (q objectRequest) findOwner() error {
 	if !q.visit.By.Node {
 		return nil
@@ -40,7 +40,7 @@ func (q objectRequest) findOwner() error {
 	return err
 }
 
-// document is what the caller sees of an object that they may read.
+// document returns the caller's view of an object that they may read.
 func (q objectRequest) document(o *data.Object) (map[string]any, error) {
 	o, err := q.classes.Visible(q.ctx(), q.visit, o)
 	switch {
@@ -49,16 +49,16 @@ func (q objectRequest) document(o *data.Object) (map[string]any, error) {
 	case o.Class == people.Class:
 		return q.withoutSecrets(accountDocument(people.Shown(o, &q.visit.By, q.visit.Contacts))), nil
 	case o.Class == files.Class:
-		return shownFile(q.ctx(), o, q.legacyURLs())
+		return fileDocument(q.ctx(), o, q.legacyURLs())
 	default:
 		return classes.Document(o), nil
 	}
 }
 
-// account is what the caller sees of an account that package people has returned.
+// account returns the caller's view of an account from package people.
 func (q objectRequest) account(u *people.User) (map[string]any, error) {
 	visit := *q.visit
-	if u.Token != "" { // the caller has just proved to be this user, whatever session the request had
+	if u.Token != "" { // the caller has just authenticated as this user, which overrides the request's session
 		visit.By.User = u.ID
 	}
 	o, err := q.classes.Visible(q.ctx(), &visit, objectOf(u))
@@ -88,7 +88,7 @@ func (q *request) permitConversations() error {
 	if q.route.need != needOpen || q.role == leansign.Master {
 		return nil
 	}
-	r, err := requestAbout(q, classes.ConversationClass)
+	r, err := newObjectRequest(q, classes.ConversationClass)
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (q *request) permitConversations() error {
 	return err
 }
 
-// operation returns what a route does with conversations.
+// operation returns the class permission that a conversation route needs.
 func (r *route) operation() string {
 	one := strings.Contains(r.path, "{id}")
 	switch {

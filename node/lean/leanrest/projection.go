@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// keyTree holds the paths of the parameter keys by their next key. A key with a nil tree is named whole.
+// keyTree is a trie of the dotted paths in the parameter "keys". A nil subtree selects the key's whole value.
 type keyTree map[string]keyTree
 
 func (t keyTree) add(path string) {
@@ -32,12 +32,12 @@ func (t keyTree) add(path string) {
 	}
 }
 
-// projection is the parameter keys: "a,b.c" keeps only those paths, and "-a,-b.c" leaves them out.
-// A path leads through objects, lists of objects and included pointers.
+// projection is the parsed parameter "keys": "a,b.c" keeps only those paths, and "-a,-b.c" omits them. A path can
+// traverse objects, lists of objects and included pointers.
 type projection struct {
 	only, without keyTree
 	budget        *budget.Budget
-	err           error // of the budget: nothing more is decoded, and the documents are incomplete
+	err           error // set when the budget runs out; decoding then stops, and the documents are incomplete
 }
 
 func projectionOf(q *request) *projection {
@@ -52,7 +52,7 @@ func projectionOf(q *request) *projection {
 	return p
 }
 
-// selectKeys applies the parameter keys to documents, after their includes.
+// selectKeys applies the parameter "keys" to documents whose includes are already expanded.
 func (q *request) selectKeys(documents ...map[string]any) error {
 	p := projectionOf(q)
 	p.dropColumns(documents)
@@ -71,8 +71,8 @@ func (q *request) selectKeys(documents ...map[string]any) error {
 	return p.err
 }
 
-// dropColumns removes the columns of which nothing is wanted. Before an include, that saves reading
-// what they point at.
+// dropColumns removes the columns that are excluded entirely. Calling it before an include avoids reading the objects
+// that they point to.
 func (p *projection) dropColumns(documents []map[string]any) {
 	if len(p.only)+len(p.without) == 0 {
 		return
@@ -87,7 +87,7 @@ func (p *projection) dropColumns(documents []map[string]any) {
 	}
 }
 
-// narrow puts at a key of an object what paths keep of a value, or what they leave of it.
+// narrow sets into[key] to the result of narrowed, or deletes the key if nothing remains.
 func (p *projection) narrow(into map[string]any, key string, value any, paths keyTree, keep bool) {
 	if narrowed, ok := p.narrowed(value, paths, keep); ok {
 		into[key] = narrowed
@@ -96,20 +96,21 @@ func (p *projection) narrow(into map[string]any, key string, value any, paths ke
 	}
 }
 
-// narrowed returns a copy, because an included object is shared by all places that point at it.
-// False: the value has no keys, so nothing of it is kept.
+// narrowed returns value with only the given paths if keep is true, and otherwise without them. It returns a copy,
+// because an included object is shared by all pointers to it. The result is false if nothing remains, as when keep is
+// true and the value is a scalar.
 func (p *projection) narrowed(value any, paths keyTree, keep bool) (any, bool) {
 	switch value := value.(type) {
-	case json.RawMessage: // encoded again at once: decoded values take many times the memory
+	case json.RawMessage: // re-encode immediately, because decoded values use many times more memory
 		if p.err == nil {
 			p.err = p.budget.Spend(2 * leandoc.DecodeWork(value))
 		}
 		if p.err != nil {
 			return nil, false
 		}
-		decoded, _ := jsonop.Decode(value) // it is valid
+		decoded, _ := jsonop.Decode(value) // cannot fail: stored JSON is valid
 		narrowed, ok := p.narrowed(decoded, paths, keep)
-		text, _ := jsonop.Encode(narrowed) // it was decoded
+		text, _ := jsonop.Encode(narrowed) // cannot fail: it was just decoded
 		return json.RawMessage(text), ok
 	case []any:
 		list := make([]any, 0, len(value))

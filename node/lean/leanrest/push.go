@@ -22,14 +22,14 @@ import (
 )
 
 const (
-	// maxPushData is what services take, in bytes.
+	// maxPushData is the largest payload that push services accept, in bytes.
 	maxPushData = 4096
-	// usualPushLife is how long a push is tried, and kept by services, that does not say it.
-	usualPushLife = 7 * 24 * time.Hour
-	// longestPushLife is what any service keeps one.
-	longestPushLife = 30 * 24 * time.Hour
-	// leastPushRate is how many devices a second a push goes to at least.
-	leastPushRate = 1000
+	// defaultPushTTL is how long a push without an expiration is retried, and is kept by push services.
+	defaultPushTTL = 7 * 24 * time.Hour
+	// maxPushTTL is the longest time that any push service keeps a notification.
+	maxPushTTL = 30 * 24 * time.Hour
+	// minPushRate is the lowest flow_control rate, in devices per second.
+	minPushRate = 1000
 
 	pushBody = "data!:object push_time expiration_time expiration_interval:integer notification_id req_id prod topic apns_team_id _notificationChannel "
 )
@@ -37,14 +37,14 @@ const (
 func pushRoutes() []route {
 	const made, pages = "objectId createdAt", "skip:integer limit:page"
 	return []route{
-		{method: post, path: "/1.1/push", does: "Send a notice to the devices that match, now or later", need: needKey, may: whoPushes, body: pushBody + "where:object cql channels:strings flow_control:integer", answer: made, handle: pushToMatches},
-		{method: post, path: "/1.1/push/devices", does: "Send a notice to devices that are named by their tokens", need: needMaster, body: pushBody + "device_type! device_ids!:strings vendor device_profile channel", answer: made, handle: pushToNamed},
-		{method: get, path: "/1.1/notifications", does: "List the records of pushes, the newest first", need: needMaster, query: pages, answer: "results:objects", handle: listPushes},
-		{method: get, path: "/1.1/notifications/{push}", does: "Say what has become of a push", need: needMaster, answer: pushAnswer, handle: getPush},
-		{method: get, path: "/1.1/tables/Notifications/{push}", does: "Say what has become of a push", need: needKey, answer: pushAnswer, handle: getPush},
-		{method: remove, path: "/1.1/notifications/{push}", does: "Remove the record of a push, and cancel what is left of it", need: needMaster, answer: "nothing", handle: removePush},
-		{method: get, path: "/1.1/scheduledPushMessages", does: "List the pushes whose time has not come", need: needMaster, query: pages, answer: "results:objects", handle: listScheduled},
-		{method: remove, path: "/1.1/scheduledPushMessages/{push}", does: "Cancel a scheduled push", need: needMaster, answer: "nothing", handle: removeScheduled},
+		{method: post, path: "/1.1/push", summary: "Send a notice to the devices that match, now or later", need: needKey, access: whoPushes, body: pushBody + "where:object cql channels:strings flow_control:integer", response: made, handle: pushToMatches},
+		{method: post, path: "/1.1/push/devices", summary: "Send a notice to devices that are named by their tokens", need: needMaster, body: pushBody + "device_type! device_ids!:strings vendor device_profile channel", response: made, handle: pushToTokens},
+		{method: get, path: "/1.1/notifications", summary: "List the records of pushes, the newest first", need: needMaster, query: pages, response: "results:objects", handle: listPushes},
+		{method: get, path: "/1.1/notifications/{push}", summary: "Say what has become of a push", need: needMaster, response: pushResponse, handle: getPush},
+		{method: get, path: "/1.1/tables/Notifications/{push}", summary: "Say what has become of a push", need: needKey, response: pushResponse, handle: getPush},
+		{method: remove, path: "/1.1/notifications/{push}", summary: "Remove the record of a push, and cancel what is left of it", need: needMaster, response: "nothing", handle: removePush},
+		{method: get, path: "/1.1/scheduledPushMessages", summary: "List the pushes whose time has not come", need: needMaster, query: pages, response: "results:objects", handle: listScheduled},
+		{method: remove, path: "/1.1/scheduledPushMessages/{push}", summary: "Cancel a scheduled push", need: needMaster, response: "nothing", handle: removeScheduled},
 	}
 }
 
@@ -52,7 +52,7 @@ func (q *request) pushBook() announcement.Book {
 	return announcement.Book{App: q.app.ID, Store: q.host.Objects(), Millis: q.host.Millis}
 }
 
-// pushToMatches sends a notice to the devices whose rows match.
+// pushToMatches sends a push notification to the installations that match a query.
 func pushToMatches(q *request) (any, error) {
 	if q.role != leansign.Master && !q.settings.Push.Clients {
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key, or that the app sets push.clients"}
@@ -67,7 +67,7 @@ func pushToMatches(q *request) (any, error) {
 	}
 	if body.CQL != "" {
 		if len(body.Where) > 0 {
-			return nil, wrong(codeOther, "a push takes where or cql, not both")
+			return nil, badRequest(codeOther, "a push takes where or cql, not both")
 		}
 		var err error
 		if body.Where, err = devicesByCQL(q, body.CQL); err != nil {
@@ -86,20 +86,22 @@ func pushToMatches(q *request) (any, error) {
 	return q.storePush(announcement.Order{Where: query})
 }
 
-// checkPushAudience refuses a push that names no devices, and may have meant to: it cannot be taken back.
+// checkPushAudience checks a push that has neither where nor channels, and so would go to all devices. It refuses
+// unknown fields, which may be a misspelled filter, because a push cannot be undone.
 func (q *request) checkPushAudience() error {
-	var said map[string]json.RawMessage
-	err := q.decode(&said)
+	var unknown map[string]json.RawMessage
+	err := q.decode(&unknown)
 	for _, p := range parse(pushBody + "flow_control") {
-		delete(said, p.name)
+		delete(unknown, p.name)
 	}
-	if len(said) > 0 {
-		return wrong(codeOther, `%.40q names no devices: say channels or where, or "where":{} for all`, slices.Min(slices.Collect(maps.Keys(said))))
+	if len(unknown) > 0 {
+		return badRequest(codeOther, `%.40q names no devices: say channels or where, or "where":{} for all`, slices.Min(slices.Collect(maps.Keys(unknown))))
 	}
 	return err
 }
 
-// deviceQuery makes one query of what a request says about devices. An empty list of channels matches none.
+// deviceQuery combines the where and the channels of a push into one query. An empty list of channels matches no
+// device.
 func (q *request) deviceQuery(conditions map[string]json.RawMessage, channels []string) (json.RawMessage, error) {
 	var all any = conditions
 	switch in := map[string]any{"channels": map[string]any{"$in": channels}}; {
@@ -115,21 +117,21 @@ func (q *request) deviceQuery(conditions map[string]json.RawMessage, channels []
 		return nil, err
 	}
 	visit := &classes.Visit{App: q.app.ID, By: data.Asker{Node: q.role == leansign.Master}, Users: q.settings.Users.Search, Contacts: q.settings.Users.Contacts}
-	if query, err = q.door.classes.Resolve(q.ctx(), visit, classes.InstallationClass, query); err != nil {
+	if query, err = q.handler.classes.Resolve(q.ctx(), visit, classes.InstallationClass, query); err != nil {
 		return nil, err
 	}
 	parsed, err := where.Parse(query)
 	if err != nil {
-		return nil, wrong(codeOther, "%v", err)
+		return nil, badRequest(codeOther, "%v", err)
 	}
 	if parsed.Backtracks() { // a push searches in the background, where no budget would stop it
-		return nil, wrong(codeOther, "a $regex of a push cannot use lookaround, backreferences or atomic groups: use $not or $and")
+		return nil, badRequest(codeOther, "a $regex of a push cannot use lookaround, backreferences or atomic groups: use $not or $and")
 	}
 	return query, nil
 }
 
-// pushToNamed sends a notice to tokens.
-func pushToNamed(q *request) (any, error) {
+// pushToTokens sends a push notification to a list of push tokens.
+func pushToTokens(q *request) (any, error) {
 	var body struct {
 		Type    string   `json:"device_type"`
 		Tokens  []string `json:"device_ids"`
@@ -141,16 +143,16 @@ func pushToNamed(q *request) (any, error) {
 		return nil, err
 	}
 	if body.Type != "ios" && body.Type != "android" {
-		return nil, wrong(codeOther, "device_type is %.40q, want ios or android", body.Type)
+		return nil, badRequest(codeOther, "device_type is %.40q, want ios or android", body.Type)
 	}
 	if n := len(body.Tokens); n == 0 || n > announcement.MaxDevices {
-		return nil, wrong(codeOther, "device_ids has %d, want 1 to %d", n, announcement.MaxDevices)
+		return nil, badRequest(codeOther, "device_ids has %d, want 1 to %d", n, announcement.MaxDevices)
 	}
 	to := announcement.Named{Type: body.Type, Vendor: body.Vendor, Profile: body.Profile, Tokens: body.Tokens}
 	return q.storePush(announcement.Order{To: to, Channel: body.Channel})
 }
 
-// newPush is what all pushes say.
+// newPush holds the request fields that all pushes have in common.
 type newPush struct {
 	Data    json.RawMessage `json:"data"`
 	At      string          `json:"push_time"`
@@ -171,41 +173,41 @@ func (p *newPush) check() error {
 	var short bytes.Buffer
 	switch err := json.Compact(&short, p.Data); {
 	case err != nil || !bytes.HasPrefix(short.Bytes(), []byte(`{"`)):
-		return wrong(codeMissing, `data is missing: want an object such as {"alert":"Hello"}`)
+		return badRequest(codeMissing, `data is missing: want an object such as {"alert":"Hello"}`)
 	case short.Len() > maxPushData:
-		return wrong(codeOther, "data has %d bytes, want at most %d", short.Len(), maxPushData)
+		return badRequest(codeOther, "data has %d bytes, want at most %d", short.Len(), maxPushData)
 	case !pushID.MatchString(p.Name) || !pushID.MatchString(p.Request):
-		return wrong(codeOther, "notification_id and req_id are up to 64 letters, digits, - and _")
+		return badRequest(codeOther, "notification_id and req_id are up to 64 letters, digits, - and _")
 	case !slices.Contains([]string{"", "dev", "prod"}, p.Prod):
-		return wrong(codeOther, "prod is %.40q, want dev or prod", p.Prod)
+		return badRequest(codeOther, "prod is %.40q, want dev or prod", p.Prod)
 	case p.Seconds < 0 || p.Rate < 0:
-		return wrong(codeOther, "expiration_interval and flow_control cannot be negative")
+		return badRequest(codeOther, "expiration_interval and flow_control cannot be negative")
 	default:
 		return nil
 	}
 }
 
-// times says when it begins, 0 for now, and when it ends.
+// times returns the send time (0 for immediately) and the expiry of the push, in Unix milliseconds.
 func (p *newPush) times(now int64) (at, until int64, err error) {
-	if at, err = momentOf("push_time", p.At); err != nil {
+	if at, err = parseTime("push_time", p.At); err != nil {
 		return 0, 0, err
 	}
 	if at <= now {
 		at = 0
 	}
-	if until, err = momentOf("expiration_time", p.Until); err != nil {
+	if until, err = parseTime("expiration_time", p.Until); err != nil {
 		return 0, 0, err
 	}
 	if p.Until == "" {
-		until = max(at, now) + int64(1000*min(cmp.Or(p.Seconds, usualPushLife.Seconds()), longestPushLife.Seconds()))
+		until = max(at, now) + int64(1000*min(cmp.Or(p.Seconds, defaultPushTTL.Seconds()), maxPushTTL.Seconds()))
 	}
 	if until <= max(at, now) {
-		return 0, 0, wrong(codeOther, "the push would expire before it is sent")
+		return 0, 0, badRequest(codeOther, "the push would expire before it is sent")
 	}
 	return at, until, nil
 }
 
-func momentOf(name, text string) (int64, error) {
+func parseTime(name, text string) (int64, error) {
 	if text == "" {
 		return 0, nil
 	}
@@ -214,10 +216,10 @@ func momentOf(name, text string) (int64, error) {
 			return t.UnixMilli(), nil
 		}
 	}
-	return 0, wrong(codeOther, "%s is %.40q, want a time such as 2027-01-12T08:00:00.000Z", name, text)
+	return 0, badRequest(codeOther, "%s is %.40q, want a time such as 2027-01-12T08:00:00.000Z", name, text)
 }
 
-// storePush completes an order that says whom it is for, and stores it.
+// storePush adds the request's common fields to an order whose recipients are already set, and stores it.
 func (q *request) storePush(o announcement.Order) (any, error) {
 	var p newPush
 	if err := q.decode(&p); err != nil {
@@ -228,12 +230,12 @@ func (q *request) storePush(o announcement.Order) (any, error) {
 		return nil, err
 	}
 	if kinds, _ := door.PushServices(q.app.Settings); len(kinds) == 0 {
-		return nil, wrong(codeOther, "the app has no push services yet: see quorate push set --help")
+		return nil, badRequest(codeOther, "the app has no push services yet: see quorate push set --help")
 	}
 	o.Name, o.Data, o.At, o.Until, o.Topic, o.Team, o.Channel = p.Name, p.Data, at, until, p.Topic, p.Team, cmp.Or(p.Channel, o.Channel)
 	o.Sandbox = p.Prod == "dev" || p.Prod == "" && cmp.Or(q.http.Header.Get("X-LC-Prod"), "1") != "1"
 	if p.Rate > 0 {
-		o.Rate = max(p.Rate, leastPushRate)
+		o.Rate = max(p.Rate, minPushRate)
 	}
 	r, err := q.pushBook().Add(q.ctx(), o, p.Request)
 	if errors.Is(err, announcement.ErrFull) {

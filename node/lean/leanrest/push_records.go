@@ -13,14 +13,14 @@ import (
 	"github.com/quorate/quorate/node/push/announcement"
 )
 
-const pushAnswer = "notificationId status msg:object where:object devices:integer successes:integer invalidTokens:integer errors prod push-time createdAt updatedAt"
+const pushResponse = "notificationId status msg:object where:object devices:integer successes:integer invalidTokens:integer errors prod push-time createdAt updatedAt"
 
 func listPushes(q *request) (any, error) {
 	return q.listPushRecords(announcement.Wanted{Limit: 100}, func(r *announcement.Record) any { return q.pushDocument(r) })
 }
 
 func listScheduled(q *request) (any, error) {
-	return q.listPushRecords(announcement.Wanted{Scheduled: true, Limit: mostFound}, func(r *announcement.Record) any {
+	return q.listPushRecords(announcement.Wanted{Scheduled: true, Limit: maxQueryLimit}, func(r *announcement.Record) any {
 		push := q.pushDocument(r)
 		push["id"], push["app-id"], push["where"] = r.Name, q.app.ID, map[string]any{"query": push["where"]}
 		return map[string]any{"id": json.Number(r.ID), "expire_time": r.At, "push_msg": push, "createdAt": leandoc.Time(r.Created)}
@@ -28,7 +28,7 @@ func listScheduled(q *request) (any, error) {
 }
 
 func (q *request) listPushRecords(w announcement.Wanted, show func(*announcement.Record) any) (any, error) {
-	limit, err := q.number("limit", int64(w.Limit), 0, mostFound)
+	limit, err := q.number("limit", int64(w.Limit), 0, maxQueryLimit)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (q *request) listPushRecords(w announcement.Wanted, show func(*announcement
 	return map[string]any{"results": results}, err
 }
 
-// namedPushRecords returns the records that the path names: an app may give several pushes one id.
+// namedPushRecords returns all records with the notification id in the path. An app may use one id for several pushes.
 func (q *request) namedPushRecords() ([]*announcement.Record, error) {
 	all, err := q.pushBook().List(q.ctx(), announcement.Wanted{Name: q.http.PathValue("push"), Limit: ask.MaxFound})
 	switch {
@@ -54,14 +54,15 @@ func (q *request) namedPushRecords() ([]*announcement.Record, error) {
 	case len(all) == 0:
 		return nil, &failure{status: http.StatusNotFound, code: codeObjectNotFound, text: "there is no such push: records are kept for seven days"}
 	case len(all) == ask.MaxFound:
-		return nil, wrong(codeOther, "%d pushes or more have this notification_id: use a new one for each occasion", len(all))
+		return nil, badRequest(codeOther, "%d pushes or more have this notification_id: use a new one for each occasion", len(all))
 	}
 	return all, nil
 }
 
-// getPush tells clients neither the text nor whom it was for: ids that apps choose can be guessed.
+// getPush returns the record of a push. Without the master key, it omits the payload and the recipients, because ids
+// that apps choose can be guessed.
 func getPush(q *request) (any, error) {
-	if q.role != leansign.Master && q.settings.Push.Clients { // the counts would answer any question about devices
+	if q.role != leansign.Master && q.settings.Push.Clients { // a client could push with any where, and use the counts to query installations
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "this wants the app's master key while push.clients is on"}
 	}
 	all, err := q.namedPushRecords()
@@ -75,7 +76,7 @@ func getPush(q *request) (any, error) {
 	return shown, nil
 }
 
-// pushDocument is the first of some records, with the counts of all.
+// pushDocument returns the document for the first record, with the counts summed over all records.
 func (q *request) pushDocument(all ...*announcement.Record) map[string]any {
 	var sum announcement.Progress
 	status := "done"
@@ -99,7 +100,7 @@ func (q *request) pushDocument(all ...*announcement.Record) map[string]any {
 	if r.Where != nil {
 		shown["where"] = r.Where
 	}
-	if q.actor.ReadOnly { // it may select devices by their push tokens
+	if q.actor.ReadOnly { // the where may contain push tokens
 		shown["where"] = map[string]bool{"hidden": true}
 	}
 	if r.Sandbox {

@@ -10,12 +10,12 @@ import (
 	"unicode/utf8"
 )
 
-// readQuery reads the parameters. One that cannot be read must not be passed over:
-// without its where, a request is about everything.
+// readQuery parses the query parameters. A malformed parameter is an error instead of being skipped, because a request
+// that loses its where would apply to everything.
 func (q *request) readQuery() error {
 	all, err := url.ParseQuery(strings.ReplaceAll(q.http.URL.RawQuery, ";", "%3B"))
 	if err != nil {
-		return wrong(codeOther, "the URL's parameters are not escaped as they must be: %v", err)
+		return badRequest(codeOther, "the URL's parameters are not escaped as they must be: %v", err)
 	}
 	if q.query = all; q.http.Method == http.MethodGet || q.http.Method == http.MethodDelete {
 		if err := q.bodyAsQuery(); err != nil {
@@ -27,7 +27,7 @@ func (q *request) readQuery() error {
 		texts = append(append(texts, name), values...)
 	}
 	if slices.ContainsFunc(texts, func(text string) bool { return !utf8.ValidString(text) }) {
-		return wrong(codeOther, "the URL is not UTF-8: it may be GBK or Latin-1, convert it before you escape it")
+		return badRequest(codeOther, "the URL is not UTF-8: it may be GBK or Latin-1, convert it before you escape it")
 	}
 	if text := strings.TrimSpace(q.parameter("where")); strings.HasPrefix(text, "[") && text != "[]" && json.Valid([]byte(text)) {
 		q.query["where"][0] = `{"$and":` + text + `}` // a list of conditions, all of which must hold
@@ -35,24 +35,24 @@ func (q *request) readQuery() error {
 	return q.checkParameters()
 }
 
-// bodyAsQuery takes what the body has for parameters that the URL does not: some
-// send them there.
+// bodyAsQuery adds the body's members to the query, unless the URL has the same parameter. Some clients send their
+// parameters in the body.
 func (q *request) bodyAsQuery() error {
 	var sent map[string]json.RawMessage
 	if err := q.decode(&sent); err != nil {
 		return err
 	}
 	for name, value := range sent {
-		if text, ok := plain(value); ok && !q.query.Has(name) {
+		if text, ok := queryValue(value); ok && !q.query.Has(name) {
 			q.query.Set(name, text)
 		}
 	}
 	return nil
 }
 
-// plain writes a JSON value as a URL has it: a text without its quotes, anything
-// else as it is. False: it is null.
-func plain(value json.RawMessage) (string, bool) {
+// queryValue converts a JSON value to a query value. A string is unquoted, and any other value is unchanged. It returns
+// false for null.
+func queryValue(value json.RawMessage) (string, bool) {
 	var text string
 	if err := json.Unmarshal(value, &text); err != nil {
 		return string(value), true
@@ -63,30 +63,30 @@ func plain(value json.RawMessage) (string, bool) {
 // parameter returns a value of the query.
 func (q *request) parameter(name string) string { return q.query.Get(name) }
 
-// number reads a number of the query within bounds.
-func (q *request) number(name string, usual, least, most int64) (int64, error) {
+// number parses an integer parameter and checks its range. It returns fallback if the parameter is absent.
+func (q *request) number(name string, fallback, lowest, highest int64) (int64, error) {
 	text := q.parameter(name)
 	if text == "" {
-		return usual, nil
+		return fallback, nil
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
-	if name == "limit" && (n < 0 || n > most) { // LeanCloud refuses neither
-		return min(max(n, usual), most), nil
+	if name == "limit" && (n < 0 || n > highest) { // LeanCloud accepts a negative or oversized limit
+		return min(max(n, fallback), highest), nil
 	}
-	if err != nil || n < least || n > most {
-		return 0, wrong(codeOther, "%s is %q, want a number from %d to %d", name, text, least, most)
+	if err != nil || n < lowest || n > highest {
+		return 0, badRequest(codeOther, "%s is %q, want a number from %d to %d", name, text, lowest, highest)
 	}
 	return n, nil
 }
 
-// toggle reads a yes or no of the query.
-func (q *request) toggle(name string) (bool, error) {
+// boolean parses a boolean parameter. An absent parameter is false.
+func (q *request) boolean(name string) (bool, error) {
 	switch text := q.parameter(name); strings.ToLower(text) { // Python writes True
 	case "", "false", "0", "no", "null":
 		return false, nil
 	case "true", "1", "yes":
 		return true, nil
 	default:
-		return false, wrong(codeOther, "%s is %q, want true or false", name, text)
+		return false, badRequest(codeOther, "%s is %q, want true or false", name, text)
 	}
 }

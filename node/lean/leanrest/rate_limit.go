@@ -12,21 +12,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// family is requests that share a rate.
+// family is a group of routes that share a rate limit.
 type family int
 
 const (
 	familyNone        family = iota
 	familyMessages           // sent, edited and recalled messages
-	familySubscribers        // the same, to all subscribers of a service
-	familyBroadcasts         // and to all users
+	familySubscribers        // the same, for messages to all subscribers of a service
+	familyBroadcasts         // broadcasts to all users
 )
 
-// rates counts requests by app, family and minute. Each node counts its own.
+// rates counts requests per app and family, in windows of one minute. Each node counts separately.
 type rates struct {
 	mu     sync.Mutex
 	minute int64
-	counts map[rateKey]int // of this minute: as many as apps have asked in it
+	counts map[rateKey]int // for the current minute only, so its size is bounded by the active apps
 }
 
 type rateKey struct {
@@ -36,19 +36,19 @@ type rateKey struct {
 
 func newRates() *rates { return &rates{counts: map[rateKey]int{}} }
 
-// take counts a request, or refuses it until the minute is over.
+// take counts a request. If the limit is reached, it refuses the request with a Retry-After at the end of the minute.
 func (r *rates) take(app wire.AppID, f family, s door.RESTSettings, now int64) error {
-	most := 0
+	limit := 0
 	switch f {
 	case familyMessages:
-		most = s.PerMinute
+		limit = s.PerMinute
 	case familySubscribers:
-		most = s.Subscribers
+		limit = s.Subscribers
 	case familyBroadcasts:
-		most = s.Broadcasts
+		limit = s.Broadcasts
 	case familyNone:
 	}
-	if most == 0 {
+	if limit == 0 {
 		return nil
 	}
 	const minute = int64(time.Minute / time.Millisecond)
@@ -59,7 +59,7 @@ func (r *rates) take(app wire.AppID, f family, s door.RESTSettings, now int64) e
 		clear(r.counts)
 	}
 	key := rateKey{app, f}
-	if r.counts[key] >= most {
+	if r.counts[key] >= limit {
 		after := time.Duration(minute-now%minute) * time.Millisecond
 		return &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: "too many requests in this minute", after: max(after, time.Second)}
 	}
@@ -76,7 +76,7 @@ func accountLimitFailure(err error) *failure {
 	}
 	f := &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: err.Error(), after: refusal.After}
 	if errors.Is(err, people.ErrTooManyCodes) {
-		f.code = codeCodesTooFar
+		f.code = codeTooManyCodes
 	}
 	return f
 }

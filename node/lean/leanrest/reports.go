@@ -14,26 +14,26 @@ import (
 
 func reportRoutes() []route {
 	return []route{
-		{method: post, path: v2 + "/reports", does: "Report a message that should not have been written", need: needKey, may: whoReports, body: "conv_id! msg_id! reason from_client", answer: "objectId createdAt", created: true, handle: makeReport},
+		{method: post, path: v2 + "/reports", summary: "Report a message that should not have been written", need: needKey, access: whoReports, body: "conv_id! msg_id! reason from_client", response: "objectId createdAt", created: true, handle: makeReport},
 	}
 }
 
-// newReport is what is sent to report a message.
+// newReport is the body of a request that reports a message.
 type newReport struct {
 	Conversation string `json:"conv_id"`
 	Message      string `json:"msg_id"`
 	Reason       string `json:"reason"`
-	From         string `json:"from_client"` // with the master key: for whom; else it is the session's user
+	From         string `json:"from_client"` // the reporter, with the master key; otherwise the session's user is the reporter
 }
 
-// makeReport keeps a report for the app's moderators. Only who may read a message can report it.
+// makeReport stores a report for the app's moderators. A user can report only a message that they may read.
 func makeReport(q *request) (any, error) {
 	var n newReport
 	if err := q.decode(&n); err != nil {
 		return nil, err
 	}
 	if len(n.Reason) > moderation.MaxReasonBytes {
-		return nil, wrong(codeOther, "reason has %d bytes, want at most %d", len(n.Reason), moderation.MaxReasonBytes)
+		return nil, badRequest(codeOther, "reason has %d bytes, want at most %d", len(n.Reason), moderation.MaxReasonBytes)
 	}
 	by, err := q.reporter(&n)
 	if err != nil {
@@ -56,7 +56,7 @@ func makeReport(q *request) (any, error) {
 	return map[string]any{"objectId": r.ID, "createdAt": leandoc.Time(r.At)}, nil
 }
 
-// reporter is who reports; empty: the app itself.
+// reporter returns the reporting user, or "" for the app itself.
 func (q *request) reporter(n *newReport) (wire.UserID, error) {
 	switch {
 	case q.role != leansign.Master:
@@ -68,10 +68,10 @@ func (q *request) reporter(n *newReport) (wire.UserID, error) {
 	}
 }
 
-// reportedMessage reads a message as somebody sees it.
+// reportedMessage looks up a message with the permissions of reader.
 func (q *request) reportedMessage(reader wire.UserID, id wire.ConversationID, message wire.MessageID) (*ask.Message, error) {
 	if wire.ValidID(string(message)) != nil {
-		return nil, wrong(codeMissing, "msg_id is missing")
+		return nil, badRequest(codeMissing, "msg_id is missing")
 	}
 	here := ask.Place{Message: message, Included: true}
 	a, err := q.host.Ask(q.ctx(), q.app.ID, reader, string(id), &ask.Request{History: &ask.History{Conversation: id, Start: here, End: here, Limit: 1}})

@@ -21,23 +21,23 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// request is a request that was let in.
+// request is an admitted HTTP request, with its app and its parsed input.
 type request struct {
 	http     *http.Request
 	route    *route
 	host     Host
-	door     *handler // for requests within this one
+	handler  *handler // has the shared services, and routes subrequests
 	app      cluster.App
 	settings door.Settings
 	role     leansign.Role
 	actor    audit.Actor // zero unless the role is Master
-	query    url.Values  // and, of a request that reads or removes, what its body has
+	query    url.Values  // for a GET or DELETE, this includes the body's members
 	body     []byte      // JSON, or empty
 
 	sessionUser wire.UserID // the caller, on a route with needSession
-	limited     wire.UserID // whose rate limits apply; empty: nobody's
-	marks       hooks.Marks // that turn hooks off
-	writeOnly   bool        // the caller may change conversations, and may not get them
+	limited     wire.UserID // the user whose rate limits apply; empty for none
+	marks       hooks.Marks // marks that disable hooks
+	writeOnly   bool        // the caller may change conversations but not read them
 	fileURLs    *legacyURLs // see [request.legacyURLs]
 }
 
@@ -47,21 +47,21 @@ func (q *request) readBody() error {
 		return err
 	}
 	if body, err = jsontext.Clean(body); err != nil {
-		return wrong(codeJSON, "%v", err)
+		return badRequest(codeJSON, "%v", err)
 	}
 	switch string(body) {
-	case "null", "[]": // what some languages write for an object without anything in it
+	case "null", "[]": // some languages encode an empty object like this
 		return nil
 	}
 	if len(body) > 0 && body[0] != '{' {
-		return wrong(codeJSON, "the body is no JSON object")
+		return badRequest(codeJSON, "the body is no JSON object")
 	}
 	var whole struct{}
 	if e, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(body, &whole)); ok && len(body) > 0 {
-		return wrong(codeJSON, "the body is no JSON object: %v, at byte %d", e, e.Offset)
+		return badRequest(codeJSON, "the body is no JSON object: %v, at byte %d", e, e.Offset)
 	}
 	if jsontext.Depth(body) > maxNesting {
-		return wrong(codeJSON, "lists and objects in the body are nested more than %d deep", maxNesting)
+		return badRequest(codeJSON, "lists and objects in the body are nested more than %d deep", maxNesting)
 	}
 	q.body = body
 	return nil
@@ -69,7 +69,7 @@ func (q *request) readBody() error {
 
 func (q *request) ctx() context.Context { return q.http.Context() }
 
-// decode reads the body.
+// decode unmarshals the body. An empty body leaves into unchanged.
 func (q *request) decode(into any) error {
 	if len(q.body) == 0 {
 		return nil
@@ -77,20 +77,21 @@ func (q *request) decode(into any) error {
 	return decode(q.body, into, "")
 }
 
-// decode reads JSON that has a name, if it is a part of the body.
+// decode unmarshals JSON, and converts errors to failures. If text is only one field of the body, name is that field's
+// name for error messages.
 func decode(text []byte, into any, name string) error {
 	err := json.Unmarshal(text, into)
 	if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		field := strings.Trim(name+"."+e.Field, ".")
-		return wrong(codeJSON, "%s is of the wrong type: %s, want %s", field, e.Value, jsonType(e.Type.Kind()))
+		return badRequest(codeJSON, "%s is of the wrong type: %s, want %s", field, e.Value, jsonType(e.Type.Kind()))
 	}
 	if err != nil {
-		return wrong(codeJSON, "the body is not as it should be: %v", err)
+		return badRequest(codeJSON, "the body is not as it should be: %v", err)
 	}
 	return nil
 }
 
-// jsonType is what people who write JSON call a type.
+// jsonType returns the JSON name of a Go kind, for error messages.
 func jsonType(k reflect.Kind) string {
 	switch k {
 	case reflect.String:
@@ -106,13 +107,13 @@ func jsonType(k reflect.Kind) string {
 	}
 }
 
-// header is of a command that the app itself gives. Its token makes repetitions
-// on the way to the shard harmless.
+// header returns the header for a command that the app itself issues. Its random idempotency key makes retries between
+// this node and the shard safe.
 func (q *request) header() kernel.Header {
 	return kernel.Header{App: q.app.ID, Token: kernel.Token{Random: randomText()}, Origin: kernel.Origin{Node: string(q.host.Self())}}
 }
 
-// change has something changed for the app.
+// change runs a command on behalf of the app, and converts a refusal to a failure.
 func (q *request) change(c kernel.Command) (kernel.Result, error) {
 	result, err := q.host.Change(q.ctx(), q.header(), c)
 	if err == nil && result.Refusal != kernel.None {
@@ -121,32 +122,32 @@ func (q *request) change(c kernel.Command) (kernel.Result, error) {
 	return result, err
 }
 
-// randomText is 22 characters of base64url.
+// randomText returns 128 random bits as 22 characters of base64url.
 func randomText() string {
 	var b [16]byte
 	_, _ = rand.Read(b[:]) // never fails
 	return base64.RawURLEncoding.EncodeToString(b[:])
 }
 
-// users checks ids of users.
+// users validates a non-empty list of user ids. Error messages refer to it by name.
 func users(name string, ids []string) ([]wire.UserID, error) {
 	if len(ids) == 0 {
-		return nil, wrong(codeMissing, "%s is missing", name)
+		return nil, badRequest(codeMissing, "%s is missing", name)
 	}
 	list := make([]wire.UserID, len(ids))
 	for i, id := range ids {
 		if err := wire.ValidID(id); err != nil {
-			return nil, wrong(codeOther, "%s: %q %v", name, id, err)
+			return nil, badRequest(codeOther, "%s: %q %v", name, id, err)
 		}
 		list[i] = wire.UserID(id)
 	}
 	return list, nil
 }
 
-// user checks the id of one user.
+// user validates one user id.
 func user(name, id string) (wire.UserID, error) {
 	if id == "" {
-		return "", wrong(codeMissing, "%s is missing", name)
+		return "", badRequest(codeMissing, "%s is missing", name)
 	}
 	list, err := users(name, []string{id})
 	if err != nil {

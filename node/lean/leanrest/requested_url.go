@@ -6,14 +6,15 @@ import (
 	"strings"
 )
 
-// requestedURL returns the scheme, host and port that the client has used, which a proxy may
-// hide. advertised are the nodes' URLs for clients, this node's first.
+// requestedURL returns the scheme, host and port that the client used, which a proxy may hide. The slice advertised
+// holds the nodes' client URLs, with this node's first.
 func requestedURL(r *http.Request, advertised []string) string {
 	secure := "https://" + r.Host
 	if r.TLS != nil || slices.Contains(advertised, secure) {
 		return secure
 	}
-	// This node has no TLS, so an https URL is a proxy's. It has the port that nginx's $host drops.
+	// The request did not use TLS, so an advertised https URL belongs to a proxy. That URL has the port, which nginx's
+	// $host drops.
 	for _, proxy := range advertised {
 		if strings.HasPrefix(proxy, secure+":") {
 			return strings.TrimSuffix(proxy, ":443")

@@ -132,7 +132,7 @@ func TestLM105_Rights(t *testing.T) {
 			w := newRightsWorld(t)
 			before, changed := w.seen(), false
 			for _, a := range askers() {
-				may := slices.Contains(a.may, r.who()) || r.answer == answerPage // its link is all that counts
+				may := slices.Contains(a.may, r.who()) || r.response == htmlResponse // its link is all that counts
 				if may && changed {
 					w = newRightsWorld(t)
 					before = w.seen()
@@ -272,7 +272,7 @@ func (w *rightsWorld) try(a *asker, r *route) answer {
 		}
 		text = string(b)
 	}
-	if r.answer == answerPage {
+	if r.response == htmlResponse {
 		text = "password=better&repeated=better"
 	}
 	return w.by(a, r.method, path+"?"+query.Encode(), text)
@@ -342,7 +342,7 @@ func (w *rightsWorld) values(a *asker, r *route) map[string]any {
 	if r.created || strings.Contains(r.path, "changePhone") {
 		all["mobilePhoneNumber"] = "13900000000" // nobody's
 	}
-	if r.answer == answerPage || strings.Contains(r.path, "Email") || strings.Contains(r.path, "requestPasswordReset") {
+	if r.response == htmlResponse || strings.Contains(r.path, "Email") || strings.Contains(r.path, "requestPasswordReset") {
 		all["email"] = annMail
 	}
 	if r.proves() {

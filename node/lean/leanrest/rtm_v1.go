@@ -8,9 +8,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The requests of version 1.1: other names for what version 1.2 asks for.
+// This file has the messaging handlers of version 1.1. Most are aliases for operations of version 1.2.
 
-// oldSend sends a message. What nobody says is transient, and of high priority.
+// oldSend sends a message. In version 1.1, a message is transient by default, and a transient message has high priority
+// by default.
 func oldSend(q *request) (any, error) {
 	n, c, err := q.serviceMessage()
 	if err != nil {
@@ -26,8 +27,8 @@ func oldSend(q *request) (any, error) {
 	}
 	var answer any
 	if kind == state.PresetSystem {
-		n.ToClients = n.ToClients[:min(len(n.ToClients), q.settings.Limit.Recipients)] // the others are left out
-		answer, err = q.sayTo(id, n, c, transient)
+		n.ToClients = n.ToClients[:min(len(n.ToClients), q.settings.Limit.Recipients)] // recipients beyond the limit are ignored
+		answer, err = q.sendFromService(id, n, c, transient)
 	} else {
 		c.Conversation = id
 		answer, err = q.sendToConversation(c, transient, n.NoSync || kind == state.PresetRoom)
@@ -38,12 +39,12 @@ func oldSend(q *request) (any, error) {
 	return answer, err
 }
 
-// target finds the conversation that a message is about.
-func (q *request) target(shown string) (wire.ConversationID, state.Preset, error) {
-	if shown == "" {
-		return "", 0, wrong(codeMissing, "conv_id is missing")
+// target looks up a conversation of any kind, and returns its stored id and its kind.
+func (q *request) target(publicID string) (wire.ConversationID, state.Preset, error) {
+	if publicID == "" {
+		return "", 0, badRequest(codeMissing, "conv_id is missing")
 	}
-	id, err := q.conversationOf(shown, 0, codeInvalidTarget)
+	id, err := q.conversationOf(publicID, 0, codeInvalidTarget)
 	if err != nil {
 		return "", 0, err
 	}
@@ -53,8 +54,8 @@ func (q *request) target(shown string) (wire.ConversationID, state.Preset, error
 
 // oldHistory reads messages of a conversation, of one sender, or of the app.
 func oldHistory(q *request) (any, error) {
-	if shown := q.parameter("convid"); shown != "" {
-		return q.history(shown)
+	if publicID := q.parameter("convid"); publicID != "" {
+		return q.history(publicID)
 	}
 	return q.exportMessages(wire.UserID(q.parameter("from")))
 }
@@ -67,8 +68,7 @@ func oldDelete(q *request) (any, error) {
 	return q.removeMessage(id, q.parameter("msgid"), q.parameter("from"))
 }
 
-// oldReplace takes a message as it is listed, and puts what it says in the place
-// of what the history has.
+// oldReplace replaces the content of a message in the history. The body has the same format as a listed message.
 func oldReplace(q *request) (any, error) {
 	var body struct {
 		Conversation string `json:"conv-id"`
@@ -89,7 +89,7 @@ func oldReplace(q *request) (any, error) {
 	if body.Binary {
 		replace.ContentType = ask.BinaryContent
 		if replace.Body, err = base64.StdEncoding.DecodeString(body.Data); err != nil {
-			return nil, wrong(codeOther, "the data is no base64")
+			return nil, badRequest(codeOther, "the data is no base64")
 		}
 	}
 	m, err := q.findMessage(id, body.ID, body.From, body.Timestamp)
@@ -120,7 +120,7 @@ func oldPatch(q *request) (any, error) {
 	}
 	if kind == state.PresetSystem {
 		c := &messageChange{From: body.From, Message: body.Message, Timestamp: body.Timestamp, ToClients: body.To}
-		return q.changeOfService(id, body.ID, c, body.Recall)
+		return q.changeServiceMessage(id, body.ID, c, body.Recall)
 	}
 	m, err := q.findMessage(id, body.ID, body.From, body.Timestamp)
 	if err != nil {
@@ -148,22 +148,21 @@ func oldUnread(q *request) (any, error) {
 	return q.countUnread(q.http.PathValue("client"), q.http.PathValue("id"))
 }
 
-// named is what version 1.1 names in the body or, where there is none, in the
-// query.
-type named struct {
+// v1Params holds parameters that version 1.1 accepts in the body. Conversation and Client may be in the query instead.
+type v1Params struct {
 	Conversation string `json:"conv_id"`
 	Client       string `json:"client_id"`
 	TTL          int64  `json:"ttl"`
 	Reason       string `json:"reason"`
 }
 
-func (q *request) named() (named, error) {
-	n := named{Conversation: q.parameter("conv_id"), Client: q.parameter("client_id")}
+func (q *request) readV1Params() (v1Params, error) {
+	n := v1Params{Conversation: q.parameter("conv_id"), Client: q.parameter("client_id")}
 	return n, q.decode(&n)
 }
 
 func oldSubscribe(q *request) (any, error) {
-	n, err := q.named()
+	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
 	}
@@ -171,7 +170,7 @@ func oldSubscribe(q *request) (any, error) {
 }
 
 func oldUnsubscribe(q *request) (any, error) {
-	n, err := q.named()
+	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
 	}
@@ -190,7 +189,7 @@ func oldSubscriberCount(q *request) (any, error) {
 	return q.subscriberCount(q.parameter("conv_id"))
 }
 
-// oldSubscribed tells whether a user is subscribed.
+// oldSubscribed reports whether a user is subscribed.
 func oldSubscribed(q *request) (any, error) {
 	u, err := user("client_id", q.parameter("client_id"))
 	if err != nil {
@@ -205,16 +204,16 @@ func oldSubscribed(q *request) (any, error) {
 }
 
 func oldRoomCount(q *request) (any, error) {
-	there, err := q.roomPresence(q.parameter("gid"))
-	return map[string]any{"result": there.Count}, err
+	presence, err := q.roomPresence(q.parameter("gid"))
+	return map[string]any{"result": presence.Count}, err
 }
 
 func oldRoomMembers(q *request) (any, error) {
-	there, err := q.roomPresence(q.parameter("gid"))
+	presence, err := q.roomPresence(q.parameter("gid"))
 	if err != nil {
 		return nil, err
 	}
-	return map[string]any{"result": append([]wire.UserID{}, there.Users...)}, nil
+	return map[string]any{"result": append([]wire.UserID{}, presence.Users...)}, nil
 }
 
 func oldOnline(q *request) (any, error) {
@@ -228,7 +227,7 @@ func oldOnline(q *request) (any, error) {
 }
 
 func oldSilence(q *request) (any, error) {
-	n, err := q.named()
+	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
 	}
@@ -240,7 +239,7 @@ func oldSilence(q *request) (any, error) {
 }
 
 func oldUnsilence(q *request) (any, error) {
-	n, err := q.named()
+	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
 	}
@@ -257,7 +256,7 @@ func oldUnsilence(q *request) (any, error) {
 }
 
 func oldKick(q *request) (any, error) {
-	n, err := q.named()
+	n, err := q.readV1Params()
 	if err != nil {
 		return nil, err
 	}

@@ -8,15 +8,15 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// scan goes through a class, from cursor to cursor. In the order of ids a cursor is the last id. With
-// a scan_key it is a [cursor], so objects with equal values are neither skipped nor repeated.
+// scan pages through a class with a cursor. In id order, the cursor is the last id. With a scan_key, it is an encoded
+// [cursor], so objects with equal values are neither skipped nor repeated.
 func (q objectRequest) scan() (any, error) {
 	s, err := q.search()
 	if err != nil {
 		return nil, err
 	}
 	if s.Limit == 0 {
-		return nil, wrong(codeOther, "a scan needs a limit of at least 1")
+		return nil, badRequest(codeOther, "a scan needs a limit of at least 1")
 	}
 	if err := resumeScan(s, q.parameter("scan_key"), q.parameter("cursor")); err != nil {
 		return nil, err
@@ -32,7 +32,7 @@ func (q objectRequest) scan() (any, error) {
 			return nil, err
 		}
 	}
-	if answer["results"], err = q.shown(found.Objects...); err != nil {
+	if answer["results"], err = q.documents(found.Objects...); err != nil {
 		return nil, err
 	}
 	return q.screenObjects(answer, found.Objects)
@@ -49,7 +49,7 @@ func resumeScan(s *data.Search, key, text string) error {
 		key = from.Order
 	}
 	if text != "" && key != from.Order {
-		return wrong(codeOther, "the cursor is not one of this scan_key: give it as it was answered")
+		return badRequest(codeOther, "the cursor is not one of this scan_key: give it as it was answered")
 	}
 	s.Order, s.Edge = key, from.After
 	return nil

@@ -15,18 +15,19 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// Nobody tells the cluster what columns a class has: its schema is what its objects have.
+// Classes have no declared schema. A class's schema is inferred from the columns of its objects.
 
 func schemaRoutes() []route {
 	return []route{
-		{method: get, path: "/1.1/schemas", does: "Name the classes of the app, with the types of their columns, as objects have them", need: needMaster, answer: "document", handle: listSchemas},
-		{method: get, path: "/1.1/schemas/{class}", does: "Name the columns of a class", need: needMaster, answer: "document", handle: getSchema},
-		{method: get, path: "/1.1/scan/relations/{class}/{id}/{key}", does: "List the ids of all members of an object's relation, to move an app", need: needMaster, answer: "results:objects className", handle: scanRelation},
+		{method: get, path: "/1.1/schemas", summary: "Name the classes of the app, with the types of their columns, as objects have them", need: needMaster, response: "document", handle: listSchemas},
+		{method: get, path: "/1.1/schemas/{class}", summary: "Name the columns of a class", need: needMaster, response: "document", handle: getSchema},
+		{method: get, path: "/1.1/scan/relations/{class}/{id}/{key}", summary: "List the ids of all members of an object's relation, to move an app", need: needMaster, response: "results:objects className", handle: scanRelation},
 	}
 }
 
-// ownClasses are LeanCloud's that objects are kept of; others of such names are no matter of apps.
-func ownClasses() []string {
+// systemClasses returns LeanCloud's built-in classes that are stored as objects. Other classes whose names begin with
+// an underscore are hidden from apps.
+func systemClasses() []string {
 	return []string{people.Class, classes.RoleClass, classes.PermissionClass, classes.InstallationClass, files.Class}
 }
 
@@ -36,30 +37,30 @@ func listSchemas(q *request) (any, error) {
 		return nil, changeFailed(err)
 	}
 	maps.DeleteFunc(all, func(class string, _ ask.Columns) bool {
-		return strings.HasPrefix(class, "_") && !slices.Contains(ownClasses(), class)
+		return strings.HasPrefix(class, "_") && !slices.Contains(systemClasses(), class)
 	})
 	for class, columns := range all {
 		delete(columns, data.ColumnRoles)
 		if class == people.Class {
 			maps.DeleteFunc(columns, func(column string, _ leandoc.ColumnType) bool { return people.IsHidden(column) })
 		}
-		addUsual(columns)
+		addBuiltInColumns(columns)
 	}
 	all["_Conversation"] = conversationColumns()
 	return all, nil
 }
 
-// addUsual adds the columns that all objects have.
-func addUsual(columns ask.Columns) {
+// addBuiltInColumns adds the columns that all objects have.
+func addBuiltInColumns(columns ask.Columns) {
 	for column, name := range map[string]string{leandoc.ColumnID: "String", "createdAt": "Date", "updatedAt": "Date", "ACL": "ACL"} {
 		columns[column] = leandoc.ColumnType{Type: name}
 	}
 }
 
-// conversationColumns are those that the app has not made itself.
+// conversationColumns returns the built-in columns of _Conversation.
 func conversationColumns() ask.Columns {
 	columns := ask.Columns{}
-	addUsual(columns)
+	addBuiltInColumns(columns)
 	for column, name := range map[string]string{
 		"name": "String", "c": "String", "m": "Array", "mu": "Array", "attr": "Object", "lm": "Date", "tr": "Boolean", "sys": "Boolean", "unique": "Boolean",
 	} {
@@ -80,15 +81,15 @@ func getSchema(q *request) (any, error) {
 	return nil, &failure{status: http.StatusNotFound, code: codeObjectNotFound, text: "the app has no such class, or no objects of it"}
 }
 
-// scanRelation answers what $relatedTo cannot: relations of any size, and to any class. The members
-// are stored in their owner, so the size of an object bounds the answer.
+// scanRelation lists the members of a relation. Unlike $relatedTo, it works for any size and any target class. The
+// members are stored in the owning object, so the object size limit bounds the response.
 func scanRelation(q *request) (any, error) {
 	class, key := q.http.PathValue("class"), q.http.PathValue("key")
 	switch {
-	case strings.HasPrefix(class, "_") && !slices.Contains(ownClasses(), class):
-		return nil, absent(q.http)
+	case strings.HasPrefix(class, "_") && !slices.Contains(systemClasses(), class):
+		return nil, noRoute(q.http)
 	case class == classes.RoleClass && (key == "users" || key == "roles"):
-		return nil, wrong(codeOther, "query the %s of a role with $relatedTo", key)
+		return nil, badRequest(codeOther, "query the %s of a role with $relatedTo", key)
 	}
 	o, err := q.host.Objects().Get(q.ctx(), data.Place{App: q.app.ID, Class: class, ID: q.http.PathValue("id")}, data.Asker{Node: true})
 	if err != nil {

@@ -17,12 +17,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// screens reports whether a fetch wants verdicts with its page: see package portable.
+// screens reports whether an export has requested screening verdicts with its page: see package portable.
 func (q *request) screens() bool {
 	return q.route.method == get && q.exporting() && q.http.Header.Get(portable.Header) != ""
 }
 
-// exportsBans reports whether a fetch reads a blacklist. Bans hold even while leanmessage.blacklist is off.
+// exportsBans reports whether an export is reading a blacklist. That is allowed while leanmessage.blacklist is off,
+// because existing bans still apply.
 func (q *request) exportsBans() bool { return q.route.feature == featureBlacklists && q.screens() }
 
 // screened adds verdicts to a page, which is a list or an object with results.
@@ -42,7 +43,7 @@ func (q *request) judge(subjects []portable.Subject) (screening.Verdicts, error)
 	}
 	verdicts, err := screening.Judge(q.ctx(), host.Queries(), q.app.ID, q.app.Settings, subjects)
 	if wire.CodeOf(err) == wire.CodeInvalid {
-		return nil, wrong(codeOther, "a node cannot screen an export: finish the cluster's upgrade, and fetch again")
+		return nil, badRequest(codeOther, "a node cannot screen an export: finish the cluster's upgrade, and fetch again")
 	}
 	return verdicts, err
 }
@@ -64,7 +65,7 @@ func (q *request) screenUsers(page any, n int, user func(i int) wire.UserID) (an
 	return screened(page, s), err
 }
 
-// screenObjects screens accounts. Other objects carry their ACLs.
+// screenObjects screens a page of accounts. Other objects need no screening, because they are exported with their ACLs.
 func (q objectRequest) screenObjects(page any, objects []data.Object) (any, error) {
 	if q.class != people.Class {
 		return page, nil
@@ -72,7 +73,7 @@ func (q objectRequest) screenObjects(page any, objects []data.Object) (any, erro
 	return q.screenUsers(page, len(objects), func(i int) wire.UserID { return wire.UserID(objects[i].ID) })
 }
 
-// screenConversations also removes banned users from the documents' members.
+// screenConversations screens a page of conversations, and removes banned users from their members.
 func (q *request) screenConversations(page any, documents []map[string]any) (any, error) {
 	if !q.screens() {
 		return page, nil
@@ -99,7 +100,7 @@ func (q *request) screenConversations(page any, documents []map[string]any) (any
 	return screened(page, s), err
 }
 
-// screenMessages withholds a service's private messages and broadcasts together with the service.
+// screenMessages screens a page of messages. If a service is withheld, so are its private messages and broadcasts.
 func (q *request) screenMessages(items []item, found []ask.AppMessage) (any, error) {
 	if !q.screens() {
 		return items, nil
@@ -123,7 +124,7 @@ func (q *request) screenMessages(items []item, found []ask.AppMessage) (any, err
 	return screened(items, s), err
 }
 
-// screenSubscriberView screens what one user can read of a service. An import shows it only to them.
+// screenSubscriberView screens one user's view of a service's messages. After an import, only that user sees them.
 func (q *request) screenSubscriberView(items []item, messages []ask.Message) any {
 	if !q.screens() {
 		return items

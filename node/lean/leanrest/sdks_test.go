@@ -218,7 +218,7 @@ func TestBatch(t *testing.T) {
 		t.Errorf("answered %+v", answers)
 	}
 	w.master(post, "/1.1/batch", `{}`).no(http.StatusBadRequest, 113)
-	w.master(post, "/1.1/batch", `{"requests":[`+strings.Repeat(`{},`, mostBatched)+`{}]}`).no(http.StatusBadRequest, 1)
+	w.master(post, "/1.1/batch", `{"requests":[`+strings.Repeat(`{},`, maxBatchItems)+`{}]}`).no(http.StatusBadRequest, 1)
 	// The keys are those of the whole.
 	w.client(post, "/1.1/batch", `{"requests":[{"method":"DELETE","path":"`+class+`/x"}]}`).is(`[{"error":{"code":403,"error":"this wants the app's master key, or that the app sets leanmessage.rest.open"}}]`)
 }

@@ -11,17 +11,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// What services say: to some users, to all of their subscribers, and as one of
-// them to all users of the app.
+// This file handles the messages of service conversations. They go to selected users, to all subscribers, or to all
+// users of the app.
 
-// serviceMessage reads a message that a service says.
+// serviceMessage parses and validates a send request. It accepts the field names of both API versions.
 func (q *request) serviceMessage() (*newMessage, *state.SendMessage, error) {
 	n := &newMessage{}
 	if err := q.decode(n); err != nil {
 		return nil, nil, err
 	}
 	if n.From == "" {
-		n.From = n.FromPeer // of version 1.1
+		n.From = n.FromPeer // the name in version 1.1
 	}
 	if len(n.ToClients) == 0 {
 		n.ToClients = n.ToPeers
@@ -43,34 +43,34 @@ func sendToUsers(q *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.sayTo(id, n, c, n.Transient != nil && *n.Transient)
+	return q.sendFromService(id, n, c, n.Transient != nil && *n.Transient)
 }
 
-func (q *request) sayTo(service wire.ConversationID, n *newMessage, c *state.SendMessage, transient bool) (any, error) {
+func (q *request) sendFromService(service wire.ConversationID, n *newMessage, c *state.SendMessage, transient bool) (any, error) {
 	to, err := users("to_clients", n.ToClients)
 	if err != nil {
 		return nil, err
 	}
-	if most := min(q.settings.Limit.Recipients, door.MaxToUsers); len(to) > most {
-		return nil, wrong(codeOther, "%d to_clients, want at most %d", len(to), most)
+	if limit := min(q.settings.Limit.Recipients, door.MaxToUsers); len(to) > limit {
+		return nil, badRequest(codeOther, "%d to_clients, want at most %d", len(to), limit)
 	}
 	c.Conversation = service
 	if err := q.interceptMessage(c, transient); err != nil {
 		return nil, err
 	}
 	if transient {
-		return q.signalTo(service, to, c)
+		return q.sendTransientToUsers(service, to, c)
 	}
 	result, err := door.SendToUsers(q.ctx(), q.host, q.header(), service, to, *c)
 	if err == nil && len(result.Refused) == len(to) {
 		err = targetRefused(kernel.Result{Refusal: result.Refused[0].Refusal})
 	}
-	return sent(result.ID, result.Sent.Timestamp), err
+	return sendResponse(result.ID, result.Sent.Timestamp), err
 }
 
-// signalTo tells users who have a thread with the service what is not stored.
-func (q *request) signalTo(service wire.ConversationID, to []wire.UserID, c *state.SendMessage) (any, error) {
-	var answer any = sent(wire.MessageID(randomText()), q.host.Millis())
+// sendTransientToUsers delivers a transient message to those recipients who have a thread with the service.
+func (q *request) sendTransientToUsers(service wire.ConversationID, to []wire.UserID, c *state.SendMessage) (any, error) {
+	var answer any = sendResponse(wire.MessageID(randomText()), q.host.Millis())
 	for _, u := range to {
 		thread, ok := state.ThreadOf(service, u)
 		if !ok {
@@ -78,12 +78,12 @@ func (q *request) signalTo(service wire.ConversationID, to []wire.UserID, c *sta
 		}
 		one := *c
 		one.Conversation = thread
-		told, err := q.sendTransient(&one, q.header().Origin)
+		response, err := q.sendTransient(&one, q.header().Origin)
 		if err != nil && failure404(err) == nil {
 			return nil, err
 		}
 		if err == nil {
-			answer = told
+			answer = response
 		}
 	}
 	return answer, nil
@@ -101,27 +101,28 @@ func sendToSubscribers(q *request) (any, error) {
 	return q.sendToConversation(c, false, false)
 }
 
-// named finds the message of a service that a request is about: of its own log,
-// or, with broadcast, of what it said to all users.
+// findServiceMessage looks up a service's message in the service's own log, and then among its broadcasts. The result
+// broadcast reports where it was found.
 func (q *request) findServiceMessage(id wire.ConversationID, mid string, c *messageChange) (m *ask.Message, broadcast bool, err error) {
 	m, err = q.findMessage(id, mid, c.From, c.Timestamp)
 	if f := failure404(err); f == nil || f.code != codeMessageNotFound {
 		return m, false, err
 	}
-	said, berr := q.findBroadcast(id, mid)
+	found, berr := q.findBroadcast(id, mid)
 	switch {
 	case berr != nil:
 		return nil, false, berr
-	case said == nil || said.Message.Timestamp != c.Timestamp:
+	case found == nil || found.Message.Timestamp != c.Timestamp:
 		return nil, false, err
-	case string(said.Message.From) != c.From:
+	case string(found.Message.From) != c.From:
 		return nil, false, &failure{status: http.StatusForbidden, code: codeOwnershipRequired, text: "the message was sent by somebody else"}
 	default:
-		return &ask.Message{Message: said.Message}, true, nil
+		return &ask.Message{Message: found.Message}, true, nil
 	}
 }
 
-// findBroadcast finds a broadcast, of a service if one is named; nil: there is none.
+// findBroadcast looks up a broadcast by its id, and returns nil if there is none. If service is set, the broadcast must
+// belong to it.
 func (q *request) findBroadcast(service wire.ConversationID, mid string) (*ask.Broadcast, error) {
 	here := ask.Place{Message: wire.MessageID(mid), Included: true}
 	page, err := q.queryBroadcasts(&ask.Broadcasts{Service: service, Start: here, Newer: true, Limit: 1})
@@ -131,17 +132,17 @@ func (q *request) findBroadcast(service wire.ConversationID, mid string) (*ask.B
 	return &page[0], nil
 }
 
-func (q *request) queryBroadcasts(question *ask.Broadcasts) ([]ask.Broadcast, error) {
-	a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(state.BroadcastLog), &ask.Request{Broadcasts: question})
+func (q *request) queryBroadcasts(query *ask.Broadcasts) ([]ask.Broadcast, error) {
+	a, err := q.host.Ask(q.ctx(), q.app.ID, "", string(state.BroadcastLog), &ask.Request{Broadcasts: query})
 	if err != nil {
 		return nil, err
 	}
 	return a.Broadcasts.Broadcasts, nil
 }
 
-// changeOfService edits or recalls what a service has said: to some users, to
-// subscribers, or to all.
-func changeOfService(recall bool) func(*request) (any, error) {
+// changeServiceMessage returns the handler that edits or recalls a service's message. The message may have gone to
+// selected users, to subscribers, or to all users.
+func changeServiceMessage(recall bool) func(*request) (any, error) {
 	return func(q *request) (any, error) {
 		var c messageChange
 		if err := q.decode(&c); err != nil {
@@ -151,13 +152,13 @@ func changeOfService(recall bool) func(*request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		return q.changeOfService(id, q.http.PathValue("mid"), &c, recall)
+		return q.changeServiceMessage(id, q.http.PathValue("mid"), &c, recall)
 	}
 }
 
-func (q *request) changeOfService(id wire.ConversationID, mid string, c *messageChange, recall bool) (any, error) {
+func (q *request) changeServiceMessage(id wire.ConversationID, mid string, c *messageChange, recall bool) (any, error) {
 	if !recall && c.Message == "" {
-		return nil, wrong(codeMissing, "message is missing")
+		return nil, badRequest(codeMissing, "message is missing")
 	}
 	if len(c.ToClients) > 0 {
 		return struct{}{}, q.changeForUsers(id, mid, c, recall)
@@ -167,7 +168,7 @@ func (q *request) changeOfService(id wire.ConversationID, mid string, c *message
 	case err != nil:
 		return nil, err
 	case recall && broadcast:
-		return nil, wrong(codeOther, "what was said to all users cannot be recalled, but changed or deleted")
+		return nil, badRequest(codeOther, "what was said to all users cannot be recalled, but changed or deleted")
 	case recall:
 		return struct{}{}, q.changeMessage(&state.RecallMessage{Conversation: id, ID: m.ID, From: m.From})
 	case broadcast:
@@ -185,8 +186,8 @@ func (q *request) changeOfService(id wire.ConversationID, mid string, c *message
 	}
 }
 
-// changeForUsers changes a message in the threads of some users: of those who
-// were sent it, and at least one must be.
+// changeForUsers edits or recalls a message in the threads of the given users. It skips users who did not receive the
+// message, and fails if none of them did.
 func (q *request) changeForUsers(service wire.ConversationID, mid string, c *messageChange, recall bool) error {
 	to, err := users("to_clients", c.ToClients[:min(len(c.ToClients), q.settings.Limit.Recipients)])
 	if err != nil {
@@ -218,7 +219,7 @@ func (q *request) changeForUsers(service wire.ConversationID, mid string, c *mes
 	return nil
 }
 
-// deleteForUser takes a message out of a user's thread with a service.
+// deleteForUser deletes a message from a user's thread with a service.
 func deleteForUser(q *request) (any, error) {
 	u, err := user("the user's id", q.http.PathValue("client"))
 	if err != nil {
@@ -240,7 +241,7 @@ func deleteForUser(q *request) (any, error) {
 	return struct{}{}, q.changeMessage(&state.DeleteMessage{Conversation: thread, ID: m.ID})
 }
 
-// listForUser reads what a user sees of a service.
+// listForUser lists the messages of a service that one user can see.
 func listForUser(q *request) (any, error) {
 	s, err := q.historySpan()
 	if err != nil {

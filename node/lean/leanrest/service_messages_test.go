@@ -128,7 +128,7 @@ func TestLM056_Broadcasts(t *testing.T) {
 // TestLM056_Export lists what services and users say to each other under the
 // id that the documentation gives it.
 func TestLM056_Export(t *testing.T) {
-	if got := threadShown("conv1", "Tom"); got != "b04e22dbe10d105ae680f163cee5c33f" {
+	if got := publicThreadID("conv1", "Tom"); got != "b04e22dbe10d105ae680f163cee5c33f" {
 		t.Errorf("the id is %s", got)
 	}
 	w := newWorld(t)
@@ -137,7 +137,7 @@ func TestLM056_Export(t *testing.T) {
 	w.master(post, "/1.2/rtm/service-conversations/"+id+"/broadcasts", `{"from_client":"bot","message":"some"}`).ok(nil)
 	w.master(post, "/1.2/rtm/broadcasts", `{"from_client":"bot","conv_id":"`+id+`","message":"all"}`).ok(nil)
 	list := w.items("/1.2/rtm/messages?reversed=true")
-	if texts(list) != "one some all" || list[0].Conversation != threadShown(wire.ConversationID(id), "Tom") || list[0].To != id || list[1].Conversation != id || list[2].Conversation != id {
+	if texts(list) != "one some all" || list[0].Conversation != publicThreadID(wire.ConversationID(id), "Tom") || list[0].To != id || list[1].Conversation != id || list[2].Conversation != id {
 		t.Errorf("exported %+v", list)
 	}
 	if got := texts(w.items("/1.1/rtm/messages/history?reversed=true")); got != "one some" {

@@ -22,12 +22,12 @@ func unsubscribe(q *request) (any, error) {
 	return q.setSubscribed(q.http.PathValue("id"), q.http.PathValue("client"), false)
 }
 
-func (q *request) setSubscribed(shown, client string, on bool) (any, error) {
+func (q *request) setSubscribed(publicID, client string, on bool) (any, error) {
 	u, err := user("client_id", client)
 	if err != nil {
 		return nil, err
 	}
-	id, err := q.conversationOf(shown, state.PresetSystem, codeConvNotFound)
+	id, err := q.conversationOf(publicID, state.PresetSystem, codeConvNotFound)
 	if err != nil {
 		return nil, err
 	}
@@ -43,24 +43,24 @@ func listSubscribers(q *request) (any, error) {
 	return q.subscribers(q.http.PathValue("id"))
 }
 
-// subscribers lists the users of a service conversation by their ids.
-func (q *request) subscribers(shown string) (any, error) {
-	id, err := q.conversationOf(shown, state.PresetSystem, codeConvNotFound)
+// subscribers lists a page of a service conversation's subscribers, ordered by id.
+func (q *request) subscribers(publicID string) (any, error) {
+	id, err := q.conversationOf(publicID, state.PresetSystem, codeConvNotFound)
 	if err != nil {
 		return nil, err
 	}
-	most := int64(q.settings.Limit.SubscriberPage)
-	limit, err := q.number("limit", most, 1, mostFound)
+	maxPage := int64(q.settings.Limit.SubscriberPage)
+	limit, err := q.number("limit", maxPage, 1, maxQueryLimit)
 	if err != nil {
 		return nil, err
 	}
-	page, err := q.membersPage(id, wire.UserID(q.parameter("client_id")), int(min(limit, most)))
+	page, err := q.membersPage(id, wire.UserID(q.parameter("client_id")), int(min(limit, maxPage)))
 	if err != nil {
 		return nil, err
 	}
 	list := make([]subscription, len(page.Members))
 	for i := range page.Members {
-		list[i] = subscription{Timestamp: page.Members[i].Joined, Subscriber: page.Members[i].User, Conversation: shown}
+		list[i] = subscription{Timestamp: page.Members[i].Joined, Subscriber: page.Members[i].User, Conversation: publicID}
 	}
 	return q.screenUsers(list, len(list), func(i int) wire.UserID { return list[i].Subscriber })
 }
@@ -77,8 +77,8 @@ func countSubscribers(q *request) (any, error) {
 	return q.subscriberCount(q.http.PathValue("id"))
 }
 
-func (q *request) subscriberCount(shown string) (any, error) {
-	id, err := q.conversationOf(shown, state.PresetSystem, codeConvNotFound)
+func (q *request) subscriberCount(publicID string) (any, error) {
+	id, err := q.conversationOf(publicID, state.PresetSystem, codeConvNotFound)
 	if err != nil {
 		return nil, err
 	}

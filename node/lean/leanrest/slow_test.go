@@ -54,7 +54,7 @@ func TestSlowFilesAreGivenUp(t *testing.T) {
 	for each, want := range map[time.Duration]bool{3 * time.Second: true, 5 * time.Second: false, 29 * time.Second: false, 31 * time.Second: false} {
 		synctest.Test(t, func(t *testing.T) {
 			rw := &bounded{ResponseRecorder: httptest.NewRecorder()}
-			body := &patient{ReadCloser: io.NopCloser(sender(each)), deadlines: http.NewResponseController(rw)}
+			body := &minRateReader{ReadCloser: io.NopCloser(sender(each)), deadlines: http.NewResponseController(rw)}
 			fine := true
 			for range 100 << 20 / (16 << 10) {
 				_, _ = body.Read(make([]byte, 32<<10)) // it never fails

@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// wrapped is what a page sends within the body, as text: so its browser asks
-// nobody whether it may.
-type wrapped struct {
+// envelope holds the method and the headers that a web page sends inside a text/plain body, to avoid a CORS preflight
+// request.
+type envelope struct {
 	Method string `json:"_method"`
 	App    string `json:"_ApplicationId"`
 	Key    string `json:"_ApplicationKey"`
@@ -23,12 +23,14 @@ type wrapped struct {
 	User   string `json:"_SessionToken"`
 }
 
-// isEnvelope reports whether a field of such a body stands for a header. Marks for hooks have two underscores.
+// isEnvelope reports whether a member of a text/plain body belongs to the envelope. Those begin with one underscore,
+// while hook marks begin with two.
 func isEnvelope(name string) bool {
 	return strings.HasPrefix(name, "_") && !strings.HasPrefix(name, "__")
 }
 
-// unwrap turns such a request into what it stands for.
+// unwrap converts a text/plain POST with an envelope to the equivalent ordinary request. It returns other requests
+// unchanged.
 func unwrap(r *http.Request) (*http.Request, error) {
 	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if r.Method != http.MethodPost || kind != "text/plain" {
@@ -39,12 +41,12 @@ func unwrap(r *http.Request) (*http.Request, error) {
 		return r, err
 	}
 	if body, err = jsontext.Clean(body); err != nil {
-		return r, wrong(codeJSON, "%v", err)
+		return r, badRequest(codeJSON, "%v", err)
 	}
 	var all map[string]json.RawMessage
-	var w wrapped
+	var w envelope
 	if json.Unmarshal(body, &all) != nil || json.Unmarshal(body, &w) != nil {
-		return r, wrong(codeJSON, "the body is no JSON object")
+		return r, badRequest(codeJSON, "the body is no JSON object")
 	}
 	r = r.Clone(r.Context())
 	for name, value := range map[string]string{"X-LC-Id": w.App, "X-LC-Key": w.Key, "X-LC-Sign": w.Sign, "X-LC-Session": w.User} {
@@ -61,10 +63,10 @@ func unwrap(r *http.Request) (*http.Request, error) {
 	case http.MethodGet, http.MethodPut, http.MethodDelete, http.MethodPost:
 		r.Method = strings.ToUpper(w.Method)
 	default:
-		return r, wrong(codeOther, "there is no method %q", w.Method)
+		return r, badRequest(codeOther, "there is no method %q", w.Method)
 	}
 	if body, err = json.Marshal(all); err != nil {
-		return r, wrong(codeJSON, "the body is no JSON object")
+		return r, badRequest(codeJSON, "the body is no JSON object")
 	}
 	r.Body, r.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
 	return r, nil

@@ -20,14 +20,14 @@ const (
 	thumbnailHeader = "X-Quorate-Thumbnail"
 )
 
-// serveThumbnail sends a thumbnail, or else the original: image views show that as well, and
-// would not retry an error.
-func (c *contents) serveThumbnail(rw http.ResponseWriter, r *http.Request, f storedFile, wanted thumbnail.Wanted) error {
+// serveThumbnail sends a thumbnail, and falls back to the original if it cannot make one. Image views can display the
+// original too, and would not retry after an error.
+func (c *contentServer) serveThumbnail(rw http.ResponseWriter, r *http.Request, f storedFile, wanted thumbnail.Wanted) error {
 	source := thumbnail.Source{
 		Key:  string(f.at.App) + "/" + f.content.Sum.String(),
 		Open: func(ctx context.Context) (io.ReadSeekCloser, error) { return c.host.Files().Open(ctx, f.at, f.content) },
 	}
-	if f.content.Bucket != "" { // it has no hash
+	if f.content.Bucket != "" { // content in a bucket has no hash
 		source.Key = string(f.at.App) + "/" + f.content.Bucket + "/" + f.etag()
 	}
 	small, release, err := c.thumbnails.Get(r.Context(), source, wanted)
@@ -40,9 +40,9 @@ func (c *contents) serveThumbnail(rw http.ResponseWriter, r *http.Request, f sto
 		return c.serveOriginal(rw, r, f, "no-store")
 	}
 	defer release()
-	// A client that does not read would keep its thumbnail in the cache for ever.
+	// Without a deadline, a client that stops reading would pin its thumbnail in the cache forever.
 	_ = http.NewResponseController(rw).SetWriteDeadline(time.Now().Add(writeTimeout))
-	served := files.Served{Type: http.DetectContentType(small), Disposition: "inline"} // its name may end with another type
+	served := files.Served{Type: http.DetectContentType(small), Disposition: "inline"} // the format may differ from the file's extension
 	mediatype.SetHeaders(rw.Header(), served.Type, served.Disposition, f.etag()+r.URL.RawQuery, cacheForever)
 	http.ServeContent(rw, r, "", f.modified(), bytes.NewReader(small))
 	return nil

@@ -9,12 +9,12 @@ import (
 	"github.com/quorate/quorate/node/upstream"
 )
 
-// now answers what time it is: SDKs ask it to see whether they are set up right.
+// now returns the server's time. SDKs call it to check their configuration.
 func now(q *request) (any, error) { return leandoc.Date(q.host.Millis()), nil }
 
-// families are those of LeanCloud's calls that are not built, by how their paths begin. A
-// star is one part of a path.
-func families() []struct{ path, what string } {
+// unsupportedPaths lists the path prefixes of the LeanCloud APIs that are not implemented. A "*" matches one path
+// segment.
+func unsupportedPaths() []struct{ path, what string } {
 	const (
 		friends  = "there are no followers and friends"
 		statuses = "there are no statuses and inboxes"
@@ -52,36 +52,36 @@ func families() []struct{ path, what string } {
 	}
 }
 
-// unbuilt is the failure for what LeanCloud has and this door has not.
-func unbuilt(what string) *failure {
+// notImplemented returns the failure for a LeanCloud feature that this frontend lacks.
+func notImplemented(what string) *failure {
 	return &failure{status: http.StatusNotImplemented, code: codeOther, text: "not built here: " + what}
 }
 
-// absent is the failure for a request that nothing answers. What is not built is named, so
-// that who reads it knows that it is not a matter of keys or spelling.
-func absent(r *http.Request) *failure {
+// noRoute returns the failure for a request without a route. It names an unimplemented feature, so that the developer
+// does not suspect a wrong key or a typo.
+func noRoute(r *http.Request) *failure {
 	path, old := strings.CutPrefix(r.URL.Path, "/1.1/")
-	if class := r.PathValue("class"); class != "" { // also of scans
+	if class := r.PathValue("class"); class != "" { // also covers the scan routes
 		path = "classes/" + class
 	}
-	if f := unbuiltAt(path); f != nil && old {
+	if f := unsupportedPath(path); f != nil && old {
 		return f
 	}
 	return &failure{status: http.StatusNotFound, code: codeOther, text: "there is no " + r.Method + " " + r.URL.Path + " here"}
 }
 
-// unbuiltAt returns the failure for a path below /1.1/ that belongs to one of the families, or nil.
-func unbuiltAt(path string) *failure {
+// unsupportedPath returns the failure for a path below /1.1/ that matches unsupportedPaths, or nil.
+func unsupportedPath(path string) *failure {
 	parts := strings.Split(path, "/")
-	for _, f := range families() {
-		if begins(parts, strings.Split(f.path, "/")) {
-			return unbuilt(f.what)
+	for _, f := range unsupportedPaths() {
+		if hasPathPrefix(parts, strings.Split(f.path, "/")) {
+			return notImplemented(f.what)
 		}
 	}
 	return nil
 }
 
-func begins(parts, with []string) bool {
+func hasPathPrefix(parts, with []string) bool {
 	if len(parts) < len(with) {
 		return false
 	}
@@ -93,10 +93,10 @@ func begins(parts, with []string) bool {
 	return true
 }
 
-// absent answers a request that has no route. What is not built may be on the app's own
-// server.
-func (h *handler) absent(rw http.ResponseWriter, r *http.Request) {
-	f := absent(r)
+// serveNoRoute handles a request without a route. A request for an unimplemented feature is proxied to the app's own
+// server, if the app has one.
+func (h *handler) serveNoRoute(rw http.ResponseWriter, r *http.Request) {
+	f := noRoute(r)
 	if f.status != http.StatusNotImplemented {
 		fail(rw, f)
 		return
@@ -109,10 +109,10 @@ func (h *handler) absent(rw http.ResponseWriter, r *http.Request) {
 		switch {
 		case err == nil:
 			return
-		case r.Context().Value(batchedKey{}) != nil:
+		case r.Context().Value(inBatchKey{}) != nil:
 			f.text += "; " + failureOf(err).text
-		case !errors.Is(err, upstream.ErrNoJSON): // else it has no answer either
-			fail(rw, notPassed(err))
+		case !errors.Is(err, upstream.ErrNoJSON): // ErrNoJSON means that the app's server does not implement it either
+			fail(rw, upstreamFailure(err))
 			return
 		}
 	}

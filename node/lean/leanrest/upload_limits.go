@@ -23,36 +23,37 @@ const (
 	// exemptParameter, in an upload URL, proves that the URL was requested with the master key.
 	// Its value is an upload token for exemptPrefix followed by the file's id.
 	exemptParameter, exemptPrefix = "exempt", "master-"
-	// userParameter says in the same way whose upload it is.
+	// userParameter proves in the same way which user requested the URL.
 	userParameter, userPrefix = "user", "user-"
 )
 
 // upload applies an app's limits to one request that stores a file.
 type upload struct {
-	contents *contents
+	contents *contentServer
 	app      wire.AppID
 	address  string
 	settings door.FileSettings
 
 	ctx    context.Context //nolint:containedctx // the request's, for reads of its body
-	user   wire.UserID     // whose bytes are counted; empty: nobody's
+	user   wire.UserID     // the user who is charged for the bytes; empty for none
 	limits door.AppLimits  // nil: the app has none
 }
 
-func (c *contents) upload(r *http.Request, app wire.AppID, settings door.FileSettings, exempt bool) *upload {
+func (c *contentServer) upload(r *http.Request, app wire.AppID, settings door.FileSettings, exempt bool) *upload {
 	if exempt {
 		settings.Uploads, settings.Bytes = door.RateLimit{}, door.RateLimit{}
 	}
-	return &upload{contents: c, app: app, address: from(r), settings: settings, ctx: r.Context(), limits: door.LimitsOf(c.host, app)}
+	return &upload{contents: c, app: app, address: clientAddress(r), settings: settings, ctx: r.Context(), limits: door.LimitsOf(c.host, app)}
 }
 
 func (q *request) newUpload() *upload {
-	u := q.door.contents.upload(q.http, q.app.ID, q.settings.Files, q.role == leansign.Master)
+	u := q.handler.contents.upload(q.http, q.app.ID, q.settings.Files, q.role == leansign.Master)
 	u.user = q.limited
 	return u
 }
 
-// uploadExemption returns what the upload URL needs to be exempt from rate limits: the PUT carries no key.
+// uploadExemption returns the URL parameter that exempts a master key's upload from rate limits. It is needed because
+// the PUT carries no key.
 func (q *request) uploadExemption(id string, until time.Time) string {
 	if q.role != leansign.Master {
 		return ""
@@ -61,12 +62,12 @@ func (q *request) uploadExemption(id string, until time.Time) string {
 }
 
 // exempt reports whether the URL of a PUT has a valid exemption for a file.
-func (c *contents) exempt(r *http.Request, app *cluster.App, id string) bool {
+func (c *contentServer) exempt(r *http.Request, app *cluster.App, id string) bool {
 	token, err := auth.ReadUpload(app.ID, r.URL.Query().Get(exemptParameter), auth.KeysOf(app), time.UnixMilli(c.host.Millis()))
 	return err == nil && token.File == exemptPrefix+id
 }
 
-// uploadUser returns what the upload URL needs for its bytes to count as the user's.
+// uploadUser returns the URL parameter that charges an upload's bytes to the request's user.
 func (q *request) uploadUser(id string, until time.Time) string {
 	if q.limited == "" || q.limited == anonymous(q.http) {
 		return ""
@@ -76,7 +77,7 @@ func (q *request) uploadUser(id string, until time.Time) string {
 }
 
 // uploadOfPut returns the limits of a PUT. Without proof of a user it counts as anonymous.
-func (c *contents) uploadOfPut(r *http.Request, app *cluster.App, id string) *upload {
+func (c *contentServer) uploadOfPut(r *http.Request, app *cluster.App, id string) *upload {
 	exempt := c.exempt(r, app, id)
 	u := c.upload(r, app.ID, door.ParseSettings(app.Settings).Files, exempt)
 	if exempt {
@@ -90,9 +91,10 @@ func (c *contents) uploadOfPut(r *http.Request, app *cluster.App, id string) *up
 	return u
 }
 
-// begin counts a new file. It refuses one whose announced size does not fit, before any of it is sent.
+// begin counts a new file against the upload rate. It refuses a file whose announced size exceeds a limit, before any
+// content is sent.
 func (u *upload) begin(size int64) error {
-	if err := u.fits(size); err != nil {
+	if err := u.checkSize(size); err != nil {
 		return err
 	}
 	return u.apply(u.contents.limits.Take, u.settings.Uploads, 1)
@@ -112,9 +114,9 @@ func (u *upload) beginWithToken(metaData json.RawMessage, toBucket bool) error {
 	return u.takeBytes(size)
 }
 
-// beginPut counts a repeated PUT as a new file, because it writes another one to disk. The first
-// PUT was counted with its token. If the content has not arrived, a PUT is repeated when this node
-// has seen one for the file within an hour.
+// beginPut counts a repeated PUT as a new file, because it writes another copy to disk. The first PUT was counted when
+// its token was issued. A PUT is a repeat if the content has already arrived, or if this node has seen a PUT for the
+// file within the last hour.
 func (u *upload) beginPut(id string, arrived bool, size int64) error {
 	if u.settings.Uploads.Off() {
 		return nil
@@ -126,8 +128,8 @@ func (u *upload) beginPut(id string, arrived bool, size int64) error {
 	return u.begin(size)
 }
 
-// fits checks an announced size, and counts nothing. A size below 1 is unknown.
-func (u *upload) fits(size int64) error {
+// checkSize checks an announced size against the limits, without consuming them. A size below 1 means unknown.
+func (u *upload) checkSize(size int64) error {
 	if size > int64(u.settings.MaxBytes) {
 		return tooLarge(u.settings.MaxBytes)
 	}
@@ -139,7 +141,8 @@ func (u *upload) fits(size int64) error {
 	return u.apply(u.contents.limits.Check, u.settings.Bytes, size)
 }
 
-// bytes returns the use of the user's limit. Bytes that have arrived are never refunded to them.
+// bytes returns the charge for n bytes against the user's limit. Unlike the app, the user never gets a refund for bytes
+// that have arrived.
 func (u *upload) bytes(n int64) door.Use {
 	return door.Use{User: u.user, Class: ratelimit.UploadBytes, Amount: n}
 }
@@ -153,7 +156,7 @@ func (u *upload) takeBytes(n int64) error {
 	return u.apply(u.contents.limits.Take, u.settings.Bytes, n)
 }
 
-// refundBytes gives the app back the bytes of a file that was not stored.
+// refundBytes refunds to the app the bytes of a file that was not stored.
 func (u *upload) refundBytes(n int64) { u.contents.limits.Refund(u.request(u.settings.Bytes, n)) }
 
 func (u *upload) request(limit door.RateLimit, amount int64) ratelimit.Request {

@@ -15,14 +15,14 @@ func (q *request) refuseBanned(u *people.User, err error) (*people.User, error) 
 		return u, err
 	}
 	banned := &failure{status: http.StatusForbidden, code: codeForbidden, text: userban.ErrBanned.Error()}
-	if err := banFailure(q.door.bans.CheckNow(q.ctx(), q.app.ID, wire.UserID(u.ID)), banned); err != nil {
+	if err := banFailure(q.handler.bans.CheckNow(q.ctx(), q.app.ID, wire.UserID(u.ID)), banned); err != nil {
 		return nil, err
 	}
 	return u, nil
 }
 
-// banFailure converts the result of a check. An erased user has no account, so an account with
-// such an id has been imported since.
+// banFailure converts the result of a ban check, and returns banned for a banned user. ErrErased is ignored: erasing a
+// user deletes their account, so an account with that id must have been imported afterwards.
 func banFailure(err, banned error) error {
 	switch {
 	case errors.Is(err, userban.ErrBanned):

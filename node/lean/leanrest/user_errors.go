@@ -17,7 +17,8 @@ const (
 	codeWeChat          = 252
 )
 
-// accountMessages are LeanCloud's. Apps compare them character by character, so nothing is added.
+// accountMessages holds LeanCloud's messages for account errors. Apps compare them exactly, so nothing may be added to
+// them.
 var accountMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeBadEmail:        "The email address was invalid.",
 	codeBadPhone:        "The mobile phone number was invalid.",
@@ -37,11 +38,11 @@ var accountMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeUnverifiedEmail: "Email address isn't verified.",
 	codeBlankName:       "Invalid username, it must be a non-blank string.",
 	codeLocked:          "You have entered incorrect passwords for too many times. Please try later or reset your password.",
-	codeNoThirdID:       "Linked id missing from request",
+	codeNoLinkedID:      "Linked id missing from request",
 	codeWrongCode:       "Invalid SMS code.",
 }
 
-// chineseMessages are those that differ in LeanCloud's regions in China.
+// chineseMessages holds the messages that differ in LeanCloud's regions in China.
 var chineseMessages = map[int]string{ //nolint:gochecknoglobals // a table
 	codeEmailTaken: "此电子邮箱已经被占用。",
 	codeLocked:     "登录失败次数超过限制，请稍候再试，或者通过忘记密码重设密码。",
@@ -54,7 +55,7 @@ var accountPrefixes = map[int]string{ //nolint:gochecknoglobals // a table
 	codeWeChat:     "Invalid Weixin session: ",
 }
 
-// withAccountErrors has routes answer errors about accounts with LeanCloud's codes and messages.
+// withAccountErrors wraps the routes' handlers, so that they report account errors with LeanCloud's codes and messages.
 func withAccountErrors(all []route) []route {
 	for i := range all {
 		handle := all[i].handle
@@ -80,10 +81,10 @@ func inLeanCloudWords(f *failure, chinese bool) *failure {
 	return f
 }
 
-// tooManyMails puts the words that apps look for before the refusal of a mail by a rate limit.
+// tooManyMails adds the prefix that apps look for to the error of a rate-limited email.
 func tooManyMails(err error, chinese bool) error {
 	f := accountFailure(err)
-	if f == nil || f.code != codeCodesTooFar {
+	if f == nil || f.code != codeTooManyCodes {
 		return err
 	}
 	if chinese {
@@ -97,20 +98,20 @@ func tooManyMails(err error, chinese bool) error {
 // accountFailure is [causeOf] with the errors that only account routes have.
 func accountFailure(err error) *failure {
 	if err == nil || errors.As(err, new(*failure)) || cmp.Or(hookFailure(err), overBudget(err)) != nil {
-		return nil //nolint:nilerr // no error is dropped: nil says that this one is not about accounts
+		return nil //nolint:nilerr // no error is dropped: nil means that err is not about accounts
 	}
 	locked, isLocked := errors.AsType[*people.LockedError](err)
 	switch {
 	case isLocked && errors.Is(err, people.ErrTooManyCodes):
-		return &failure{status: http.StatusTooManyRequests, code: codeCodesTooFar, text: "too many codes were requested: try again later", after: max(locked.After, time.Second)}
+		return &failure{status: http.StatusTooManyRequests, code: codeTooManyCodes, text: "too many codes were requested: try again later", after: max(locked.After, time.Second)}
 	case errors.Is(err, people.ErrBlankName):
-		return wrong(codeBlankName, "%v", err)
+		return badRequest(codeBlankName, "%v", err)
 	case errors.Is(err, people.ErrUnverified):
-		return wrong(codeUnverifiedEmail, "%v", err)
+		return badRequest(codeUnverifiedEmail, "%v", err)
 	case errors.Is(err, mailer.ErrIncomplete):
-		return wrong(codeNotSent, "%v", err)
+		return badRequest(codeNotSent, "%v", err)
 	case errors.Is(err, wechat.ErrRejected):
-		return wrong(codeWeChat, "%v", err)
+		return badRequest(codeWeChat, "%v", err)
 	case errors.Is(err, wechat.ErrRateLimited):
 		return &failure{status: http.StatusTooManyRequests, code: codeTooMany, text: err.Error(), after: time.Minute}
 	case errors.Is(err, wechat.ErrMisconfigured):

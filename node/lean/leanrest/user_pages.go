@@ -12,22 +12,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// answerPage is the answer of a route that serves HTML.
-const answerPage = "html"
+// htmlResponse is the value of route.response for a route that serves HTML.
+const htmlResponse = "html"
 
 // mailPageRoutes serve the pages that links in mails lead to. A GET changes nothing, because
 // mail scanners open every link. The code is the only credential, so other sites cannot forge a POST.
 func mailPageRoutes() []route {
 	const who = "Anybody with the link from a mail."
 	return []route{
-		{method: get, path: people.VerifyPage, does: "Show the page that verifies an e-mail address", may: who, answer: answerPage, handle: mailPage(mailpage.Verify, nil)},
-		{method: post, path: people.VerifyPage, does: "Verify an e-mail address from that page", may: who, answer: answerPage, handle: mailPage(mailpage.Verify, submitVerify)},
-		{method: get, path: people.ResetPage, does: "Show the form for a new password", may: who, answer: answerPage, handle: mailPage(mailpage.Reset, nil)},
-		{method: post, path: people.ResetPage, does: "Set a new password from that form", may: who, body: "password! repeated!", answer: answerPage, handle: mailPage(mailpage.Reset, submitReset)},
+		{method: get, path: people.VerifyPage, summary: "Show the page that verifies an e-mail address", access: who, response: htmlResponse, handle: mailPage(mailpage.Verify, nil)},
+		{method: post, path: people.VerifyPage, summary: "Verify an e-mail address from that page", access: who, response: htmlResponse, handle: mailPage(mailpage.Verify, submitVerify)},
+		{method: get, path: people.ResetPage, summary: "Show the form for a new password", access: who, response: htmlResponse, handle: mailPage(mailpage.Reset, nil)},
+		{method: post, path: people.ResetPage, summary: "Set a new password from that form", access: who, body: "password! repeated!", response: htmlResponse, handle: mailPage(mailpage.Reset, submitReset)},
 	}
 }
 
-// describePage corrects the OpenAPI operation of a page, which speaks no JSON.
+// describePage adjusts the OpenAPI operation of a page, which uses HTML and forms instead of JSON.
 func describePage(op map[string]any, r *route) {
 	page := map[string]any{"description": "A page for the user.", "content": map[string]any{"text/html": map[string]any{"schema": typed("string")}}}
 	op["responses"] = map[string]any{"200": page, "default": page}
@@ -41,9 +41,9 @@ type submission func(q *request, code string) (mailpage.State, error)
 
 func mailPage(kind mailpage.Kind, submit submission) func(*request) (any, error) {
 	return func(q *request) (any, error) {
-		return written(func(rw http.ResponseWriter) error {
-			if _, batched := rw.(*kept); batched {
-				return wrong(codeOther, "a batch cannot contain a page")
+		return rawResponse(func(rw http.ResponseWriter) error {
+			if _, batched := rw.(*responseBuffer); batched {
+				return badRequest(codeOther, "a batch cannot contain a page")
 			}
 			page, code := &mailpage.Page{Kind: kind}, q.http.PathValue("code")
 			err := openLink(q, page, code)
@@ -62,7 +62,8 @@ func mailPage(kind mailpage.Kind, submit submission) func(*request) (any, error)
 	}
 }
 
-// openLink finds the app and the address of a link, and what a reset would remove.
+// openLink validates a link's code, and fills in the page: the app, the email address, and the logins that a password
+// reset would unlink.
 func openLink(q *request, page *mailpage.Page, code string) error {
 	app, known, err := q.host.App(q.ctx(), wire.AppID(q.http.PathValue("app")))
 	if err != nil {
@@ -77,20 +78,20 @@ func openLink(q *request, page *mailpage.Page, code string) error {
 	if page.Kind == mailpage.Reset {
 		purpose = people.ToResetPassword
 	}
-	if page.Email, err = q.door.people.MailedTo(q.ctx(), strangerOf(q), code, purpose); err != nil {
+	if page.Email, err = q.handler.people.MailedTo(q.ctx(), anonymousVisit(q), code, purpose); err != nil {
 		return err
 	}
 	page.AppName = q.settings.Users.Mail.AppName(app.Name)
 	if page.Kind == mailpage.Reset {
-		page.Unlinks, err = q.door.people.ResetUnlinks(q.ctx(), strangerOf(q), page.Email)
+		page.Unlinks, err = q.handler.people.ResetUnlinks(q.ctx(), anonymousVisit(q), page.Email)
 	}
 	return err
 }
 
 func submitVerify(q *request, code string) (mailpage.State, error) {
-	v := strangerOf(q)
-	v.Hooks = accountHooksOf(requestBy(q, people.Class, v.By))
-	return mailpage.Done, q.door.people.VerifyCode(q.ctx(), v, code)
+	v := anonymousVisit(q)
+	v.Hooks = accountHooksOf(objectRequestFor(q, people.Class, v.By))
+	return mailpage.Done, q.handler.people.VerifyCode(q.ctx(), v, code)
 }
 
 func submitReset(q *request, code string) (mailpage.State, error) {
@@ -98,12 +99,12 @@ func submitReset(q *request, code string) (mailpage.State, error) {
 	body, err := io.ReadAll(http.MaxBytesReader(nil, q.http.Body, maxForm))
 	form, malformed := url.ParseQuery(string(body))
 	if err != nil || malformed != nil || form.Get("password") == "" {
-		return mailpage.BadPassword, nil //nolint:nilerr // the page says it
+		return mailpage.BadPassword, nil //nolint:nilerr // the page shows the error
 	}
 	if form.Get("password") != form.Get("repeated") {
 		return mailpage.Mismatch, nil
 	}
-	err = q.door.people.ResetPassword(q.ctx(), strangerOf(q), "", code, form.Get("password"))
+	err = q.handler.people.ResetPassword(q.ctx(), anonymousVisit(q), "", code, form.Get("password"))
 	if errors.Is(err, people.ErrInvalid) {
 		return mailpage.BadPassword, nil
 	}

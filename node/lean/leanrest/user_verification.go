@@ -5,16 +5,16 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// codeRoutes are about codes that are sent by SMS and mail.
+// codeRoutes returns the routes for verification codes that are sent by SMS and email.
 func codeRoutes() []route {
 	all := []route{
-		{method: post, path: "/1.1/verifyMobilePhone/{code}", does: "Note that the phone number of a user is his", answer: "nothing", handle: verify},
-		{method: post, path: "/1.1/verifyEmail/{code}", does: "Note that the e-mail address of a user is his", answer: "nothing", handle: verify},
-		{method: post, path: "/1.1/verifySmsCode/{code}", does: "Say whether a code was sent to a phone", body: "mobilePhoneNumber!", answer: "nothing", handle: checkCode},
-		{method: put, path: "/1.1/resetPasswordBySmsCode/{code}", does: "Give a user another password, with a code that was sent or mailed to him", body: "password! mobilePhoneNumber", answer: "nothing", handle: resetPassword},
-		{method: post, path: "/1.1/changePhoneNumber", does: "Give the user of the session another phone number, where a code was sent", may: whoSession, body: "mobilePhoneNumber! code!", answer: "nothing", handle: changePhone},
-		{method: post, path: "/1.1/requestPasswordReset", does: "Mail somebody a code for a new password", body: "email!", answer: "nothing", handle: sendMail(people.ToResetPassword)},
-		{method: post, path: "/1.1/requestEmailVerify", does: "Mail somebody a code that shows whose address it is", body: "email!", answer: "nothing", handle: sendMail(people.ToVerify)},
+		{method: post, path: "/1.1/verifyMobilePhone/{code}", summary: "Note that the phone number of a user is his", response: "nothing", handle: verify},
+		{method: post, path: "/1.1/verifyEmail/{code}", summary: "Note that the e-mail address of a user is his", response: "nothing", handle: verify},
+		{method: post, path: "/1.1/verifySmsCode/{code}", summary: "Say whether a code was sent to a phone", body: "mobilePhoneNumber!", response: "nothing", handle: checkCode},
+		{method: put, path: "/1.1/resetPasswordBySmsCode/{code}", summary: "Give a user another password, with a code that was sent or mailed to him", body: "password! mobilePhoneNumber", response: "nothing", handle: resetPassword},
+		{method: post, path: "/1.1/changePhoneNumber", summary: "Give the user of the session another phone number, where a code was sent", access: whoSession, body: "mobilePhoneNumber! code!", response: "nothing", handle: changePhone},
+		{method: post, path: "/1.1/requestPasswordReset", summary: "Mail somebody a code for a new password", body: "email!", response: "nothing", handle: sendMail(people.ToResetPassword)},
+		{method: post, path: "/1.1/requestEmailVerify", summary: "Mail somebody a code that shows whose address it is", body: "email!", response: "nothing", handle: sendMail(people.ToVerify)},
 	}
 	for _, one := range []struct {
 		path, does string
@@ -26,21 +26,21 @@ func codeRoutes() []route {
 		{"requestPasswordResetBySmsCode", "Send a user a code for a new password", people.ToResetPassword},
 		{"requestChangePhoneNumber", "Send a code to the phone that a user has now", people.ToChangePhone},
 	} {
-		all = append(all, route{method: post, path: "/1.1/" + one.path, does: one.does, body: phoneBody + " ttl:integer", answer: "nothing", handle: sendCode(one.purpose)})
+		all = append(all, route{method: post, path: "/1.1/" + one.path, summary: one.does, body: phoneBody + " ttl:integer", response: "nothing", handle: sendCode(one.purpose)})
 	}
 	return append(needingKey(withAccountErrors(all)), mailPageRoutes()...)
 }
 
 // requesterOf describes who requests a code. The master key is exempt from rate limits.
 func requesterOf(q *request) *people.Visit {
-	v := strangerOf(q)
+	v := anonymousVisit(q)
 	v.By.Node = q.role == leansign.Master
 	return v
 }
 
 func sendCode(purpose people.Purpose) func(*request) (any, error) {
 	return func(q *request) (any, error) {
-		to, err := q.proof()
+		to, err := q.credentials()
 		if err != nil {
 			return nil, err
 		}
@@ -48,18 +48,18 @@ func sendCode(purpose people.Purpose) func(*request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		return done(q.door.people.SendCode(q.ctx(), requesterOf(q), to.Phone, purpose, more))
+		return emptyResponse(q.handler.people.SendCode(q.ctx(), requesterOf(q), to.Phone, purpose, more))
 	}
 }
 
 func sendMail(purpose people.Purpose) func(*request) (any, error) {
 	return func(q *request) (any, error) {
-		to, err := q.proof()
+		to, err := q.credentials()
 		if err != nil {
 			return nil, err
 		}
-		err = q.door.people.MailCode(q.ctx(), requesterOf(q), to.Email, purpose)
-		return done(tooManyMails(err, q.settings.Users.Chinese()))
+		err = q.handler.people.MailCode(q.ctx(), requesterOf(q), to.Email, purpose)
+		return emptyResponse(tooManyMails(err, q.settings.Users.Chinese()))
 	}
 }
 
@@ -68,19 +68,19 @@ func verify(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(q.people.VerifyCode(q.ctx(), q.visit, q.http.PathValue("code")))
+	return emptyResponse(q.people.VerifyCode(q.ctx(), q.visit, q.http.PathValue("code")))
 }
 
 func checkCode(q *request) (any, error) {
-	to, err := q.proof()
+	to, err := q.credentials()
 	if err != nil {
 		return nil, err
 	}
-	return done(q.door.people.CheckCode(q.ctx(), strangerOf(q), to.Phone, q.http.PathValue("code")))
+	return emptyResponse(q.handler.people.CheckCode(q.ctx(), anonymousVisit(q), to.Phone, q.http.PathValue("code")))
 }
 
 func resetPassword(r *request) (any, error) {
-	wanted, err := r.proof()
+	wanted, err := r.credentials()
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func resetPassword(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(q.people.ResetPassword(q.ctx(), q.visit, wanted.Phone, q.http.PathValue("code"), wanted.Password))
+	return emptyResponse(q.people.ResetPassword(q.ctx(), q.visit, wanted.Phone, q.http.PathValue("code"), wanted.Password))
 }
 
 func changePhone(r *request) (any, error) {
@@ -103,7 +103,7 @@ func changePhone(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(q.people.ChangePhone(q.ctx(), q.visit, wanted.Phone, wanted.Code))
+	return emptyResponse(q.people.ChangePhone(q.ctx(), q.visit, wanted.Phone, wanted.Code))
 }
 
-func done(err error) (any, error) { return struct{}{}, err }
+func emptyResponse(err error) (any, error) { return struct{}{}, err }

@@ -15,33 +15,33 @@ import (
 	"github.com/quorate/quorate/node/people"
 )
 
-// The accounts of an app's users: the class _User, and what only it has.
+// This file serves user accounts: the class _User, and the routes that only accounts have.
 
 const (
 	userBody  = "username password email mobilePhoneNumber authData:object"
 	phoneBody = "mobilePhoneNumber! validate_token"
 )
 
-// userRoutes are those of accounts. SDKs ask for the class under two names.
+// userRoutes returns the routes for accounts. SDKs use two different paths for the class.
 func userRoutes() []route {
 	all := []route{
-		{method: get, path: "/1.1/users/me", does: "Say whose the session is", may: whoSession, answer: "user", handle: me},
-		{method: put, path: "/1.1/users/{id}/updatePassword", does: "Replace the password of somebody who knows the old one; his sessions end, and he has a new one", may: whoAccount, body: "old_password! new_password!", answer: "user", handle: updatePassword},
-		{method: put, path: "/1.1/users/{id}/refreshSessionToken", does: "End all sessions of a user, and begin a new one", may: whoAccount, answer: "user", handle: refreshSession},
-		{method: post, path: "/1.1/login", does: "Sign in with a name, an e-mail address or a phone number, and a password or a code", body: "username email mobilePhoneNumber password smsCode", answer: "user", handle: logIn},
-		{method: get, path: "/1.1/login", does: "The same, for old SDKs", query: "username email mobilePhoneNumber password smsCode", answer: "user", handle: logIn},
-		{method: post, path: "/1.1/usersByMobilePhone", does: "Sign in, or up, with a phone number and a code that was sent there", body: "mobilePhoneNumber! smsCode! username password email", answer: "user", created: true, handle: byPhone},
+		{method: get, path: "/1.1/users/me", summary: "Say whose the session is", access: whoSession, response: "user", handle: me},
+		{method: put, path: "/1.1/users/{id}/updatePassword", summary: "Replace the password of somebody who knows the old one; his sessions end, and he has a new one", access: whoAccount, body: "old_password! new_password!", response: "user", handle: updatePassword},
+		{method: put, path: "/1.1/users/{id}/refreshSessionToken", summary: "End all sessions of a user, and begin a new one", access: whoAccount, response: "user", handle: refreshSession},
+		{method: post, path: "/1.1/login", summary: "Sign in with a name, an e-mail address or a phone number, and a password or a code", body: "username email mobilePhoneNumber password smsCode", response: "user", handle: logIn},
+		{method: get, path: "/1.1/login", summary: "The same, for old SDKs", query: "username email mobilePhoneNumber password smsCode", response: "user", handle: logIn},
+		{method: post, path: "/1.1/usersByMobilePhone", summary: "Sign in, or up, with a phone number and a code that was sent there", body: "mobilePhoneNumber! smsCode! username password email", response: "user", created: true, handle: byPhone},
 	}
 	for _, path := range []string{"/1.1/users", "/1.1/classes/_User"} {
 		all = append(all,
-			route{method: post, path: path, does: "Sign up, or sign in with a login at another platform", query: "failOnNotExist:boolean new:boolean fetchWhenSave:boolean", body: userBody, answer: "user", created: true, handle: signUp},
-			route{method: get, path: path, does: "Search users", may: whoSearches, query: objectsQuery, answer: objectsAnswer, handle: findUsers},
-			route{method: get, path: path + "/{id}", does: "Read a user", query: "keys include", answer: "user", handle: getUser},
-			route{method: put, path: path + "/{id}", does: "Change a user", may: whoAccount, query: saveQuery + " new:boolean", body: userBody, answer: "user", handle: updateUser},
-			route{method: remove, path: path + "/{id}", does: "Remove a user", may: whoAccount, query: "where", answer: "nothing", handle: deleteUser},
+			route{method: post, path: path, summary: "Sign up, or sign in with a login at another platform", query: "failOnNotExist:boolean new:boolean fetchWhenSave:boolean", body: userBody, response: "user", created: true, handle: signUp},
+			route{method: get, path: path, summary: "Search users", access: whoSearches, query: objectsQuery, response: objectsResponse, handle: findUsers},
+			route{method: get, path: path + "/{id}", summary: "Read a user", query: "keys include", response: "user", handle: getUser},
+			route{method: put, path: path + "/{id}", summary: "Change a user", access: whoAccount, query: saveQuery + " new:boolean", body: userBody, response: "user", handle: updateUser},
+			route{method: remove, path: path + "/{id}", summary: "Remove a user", access: whoAccount, query: "where", response: "nothing", handle: deleteUser},
 		)
 	}
-	scan := route{method: get, path: "/1.1/scan/classes/_User", does: "Go through all users, by their ids or by scan_key. With the header X-Quorate-Export: secrets they come with all that it takes to move them elsewhere: hashes of passwords, sessions and authData", need: needMaster, query: "where limit:page scan_key cursor keys include", answer: "results:objects cursor", handle: scanUsers}
+	scan := route{method: get, path: "/1.1/scan/classes/_User", summary: "Go through all users, by their ids or by scan_key. With the header X-Quorate-Export: secrets they come with all that it takes to move them elsewhere: hashes of passwords, sessions and authData", need: needMaster, query: "where limit:page scan_key cursor keys include", response: "results:objects cursor", handle: scanUsers}
 	return append(needingKey(withAccountErrors(all)), scan)
 }
 
@@ -52,7 +52,7 @@ func needingKey(all []route) []route {
 	return all
 }
 
-// userRequest is about accounts.
+// userRequest is a request about accounts.
 type userRequest struct {
 	*request
 
@@ -62,8 +62,8 @@ type userRequest struct {
 }
 
 func usersOf(q *request) (userRequest, error) {
-	objects, err := requestAbout(q, people.Class)
-	u := userRequest{q, q.door.people, strangerOf(q), objects}
+	objects, err := newObjectRequest(q, people.Class)
+	u := userRequest{q, q.handler.people, anonymousVisit(q), objects}
 	u.visit.By, u.visit.Rules = objects.visit.By, objects.classes.Accounts(objects.visit)
 	u.visit.Hooks = accountHooksOf(objects)
 	return u, err
@@ -78,16 +78,16 @@ func signUp(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	existing, err := q.toggle("failOnNotExist")
+	existing, err := q.boolean("failOnNotExist")
 	if err != nil {
 		return nil, err
 	}
-	return q.asNew(q.loggedIn(q.people.SignUp(q.ctx(), q.visit, columns, existing)))
+	return q.signUpResponse(q.loggedIn(q.people.SignUp(q.ctx(), q.visit, columns, existing)))
 }
 
-// proof reads what somebody signs in with: of old SDKs from the query, else from the body.
-// Names count only as they are written here, so that the rest has no second meaning.
-func (q *request) proof() (people.Proof, error) {
+// credentials parses the sign-in credentials from the body or, for the GET of old SDKs, from the query. Names must
+// match exactly. Package json ignores case, and would otherwise take an app's own column for a credential.
+func (q *request) credentials() (people.Proof, error) {
 	if q.http.Method == http.MethodGet {
 		return people.Proof{
 			Name: q.parameter("username"), Email: q.parameter("email"), Phone: q.parameter("mobilePhoneNumber"),
@@ -111,7 +111,7 @@ func (q *request) proof() (people.Proof, error) {
 }
 
 func logIn(r *request) (any, error) {
-	proof, err := r.proof()
+	proof, err := r.credentials()
 	if err != nil {
 		return nil, err
 	}
@@ -119,11 +119,11 @@ func logIn(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.asUser(q.loggedIn(q.people.LogIn(q.ctx(), q.visit, &proof)))
+	return q.userResponse(q.loggedIn(q.people.LogIn(q.ctx(), q.visit, &proof)))
 }
 
 func byPhone(r *request) (any, error) {
-	proof, err := r.proof()
+	proof, err := r.credentials()
 	if err != nil {
 		return nil, err
 	}
@@ -135,18 +135,18 @@ func byPhone(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.asNew(q.loggedIn(q.people.ByPhone(q.ctx(), q.visit, proof.Phone, proof.Code, columns)))
+	return q.signUpResponse(q.loggedIn(q.people.ByPhone(q.ctx(), q.visit, proof.Phone, proof.Code, columns)))
 }
 
-// me answers for the token in the parameters if there is one: SDKs check a token that way while the
-// header still has the session of the current user.
+// me returns the account of a session. The parameter session_token overrides the header, because SDKs use it to check a
+// token while the header still has the current user's session.
 func me(r *request) (any, error) {
 	token := sessionOf(r)
 	if r.query.Has("session_token") {
 		token = r.parameter("session_token")
 	}
-	q := userRequest{objects: requestBy(r, people.Class, data.Asker{Node: r.role == leansign.Master})}
-	return q.asUser(r.refuseBanned(r.door.people.Session(r.ctx(), strangerOf(r), token)))
+	q := userRequest{objects: objectRequestFor(r, people.Class, data.Asker{Node: r.role == leansign.Master})}
+	return q.userResponse(r.refuseBanned(r.handler.people.Session(r.ctx(), anonymousVisit(r), token)))
 }
 
 func getUser(r *request) (any, error) {
@@ -206,8 +206,8 @@ func updateUser(r *request) (any, error) {
 		return nil, err
 	}
 	for _, name := range []string{"new", "fetchWhenSave"} {
-		if whole, err := q.toggle(name); err != nil || whole {
-			return q.asUser(u, err)
+		if whole, err := q.boolean(name); err != nil || whole {
+			return q.userResponse(u, err)
 		}
 	}
 	answer := map[string]any{"objectId": u.ID, "updatedAt": leandoc.Time(u.Updated)}
@@ -226,22 +226,22 @@ func deleteUser(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(q.people.Delete(q.ctx(), q.visit, q.http.PathValue("id"), condition))
+	return emptyResponse(q.people.Delete(q.ctx(), q.visit, q.http.PathValue("id"), condition))
 }
 
 func updatePassword(r *request) (any, error) {
-	var words struct {
+	var passwords struct {
 		Old string `json:"old_password"`
 		New string `json:"new_password"`
 	}
-	if err := r.decode(&words); err != nil {
+	if err := r.decode(&passwords); err != nil {
 		return nil, err
 	}
 	q, err := usersOf(r)
 	if err != nil {
 		return nil, err
 	}
-	return q.asUser(q.people.ChangePassword(q.ctx(), q.visit, q.http.PathValue("id"), words.Old, words.New))
+	return q.userResponse(q.people.ChangePassword(q.ctx(), q.visit, q.http.PathValue("id"), passwords.Old, passwords.New))
 }
 
 func refreshSession(r *request) (any, error) {
@@ -249,15 +249,15 @@ func refreshSession(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return q.asUser(q.people.Refresh(q.ctx(), q.visit, q.http.PathValue("id")))
+	return q.userResponse(q.people.Refresh(q.ctx(), q.visit, q.http.PathValue("id")))
 }
 
-// findUsers searches accounts. Nobody finds anybody by what is secret: it is in no column.
+// findUsers searches accounts. Secrets are not stored in columns, so a search cannot match them.
 func findUsers(r *request) (any, error) {
 	if r.role != leansign.Master && !r.settings.Users.Search && !r.redirected() {
 		return nil, &failure{status: http.StatusForbidden, code: codeForbidden, text: "to search users wants the app's master key, or that the app sets users.search"}
 	}
-	q, err := requestAbout(r, people.Class)
+	q, err := newObjectRequest(r, people.Class)
 	if err != nil {
 		return nil, err
 	}
@@ -265,31 +265,32 @@ func findUsers(r *request) (any, error) {
 }
 
 func scanUsers(r *request) (any, error) {
-	q, err := requestAbout(r, people.Class)
+	q, err := newObjectRequest(r, people.Class)
 	if err != nil {
 		return nil, err
 	}
 	return q.scan()
 }
 
-// asUser is how a user is answered.
-func (q userRequest) asUser(u *people.User, err error) (any, error) {
+// userResponse returns the response for an account, or passes err on.
+func (q userRequest) userResponse(u *people.User, err error) (any, error) {
 	if err != nil {
 		return nil, err
 	}
 	return q.objects.account(u)
 }
 
-// asNew is how a user is answered who may have been there before.
-func (q userRequest) asNew(u *people.User, err error) (any, error) {
+// signUpResponse is like userResponse, but marks an account that already existed, so that the status is 200 instead of
+// 201.
+func (q userRequest) signUpResponse(u *people.User, err error) (any, error) {
 	if err != nil || u.New {
-		return q.asUser(u, err)
+		return q.userResponse(u, err)
 	}
 	document, err := q.objects.account(u)
-	return there(document), err
+	return existingObject(document), err
 }
 
-// documentOf is a whole account, for the app's own servers. Clients get [objectRequest.account].
+// documentOf returns a whole account, for the app's own servers. Clients get [objectRequest.account] instead.
 func documentOf(u *people.User) map[string]any {
 	document := map[string]any{}
 	for column, value := range maps.All(u.Columns) {
