@@ -10,20 +10,21 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// On a disk a file is
+// The on-disk format of a file is
 //
 //	| "QRF1" | block | block | …
 //
-// and a block is up to 64 KiB of the content, all but the last one full, with a checksum:
+// Each block holds 64 KiB of content (the last one may hold less), followed by a checksum. The checksum covers the
+// 8-byte block number and the content:
 //
-//	| content | CRC-32C of the block's number, 8, and the content, 4 |
+//	| content | CRC-32C, 4 bytes |
 const (
 	magic      = "QRF1"
 	blockBytes = 64 << 10
 	sumBytes   = 4
 )
 
-// ErrDamaged is returned for a copy that is not as it was written.
+// ErrDamaged is returned for a corrupt copy of a file.
 var ErrDamaged = errors.New("files: the copy is damaged")
 
 //nolint:gochecknoglobals // a table that never changes
@@ -35,11 +36,11 @@ func blockSum(number int64, content []byte) uint32 {
 	return crc32.Update(crc32.Checksum(n[:], castagnoli), castagnoli, content)
 }
 
-// blockWriter writes content as blocks.
+// blockWriter writes content as checksummed blocks.
 type blockWriter struct {
 	to     io.Writer
 	number int64
-	block  []byte // with room for the checksum
+	block  []byte // has spare capacity for the checksum
 }
 
 func newBlockWriter(to io.Writer) (*blockWriter, error) {
@@ -65,7 +66,7 @@ func (w *blockWriter) Write(p []byte) (int, error) {
 	return written, nil
 }
 
-// flush writes the block that is there; the last one may be short.
+// flush writes the buffered block, if any. Only a file's last block may be short.
 func (w *blockWriter) flush() error {
 	if len(w.block) == 0 {
 		return nil
@@ -77,16 +78,16 @@ func (w *blockWriter) flush() error {
 	return err
 }
 
-// blockReader reads content back, from any place on.
+// blockReader reads content from any offset, and verifies the checksum of each block.
 type blockReader struct {
-	file vfs.File
-	size int64 // of the content
-	at   int64
-	have int64 // the number of the block that is in memory; -1: none
-	raw  []byte
+	file   vfs.File
+	size   int64 // content bytes, without checksums
+	offset int64
+	loaded int64 // number of the block in raw; -1 for none
+	raw    []byte
 }
 
-// newBlockReader reads an open file, which is the reader's from then on.
+// newBlockReader checks the header of an open file. On success, the reader owns the file and closes it.
 func newBlockReader(file vfs.File) (*blockReader, error) {
 	info, err := file.Stat()
 	if err != nil {
@@ -100,10 +101,10 @@ func newBlockReader(file vfs.File) (*blockReader, error) {
 	if string(head[:]) != magic || !ok {
 		return nil, ErrDamaged
 	}
-	return &blockReader{file: file, size: size, have: -1, raw: make([]byte, blockBytes+sumBytes)}, nil
+	return &blockReader{file: file, size: size, loaded: -1, raw: make([]byte, blockBytes+sumBytes)}, nil
 }
 
-// contentSize returns how much content there is in so many bytes on the disk.
+// contentSize converts a size on disk to the size of the content. It returns false if no valid file has that size.
 func contentSize(stored int64) (int64, bool) {
 	stored -= int64(len(magic))
 	full, rest := stored/(blockBytes+sumBytes), stored%(blockBytes+sumBytes)
@@ -119,23 +120,23 @@ func contentSize(stored int64) (int64, bool) {
 
 // Read implements io.Reader.
 func (r *blockReader) Read(p []byte) (int, error) {
-	if r.at >= r.size {
+	if r.offset >= r.size {
 		return 0, io.EOF
 	}
-	number := r.at / blockBytes
-	if number != r.have {
+	number := r.offset / blockBytes
+	if number != r.loaded {
 		if err := r.load(number); err != nil {
 			return 0, err
 		}
 	}
-	n := copy(p, r.raw[r.at%blockBytes:len(r.raw)-sumBytes])
-	r.at += int64(n)
+	n := copy(p, r.raw[r.offset%blockBytes:len(r.raw)-sumBytes])
+	r.offset += int64(n)
 	return n, nil
 }
 
-// load reads a block and checks it.
+// load reads a block and verifies its checksum.
 func (r *blockReader) load(number int64) error {
-	r.have = -1
+	r.loaded = -1
 	length := min(blockBytes, r.size-number*blockBytes)
 	r.raw = r.raw[:length+sumBytes]
 	if _, err := r.file.ReadAt(r.raw, int64(len(magic))+number*(blockBytes+sumBytes)); err != nil {
@@ -144,7 +145,7 @@ func (r *blockReader) load(number int64) error {
 	if blockSum(number, r.raw[:length]) != binary.BigEndian.Uint32(r.raw[length:]) {
 		return ErrDamaged
 	}
-	r.have = number
+	r.loaded = number
 	return nil
 }
 

@@ -7,13 +7,13 @@ import (
 	"fmt"
 )
 
-// Sum is the SHA-256 of a file's content, and its name.
+// Sum is the SHA-256 of a file's content. It is also the content's file name on disk.
 type Sum [sha256.Size]byte
 
 // String implements fmt.Stringer.
 func (s Sum) String() string { return hex.EncodeToString(s[:]) }
 
-// ParseSum reads what String has written.
+// ParseSum parses the output of [Sum.String].
 func ParseSum(text string) (Sum, error) {
 	var s Sum
 	b, err := hex.DecodeString(text)
@@ -24,27 +24,28 @@ func ParseSum(text string) (Sum, error) {
 	return s, nil
 }
 
-// Content is what a file has in it.
+// Content identifies the stored bytes of a file.
 type Content struct {
 	Sum  Sum
 	Size int64
 
-	// Bucket, if there is one, has the file, under the name of its object. Then Sum is
-	// zero, and Size the most that the file may have, or 0 if that was seen to.
+	// Bucket is the S3 bucket that holds the file, if any. The key in the bucket is derived from the file's [Place].
+	// With a bucket, Sum is zero, and Size is the file's size limit, or 0 if no size check is pending.
 	Bucket string
-	// Until is when a client may begin to send it at the latest, in milliseconds since 1970. 0: it has come.
+	// Until is the deadline for the client to start the upload, in Unix milliseconds. It is 0 once the upload is known
+	// to be complete.
 	Until int64
 }
 
-// ColumnContent is the column of an object that says what the file has in it. Only the
-// node itself writes it.
+// ColumnContent is the column of a file's object that holds its [Content]. Only nodes write it, never clients.
 const ColumnContent = "content"
 
-// Path is where nodes serve the content of files: Path + APP/ID.TOKEN.png, or APP/ID.TOKEN/name.png.
+// Path is the URL prefix under which nodes serve file contents. It is followed by APP/ID.TOKEN.png or
+// APP/ID.TOKEN/name.png.
 const Path = "/files/"
 
-// ColumnKey is the column with the end of a file's URL. A key that was imported, or chosen with the
-// master key, is unique and finds the file under the app's own domains.
+// ColumnKey is the column with the last part of a file's URL. A key that was imported or chosen with the master key is
+// unique, and identifies the file under the app's own domains.
 const ColumnKey = "key"
 
 type contentColumn struct {
@@ -54,7 +55,7 @@ type contentColumn struct {
 	Until  int64  `json:"until,omitempty"`
 }
 
-// Column writes a content as the value of [ColumnContent].
+// Column encodes c as the value of [ColumnContent].
 func (c Content) Column() json.RawMessage {
 	column := contentColumn{Bucket: c.Bucket, Size: c.Size, Until: c.Until}
 	if c.Bucket == "" && c.Until == 0 {
@@ -64,7 +65,7 @@ func (c Content) Column() json.RawMessage {
 	return text
 }
 
-// BegunUntil reads [Content.Until] from the value of [ColumnContent].
+// BegunUntil returns the upload deadline, [Content.Until], from the value of [ColumnContent].
 func BegunUntil(column json.RawMessage) int64 {
 	var c contentColumn
 	if json.Unmarshal(column, &c) != nil {
@@ -73,7 +74,8 @@ func BegunUntil(column json.RawMessage) int64 {
 	return c.Until
 }
 
-// ContentOf reads the value of [ColumnContent]; false: there is none, or it is still to come to a node.
+// ContentOf decodes the value of [ColumnContent]. It returns false if the column is absent or invalid, or if an upload
+// to a node is still pending.
 func ContentOf(column json.RawMessage) (Content, bool) {
 	var c contentColumn
 	if json.Unmarshal(column, &c) != nil || c.Sum == "" && c.Bucket == "" || c.Size < 0 {

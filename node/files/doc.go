@@ -1,26 +1,23 @@
-// Package files keeps the bytes of files: pictures, voice messages and whatever else
-// people send. What is known of a file (its name, its type, whose it is) is an object
-// of package data, and not here.
+// Package files stores the contents of files, such as images and voice messages. A file's metadata (name, type and
+// owner) is an object in package data.
 //
-// Bytes never go through raft. A file's name is the hash of its content, so a copy is whole
-// or it is none, and the same content is there once. A [Cluster] keeps them on the nodes' own
-// disks: the node that receives a file sends it to the nodes of its [Place] while it
-// arrives, each of which writes it into its [Shelf]. When a majority of them has it
-// synced, the file is stored. Whoever reads is served from any of the copies, and goes on
-// with another one where the first one ends.
+// Contents never go through Raft. A [Cluster] stores them on the nodes' own disks, named by their hash, so a copy is
+// either complete or absent, and identical contents are stored once. The node that receives an upload streams it to the
+// nodes for its [Place], and each of them writes it to its [Shelf]. The file is stored once a majority of them have
+// synced it. A read uses any copy, and fails over to another one at the same offset.
 //
-// A [Steward] on each node compares what objects name with what its disk has: it
-// copies what is missing, reads all content slowly to see whether it is still what it was,
-// and removes what nobody names any more. What another node could not take when a file came
-// here, it brings there when that node can.
+// Each node runs a [Steward], which reconciles its disk with the objects that refer to files. It fetches missing files,
+// scrubs all content slowly to detect corruption, and deletes unreferenced files. It also retries the copies that a
+// node failed to store during an upload.
 //
-// [Uploads] ends what clients have begun to send and not finished.
+// [Uploads] cleans up uploads that clients started and did not finish.
 //
-// [S3] keeps them in a bucket instead, to which clients are sent by signed URLs. Both are a [Store].
+// [S3] stores contents in a bucket instead, and gives clients signed URLs for it. Both Cluster and S3 implement
+// [Store].
 //
-// What always holds:
+// Invariants for files on the nodes' disks:
 //
-//   - What is stored is on the synced disks of a majority of its nodes.
-//   - No byte is served that is not as it was written: each block has a checksum.
-//   - What an upload takes in memory does not hang on the size of the file.
+//   - A stored file is synced to disk on a majority of its nodes.
+//   - Corrupt bytes are never served, because each block has a checksum.
+//   - The memory that an upload uses does not depend on the size of the file.
 package files

@@ -31,10 +31,10 @@ func TestForms(t *testing.T) {
 		{"a file's beginning", stored.Bytes()[:12]},
 		{"between its blocks", stored.Bytes()[blockBytes:][:16]},
 		{"its end", stored.Bytes()[stored.Len()-11:]},
-		{"put", request{want: wantPut}.encode()},
-		{"get", request{want: wantGet, content: c, from: 65}.encode()},
-		{"end", appendContent([]byte{pieceEnd}, c)},
-		{"full", failed(ErrFull)},
+		{"put", request{op: opPut}.encode()},
+		{"get", request{op: opGet, content: c, from: 65}.encode()},
+		{"end", appendContent([]byte{msgEnd}, c)},
+		{"full", encodeError(ErrFull)},
 	} {
 		b.WriteString(form.name + ": " + hex.EncodeToString(form.form) + "\n")
 	}
@@ -44,8 +44,8 @@ func TestForms(t *testing.T) {
 
 func FuzzDecode(f *testing.F) {
 	c := Content{Sum: Sum{1}, Size: 5}
-	f.Add(request{want: wantGet, content: c, from: 3}.encode())
-	f.Add(request{want: wantPut}.encode())
+	f.Add(request{op: opGet, content: c, from: 3}.encode())
+	f.Add(request{op: opPut}.encode())
 	f.Add([]byte(c.Column()))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if r, err := decodeRequest(b); err == nil && !bytes.Equal(r.encode(), b) {
@@ -55,6 +55,6 @@ func FuzzDecode(f *testing.F) {
 			t.Errorf("%s has %d bytes", b, c.Size)
 		}
 		_, _ = decodeContent(b)
-		_ = reasonOf(b)
+		_ = decodeError(b)
 	})
 }

@@ -7,68 +7,69 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// Health says what of a node's files is not as it should be.
+// Health reports problems with a node's files.
 type Health struct {
-	// Missing is how many files should be on the node's disk and are not, as far as it knows. It
-	// copies them from other nodes. Lost is how many of them no other node has either.
+	// Missing is the number of files that are known to be missing from the node's disk. The node fetches them from its
+	// peers. Lost is how many of those no other node has either.
 	Missing int64 `json:"missing"`
 	Lost    int64 `json:"lost"`
-	// Damaged is how many copies the disk had changed, since the node started.
+	// Damaged is the number of corrupt copies found since the node started.
 	Damaged int64 `json:"damaged"`
-	// Store is what keeps the node from using the store with the bucket, if there is one.
+	// Store says why the node cannot use the S3 bucket. It is empty if there is no problem or no bucket.
 	Store string `json:"store,omitempty"`
 	// Ownership says why the files in the bucket are not marked as this cluster's.
 	Ownership string `json:"ownership,omitempty"`
 }
 
-// Health tells how the files of this disk are.
+// Health returns the state of this node's files.
 func (s *Steward) Health() Health {
-	trouble, _ := s.c.trouble.Load().(string)
+	trouble, _ := s.c.bucketProblem.Load().(string)
 	ownership, _ := s.c.ownership.Load().(string)
-	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damages.Load(), Store: trouble, Ownership: ownership}
+	return Health{Missing: s.missing.Load(), Lost: s.lost.Load(), Damaged: s.c.damagedCopies.Load(), Store: trouble, Ownership: ownership}
 }
 
-// tally counts the objects whose files are not here.
+// tally counts the objects whose files are not on this disk.
 type tally struct{ missing, lost int64 }
 
-// missed is a file that should be here and is not.
-type missed struct {
+// missingFile is a file that should be on this disk but is not.
+type missingFile struct {
 	at      Place
 	content Content
 }
 
-// look is a look at the objects for the files whose names begin with a byte from first to last.
-type look struct {
+// rangeScan compares the objects with this disk, for the hashes whose first byte is between first and last, inclusive.
+type rangeScan struct {
 	files       *Shelf
-	here        map[Sum]bool // true: an object names it
-	failed      map[Sum]bool // what could not be copied; true: no other node has it
+	local       map[Sum]bool // files on this disk; true if an object refers to the file
+	failed      map[Sum]bool // files that could not be fetched; true if no other node has the file
 	first, last byte
 }
 
-// round goes through the objects until it has found enough files to copy, or, if these were not counted
-// yet, through all.
-func (l *look) round(ctx context.Context, objects Objects, counted bool) (missing []missed, all tally, err error) {
+// findMissing marks the referenced files, and returns up to maxMissingBatch files to fetch. If counted is true, it
+// stops as soon as the batch is full. Otherwise it visits all objects, so that the tally is complete.
+func (l *rangeScan) findMissing(ctx context.Context, objects Objects, counted bool) (missing []missingFile, all tally, err error) {
 	err = objects.Each(func(at Place, c Content) bool {
 		if c.Bucket != "" || c.Sum[0] < l.first || c.Sum[0] > l.last {
 			return true
 		}
-		if l.here[c.Sum] || l.files.has(c) {
-			l.here[c.Sum] = true
+		if l.local[c.Sum] || l.files.has(c) {
+			l.local[c.Sum] = true
 			return true
 		}
 		all.missing++
 		if gone, tried := l.failed[c.Sum]; gone {
 			all.lost++
-		} else if !tried && len(missing) < maxMissed {
-			missing = append(missing, missed{at, c})
+		} else if !tried && len(missing) < maxMissingBatch {
+			missing = append(missing, missingFile{at, c})
 		}
-		return ctx.Err() == nil && (!counted || len(missing) < maxMissed)
+		return ctx.Err() == nil && (!counted || len(missing) < maxMissingBatch)
 	})
 	return missing, all, err
 }
 
-// rest waits for the next walk, which comes sooner when a copy was removed; false: ctx is done.
-func (s *Steward) rest(ctx context.Context, wait time.Duration) bool {
+// awaitNextWalk sleeps until the next walk is due. It returns early after [Steward.Moved], or after a corrupt copy was
+// deleted. It returns false if ctx is done.
+func (s *Steward) awaitNextWalk(ctx context.Context, wait time.Duration) bool {
 	next := time.NewTimer(wait)
 	defer next.Stop()
 	select {
@@ -79,6 +80,6 @@ func (s *Steward) rest(ctx context.Context, wait time.Duration) bool {
 	case <-s.moved:
 		return true
 	case <-s.c.removed:
-		return clock.Sleep(ctx, min(wait, walkAgain)) == nil // there may be more
+		return clock.Sleep(ctx, min(wait, walkRetryDelay)) == nil // more corrupt copies may follow, so repair them in one walk
 	}
 }

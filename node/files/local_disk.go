@@ -16,31 +16,31 @@ import (
 )
 
 const (
-	arriving = "arriving" // the directory of what is not whole yet
-	whole    = "whole-"   // with a generation: the name of what says that it has had all files
+	tempDir        = "arriving" // directory for temporary files
+	completeMarker = "whole-"   // followed by a generation; marks that this disk has received all its files once
 
-	// writeBack is how much may wait to be written to the disk: a large file must not
-	// have the sync of a raft log wait for it.
-	writeBack = 1 << 20
+	// bytesPerSync limits the dirty data of a file that is being written, so that a large file does not delay a sync of
+	// the Raft log.
+	bytesPerSync = 1 << 20
 )
 
-// Shelf is the files on the disk of one node: each under the hash of its content, in a
-// directory of its first two digits. Its methods may be called from any goroutine.
+// Shelf is the file store on one node's disk. Each file is named by the hash of its content, in a directory named by
+// the first two hex digits. It is safe for concurrent use.
 type Shelf struct {
 	fs   vfs.FS
 	dir  string
 	full func() bool
-	next atomic.Uint64 // names what arrives
+	next atomic.Uint64 // counter for the names of temporary files
 }
 
-// OpenShelf opens the files in a directory, which it makes. What had not arrived whole
-// is removed. full tells whether the disk takes nothing any more.
+// OpenShelf opens the file store in dir, and creates the directory if needed. It deletes incomplete files. The function
+// full reports whether the disk is too full for more writes.
 func OpenShelf(disk vfs.FS, dir string, full func() bool) (*Shelf, error) {
 	s := &Shelf{fs: disk, dir: dir, full: full}
-	if err := disk.RemoveAll(disk.PathJoin(dir, arriving)); err != nil && !errors.Is(err, errNotExist) {
+	if err := disk.RemoveAll(disk.PathJoin(dir, tempDir)); err != nil && !errors.Is(err, errNotExist) {
 		return nil, fmt.Errorf("remove what has not arrived in %s: %w", dir, err)
 	}
-	if err := disk.MkdirAll(disk.PathJoin(dir, arriving), 0o700); err != nil {
+	if err := disk.MkdirAll(disk.PathJoin(dir, tempDir), 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory of files: %w", err)
 	}
 	return s, errors.Join(raftlog.SyncDir(s.fs, disk.PathDir(dir)), raftlog.SyncDir(s.fs, dir))
@@ -48,14 +48,14 @@ func OpenShelf(disk vfs.FS, dir string, full func() bool) (*Shelf, error) {
 
 var errNotExist = fs.ErrNotExist
 
-// wasWhole tells whether markWhole was called for a generation of the node's data.
-func (s *Shelf) wasWhole(generation uint32) bool {
-	_, err := s.fs.Stat(s.fs.PathJoin(s.dir, whole+fmt.Sprint(generation)))
+// wasComplete reports whether markComplete was called for a generation of the node's data.
+func (s *Shelf) wasComplete(generation uint32) bool {
+	_, err := s.fs.Stat(s.fs.PathJoin(s.dir, completeMarker+fmt.Sprint(generation)))
 	return err == nil
 }
 
-func (s *Shelf) markWhole(generation uint32) error {
-	file, err := s.fs.Create(s.fs.PathJoin(s.dir, whole+fmt.Sprint(generation)), vfs.WriteCategoryUnspecified)
+func (s *Shelf) markComplete(generation uint32) error {
+	file, err := s.fs.Create(s.fs.PathJoin(s.dir, completeMarker+fmt.Sprint(generation)), vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return fmt.Errorf("note that all files are there: %w", err)
 	}
@@ -68,8 +68,8 @@ func (s *Shelf) path(sum Sum) (dir, path string) {
 	return dir, s.fs.PathJoin(dir, name)
 }
 
-// arrival is a file on its way to the disk.
-type arrival struct {
+// fileWriter writes a new file under a temporary name.
+type fileWriter struct {
 	shelf *Shelf
 	path  string
 	file  vfs.File
@@ -78,17 +78,17 @@ type arrival struct {
 	size  int64
 }
 
-// begin takes a file. It ends with commit or abort.
-func (s *Shelf) begin() (*arrival, error) {
+// begin starts a new file. The caller must call commit or abort.
+func (s *Shelf) begin() (*fileWriter, error) {
 	if s.full() {
 		return nil, ErrFull
 	}
-	a := &arrival{shelf: s, hash: sha256.New(), path: s.fs.PathJoin(s.dir, arriving, fmt.Sprint(s.next.Add(1)))}
+	a := &fileWriter{shelf: s, hash: sha256.New(), path: s.fs.PathJoin(s.dir, tempDir, fmt.Sprint(s.next.Add(1)))}
 	file, err := s.fs.Create(a.path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return nil, fmt.Errorf("make a file: %w", err)
 	}
-	a.file = vfs.NewSyncingFile(file, vfs.SyncingFileOptions{BytesPerSync: writeBack, NoSyncOnClose: true})
+	a.file = vfs.NewSyncingFile(file, vfs.SyncingFileOptions{BytesPerSync: bytesPerSync, NoSyncOnClose: true})
 	if a.out, err = newBlockWriter(a.file); err != nil {
 		a.abort()
 		return nil, fmt.Errorf("write a file: %w", err)
@@ -97,7 +97,7 @@ func (s *Shelf) begin() (*arrival, error) {
 }
 
 // Write implements io.Writer.
-func (a *arrival) Write(p []byte) (int, error) {
+func (a *fileWriter) Write(p []byte) (int, error) {
 	if a.shelf.full() {
 		return 0, ErrFull
 	}
@@ -106,9 +106,9 @@ func (a *arrival) Write(p []byte) (int, error) {
 	return a.out.Write(p)
 }
 
-// commit has the file stored, if it is what it is to be. It also renews the age of what
-// was there before.
-func (a *arrival) commit(want Content) error {
+// commit checks that the written bytes match want, and stores the file durably. It replaces any existing copy, which
+// resets the age that garbage collection checks.
+func (a *fileWriter) commit(want Content) error {
 	defer a.abort()
 	if [sha256.Size]byte(a.hash.Sum(nil)) != want.Sum || a.size != want.Size {
 		return fmt.Errorf("%w: it is not what was sent", ErrDamaged)
@@ -136,19 +136,19 @@ func (a *arrival) commit(want Content) error {
 	return raftlog.SyncDir(s.fs, dir)
 }
 
-// abort forgets the file, unless it is stored.
-func (a *arrival) abort() {
+// abort discards the file, unless it was committed. It may be called more than once.
+func (a *fileWriter) abort() {
 	if a.file == nil {
 		return
 	}
-	_ = a.file.Close() // it is synced, or gone
+	_ = a.file.Close() // the file is either synced or about to be deleted
 	a.file = nil
 	if a.path != "" {
-		_ = a.shelf.fs.Remove(a.path) // or the next start does
+		_ = a.shelf.fs.Remove(a.path) // if this fails, the next OpenShelf deletes it
 	}
 }
 
-// open opens a copy; ErrAbsent: there is none here.
+// open opens the local copy of c. It returns ErrAbsent if there is none.
 func (s *Shelf) open(c Content) (*blockReader, error) {
 	_, path := s.path(c.Sum)
 	file, err := s.fs.Open(path)
@@ -168,7 +168,7 @@ func (s *Shelf) open(c Content) (*blockReader, error) {
 	return r, nil
 }
 
-// has tells whether there is a copy, of the right length.
+// has reports whether a copy of the right size exists. It does not verify the content.
 func (s *Shelf) has(c Content) bool {
 	_, path := s.path(c.Sum)
 	info, err := s.fs.Stat(path)
@@ -179,7 +179,7 @@ func (s *Shelf) has(c Content) bool {
 	return ok && size == c.Size
 }
 
-// remove removes a copy.
+// remove deletes a copy, if it exists.
 func (s *Shelf) remove(sum Sum) error {
 	_, path := s.path(sum)
 	if err := s.fs.Remove(path); err != nil && !errors.Is(err, errNotExist) {
@@ -188,24 +188,24 @@ func (s *Shelf) remove(sum Sum) error {
 	return nil
 }
 
-// removeOlder removes a copy, unless it was stored anew since some time. It takes it aside
-// first, so that what is stored meanwhile is another file.
-func (s *Shelf) removeOlder(sum Sum, than time.Time) (removed bool, err error) {
+// removeOlder deletes a copy if it was last stored before cutoff. It renames the copy before checking its age, so that
+// it cannot delete one that is stored concurrently.
+func (s *Shelf) removeOlder(sum Sum, cutoff time.Time) (removed bool, err error) {
 	_, path := s.path(sum)
-	aside := s.fs.PathJoin(s.dir, arriving, fmt.Sprint(s.next.Add(1)))
+	aside := s.fs.PathJoin(s.dir, tempDir, fmt.Sprint(s.next.Add(1)))
 	if err := s.fs.Rename(path, aside); err != nil {
 		return false, fmt.Errorf("take a file aside: %w", err)
 	}
 	info, err := s.fs.Stat(aside)
-	if err == nil && info.ModTime().Before(than) {
+	if err == nil && info.ModTime().Before(cutoff) {
 		return true, s.fs.Remove(aside)
 	}
 	return false, errors.Join(err, s.fs.Rename(aside, path))
 }
 
-// check reads a whole copy, and says whether it is what its name says. Between two
-// blocks it calls pause with the bytes that it has read.
-func (s *Shelf) check(sum Sum, pause func(read int) error) error {
+// verify reads a whole copy, and returns ErrDamaged unless it matches its hash. After each block it calls pause with
+// the number of bytes read.
+func (s *Shelf) verify(sum Sum, pause func(read int) error) error {
 	_, path := s.path(sum)
 	file, err := s.fs.Open(path)
 	if err != nil {
@@ -234,7 +234,7 @@ func (s *Shelf) check(sum Sum, pause func(read int) error) error {
 	}
 }
 
-// directories lists those that there are.
+// directories lists the hash directories that exist.
 func (s *Shelf) directories() ([]string, error) {
 	names, err := s.fs.List(s.dir)
 	if err != nil {
@@ -257,7 +257,7 @@ func (s *Shelf) list(dir string) ([]Sum, error) {
 	}
 	var all []Sum
 	for _, name := range names {
-		if sum, err := ParseSum(name); err == nil { // else it is somebody else's
+		if sum, err := ParseSum(name); err == nil { // ignore files that this package did not write
 			all = append(all, sum)
 		}
 	}

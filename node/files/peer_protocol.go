@@ -6,44 +6,44 @@ import (
 	"fmt"
 )
 
-// Nodes hand files to each other over streams. A stream is opened with
+// Nodes transfer files over streams. A stream opens with one of these requests (sizes are in bytes):
 //
-//	| version 1 | wantPut |
-//	| version 1 | wantGet | hash, 32 | size, 8 | from which byte on, 8 |
+//	| version, 1 | opPut |
+//	| version, 1 | opGet | hash, 32 | size, 8 | start offset, 8 |
 //
-// and then has messages, each of which begins with what it is:
+// Each message that follows begins with its type:
 //
-//	| bytes | a piece of the content |
-//	| end |                            of a get: that was all
-//	| end | hash, 32 | size, 8 |       of a put: that was all, and is to be this
-//	| done |                           the answer to the end of a put: it is synced
-//	| failed | why, 1 |                instead of all others
+//	| msgData | chunk of content |
+//	| msgEnd |                       ends a get
+//	| msgEnd | hash, 32 | size, 8 |  ends a put, and gives the expected content
+//	| msgDone |                      acknowledges a put once it is synced
+//	| msgFailed | error code, 1 |    may replace any other message
 const (
 	messageVersion = 1
 
-	wantPut byte = 1
-	wantGet byte = 2
+	opPut byte = 1
+	opGet byte = 2
 
-	pieceBytes  byte = 1
-	pieceEnd    byte = 2
-	pieceDone   byte = 3
-	pieceFailed byte = 4
+	msgData   byte = 1
+	msgEnd    byte = 2
+	msgDone   byte = 3
+	msgFailed byte = 4
 
 	contentBytes = len(Sum{}) + 8
 )
 
 var errMessage = errors.New("files: a malformed message of another node")
 
-// request opens a stream.
+// request is the first message of a stream.
 type request struct {
-	want    byte
-	content Content // of a get
+	op      byte
+	content Content // only for a get
 	from    int64
 }
 
 func (r request) encode() []byte {
-	b := []byte{messageVersion, r.want}
-	if r.want == wantGet {
+	b := []byte{messageVersion, r.op}
+	if r.op == opGet {
 		b = binary.BigEndian.AppendUint64(appendContent(b, r.content), uint64(r.from))
 	}
 	return b
@@ -53,11 +53,11 @@ func decodeRequest(b []byte) (request, error) {
 	if len(b) < 2 || b[0] != messageVersion {
 		return request{}, fmt.Errorf("%w: a request of an unknown version", errMessage)
 	}
-	r, rest := request{want: b[1]}, b[2:]
+	r, rest := request{op: b[1]}, b[2:]
 	switch {
-	case r.want == wantPut && len(rest) == 0:
+	case r.op == opPut && len(rest) == 0:
 		return r, nil
-	case r.want == wantGet && len(rest) == contentBytes+8:
+	case r.op == opGet && len(rest) == contentBytes+8:
 		r.content, _ = decodeContent(rest[:contentBytes])
 		r.from = int64(binary.BigEndian.Uint64(rest[contentBytes:]))
 		if r.from >= 0 && r.content.Size >= 0 {
@@ -80,26 +80,27 @@ func decodeContent(b []byte) (c Content, err error) {
 	return c, nil
 }
 
-// reasons are the errors that another node is told. They are on the wire: add at the end.
+// wireErrors lists the errors that can be sent to a peer. The index is the error code on the wire, so only append to
+// this list.
 //
 //nolint:gochecknoglobals // a table that never changes
-var reasons = []error{errMessage, ErrAbsent, ErrFull, ErrDamaged, ErrBusy}
+var wireErrors = []error{errMessage, ErrAbsent, ErrFull, ErrDamaged, ErrBusy}
 
-func failed(err error) []byte {
-	for i, reason := range reasons {
+func encodeError(err error) []byte {
+	for i, reason := range wireErrors {
 		if errors.Is(err, reason) {
-			return []byte{pieceFailed, byte(i)}
+			return []byte{msgFailed, byte(i)}
 		}
 	}
-	return []byte{pieceFailed, byte(len(reasons))}
+	return []byte{msgFailed, byte(len(wireErrors))}
 }
 
-// errElsewhere is what another node does not explain.
-var errElsewhere = errors.New("files: another node has failed")
+// errPeerFailed stands for a peer's error that is not in wireErrors.
+var errPeerFailed = errors.New("files: another node has failed")
 
-func reasonOf(message []byte) error {
-	if len(message) == 2 && int(message[1]) < len(reasons) {
-		return reasons[message[1]]
+func decodeError(message []byte) error {
+	if len(message) == 2 && int(message[1]) < len(wireErrors) {
+		return wireErrors[message[1]]
 	}
-	return errElsewhere
+	return errPeerFailed
 }

@@ -8,26 +8,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Serve answers a stream that another node's Cluster has opened. It returns when the
-// stream can be closed.
+// Serve handles a stream that another node's Cluster has opened. The caller may close the stream when Serve returns.
 func (c *Cluster) Serve(ctx context.Context, from wire.NodeID, body []byte, s Stream) {
 	r, err := decodeRequest(body)
-	if err == nil && r.want == wantPut {
+	if err == nil && r.op == opPut {
 		err = c.receive(s)
 	} else if err == nil {
 		err = c.send(ctx, r, s)
 	}
 	if err != nil {
-		_ = s.Send(failed(err)) // who asked has gone if this fails
+		_ = s.Send(encodeError(err)) // fails if the peer has disconnected
 	}
 	if err != nil && !errors.Is(err, ErrAbsent) && !errors.Is(err, io.EOF) && ctx.Err() == nil {
 		c.logger.Warn("a file was not handed to another node, or taken from it", "peer", from, "error", err)
 	}
 }
 
-// receive takes a copy.
+// receive stores a copy that a peer sends.
 func (c *Cluster) receive(s Stream) error {
-	if !take(c.received) {
+	if !tryAcquire(c.received) {
 		return ErrBusy
 	}
 	defer func() { <-c.received }()
@@ -41,17 +40,17 @@ func (c *Cluster) receive(s Stream) error {
 		switch {
 		case err != nil:
 			return err
-		case len(m) > 0 && m[0] == pieceBytes:
+		case len(m) > 0 && m[0] == msgData:
 			if _, err := a.Write(m[1:]); err != nil {
 				return err
 			}
-		case len(m) > 0 && m[0] == pieceEnd:
+		case len(m) > 0 && m[0] == msgEnd:
 			content, err := decodeContent(m[1:])
 			if err == nil {
 				err = a.commit(content)
 			}
 			if err == nil {
-				err = s.Send([]byte{pieceDone})
+				err = s.Send([]byte{msgDone})
 			}
 			return err
 		default:
@@ -60,27 +59,27 @@ func (c *Cluster) receive(s Stream) error {
 	}
 }
 
-// send hands a copy out, from some byte on.
+// send streams the local copy to a peer, from the requested offset.
 func (c *Cluster) send(ctx context.Context, r request, s Stream) error {
-	if !take(c.served) {
+	if !tryAcquire(c.served) {
 		return ErrBusy
 	}
 	defer func() { <-c.served }()
-	copied, err := c.openHere(r.content)
+	copied, err := c.openLocal(r.content)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = copied.Close() }()
-	copied.at = r.from
+	copied.offset = r.from
 	piece := make([]byte, 1+readBytes)
-	piece[0] = pieceBytes
+	piece[0] = msgData
 	for ctx.Err() == nil {
 		n, err := copied.Read(piece[1:])
 		if errors.Is(err, io.EOF) {
-			return s.Send([]byte{pieceEnd})
+			return s.Send([]byte{msgEnd})
 		}
 		if err != nil {
-			return c.damaged(r.content, err)
+			return c.removeIfDamaged(r.content, err)
 		}
 		if err := s.Send(piece[:1+n]); err != nil {
 			return err
@@ -89,11 +88,11 @@ func (c *Cluster) send(ctx context.Context, r request, s Stream) error {
 	return nil
 }
 
-// openHere opens this node's own copy.
-func (c *Cluster) openHere(content Content) (*blockReader, error) {
+// openLocal opens this node's own copy. It deletes the copy if it turns out to be corrupt.
+func (c *Cluster) openLocal(content Content) (*blockReader, error) {
 	r, err := c.shelf.open(content)
 	if err != nil {
-		return nil, c.damaged(content, err)
+		return nil, c.removeIfDamaged(content, err)
 	}
 	return r, nil
 }

@@ -11,36 +11,36 @@ import (
 )
 
 const (
-	// payEvery is how often a node tries to bring the others what they have not taken, and
-	// maxTries for how long: then they have compared their files with the objects.
-	payEvery, maxTries = time.Minute, int(walkEvery / time.Minute)
-	// maxOwed is how many copies it remembers for that.
-	maxOwed = 10_000
+	// retryInterval is how often a node retries its pending copies. It gives up after maxRetries, because by then the
+	// target node's own walk has found the missing file.
+	retryInterval, maxRetries = time.Minute, int(walkInterval / time.Minute)
+	// maxPendingCopies bounds the retry queue. Copies beyond it are left to the target node's walk.
+	maxPendingCopies = 10_000
 )
 
-// owed is a copy that a node did not take when a file came.
-type owed struct {
+// pendingCopy is a copy that a node failed to store during an upload.
+type pendingCopy struct {
 	node    wire.NodeID
 	at      Place
 	content Content
 	tries   int
 }
 
-// debts are the copies that this node owes others, or itself.
-type debts struct {
+// copyQueue is the in-memory retry queue for pending copies. The target of a copy may be this node itself.
+type copyQueue struct {
 	mu  sync.Mutex
-	all []owed
+	all []pendingCopy
 }
 
-func (d *debts) add(o owed) {
+func (d *copyQueue) add(o pendingCopy) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if len(d.all) < maxOwed {
+	if len(d.all) < maxPendingCopies {
 		d.all = append(d.all, o)
 	}
 }
 
-func (d *debts) take() []owed {
+func (d *copyQueue) write() []pendingCopy {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	all := d.all
@@ -48,41 +48,42 @@ func (d *debts) take() []owed {
 	return all
 }
 
-// Pay brings nodes the copies that they did not take when files came here, until ctx is done.
+// Pay retries the copies that nodes failed to store during uploads through this node. It runs until ctx is done.
 func (s *Steward) Pay(ctx context.Context) error {
-	for clock.Sleep(ctx, payEvery) == nil {
-		away := map[wire.NodeID]bool{} // or full
-		for _, o := range s.c.debts.take() {
-			away[o.node] = away[o.node] || ctx.Err() != nil || s.c.pay(ctx, o) != nil
-			if o.tries++; away[o.node] && o.tries < maxTries {
-				s.c.debts.add(o)
+	for clock.Sleep(ctx, retryInterval) == nil {
+		unavailable := map[wire.NodeID]bool{} // nodes that are unreachable or full; skipped for the rest of this round
+		for _, o := range s.c.pending.write() {
+			unavailable[o.node] = unavailable[o.node] || ctx.Err() != nil || s.c.retryCopy(ctx, o) != nil
+			if o.tries++; unavailable[o.node] && o.tries < maxRetries {
+				s.c.pending.add(o)
 			}
 		}
 	}
 	return nil
 }
 
-// pay brings a node a copy, unless it has got one meanwhile. An error is the node's.
-func (c *Cluster) pay(ctx context.Context, o owed) error {
+// retryCopy sends a pending copy to its node, unless the node has it by now. An error means that the copy failed and
+// should be retried.
+func (c *Cluster) retryCopy(ctx context.Context, o pendingCopy) error {
 	if err := c.has(ctx, o.node, o.content); !errors.Is(err, ErrAbsent) {
 		return err
 	}
-	one := copying{enough: 1, owe: func(wire.NodeID, Content) {}}
+	one := replicator{quorum: 1, retryLater: func(wire.NodeID, Content) {}}
 	defer one.abort()
 	one.add(ctx, c, o.node)
 	from, err := c.Open(ctx, o.at, o.content)
 	if err != nil {
-		return nil // nobody can give it now: it is left to the node itself
+		return nil // no copy is readable now, so leave it to the target node's walk
 	}
 	defer func() { _ = from.Close() }()
-	content, err := one.read(from)
+	content, err := one.copyFrom(from)
 	if err != nil {
 		return err
 	}
 	return one.commit(content, c.nodes.Go)
 }
 
-// has tells whether a node has a copy; ErrAbsent: it has not.
+// has returns nil if a node has a copy, and ErrAbsent if it does not.
 func (c *Cluster) has(ctx context.Context, node wire.NodeID, content Content) error {
 	if node == c.nodes.Self() {
 		if c.shelf.has(content) {

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// Purge removes contents from this node's disk without the day's grace. The caller has checked
-// that no object in the cluster names them. A copy that was stored within the last minAge stays,
-// because its object may be on its way.
+// Purge deletes contents from this node's disk without the grace period. The caller must have checked that no object in
+// the cluster refers to them. A copy that was stored within the last minAge is kept, because its object may be about to
+// be saved.
 func (s *Steward) Purge(sums []Sum, minAge time.Duration) error {
 	shelf, storedBefore := s.c.shelf, s.wall().Add(-minAge)
 	changed := map[string]bool{}

@@ -14,54 +14,54 @@ import (
 // Open implements Store.
 func (c *Cluster) Open(ctx context.Context, at Place, content Content) (io.ReadSeekCloser, error) {
 	if content.Bucket != "" {
-		return nil, fmt.Errorf("%w: %s: this node has no files.s3", ErrBucket, content.Bucket) // it is not absent: this node is not configured as it was
+		return nil, fmt.Errorf("%w: %s: this node has no files.s3", ErrBucket, content.Bucket) // not ErrAbsent: the content may exist, but this node's configuration has changed
 	}
-	if err := c.gets.enter(at.App); err != nil {
+	if err := c.gets.acquire(at.App); err != nil {
 		return nil, err
 	}
-	r := &reader{c: c, ctx: ctx, app: at.App, content: content, left: slices.Clone(c.nodes.Of(at))}
-	if i := slices.Index(r.left, c.nodes.Self()); i > 0 { // the shortest way first
-		r.left[0], r.left[i] = r.left[i], r.left[0]
+	r := &reader{c: c, ctx: ctx, app: at.App, content: content, untried: slices.Clone(c.nodes.Of(at))}
+	if i := slices.Index(r.untried, c.nodes.Self()); i > 0 { // try the local copy first
+		r.untried[0], r.untried[i] = r.untried[i], r.untried[0]
 	}
-	r.left = append(r.left, c.nodes.Others(at)...)
+	r.untried = append(r.untried, c.nodes.Others(at)...)
 	if err := r.next(); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
 	return r, nil
 }
 
-// reader reads a file from one copy after another, until one of them has all of it.
+// reader reads a file from one copy. If that copy fails, it continues with the next one at the same offset.
 type reader struct {
 	c       *Cluster
-	ctx     context.Context //nolint:containedctx // it is the reader's life, as Open says
+	ctx     context.Context //nolint:containedctx // bounds the reader's lifetime, as [Store.Open] documents
 	app     wire.AppID
 	content Content
-	left    []wire.NodeID // that were not tried
-	from    io.ReadCloser // the copy that is read
-	here    bool          // it is this node's
-	begin   func(at int64) (io.ReadCloser, error)
+	untried []wire.NodeID // nodes that have not been tried yet
+	from    io.ReadCloser // the current copy; nil after a Seek or a failure
+	local   bool          // the current copy is on this node
+	reopen  func(at int64) (io.ReadCloser, error)
 	at      int64
 	closed  bool
 }
 
-// next goes on with the next copy that there is.
+// next opens the next available copy at the current offset.
 func (r *reader) next() error {
 	var errs []error
-	for len(r.left) > 0 && r.ctx.Err() == nil {
-		node := r.left[0]
-		r.left = r.left[1:]
-		r.begin = func(at int64) (io.ReadCloser, error) { return r.c.get(r.ctx, node, r.content, at) }
-		if r.here = node == r.c.nodes.Self(); r.here {
-			r.begin = func(at int64) (io.ReadCloser, error) {
-				here, err := r.c.openHere(r.content)
+	for len(r.untried) > 0 && r.ctx.Err() == nil {
+		node := r.untried[0]
+		r.untried = r.untried[1:]
+		r.reopen = func(at int64) (io.ReadCloser, error) { return r.c.get(r.ctx, node, r.content, at) }
+		if r.local = node == r.c.nodes.Self(); r.local {
+			r.reopen = func(at int64) (io.ReadCloser, error) {
+				here, err := r.c.openLocal(r.content)
 				if err != nil {
 					return nil, err
 				}
-				here.at = at
+				here.offset = at
 				return here, nil
 			}
 		}
-		from, err := r.begin(r.at)
+		from, err := r.reopen(r.at)
 		if err == nil {
 			r.from = from
 			return nil
@@ -83,13 +83,13 @@ func (r *reader) Read(p []byte) (int, error) {
 		n, err := r.from.Read(p)
 		r.at += int64(n)
 		if n > 0 {
-			return n, nil // an error comes again
+			return n, nil // any error recurs on the next Read
 		}
 		if err != nil {
 			r.stop()
-			r.begin = nil
-			if r.here {
-				_ = r.c.damaged(r.content, err) // another copy takes its place
+			r.reopen = nil
+			if r.local {
+				_ = r.c.removeIfDamaged(r.content, err) // the read continues with another copy
 			}
 		}
 	}
@@ -100,8 +100,8 @@ func (r *reader) resume() error {
 	if r.from != nil {
 		return nil
 	}
-	if r.begin != nil {
-		if from, err := r.begin(r.at); err == nil {
+	if r.reopen != nil {
+		if from, err := r.reopen(r.at); err == nil {
 			r.from = from
 			return nil
 		}
@@ -139,54 +139,54 @@ func (r *reader) Close() error {
 	if !r.closed {
 		r.closed = true
 		r.stop()
-		r.c.gets.leave(r.app)
+		r.c.gets.release(r.app)
 	}
 	return nil
 }
 
-// get reads the copy of another node. It returns when the first piece is there.
+// get opens another node's copy at an offset. It returns once the first chunk has arrived.
 func (c *Cluster) get(ctx context.Context, node wire.NodeID, content Content, from int64) (io.ReadCloser, error) {
-	s, err := c.nodes.Open(ctx, node, request{want: wantGet, content: content, from: from}.encode())
+	s, err := c.nodes.Open(ctx, node, request{op: opGet, content: content, from: from}.encode())
 	if err != nil {
 		return nil, err
 	}
-	f := &fetched{s: s, stop: context.AfterFunc(ctx, func() { _ = s.Close() })}
+	f := &peerReader{s: s, stop: context.AfterFunc(ctx, func() { _ = s.Close() })}
 	if f.piece, f.err = f.recv(); f.err != nil && !errors.Is(f.err, io.EOF) {
 		return nil, errors.Join(f.err, f.Close())
 	}
 	return f, nil
 }
 
-// fetched is a copy that comes from another node.
-type fetched struct {
+// peerReader reads a copy from another node.
+type peerReader struct {
 	s     Stream
 	stop  func() bool
 	piece []byte
 	err   error
 }
 
-func (f *fetched) recv() ([]byte, error) {
-	late := time.AfterFunc(stalled, func() { _ = f.s.Close() })
-	defer late.Stop()
+func (f *peerReader) recv() ([]byte, error) {
+	timer := time.AfterFunc(stallTimeout, func() { _ = f.s.Close() })
+	defer timer.Stop()
 	m, err := f.s.Recv()
 	switch {
 	case errors.Is(err, io.EOF):
-		return nil, io.ErrUnexpectedEOF // its end has a message of its own
+		return nil, io.ErrUnexpectedEOF // a complete copy ends with msgEnd
 	case err != nil:
 		return nil, err
-	case len(m) > 1 && m[0] == pieceBytes:
+	case len(m) > 1 && m[0] == msgData:
 		return m[1:], nil
-	case len(m) == 1 && m[0] == pieceEnd:
+	case len(m) == 1 && m[0] == msgEnd:
 		return nil, io.EOF
-	case len(m) > 0 && m[0] == pieceFailed:
-		return nil, reasonOf(m)
+	case len(m) > 0 && m[0] == msgFailed:
+		return nil, decodeError(m)
 	default:
 		return nil, errMessage
 	}
 }
 
 // Read implements io.Reader.
-func (f *fetched) Read(p []byte) (int, error) {
+func (f *peerReader) Read(p []byte) (int, error) {
 	if len(f.piece) == 0 && f.err == nil {
 		f.piece, f.err = f.recv()
 	}
@@ -199,7 +199,7 @@ func (f *fetched) Read(p []byte) (int, error) {
 }
 
 // Close implements io.Closer.
-func (f *fetched) Close() error {
+func (f *peerReader) Close() error {
 	f.stop()
 	return f.s.Close()
 }

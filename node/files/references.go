@@ -13,8 +13,8 @@ import (
 
 // Three kinds of rows refer to content: an object of [Class] or [RetainedClass], and the file of a message.
 
-// RetainedClass keeps the content of a file that an import has deleted, while that can be undone.
-// Its objects have the file's id and [ColumnContent]. No client can reach them.
+// RetainedClass keeps the content of a file that an import has deleted, for as long as the import can be undone. Its
+// objects have the file's id and [ColumnContent]. Clients cannot access them.
 const RetainedClass = "_RetainedFile"
 
 // EachContent visits the contents that an app's objects in a shard refer to, until visit returns false.
@@ -32,10 +32,10 @@ func EachContent(st *state.State, app wire.AppID, visit func(Place, Content) boo
 	return nil
 }
 
-// blobPrefix begins the ID of a place in a message's file. The slot and the blob's name follow.
+// blobPrefix is the prefix of Place.ID for a blob of a message's file. The slot and the blob's name follow it.
 const blobPrefix = "messages/"
 
-// Slot returns the slot of the row that refers to a place.
+// Slot returns the slot of the row that refers to the file.
 func (at Place) Slot() wire.Slot {
 	if rest, ok := strings.CutPrefix(at.ID, blobPrefix); ok {
 		digits, _, _ := strings.Cut(rest, "/")

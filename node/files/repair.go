@@ -16,69 +16,69 @@ import (
 )
 
 const (
-	// firstWalk is how long after its start a node compares its files with the objects,
-	// and walkEvery how often.
-	firstWalk, walkEvery = 10 * time.Second, time.Hour
-	// walkAgain is how soon it tries again when some objects could not be seen, or files
-	// not be copied.
-	walkAgain = time.Minute
-	// maxWalked is how many files are compared in one walk through the objects.
-	maxWalked = 200_000
-	// maxMissed is how many are copied before the next look at the objects.
-	maxMissed = 1000
-	// maxInRow is how many may fail one after another before it is given up for now.
-	maxInRow = 10
+	// A walk reconciles the disk with the objects. The first one runs firstWalkDelay after the node starts, and later
+	// ones every walkInterval.
+	firstWalkDelay, walkInterval = 10 * time.Second, time.Hour
+	// walkRetryDelay is the delay before the next walk if some objects were unavailable, or some files could not be
+	// fetched.
+	walkRetryDelay = time.Minute
+	// maxFilesPerScan is roughly how many local files are compared in one scan of the objects. It bounds memory.
+	maxFilesPerScan = 200_000
+	// maxMissingBatch is how many files are fetched before the objects are scanned again.
+	maxMissingBatch = 1000
+	// maxConsecutiveFailures is how many files may fail in a row before the work is postponed.
+	maxConsecutiveFailures = 10
 )
 
-// Class is the class of the objects that name files.
+// Class is the class of the objects that refer to files.
 const Class = "_File"
 
-// Objects are those of all apps that name files of this node's disk.
+// Objects enumerates the objects, of all apps, whose files belong on this node's disk.
 type Objects interface {
-	// Each calls f with what each names, until it returns false. An error says that some
-	// may be missing.
+	// Each calls f for each referenced file, until f returns false. After an error, the enumeration may be incomplete.
 	Each(f func(at Place, c Content) bool) error
 }
 
-// errMissed ends a walk early.
-var errMissed = errors.New("files: other nodes do not give the files that are missing here")
+// errFetchFailing aborts a walk after too many consecutive failures.
+var errFetchFailing = errors.New("files: other nodes do not give the files that are missing here")
 
-// Steward keeps the files of one node's disk as the objects say.
+// Steward reconciles one node's disk with the objects that refer to files. It does repair, scrubbing and garbage
+// collection.
 //
 // Content is named by its hash, so there is nothing to order or merge, and a node that missed a file
 // copies it from any other. Content has no reference count. The steward scans all objects once an hour
 // instead, which costs little and cannot be wrong after a crash. A crash between storing content and
 // recording it leaves content without an object, which is deleted after a day.
 type Steward struct {
-	c       *Cluster
-	objects Objects
-	wall    clock.Wall
-	trusted clock.Trusted
-	logger  *slog.Logger
-	unnamed map[Sum]time.Time // since when no object names it
+	c            *Cluster
+	objects      Objects
+	wall         clock.Wall
+	trusted      clock.Trusted
+	logger       *slog.Logger
+	unreferenced map[Sum]time.Time // since when each file has been unreferenced; guarded by walkLock
 
-	turn          chan struct{} // who walks has it
+	walkLock      chan struct{} // a mutex that allows a cancelable wait; held during a walk
 	generation    uint32
-	lacks         atomic.Bool
-	moves, walked atomic.Uint64 // calls of Moved: all, and those before the last whole walk
-	moved         chan struct{} // cap 1
+	incomplete    atomic.Bool
+	moves, walked atomic.Uint64 // calls of Moved: in total, and before the start of the last finished walk
+	moved         chan struct{} // wakes Run; capacity 1
 
-	missing, lost atomic.Int64 // as Health has them
+	missing, lost atomic.Int64 // see [Health]
 }
 
-// NewSteward returns the steward of a node. The generation is that of its data: 1, and one
-// more after each disk that was lost.
+// NewSteward returns the Steward for a node. The generation of the node's data starts at 1, and increases each time the
+// node loses its disk.
 func NewSteward(c *Cluster, objects Objects, wall clock.Wall, generation uint32) *Steward {
-	s := &Steward{c: c, objects: objects, wall: wall, logger: c.logger, unnamed: map[Sum]time.Time{}, turn: make(chan struct{}, 1), generation: generation, moved: make(chan struct{}, 1)}
+	s := &Steward{c: c, objects: objects, wall: wall, logger: c.logger, unreferenced: map[Sum]time.Time{}, walkLock: make(chan struct{}, 1), generation: generation, moved: make(chan struct{}, 1)}
 	s.trusted = func() (time.Time, bool) { return wall(), true }
-	s.lacks.Store(generation > 1 && !c.shelf.wasWhole(generation))
+	s.incomplete.Store(generation > 1 && !c.shelf.wasComplete(generation))
 	return s
 }
 
-// Lacks tells whether other nodes may have files that are still to be copied to this disk.
-func (s *Steward) Lacks() bool { return s.lacks.Load() || s.walked.Load() < s.moves.Load() }
+// Lacks reports whether this disk may still be missing files that other nodes have.
+func (s *Steward) Lacks() bool { return s.incomplete.Load() || s.walked.Load() < s.moves.Load() }
 
-// Moved says that the node has got objects whose files may be on other nodes.
+// Moved notifies the Steward that the node has received objects whose files may be on other nodes. It triggers a walk.
 func (s *Steward) Moved() {
 	s.moves.Add(1)
 	select {
@@ -87,38 +87,38 @@ func (s *Steward) Moved() {
 	}
 }
 
-// Run compares files and objects from time to time, until ctx is done.
+// Run reconciles files and objects periodically, until ctx is done.
 func (s *Steward) Run(ctx context.Context) error {
-	for wait := firstWalk; s.rest(ctx, wait); {
-		wait = walkEvery
+	for wait := firstWalkDelay; s.awaitNextWalk(ctx, wait); {
+		wait = walkInterval
 		err := s.Walk(ctx)
-		unseen := wire.CodeOf(err) == wire.CodeUnavailable
-		if err != nil && !unseen && ctx.Err() == nil {
+		unavailable := wire.CodeOf(err) == wire.CodeUnavailable
+		if err != nil && !unavailable && ctx.Err() == nil {
 			s.logger.Warn("the files of this disk were not compared with the objects, later they are", "error", err)
 		}
 		switch {
-		case unseen && s.Lacks():
-			wait = time.Second // the objects of a new replica are on their way
-		case unseen, s.Lacks():
-			wait = walkAgain
+		case unavailable && s.Lacks():
+			wait = time.Second // a new replica is still receiving its objects
+		case unavailable, s.Lacks():
+			wait = walkRetryDelay
 		}
 	}
 	return nil
 }
 
-// Walk compares files and objects now, when nobody else does.
+// Walk reconciles files and objects now. If another walk is running, it waits for that one to end first.
 func (s *Steward) Walk(ctx context.Context) error {
 	select {
-	case s.turn <- struct{}{}:
+	case s.walkLock <- struct{}{}:
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
-	defer func() { <-s.turn }()
+	defer func() { <-s.walkLock }()
 	return s.walk(ctx)
 }
 
-// walk compares all files of the disk with all objects: some directories at a time, so
-// that what it remembers is bounded.
+// walk reconciles all files on the disk with all objects. It handles a range of directories at a time, to bound memory.
+// The caller holds walkLock.
 func (s *Steward) walk(ctx context.Context) error {
 	began, collects := s.trusted()
 	moves := s.moves.Load()
@@ -126,9 +126,9 @@ func (s *Steward) walk(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	unnamed := map[Sum]time.Time{}
-	some := map[Sum]bool{} // true: an object names it
-	from, whole := 0, true
+	unreferenced := map[Sum]time.Time{}
+	local := map[Sum]bool{} // files in the current range; true if an object refers to the file
+	from, complete := 0, true
 	var found tally
 	for i := range 256 {
 		if dir := fmt.Sprintf("%02x", i); slices.Contains(dirs, dir) {
@@ -137,41 +137,41 @@ func (s *Steward) walk(ctx context.Context) error {
 				return err
 			}
 			for _, sum := range sums {
-				some[sum] = false
+				local[sum] = false
 			}
 		}
-		if len(some) < maxWalked && i < 255 {
+		if len(local) < maxFilesPerScan && i < 255 {
 			continue
 		}
-		all, err := s.compare(ctx, &look{files: s.c.shelf, here: some, failed: map[Sum]bool{}, first: byte(from), last: byte(i)}, &found)
+		all, err := s.reconcile(ctx, &rangeScan{files: s.c.shelf, local: local, failed: map[Sum]bool{}, first: byte(from), last: byte(i)}, &found)
 		if err != nil {
 			return err
 		}
-		whole = whole && all
+		complete = complete && all
 		if collects || mutant.On(mutant.CollectInDoubt) {
-			s.sweep(some, unnamed, began)
+			s.sweep(local, unreferenced, began)
 		}
-		clear(some)
+		clear(local)
 		from = i + 1
 	}
-	s.unnamed = unnamed
+	s.unreferenced = unreferenced
 	s.missing.Store(found.missing)
 	s.lost.Store(found.lost)
 	s.walked.Store(moves)
-	if !whole || !s.lacks.Load() {
+	if !complete || !s.incomplete.Load() {
 		return nil
 	}
-	err = s.c.shelf.markWhole(s.generation)
-	s.lacks.Store(err != nil)
+	err = s.c.shelf.markComplete(s.generation)
+	s.incomplete.Store(err != nil)
 	return err
 }
 
-// compare marks the files that objects name, and copies those that are not here. In the end it adds those
-// to found that it could not copy. whole: no other node can have one of these.
-func (s *Steward) compare(ctx context.Context, l *look, found *tally) (whole bool, err error) {
-	whole = true
+// reconcile marks the referenced files in one range, and fetches the missing ones. It adds those that it could not
+// fetch to found. The result complete is true if every file that is still missing is also absent from all other nodes.
+func (s *Steward) reconcile(ctx context.Context, l *rangeScan, found *tally) (complete bool, err error) {
+	complete = true
 	for counted := false; ctx.Err() == nil; counted = true {
-		missing, now, err := l.round(ctx, s.objects, counted)
+		missing, now, err := l.findMissing(ctx, s.objects, counted)
 		if err != nil {
 			return false, fmt.Errorf("go through the objects that name files: %w", err)
 		}
@@ -183,47 +183,47 @@ func (s *Steward) compare(ctx context.Context, l *look, found *tally) (whole boo
 		if !counted {
 			s.missing.Store(max(s.missing.Load(), found.missing+now.missing))
 		}
-		s.lacks.Store(true)
-		all, err := s.copy(ctx, missing, l) // not while the objects are being read
+		s.incomplete.Store(true)
+		all, err := s.fetchMissing(ctx, missing, l) // fetch only after the scan of the objects has ended
 		if err != nil {
 			return false, err
 		}
-		whole = whole && all
+		complete = complete && all
 	}
-	return whole, context.Cause(ctx)
+	return complete, context.Cause(ctx)
 }
 
-// copy copies files from other nodes, and notes those that it cannot have. whole: no other
-// node can have one of these.
-func (s *Steward) copy(ctx context.Context, missing []missed, l *look) (whole bool, err error) {
-	inRow := 0
-	whole = true
+// fetchMissing fetches files from other nodes, and records failures in the scan. The result complete is true if every
+// file that failed is absent from all other nodes.
+func (s *Steward) fetchMissing(ctx context.Context, missing []missingFile, l *rangeScan) (complete bool, err error) {
+	failures := 0
+	complete = true
 	for _, m := range missing {
-		if _, tried := l.failed[m.content.Sum]; tried || l.here[m.content.Sum] {
-			continue // two objects name it
+		if _, tried := l.failed[m.content.Sum]; tried || l.local[m.content.Sum] {
+			continue // another object refers to the same content
 		}
 		err := s.c.fetch(ctx, m.at, m.content)
 		if err == nil {
-			l.here[m.content.Sum], inRow = true, 0
+			l.local[m.content.Sum], failures = true, 0
 			s.missing.Add(-1)
 			continue
 		}
-		gone := errors.Is(err, errGone)
+		gone := errors.Is(err, errLost)
 		if !gone {
-			inRow++
+			failures++
 		}
-		if inRow > maxInRow || ctx.Err() != nil {
-			return false, errors.Join(errMissed, err)
+		if failures > maxConsecutiveFailures || ctx.Err() != nil {
+			return false, errors.Join(errFetchFailing, err)
 		}
 		l.failed[m.content.Sum] = gone
-		whole = whole && gone
+		complete = complete && gone
 		s.logger.Warn("a file has one copy less than it should, and was not copied to this disk", "app", m.at.App, "object", m.at.ID, "error", err)
 	}
-	return whole, nil
+	return complete, nil
 }
 
-// errGone says that all other nodes were asked for a file, and none has it.
-var errGone = errors.New("files: no other node has it any more")
+// errLost means that all other nodes responded, and none of them has the file.
+var errLost = errors.New("files: no other node has it any more")
 
 // fetch copies a file that should be on this disk from another node.
 func (c *Cluster) fetch(ctx context.Context, at Place, content Content) error {
@@ -241,7 +241,7 @@ func (c *Cluster) fetch(ctx context.Context, at Place, content Content) error {
 		gone = gone && errors.Is(err, ErrAbsent)
 	}
 	if gone {
-		return errGone
+		return errLost
 	}
 	return errors.Join(errs...)
 }

@@ -114,7 +114,7 @@ func TestCollectionWaitsForTrustedTime(t *testing.T) {
 	for i, step := range []struct {
 		passed        time.Duration
 		trusted, kept bool
-	}{{0, true, true}, {365 * grace, false, true}, {0, true, true}, {grace, true, false}} {
+	}{{0, true, true}, {365 * gracePeriod, false, true}, {0, true, true}, {gracePeriod, true, false}} {
 		d.CollectBy(func() (time.Time, bool) { return d.now, step.trusted })
 		if d.walkAfter(step.passed); r.nodes["n1"].shelf.has(alone) != step.kept {
 			t.Fatalf("step %d: want %+v", i, step)
@@ -173,14 +173,14 @@ func TestStewardChecks(t *testing.T) {
 	o.name(c)
 	r.nodes["n2"].damage(c, 150_000)
 	d := newDay(t, r.nodes["n2"], o)
-	if err := d.checkAll(t.Context(), c.Sum.String()[:2]); err != nil {
+	if err := d.scrubDir(t.Context(), c.Sum.String()[:2]); err != nil {
 		t.Fatal(err)
 	}
 	if r.nodes["n2"].shelf.has(c) {
 		t.Error("the damaged copy is still there")
 	}
 	d.walkAfter(0)
-	if err := r.nodes["n2"].shelf.check(c.Sum, func(int) error { return nil }); err != nil {
+	if err := r.nodes["n2"].shelf.verify(c.Sum, func(int) error { return nil }); err != nil {
 		t.Errorf("after the next walk: %v", err)
 	}
 }
@@ -224,12 +224,12 @@ func TestDamageIsMendedSoon(t *testing.T) {
 		defer cancel()
 		s := NewSteward(n.Cluster, &objects{list: []Content{c}}, time.Now, 1)
 		r.tasks.Go(func() { _ = s.Run(ctx) }) // it has no error
-		time.Sleep(2 * firstWalk)             // of the bubble's clock
+		time.Sleep(2 * firstWalkDelay)        // of the bubble's clock
 		n.damage(c, 10)
 		if _, err := n.get(c, 0); err != nil {
 			t.Error(err)
 		}
-		time.Sleep(2 * walkAgain) // of the bubble's clock
+		time.Sleep(2 * walkRetryDelay) // of the bubble's clock
 		if !n.shelf.has(c) {
 			t.Error("the copy is still missing")
 		}
@@ -256,13 +256,13 @@ func TestThirdCopySoon(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			time.Sleep(3 * payEvery) // of the bubble's clock
+			time.Sleep(3 * retryInterval) // of the bubble's clock
 			n.full.Store(false)
-			time.Sleep(2 * payEvery) // of the bubble's clock
-			if err := n.shelf.check(c.Sum, func(int) error { return nil }); err != nil {
+			time.Sleep(2 * retryInterval) // of the bubble's clock
+			if err := n.shelf.verify(c.Sum, func(int) error { return nil }); err != nil {
 				t.Errorf("%s has no copy: %v", ill, err)
 			}
-			if left := r.nodes["n1"].debts.take(); len(left) > 0 {
+			if left := r.nodes["n1"].pending.write(); len(left) > 0 {
 				t.Errorf("%d copies are still owed", len(left))
 			}
 		})

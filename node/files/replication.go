@@ -17,9 +17,9 @@ import (
 const (
 	// readBytes is how much of a file is read at a time.
 	readBytes = 32 << 10
-	// stalled is how long another node may take no more of a file before it is
-	// stored without it.
-	stalled = 10 * time.Second
+	// stallTimeout is how long a peer may make no progress on a transfer. An upload then continues without that peer,
+	// and a read fails over to another copy.
+	stallTimeout = 10 * time.Second
 )
 
 // Stream carries messages between two nodes, as a mux.Stream does.
@@ -29,15 +29,15 @@ type Stream interface {
 	Close() error
 }
 
-// Nodes is the cluster as the store sees it.
+// Nodes is the interface through which the store uses the cluster.
 type Nodes interface {
 	Self() wire.NodeID
-	// Of returns the nodes that have the files of a place.
+	// Of returns the nodes that should store a file.
 	Of(at Place) []wire.NodeID
-	// Others returns the nodes beside those: one of them has the files for a while after a shard has moved.
+	// Others returns the remaining nodes. After a shard has moved, one of them may hold the file for a while.
 	Others(at Place) []wire.NodeID
-	// Go runs a task in a goroutine that the node waits for when it stops; false: it
-	// stops already.
+	// Go runs a task in a goroutine that the node waits for at shutdown. It returns false, without running the task, if
+	// the node is already stopping.
 	Go(task func()) bool
 	// Open opens a stream that the other node's Cluster serves.
 	Open(ctx context.Context, to wire.NodeID, request []byte) (Stream, error)
@@ -49,14 +49,14 @@ type Cluster struct {
 	nodes  Nodes
 	logger *slog.Logger
 
-	puts, gets       *places       // for clients
-	served, received chan struct{} // one for each that is under way, for other nodes
+	puts, gets       *transferLimiter // limit concurrent transfers for clients
+	served, received chan struct{}    // semaphores that limit concurrent transfers for peers
 
-	damages   atomic.Int64  // copies that were not as they had been written
-	removed   chan struct{} // one was, and has to be replaced
-	debts     debts         // copies that a node did not take
-	trouble   atomic.Value  // string: with the bucket, as Health has it
-	ownership atomic.Value  // [Health.Ownership]
+	damagedCopies atomic.Int64  // corrupt copies found
+	removed       chan struct{} // wakes the Steward after a corrupt copy was deleted
+	pending       copyQueue     // copies that a node failed to store
+	bucketProblem atomic.Value  // string: [Health.Store]
+	ownership     atomic.Value  // string: [Health.Ownership]
 }
 
 var _ Store = (*Cluster)(nil)
@@ -65,25 +65,25 @@ var _ Store = (*Cluster)(nil)
 func NewCluster(shelf *Shelf, nodes Nodes, logger *slog.Logger) *Cluster {
 	return &Cluster{
 		shelf: shelf, nodes: nodes, logger: logger,
-		puts: newPlaces(maxPuts), gets: newPlaces(maxGets),
+		puts: newTransferLimiter(maxPuts), gets: newTransferLimiter(maxGets),
 		served: make(chan struct{}, maxGets), received: make(chan struct{}, 2*maxPuts),
 		removed: make(chan struct{}, 1),
 	}
 }
 
-func take(places chan struct{}) bool {
+func tryAcquire(semaphore chan struct{}) bool {
 	select {
-	case places <- struct{}{}:
+	case semaphore <- struct{}{}:
 		return true
 	default:
 		return false
 	}
 }
 
-// taker takes one copy of a file.
-type taker interface {
-	// take takes a piece, whose first byte is pieceBytes.
-	take(piece []byte) error
+// copyWriter writes one copy of a file, to this node or to a peer.
+type copyWriter interface {
+	// write writes a msgData message, which includes its leading type byte.
+	write(piece []byte) error
 	// commit returns when the copy is synced.
 	commit(c Content) error
 	abort()
@@ -91,117 +91,117 @@ type taker interface {
 
 // Put implements Store.
 func (c *Cluster) Put(ctx context.Context, at Place, r io.Reader) (Content, error) {
-	if err := c.puts.enter(at.App); err != nil {
+	if err := c.puts.acquire(at.App); err != nil {
 		return Content{}, err
 	}
-	defer c.puts.leave(at.App)
+	defer c.puts.release(at.App)
 	nodes := c.nodes.Of(at)
-	copies := copying{enough: len(nodes)/2 + 1, owe: func(node wire.NodeID, content Content) {
-		c.debts.add(owed{node: node, at: at, content: content})
+	copies := replicator{quorum: len(nodes)/2 + 1, retryLater: func(node wire.NodeID, content Content) {
+		c.pending.add(pendingCopy{node: node, at: at, content: content})
 	}}
 	if mutant.On(mutant.LonelyFile) { // a planted bug, see package mutant
-		copies.enough = 1
+		copies.quorum = 1
 	}
 	defer copies.abort()
 	for _, node := range nodes {
 		copies.add(ctx, c, node)
 	}
-	content, err := copies.read(r)
+	content, err := copies.copyFrom(r)
 	if err != nil {
 		return Content{}, err
 	}
 	return content, copies.commit(content, c.nodes.Go)
 }
 
-// Begin implements Store: files go to a node.
+// Begin implements Store. It returns no URL, because clients upload to a node.
 func (c *Cluster) Begin(context.Context, Place, time.Duration) (url string, content Content, err error) {
 	return "", Content{}, nil
 }
 
-// Link implements Store: files come from a node.
+// Link implements Store. It returns no URL, because clients download from a node.
 func (c *Cluster) Link(context.Context, Place, Content, Served) (string, error) { return "", nil }
 
-// Remove implements Store: the stewards do it.
+// Remove implements Store. It does nothing, because each node's [Steward] deletes unreferenced files.
 func (c *Cluster) Remove(context.Context, Place, Content) error { return nil }
 
-func (c *Cluster) taker(ctx context.Context, node wire.NodeID) (taker, error) {
+func (c *Cluster) newCopyWriter(ctx context.Context, node wire.NodeID) (copyWriter, error) {
 	if node == c.nodes.Self() {
 		a, err := c.shelf.begin()
-		return localTaker{a}, err
+		return localWriter{a}, err
 	}
-	s, err := c.nodes.Open(ctx, node, request{want: wantPut}.encode())
-	return remoteTaker{s}, err
+	s, err := c.nodes.Open(ctx, node, request{op: opPut}.encode())
+	return remoteWriter{s}, err
 }
 
-type localTaker struct{ a *arrival }
+type localWriter struct{ a *fileWriter }
 
-func (l localTaker) take(piece []byte) error {
+func (l localWriter) write(piece []byte) error {
 	_, err := l.a.Write(piece[1:])
 	return err
 }
-func (l localTaker) commit(c Content) error { return l.a.commit(c) }
-func (l localTaker) abort()                 { l.a.abort() }
+func (l localWriter) commit(c Content) error { return l.a.commit(c) }
+func (l localWriter) abort()                 { l.a.abort() }
 
-type remoteTaker struct{ s Stream }
+type remoteWriter struct{ s Stream }
 
-func (r remoteTaker) take(piece []byte) error {
-	late := time.AfterFunc(stalled, func() { _ = r.s.Close() })
-	defer late.Stop()
+func (r remoteWriter) write(piece []byte) error {
+	timer := time.AfterFunc(stallTimeout, func() { _ = r.s.Close() })
+	defer timer.Stop()
 	err := r.s.Send(piece)
-	if errors.Is(err, io.EOF) { // it has ended it, and said why
-		if _, why := r.answer(); why != nil {
+	if errors.Is(err, io.EOF) { // the peer closed the stream, and may have sent the reason
+		if _, why := r.readResponse(); why != nil {
 			return why
 		}
 	}
 	return err
 }
 
-func (r remoteTaker) commit(c Content) error {
-	if err := r.take(appendContent([]byte{pieceEnd}, c)); err != nil {
+func (r remoteWriter) commit(c Content) error {
+	if err := r.write(appendContent([]byte{msgEnd}, c)); err != nil {
 		return err
 	}
-	late := time.AfterFunc(3*stalled, func() { _ = r.s.Close() })
-	defer late.Stop()
-	kind, err := r.answer()
-	if err == nil && kind != pieceDone {
+	timer := time.AfterFunc(3*stallTimeout, func() { _ = r.s.Close() })
+	defer timer.Stop()
+	kind, err := r.readResponse()
+	if err == nil && kind != msgDone {
 		err = errMessage
 	}
 	return errors.Join(err, r.s.Close())
 }
 
-func (r remoteTaker) answer() (kind byte, err error) {
+func (r remoteWriter) readResponse() (kind byte, err error) {
 	m, err := r.s.Recv()
 	switch {
 	case err != nil:
 		return 0, err
 	case len(m) == 0:
 		return 0, errMessage
-	case m[0] == pieceFailed:
-		return 0, reasonOf(m)
+	case m[0] == msgFailed:
+		return 0, decodeError(m)
 	}
 	return m[0], nil
 }
 
-func (r remoteTaker) abort() { _ = r.s.Close() }
+func (r remoteWriter) abort() { _ = r.s.Close() }
 
-// copying is a file on its way to several disks.
-type copying struct {
-	copies []nodeCopy
-	enough int                        // how many must have it
-	failed []wire.NodeID              // these will not
-	err    error                      // why the last one of them does not
-	owe    func(wire.NodeID, Content) // is told of each that could not have what all were sent
+// replicator streams one file to several nodes.
+type replicator struct {
+	copies     []nodeCopy
+	quorum     int                        // how many copies must succeed
+	failed     []wire.NodeID              // nodes whose copies have failed
+	err        error                      // the most recent failure
+	retryLater func(wire.NodeID, Content) // queues a retry for a node that did not store its copy; may be called from any goroutine
 }
 
-// nodeCopy is the copy of one node.
+// nodeCopy is the writer for one node's copy.
 type nodeCopy struct {
-	taker
+	copyWriter
 
 	node wire.NodeID
 }
 
-func (c *copying) add(ctx context.Context, from *Cluster, node wire.NodeID) {
-	t, err := from.taker(ctx, node)
+func (c *replicator) add(ctx context.Context, from *Cluster, node wire.NodeID) {
+	t, err := from.newCopyWriter(ctx, node)
 	if err != nil {
 		c.err, c.failed = err, append(c.failed, node)
 		return
@@ -209,22 +209,22 @@ func (c *copying) add(ctx context.Context, from *Cluster, node wire.NodeID) {
 	c.copies = append(c.copies, nodeCopy{t, node})
 }
 
-// read hands what r has to all copies. It goes on without those that fail, as long as
-// there are enough.
-func (c *copying) read(r io.Reader) (Content, error) {
+// copyFrom streams r to all copies, and returns its hash and size. It drops copies that fail, and continues as long as
+// a quorum remains.
+func (c *replicator) copyFrom(r io.Reader) (Content, error) {
 	hash := sha256.New()
 	content := Content{}
 	piece := make([]byte, 1+readBytes)
-	piece[0] = pieceBytes
+	piece[0] = msgData
 	for {
-		if len(c.copies) < c.enough {
+		if len(c.copies) < c.quorum {
 			return content, c.tooFew()
 		}
 		n, err := fill(r, piece[1:])
 		hash.Write(piece[1 : 1+n])
 		content.Size += int64(n)
 		if n > 0 {
-			c.copies = slices.DeleteFunc(c.copies, func(t nodeCopy) bool { return c.drops(t, t.take(piece[:1+n])) })
+			c.copies = slices.DeleteFunc(c.copies, func(t nodeCopy) bool { return c.dropIfFailed(t, t.write(piece[:1+n])) })
 		}
 		switch {
 		case errors.Is(err, io.EOF):
@@ -236,8 +236,8 @@ func (c *copying) read(r io.Reader) (Content, error) {
 	}
 }
 
-// fill reads until p is full. Unlike io.ReadFull it tells the end from a sender who was
-// cut off.
+// fill reads until p is full or an error occurs. Unlike io.ReadFull, it keeps a normal io.EOF distinct from the
+// io.ErrUnexpectedEOF of a truncated upload.
 func fill(r io.Reader, p []byte) (n int, err error) {
 	for n < len(p) && err == nil {
 		var more int
@@ -247,7 +247,7 @@ func fill(r io.Reader, p []byte) (n int, err error) {
 	return n, err
 }
 
-func (c *copying) drops(t nodeCopy, err error) bool {
+func (c *replicator) dropIfFailed(t nodeCopy, err error) bool {
 	if err != nil {
 		c.err, c.failed = err, append(c.failed, t.node)
 		t.abort()
@@ -255,47 +255,47 @@ func (c *copying) drops(t nodeCopy, err error) bool {
 	return err != nil
 }
 
-func (c *copying) tooFew() error {
+func (c *replicator) tooFew() error {
 	if errors.Is(c.err, ErrFull) {
 		return errors.Join(ErrTooFew, ErrFull)
 	}
 	return errors.Join(ErrTooFew, c.err)
 }
 
-// commit returns when enough copies are synced. The others go on.
-func (c *copying) commit(content Content, start func(func()) bool) error {
+// commit returns once a quorum of copies is synced. The remaining commits continue in the background.
+func (c *replicator) commit(content Content, start func(func()) bool) error {
 	done := make(chan error, len(c.copies))
 	for _, t := range c.copies {
 		commit := func() {
 			err := t.commit(content)
 			if err != nil {
-				c.owe(t.node, content)
+				c.retryLater(t.node, content)
 			}
 			done <- err
 		}
 		if !start(commit) {
-			commit() // the node stops
+			commit() // the node is stopping, so commit synchronously
 		}
 	}
 	left, have := len(c.copies), 0
-	c.copies = nil // each ends itself
-	for ; left > 0 && have < c.enough; left-- {
+	c.copies = nil // each commit cleans up its own copy, so abort must not touch them
+	for ; left > 0 && have < c.quorum; left-- {
 		if err := <-done; err != nil {
 			c.err = err
 		} else {
 			have++
 		}
 	}
-	if have < c.enough {
+	if have < c.quorum {
 		return c.tooFew()
 	}
 	for _, node := range c.failed {
-		c.owe(node, content)
+		c.retryLater(node, content)
 	}
 	return nil
 }
 
-func (c *copying) abort() {
+func (c *replicator) abort() {
 	for _, t := range c.copies {
 		t.abort()
 	}

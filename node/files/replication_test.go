@@ -83,7 +83,7 @@ func TestHalfAFile(t *testing.T) {
 		if err != nil || len(names) != 1 {
 			t.Errorf("%s has %v, %v", id, names, err)
 		}
-		if names, err := n.fs.List("dir/files/" + arriving); err != nil || len(names) != 0 {
+		if names, err := n.fs.List("dir/files/" + tempDir); err != nil || len(names) != 0 {
 			t.Errorf("%s keeps %v, %v", id, names, err)
 		}
 	}
@@ -144,7 +144,7 @@ func TestTheCopyGoesAway(t *testing.T) {
 	if _, err := io.ReadFull(from, head); err != nil {
 		t.Fatal(err)
 	}
-	from.(*reader).from.(*fetched).s.(*end).Close()
+	from.(*reader).from.(*peerReader).s.(*end).Close()
 	rest, err := io.ReadAll(from)
 	if err != nil || !bytes.Equal(append(head, rest...), []byte(text)) {
 		t.Errorf("%d bytes and then %d, %v", len(head), len(rest), err)
@@ -152,7 +152,7 @@ func TestTheCopyGoesAway(t *testing.T) {
 	if err := from.Close(); err != nil {
 		t.Error(err)
 	}
-	if r.nodes["n1"].gets.all != 0 {
+	if r.nodes["n1"].gets.total != 0 {
 		t.Error("a reader that is closed has its place still")
 	}
 }
@@ -167,8 +167,8 @@ func TestAppsLeaveRoom(t *testing.T) {
 	var slow sync.WaitGroup
 	var senders []*io.PipeWriter
 	for _, app := range []wire.AppID{"one", "two"} {
-		for n.puts.enter(app) == nil {
-			n.puts.leave(app)
+		for n.puts.acquire(app) == nil {
+			n.puts.release(app)
 			r, w := io.Pipe()
 			slow.Go(func() {
 				if err := put(app, r); err != nil {

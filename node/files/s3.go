@@ -16,38 +16,39 @@ import (
 )
 
 const (
-	// linkLife is how long a client may begin to get a file from where it was sent.
-	linkLife = time.Hour
-	// partBytes is how much of a file that comes through a node is in memory at a time.
+	// linkTTL is how long a signed download URL is valid.
+	linkTTL = time.Hour
+	// partBytes is the part size for uploads that pass through a node. One part is held in memory at a time.
 	partBytes = 5 << 20
 	// smallBytes is the size below which a file goes to the bucket in one request.
 	smallBytes = 1 << 20
-	// lookEvery is how often a node looks whether it can use the bucket.
-	lookEvery = time.Minute
-	// maxThrough is how many come through a node at a time.
-	maxThrough = 8
+	// bucketCheckInterval is how often a node checks that it can use the bucket.
+	bucketCheckInterval = time.Minute
+	// maxProxiedUploads limits the concurrent uploads that pass through a node.
+	maxProxiedUploads = 8
 )
 
-// S3 keeps files in a bucket of a store that speaks S3. Clients bring and get them there by
-// themselves, with URLs that the node signs. What the nodes' disks have stays there.
+// S3 stores files in a bucket of an S3-compatible object store. Clients upload and download directly, with URLs that
+// the node signs. Files that are already on the nodes' disks stay there.
 type S3 struct {
 	*Cluster
 
 	bucket  *objectstore.Bucket
-	name    string // of the bucket
-	through *places
+	name    string // the bucket's name
+	proxied *transferLimiter
 
 	cluster string // see [S3.SetCluster]
 	copies  Copies
-	recheck atomic.Bool // [S3.Claim] is to forget what it has found
+	recheck atomic.Bool // makes [S3.Claim] discard its cached results
 }
 
 var _ Store = (*S3)(nil)
 
-// S3Options say which bucket.
+// S3Options configures the bucket.
 type S3Options struct {
-	URL, Bucket string // such as https://s3.example.org
-	// Region is where the bucket is. Default: the one that the URL or the store names, else us-east-1.
+	URL, Bucket string // URL is the endpoint, such as https://s3.example.org
+	// Region is the bucket's region. By default it is taken from the URL or from the store, with us-east-1 as the
+	// fallback.
 	Region               string
 	AccessKey, SecretKey string
 	// Addressing is "auto" (the default), "path", "virtual" or "domain": see docs/operations/object-stores.md.
@@ -56,7 +57,7 @@ type S3Options struct {
 	Transport http.RoundTripper
 }
 
-// NewS3 returns the store of a bucket, beside what the disks have. It does not connect.
+// NewS3 returns a store that writes to a bucket, and still serves the existing files in disks. It does not connect.
 func NewS3(disks *Cluster, o S3Options) (*S3, error) {
 	bucket, err := objectstore.Open(objectstore.Options{
 		URL: o.URL, Bucket: o.Bucket, Region: o.Region, Addressing: o.Addressing, AccessKey: o.AccessKey, SecretKey: o.SecretKey, Attempts: 3, Transport: o.Transport,
@@ -64,10 +65,10 @@ func NewS3(disks *Cluster, o S3Options) (*S3, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &S3{Cluster: disks, bucket: bucket, name: o.Bucket, through: newPlaces(maxThrough)}, nil
+	return &S3{Cluster: disks, bucket: bucket, name: o.Bucket, proxied: newTransferLimiter(maxProxiedUploads)}, nil
 }
 
-// bucketOf returns the bucket that has a file, which may be one of an earlier configuration.
+// bucketOf returns the bucket that holds a file. It may be a bucket from an earlier configuration.
 func (s *S3) bucketOf(c Content) (*objectstore.Bucket, error) {
 	bucket, err := s.bucket.Sibling(c.Bucket)
 	if err != nil {
@@ -87,10 +88,11 @@ func (s *S3) Begin(ctx context.Context, at Place, life time.Duration) (string, C
 
 // Link implements Store.
 //
-// A store that cannot override the type sends the uploader's, which may be text/html. The uploader can
-// also replace the object after any check. So each link to such a store is an attachment, which browsers
-// show in img, audio and video elements but never open as a page. The node itself answers where the
-// right type is essential: HEAD requests, and SVG, which browsers do not recognise by its content.
+// A store that cannot override the content type serves the uploader's type, which may be text/html. The uploader can
+// also replace the object after any check. So every link to such a store is an attachment, which browsers show in img,
+// audio and video elements but never open as a page. Where the right type is essential, Link returns no URL and the
+// node serves the file itself. That applies to HEAD requests, and to SVG, which browsers do not recognise by its
+// content.
 func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string, error) {
 	if c.Bucket == "" {
 		return "", nil
@@ -109,16 +111,16 @@ func (s *S3) Link(ctx context.Context, at Place, c Content, how Served) (string,
 			download.Disposition += ";" + parameters
 		}
 	}
-	return bucket.SignDownload(ctx, at.key(), linkLife, download)
+	return bucket.SignDownload(ctx, at.key(), linkTTL, download)
 }
 
 // Put implements Store, for the clients that send a file to a node.
 func (s *S3) Put(ctx context.Context, at Place, r io.Reader) (Content, error) {
-	if err := s.through.enter(at.App); err != nil {
+	if err := s.proxied.acquire(at.App); err != nil {
 		return Content{}, err
 	}
-	defer s.through.leave(at.App)
-	body := &wholeBody{r: r}
+	defer s.proxied.release(at.App)
+	body := &bodyReader{r: r}
 	head, err := io.ReadAll(io.LimitReader(body, smallBytes))
 	if err == nil {
 		upload := objectstore.Upload{Body: bytes.NewReader(head), Size: int64(len(head)), PartSize: partBytes, Type: mediaType(head)}
@@ -136,15 +138,15 @@ func (s *S3) Put(ctx context.Context, at Place, r io.Reader) (Content, error) {
 	return Content{Bucket: s.name}, nil
 }
 
-// wholeBody wraps the errors of a reader. The S3 client takes a bare io.ErrUnexpectedEOF for the
-// end of the data, and would store an upload that was cut off.
-type wholeBody struct {
+// bodyReader wraps the errors of a reader. The S3 client treats a bare io.ErrUnexpectedEOF as the end of the data, and
+// would store a truncated upload.
+type bodyReader struct {
 	r   io.Reader
 	err error
 }
 
 // Read implements io.Reader.
-func (b *wholeBody) Read(p []byte) (int, error) {
+func (b *bodyReader) Read(p []byte) (int, error) {
 	if b.err != nil {
 		return 0, b.err
 	}
@@ -156,8 +158,8 @@ func (b *wholeBody) Read(p []byte) (int, error) {
 	return n, b.err
 }
 
-// mediaType returns the type of a picture, sound or video that begins so, and else nothing.
-// Some players need it from a store that cannot override the type.
+// mediaType detects an image, audio or video type from a file's first bytes. It returns "" for other types. Some
+// players need the type, and some stores cannot override it at download time.
 func mediaType(head []byte) string {
 	kind := http.DetectContentType(head)
 	if family, _, _ := strings.Cut(kind, "/"); family == "image" || family == "audio" || family == "video" {
@@ -200,12 +202,12 @@ func (s *S3) Remove(ctx context.Context, at Place, c Content) error {
 	return nil
 }
 
-// bucketError says what went wrong. A file is absent only from a bucket that is there.
+// bucketError classifies an S3 error. Status 404 becomes ErrAbsent only if the bucket itself exists.
 func bucketError(ctx context.Context, bucket *objectstore.Bucket, name string, err error) error {
 	reason := ErrBucket
 	switch status := objectstore.Status(err); {
 	case status == http.StatusNotFound:
-		if there, _ := bucket.Exists(ctx); there {
+		if exists, _ := bucket.Exists(ctx); exists {
 			reason = ErrAbsent
 		}
 	case status == 0, status >= http.StatusInternalServerError:
@@ -214,20 +216,21 @@ func bucketError(ctx context.Context, bucket *objectstore.Bucket, name string, e
 	return fmt.Errorf("%w: %s: %w", reason, name, err)
 }
 
-// Watch looks from time to time whether the nodes can use the bucket, until ctx is done.
+// Watch periodically checks that this node can use the bucket, until ctx is done.
 func (s *S3) Watch(ctx context.Context) error {
-	for wait := time.Duration(0); clock.Sleep(ctx, wait) == nil; wait = lookEvery {
-		s.trouble.Store(s.look(ctx))
+	for wait := time.Duration(0); clock.Sleep(ctx, wait) == nil; wait = bucketCheckInterval {
+		s.bucketProblem.Store(s.checkBucket(ctx))
 	}
 	return nil
 }
 
-// look says what keeps the nodes from using the bucket; empty: nothing. Who may list it is told what is
-// not there; who may not cannot tell an upload that has not come.
-func (s *S3) look(ctx context.Context) string {
-	soon, cancel := context.WithTimeout(ctx, lookEvery/2)
+// checkBucket returns the reason why the bucket is unusable, or "" if it is usable. The key needs permission to list
+// the bucket. Without it, S3 returns 403 instead of 404 for a missing object, so an abandoned upload could not be
+// detected.
+func (s *S3) checkBucket(ctx context.Context) string {
+	limited, cancel := context.WithTimeout(ctx, bucketCheckInterval/2)
 	defer cancel()
-	err := s.bucket.Check(soon)
+	err := s.bucket.Check(limited)
 	if err == nil || ctx.Err() != nil {
 		return ""
 	}

@@ -15,20 +15,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A backup names the files in a bucket without copying them, so a restored copy of a cluster shares
-// them with the original. A marker object says which cluster may delete an app's files.
+// A backup refers to the files in a bucket without copying them, so a restored copy of a cluster shares them with the
+// original. A marker object records which cluster may delete an app's files.
 //
-// A missing marker does not show that nobody else uses them: release 0.3.0 wrote none, and a bucket
-// of an earlier configuration gets none. So only the cluster in which an app was created takes
-// unmarked files for its own. A restored one waits for [S3.TakeOver].
+// A missing marker does not prove that no other cluster uses the files: release 0.3.0 wrote no markers, and a bucket
+// from an earlier configuration gets none. So only the cluster in which an app was created treats unmarked files as its
+// own. A restored cluster needs [S3.TakeOver] first.
 const (
 	ownerPrefix   = ".quorate/owner/" // the app's id follows; the content is NAME, or NAME@COPY
 	maxOwnerBytes = 256
-	// reclaimEvery is how often a node checks a marker that it has found to be its cluster's.
+	// reclaimEvery is how often a node rechecks a marker that named its own cluster.
 	reclaimEvery = time.Hour
 )
 
-// ErrNotOwner refuses to delete a file that another cluster may use. Such an error also matches [ErrBucket].
+// ErrNotOwner is returned instead of deleting a file that another cluster may use. Such an error also matches
+// [ErrBucket].
 var ErrNotOwner = errors.New("files: this cluster does not own the files in the bucket")
 
 type notOwnerError struct {
@@ -52,17 +53,18 @@ func (*notOwnerError) Is(target error) bool { return target == ErrNotOwner || ta
 // that another cluster has claimed. Call it before any other method.
 func (s *S3) SetCluster(name string) { s.cluster = name }
 
-// Copies tells restored apps from a cluster's own.
+// Copies distinguishes restored apps from those that were created in this cluster.
 type Copies interface {
 	// ID returns "" for an app that was created in this cluster. Otherwise it distinguishes this
 	// copy of the app from those in other clusters, which may have the same name.
 	ID(ctx context.Context, app wire.AppID) (string, error)
 }
 
-// SetCopies is called together with [S3.SetCluster]. Without it, no app counts as restored.
+// SetCopies sets how restored apps are identified. Call it together with [S3.SetCluster]. Without it, no app counts as
+// restored.
 func (s *S3) SetCopies(copies Copies) { s.copies = copies }
 
-// ownName returns the marker with which this cluster owns an app's files.
+// ownName returns the marker content that names this cluster as the owner of an app's files.
 func (s *S3) ownName(ctx context.Context, app wire.AppID) (string, error) {
 	if s.copies == nil {
 		return s.cluster, nil
@@ -74,7 +76,7 @@ func (s *S3) ownName(ctx context.Context, app wire.AppID) (string, error) {
 	return s.cluster + "@" + id, err
 }
 
-// readMarker returns "" if a bucket has no marker for an app.
+// readMarker returns the owner in an app's marker, or "" if the bucket has no marker for the app.
 func (s *S3) readMarker(ctx context.Context, in Content, app wire.AppID) (string, error) {
 	bucket, err := s.bucketOf(in)
 	if err != nil {
@@ -100,18 +102,18 @@ func (s *S3) checkOwner(ctx context.Context, in Content, app wire.AppID) (claime
 		return false, err
 	}
 	owner, err := s.readMarker(ctx, in, app)
-	// NAME also owns NAME@COPY: an app's deletion that is resumed may have dropped the copy's id already.
+	// NAME also owns NAME@COPY, because a resumed deletion of an app may already have dropped the copy's id.
 	if err != nil || cmp.Or(owner, s.cluster) == self || strings.HasPrefix(owner, self+"@") || mutant.On(mutant.ForeignFileRemoved) {
 		return owner != "", err
 	}
-	if owner == s.cluster { // a namesake, or this cluster's claim under release 0.4.0
+	if owner == s.cluster { // another cluster with the same name, or this cluster's own claim from release 0.4.0
 		owner = ""
 	}
 	return false, &notOwnerError{app: app, bucket: in.Bucket, owner: owner}
 }
 
-// TakeOver makes this cluster the owner of an app's files in a bucket, whoever was before. The
-// default is the configured bucket.
+// TakeOver makes this cluster the owner of an app's files in a bucket, regardless of the previous owner. An empty
+// bucketName means the configured bucket.
 func (s *S3) TakeOver(ctx context.Context, app wire.AppID, bucketName string) error {
 	self, err := s.ownName(ctx, app)
 	if err != nil {
@@ -135,8 +137,9 @@ func writeMarker(ctx context.Context, bucket *objectstore.Bucket, app wire.AppID
 	return bucket.Put(ctx, ownerPrefix+string(app), objectstore.Upload{Body: strings.NewReader(owner), Size: int64(len(owner))})
 }
 
-// Disclaim is called when an app is restored from the backup of a cluster, whose name may be unknown.
-// It withdraws the claim of the empty app that the restore fills, which would lock the original out.
+// Disclaim is called when an app is restored from a backup. The argument original names the backup's cluster, and is
+// empty if that is unknown. Disclaim withdraws the claim that this cluster made for the empty app before the restore,
+// because it would lock the original cluster out.
 func (s *S3) Disclaim(ctx context.Context, app wire.AppID, original string) error {
 	defer s.recheck.Store(true)
 	if original == "" || original == s.cluster { // the marker may be the original's
@@ -148,10 +151,10 @@ func (s *S3) Disclaim(ctx context.Context, app wire.AppID, original string) erro
 	return s.bucket.Delete(ctx, ownerPrefix+string(app))
 }
 
-// Claim marks the files of the cluster's own apps, unless they have an owner, until ctx is done.
+// Claim periodically writes a marker for each of the cluster's own apps that has none, until ctx is done.
 func (s *S3) Claim(ctx context.Context, apps func() []wire.AppID) error {
 	var owned map[wire.AppID]time.Time
-	for wait := time.Duration(0); clock.Sleep(ctx, wait) == nil; wait = lookEvery {
+	for wait := time.Duration(0); clock.Sleep(ctx, wait) == nil; wait = bucketCheckInterval {
 		if s.recheck.Swap(false) {
 			owned = nil
 		}
@@ -160,9 +163,10 @@ func (s *S3) Claim(ctx context.Context, apps func() []wire.AppID) error {
 	return nil
 }
 
-// claimAll is one round of Claim. It takes and returns when each app was last found to be this cluster's.
+// claimAll runs one round of Claim. The map before holds the time at which each app was last confirmed as this
+// cluster's. The result is the updated map.
 func (s *S3) claimAll(ctx context.Context, apps []wire.AppID, before map[wire.AppID]time.Time) map[wire.AppID]time.Time {
-	ctx, cancel := context.WithTimeout(ctx, lookEvery)
+	ctx, cancel := context.WithTimeout(ctx, bucketCheckInterval)
 	defer cancel()
 	owned, warning := map[wire.AppID]time.Time{}, ""
 	for _, app := range apps {
@@ -179,7 +183,7 @@ func (s *S3) claimAll(ctx context.Context, apps []wire.AppID, before map[wire.Ap
 			owned[app] = time.Now()
 		case errors.Is(err, ErrNotOwner):
 			warning = err.Error()
-		case objectstore.Status(err) == http.StatusForbidden: // Watch reports a store that does not answer
+		case objectstore.Status(err) == http.StatusForbidden: // other errors are ignored here, because Watch reports an unreachable store
 			warning = fmt.Sprintf("a copy of this cluster that runs an earlier release could delete its files: allow the key to read and write %s* in bucket %s", ownerPrefix, s.name)
 		}
 	}

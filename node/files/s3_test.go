@@ -129,14 +129,14 @@ func TestBucketTrouble(t *testing.T) {
 		want   string
 	}{{200, ""}, {403, `the key lacks the right to list the bucket "files" (s3:ListBucket), or is none`}, {404, `it has no bucket "files"`}} {
 		status = c.status
-		if got := s.look(t.Context()); got != c.want {
+		if got := s.checkBucket(t.Context()); got != c.want {
 			t.Errorf("status %d: %q, want %q", c.status, got, c.want)
 		}
 	}
 	server.Close()
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if got := s.look(ctx); got != "it does not answer" {
+	if got := s.checkBucket(ctx); got != "it does not answer" {
 		t.Errorf("without a server: %q", got)
 	}
 	if _, err := s.Open(ctx, place, Content{Bucket: "files"}); !errors.Is(err, ErrSilent) || !errors.Is(err, ErrBucket) {

@@ -51,7 +51,7 @@ func TestVendors(t *testing.T) {
 		t.Run(v.Name, func(t *testing.T) {
 			s := openVendor(t, v, "")
 			pageStaysPassive(t, v, s) // first: a URL is signed before any other request has found the region
-			if trouble := s.look(t.Context()); trouble != "" {
+			if trouble := s.checkBucket(t.Context()); trouble != "" {
 				t.Error(trouble)
 			}
 			for _, text := range []string{"", "small", large} {
@@ -148,7 +148,7 @@ func TestVendorAdvice(t *testing.T) {
 	} {
 		v := vendors[c.vendor]
 		v.URL, v.Addressing = c.url, c.addressing
-		if got := openVendor(t, v, c.region).look(t.Context()); !strings.Contains(got, c.want) {
+		if got := openVendor(t, v, c.region).checkBucket(t.Context()); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}

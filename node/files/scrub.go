@@ -8,29 +8,29 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-// checkEvery is how often all content is read back, at checkRate bytes a second.
-const checkEvery, checkRate = 7 * 24 * time.Hour, 8 << 20
+// All content is scrubbed every scrubInterval, at scrubRate bytes per second.
+const scrubInterval, scrubRate = 7 * 24 * time.Hour, 8 << 20
 
-// damaged takes a copy away that is not as it was written: another node has one, which
-// the steward copies.
-func (c *Cluster) damaged(content Content, err error) error {
+// removeIfDamaged deletes the local copy if err is ErrDamaged, and wakes the Steward to fetch a good copy from another
+// node. It returns err, joined with any error from the deletion.
+func (c *Cluster) removeIfDamaged(content Content, err error) error {
 	if errors.Is(err, ErrDamaged) {
 		c.logger.Error("a file's copy on this disk is damaged and was removed; another node's takes its place", "file", content.Sum.String())
 		err = errors.Join(err, c.shelf.remove(content.Sum))
-		c.damages.Add(1)
-		take(c.removed) // unless the steward knows already
+		c.damagedCopies.Add(1)
+		tryAcquire(c.removed) // no effect if a wake-up is already pending
 	}
 	return err
 }
 
-// Check reads all content back, slowly, until ctx is done. A copy that is not what it was
-// is removed, and copied again with the next walk.
+// Check scrubs all content periodically, at a limited rate, until ctx is done. A corrupt copy is deleted, and the next
+// walk fetches it again.
 func (s *Steward) Check(ctx context.Context) error {
-	for wait := firstWalk; clock.Sleep(ctx, wait) == nil; wait = checkEvery {
+	for wait := firstWalkDelay; clock.Sleep(ctx, wait) == nil; wait = scrubInterval {
 		dirs, err := s.c.shelf.directories()
 		for _, dir := range dirs {
 			if err == nil {
-				err = s.checkAll(ctx, dir)
+				err = s.scrubDir(ctx, dir)
 			}
 		}
 		if err != nil && ctx.Err() == nil {
@@ -40,20 +40,20 @@ func (s *Steward) Check(ctx context.Context) error {
 	return nil
 }
 
-func (s *Steward) checkAll(ctx context.Context, dir string) error {
+func (s *Steward) scrubDir(ctx context.Context, dir string) error {
 	sums, err := s.c.shelf.list(dir)
 	if err != nil {
 		return err
 	}
 	for _, sum := range sums {
-		err := s.c.shelf.check(sum, func(read int) error {
-			return clock.Sleep(ctx, time.Duration(read)*time.Second/checkRate)
+		err := s.c.shelf.verify(sum, func(read int) error {
+			return clock.Sleep(ctx, time.Duration(read)*time.Second/scrubRate)
 		})
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 		if errors.Is(err, ErrDamaged) {
-			_ = s.c.damaged(Content{Sum: sum}, err)
+			_ = s.c.removeIfDamaged(Content{Sum: sum}, err)
 		} else if err != nil && !errors.Is(err, errNotExist) {
 			return err
 		}

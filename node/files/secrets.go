@@ -8,15 +8,15 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// The secrets of a file's object, beside [SecretUploader]. Each is a JSON string.
+// The secrets of a file's object, in addition to [SecretUploader]. Each is a JSON string.
 const (
-	// SecretURLToken is the unguessable part of the file's URL. A file without it is a legacy
-	// file: release 0.3.0 or an earlier one has stored it, and its id may download it.
+	// SecretURLToken is the unguessable part of the file's URL. A file without it is a legacy file from release 0.3.0
+	// or earlier, and may be downloadable by its id alone.
 	SecretURLToken = "urlToken"
 	// SecretBucketSum is the SHA-256 of content that a node has written to a bucket.
 	SecretBucketSum = "bucketSum"
-	// SecretApprovedSum is the SHA-256 of content that an import has approved. That content may
-	// replace what the file has, and need not match its metaData.
+	// SecretApprovedSum is the SHA-256 of content that an import has approved. That content may replace the file's
+	// current content, and need not match its metaData.
 	SecretApprovedSum = "approvedSum"
 )
 

@@ -11,47 +11,46 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Place is where a file belongs: which nodes have it follows from the object that
-// names it.
+// Place is the location of a file. It identifies the object that refers to the file, and that object's shard determines
+// which nodes store the file.
 type Place struct {
 	App wire.AppID
-	ID  string // of the object
+	ID  string // the object's id
 }
 
-// Why a file was not stored or cannot be read.
+// Errors from storing or reading a file.
 var (
 	ErrAbsent = errors.New("files: no node that answers has this content")
 	ErrTooFew = errors.New("files: too few nodes can store it now")
 	ErrFull   = errors.New("files: the disk is full")
 	ErrBusy   = errors.New("files: too many files are on their way at once")
 	ErrBucket = errors.New("files: the bucket cannot be used")
-	ErrSilent = errors.New("files: the store does not answer") // beside ErrBucket
+	ErrSilent = errors.New("files: the store does not answer") // always accompanied by ErrBucket
 	ErrShare  = errors.New("files: too many files of this app are on their way at once")
 )
 
-// Store is where the bytes of files are.
+// Store stores the contents of files.
 type Store interface {
-	// Put stores all that r has. Once it returns, the content survives the loss of a
-	// node. What has been read of r when it fails is gone.
+	// Put stores everything that it reads from r. After a successful Put, the content survives the loss of a node.
+	// After a failure, the bytes already read from r are discarded.
 	Put(ctx context.Context, at Place, r io.Reader) (Content, error)
-	// Open returns a reader of what was stored at a place. It ends with ctx.
+	// Open returns a reader for stored content. The reader stops working when ctx is done.
 	Open(ctx context.Context, at Place, c Content) (io.ReadSeekCloser, error)
 
-	// Begin returns the URL to which a client sends a file by itself, and what its object
-	// says of the content from the beginning. Without a URL the file goes to a node, which
-	// calls Put.
+	// Begin returns a URL to which the client can upload directly, and the initial Content for the file's object. If
+	// the URL is empty, the client uploads to a node, which calls Put.
 	Begin(ctx context.Context, at Place, life time.Duration) (url string, c Content, err error)
-	// Link returns the URL from which a client gets a file by itself, for some minutes.
-	// Without one a node calls Open.
+	// Link returns a short-lived URL from which the client can download directly. If the URL is empty, a node serves
+	// the file with Open.
 	Link(ctx context.Context, at Place, c Content, how Served) (url string, err error)
-	// Remove removes what no object names any more, where no [Steward] does it.
+	// Remove deletes content that is no longer needed. It does nothing for content that a [Steward] collects.
 	Remove(ctx context.Context, at Place, c Content) error
 }
 
-// Served is how a file is handed to a client.
+// Served describes the HTTP response for a download.
 type Served struct {
 	Method            string // GET or HEAD
-	Type, Disposition string // the headers that say what it is
+	Type, Disposition string // the headers Content-Type and Content-Disposition
 }
 
 func (at Place) key() string { return string(at.App) + "/" + at.ID }

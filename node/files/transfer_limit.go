@@ -7,50 +7,51 @@ import (
 )
 
 const (
-	// maxPuts is how many files a node takes at a time from clients, and twice as many from
-	// other nodes, so that of three none refuses what the others take. Each takes up to half
-	// a megabyte of memory.
+	// maxPuts limits a node's concurrent uploads from clients. It accepts twice as many from peers, so that in a
+	// cluster of three no node refuses a copy of an upload that another has accepted. Each upload uses up to half a
+	// megabyte of memory.
 	maxPuts = 32
-	// maxGets is how many readers a node serves at a time, and as many other nodes.
+	// maxGets limits a node's concurrent reads for clients. Reads for peers have a separate limit of the same size.
 	maxGets = 128
 )
 
-// places are how many files may be on their way from or to clients at once, shared fairly
-// by the apps whose files they are.
+// transferLimiter limits concurrent client transfers, and shares the slots fairly among apps.
 //
-// The last quarter is for apps that have no place yet. The rest is shared equally by the apps that
-// have files on their way; an app goes past its share only while enough are free for others.
-type places struct {
-	most int
+// The last quarter of the slots is reserved for apps that hold none. The rest is shared equally among the apps with
+// active transfers. An app may exceed its share only while enough slots remain free for others.
+type transferLimiter struct {
+	limit int
 
-	mu  sync.Mutex
-	all int
-	of  map[wire.AppID]int
+	mu    sync.Mutex
+	total int
+	byApp map[wire.AppID]int
 }
 
-func newPlaces(most int) *places { return &places{most: most, of: map[wire.AppID]int{}} }
+func newTransferLimiter(limit int) *transferLimiter {
+	return &transferLimiter{limit: limit, byApp: map[wire.AppID]int{}}
+}
 
-// enter takes a place. ErrBusy: there is none; ErrShare: there is none for this app.
-func (p *places) enter(app wire.AppID) error {
+// acquire takes a slot. It returns ErrBusy if all slots are in use, and ErrShare if the app has used up its share.
+func (p *transferLimiter) acquire(app wire.AppID) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	shared, has, apps := p.most-p.most/4, p.of[app], len(p.of)
+	shared, has, apps := p.limit-p.limit/4, p.byApp[app], len(p.byApp)
 	switch {
-	case p.all == p.most:
+	case p.total == p.limit:
 		return ErrBusy
-	case has > 0 && p.all >= shared, has > 0 && has >= shared/apps && shared-p.all <= p.most/8:
+	case has > 0 && p.total >= shared, has > 0 && has >= shared/apps && shared-p.total <= p.limit/8:
 		return ErrShare
 	}
-	p.all++
-	p.of[app]++
+	p.total++
+	p.byApp[app]++
 	return nil
 }
 
-func (p *places) leave(app wire.AppID) {
+func (p *transferLimiter) release(app wire.AppID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.all--
-	if p.of[app]--; p.of[app] == 0 {
-		delete(p.of, app)
+	p.total--
+	if p.byApp[app]--; p.byApp[app] == 0 {
+		delete(p.byApp, app)
 	}
 }

@@ -17,33 +17,34 @@ import (
 )
 
 const (
-	// UploadLife is how long after a client has said that a file comes it may begin to send it.
+	// UploadLife is how long a client has to start an upload after announcing it.
 	UploadLife = 24 * time.Hour
-	// late is how long after that what it has begun may still arrive, and more.
-	late = 24 * time.Hour
-	// maxEnded is how many uploads are ended before the next look at the objects.
-	maxEnded = 1000
+	// uploadGrace is the extra time after UploadLife for an upload in progress to finish. It includes a wide margin.
+	uploadGrace = 24 * time.Hour
+	// maxExpiredBatch is how many expired uploads are handled before the objects are scanned again.
+	maxExpiredBatch = 1000
 )
 
-// NotArrived is the condition that holds for a file whose content has not come to a node.
+// NotArrived is a where condition that matches a file whose content is not stored on the nodes.
 const NotArrived = `{"` + ColumnContent + `.sha256":{"$exists":false}}`
 
-// TooLargeError says that a file in a bucket has more bytes than its app allowed when it began.
+// TooLargeError reports that a file in a bucket exceeds the size limit that applied when its upload began.
 type TooLargeError struct{ Most int64 }
 
 func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("files: it has more than %d bytes", e.Most)
 }
 
-// Uploads are files of which clients have said that they come. The object is there first, and says
-// until when the content may come; if it does not, the object goes.
+// Uploads manages the uploads that clients have announced. A file's object is created first, with a deadline for its
+// content. If the content does not arrive in time, the object is deleted.
 type Uploads struct {
 	Store   Store
 	Objects data.Store
 }
 
-// Forget removes a file's object, and its content where nobody else would: before, so that it can be done again. On
-// the nodes' own disks content goes when no object has named it for a day.
+// Forget deletes a file's object if it matches condition. Content in a bucket is deleted first, regardless of the
+// condition, so that a failed call can be retried. Content on the nodes' disks is garbage collected once it has been
+// unreferenced for a day.
 func (u Uploads) Forget(ctx context.Context, at Place, condition json.RawMessage) error {
 	o, err := u.Objects.Get(ctx, at.object(), data.Asker{Node: true})
 	if err != nil {
@@ -57,8 +58,9 @@ func (u Uploads) Forget(ctx context.Context, at Place, condition json.RawMessage
 	return u.Objects.Delete(ctx, at.object(), data.Asker{Node: true}, condition)
 }
 
-// Measure removes a file that went past the nodes and is larger than its app allowed then, with a
-// TooLargeError. Once nobody can send it anew, that is seen to.
+// Measure checks the size of a file that was uploaded directly to a bucket. If the file exceeds the limit that applied
+// to its upload, Measure deletes it and returns a TooLargeError. Once the upload URL has expired the content can no
+// longer change, so Measure then records that no further check is needed.
 func (u Uploads) Measure(ctx context.Context, at Place, o *data.Object, now time.Time) error {
 	content, _ := ContentOf(o.Columns[ColumnContent])
 	if content.Bucket == "" || content.Size == 0 {
@@ -85,18 +87,18 @@ func (u Uploads) Measure(ctx context.Context, at Place, o *data.Object, now time
 	return err
 }
 
-// End sees to a file that can come no more: if it has not come, or is too large, it is removed.
+// End finalizes an upload whose deadline has passed. It deletes the file if the content never arrived or is too large.
 func (u Uploads) End(ctx context.Context, at Place, now time.Time) (removed bool, err error) {
 	o, err := u.Objects.Get(ctx, at.object(), data.Asker{Node: true})
 	if err != nil {
 		return false, err
 	}
 	column := o.Columns[ColumnContent]
-	if until := BegunUntil(column); until == 0 || !isOver(until, now) {
-		return false, nil // it has come meanwhile
+	if until := BegunUntil(column); until == 0 || !isExpired(until, now) {
+		return false, nil // the upload has completed in the meantime
 	}
 	condition := json.RawMessage(NotArrived)
-	if _, elsewhere := ContentOf(column); elsewhere {
+	if _, inBucket := ContentOf(column); inBucket {
 		err = u.Measure(ctx, at, o, now)
 		if large := new(*TooLargeError); errors.As(err, large) {
 			return true, nil
@@ -109,18 +111,20 @@ func (u Uploads) End(ctx context.Context, at Place, now time.Time) (removed bool
 	return err == nil, err
 }
 
-func isOver(until int64, now time.Time) bool { return now.After(time.UnixMilli(until).Add(late)) }
+func isExpired(until int64, now time.Time) bool {
+	return now.After(time.UnixMilli(until).Add(uploadGrace))
+}
 
-// Begun are the objects of uploads.
+// Begun enumerates the objects of pending uploads.
 type Begun interface {
-	// EachBegun calls f with those of which this node leads the shard, and until when each may
-	// come, until f returns false.
+	// EachBegun calls f with each pending upload and its deadline, until f returns false. It covers only the shards
+	// that this node leads.
 	EachBegun(f func(at Place, until int64) bool) error
 }
 
-// Run ends uploads from time to time, until ctx is done.
+// Run finalizes expired uploads periodically, until ctx is done.
 func (u Uploads) Run(ctx context.Context, begun Begun, wall clock.Wall, logger *slog.Logger) {
-	for wait := firstWalk; clock.Sleep(ctx, wait) == nil; wait = walkEvery {
+	for wait := firstWalkDelay; clock.Sleep(ctx, wait) == nil; wait = walkInterval {
 		ended, failed, err := u.endAll(ctx, begun, wall())
 		if ended > 0 {
 			logger.Info("uploads that were not finished have ended", "number", ended)
@@ -131,30 +135,33 @@ func (u Uploads) Run(ctx context.Context, begun Begun, wall clock.Wall, logger *
 	}
 }
 
-// endAll ends those whose time is over, some at a time, and tells how many it could not end, and why not the
-// first of them. Where a bucket is in the way, the others have their turn. Where it is the cluster, all wait.
+// endAll finalizes all expired uploads, in batches. It returns the numbers of deleted files and of failures, and the
+// first error.
+//
+// A bucket error does not stop the other uploads. Too many other errors in a row indicate a problem with the cluster,
+// and postpone the rest until the next run.
 func (u Uploads) endAll(ctx context.Context, begun Begun, now time.Time) (ended, failed int, err error) {
-	inRow := 0
-	u.Store = &askedOnce{Store: u.Store}
-	for over := []Place{{}}; len(over) > 0; {
+	failures := 0
+	u.Store = &failFastStore{Store: u.Store}
+	for expired := []Place{{}}; len(expired) > 0; {
 		var unread error
-		over, unread = nextOver(ctx, begun, now, over[len(over)-1])
+		expired, unread = nextExpired(ctx, begun, now, expired[len(expired)-1])
 		err = cmp.Or(err, unread)
-		for _, at := range over {
+		for _, at := range expired {
 			removed, one := u.End(ctx, at, now)
 			if removed {
 				ended++
 			}
 			if removed || one == nil || errors.Is(one, data.ErrNotFound) || errors.Is(one, data.ErrCondition) {
-				inRow = 0
+				failures = 0
 				continue
 			}
 			failed++
 			err = cmp.Or(err, one)
 			if !errors.Is(one, ErrBucket) {
-				inRow++
+				failures++
 			}
-			if inRow > maxInRow || ctx.Err() != nil {
+			if failures > maxConsecutiveFailures || ctx.Err() != nil {
 				return ended, failed, err
 			}
 		}
@@ -162,52 +169,53 @@ func (u Uploads) endAll(ctx context.Context, begun Begun, now time.Time) (ended,
 	return ended, failed, err
 }
 
-// askedOnce is a store that is not asked for the content of a bucket any more once it gave no answer: each
-// question would wait for as long.
-type askedOnce struct {
+// failFastStore stops calling the bucket after it has once failed to respond, because each further call would wait for
+// the same timeout.
+type failFastStore struct {
 	Store
-	silent error
+	unreachable error
 }
 
 // Open implements Store.
-func (s *askedOnce) Open(ctx context.Context, at Place, c Content) (io.ReadSeekCloser, error) {
-	if c.Bucket != "" && s.silent != nil {
-		return nil, s.silent
+func (s *failFastStore) Open(ctx context.Context, at Place, c Content) (io.ReadSeekCloser, error) {
+	if c.Bucket != "" && s.unreachable != nil {
+		return nil, s.unreachable
 	}
 	from, err := s.Store.Open(ctx, at, c)
-	return from, s.heard(err)
+	return from, s.observe(err)
 }
 
 // Remove implements Store.
-func (s *askedOnce) Remove(ctx context.Context, at Place, c Content) error {
-	if c.Bucket != "" && s.silent != nil {
-		return s.silent
+func (s *failFastStore) Remove(ctx context.Context, at Place, c Content) error {
+	if c.Bucket != "" && s.unreachable != nil {
+		return s.unreachable
 	}
-	return s.heard(s.Store.Remove(ctx, at, c))
+	return s.observe(s.Store.Remove(ctx, at, c))
 }
 
-func (s *askedOnce) heard(err error) error {
+func (s *failFastStore) observe(err error) error {
 	if errors.Is(err, ErrSilent) {
-		s.silent = err
+		s.unreachable = err
 	}
 	return err
 }
 
-// nextOver returns the first ones after a place whose time is over.
-func nextOver(ctx context.Context, begun Begun, now time.Time, after Place) (over []Place, err error) {
+// nextExpired returns the next batch of expired uploads: up to maxExpiredBatch that sort after the given place, in
+// order.
+func nextExpired(ctx context.Context, begun Begun, now time.Time, after Place) (expired []Place, err error) {
 	cut := func() {
-		slices.SortFunc(over, Place.compare)
-		over = over[:min(len(over), maxEnded)]
+		slices.SortFunc(expired, Place.compare)
+		expired = expired[:min(len(expired), maxExpiredBatch)]
 	}
 	err = begun.EachBegun(func(at Place, until int64) bool {
-		if isOver(until, now) && at.compare(after) > 0 {
-			over = append(over, at)
+		if isExpired(until, now) && at.compare(after) > 0 {
+			expired = append(expired, at)
 		}
-		if len(over) == 2*maxEnded {
+		if len(expired) == 2*maxExpiredBatch {
 			cut()
 		}
 		return ctx.Err() == nil
 	})
 	cut()
-	return over, err
+	return expired, err
 }

@@ -72,7 +72,7 @@ func TestSilentStore(t *testing.T) {
 	}
 	s := &silent{}
 	for round := range 2 {
-		_, failed, err := Uploads{Store: s, Objects: objects}.endAll(t.Context(), all, time.UnixMilli(2).Add(late))
+		_, failed, err := Uploads{Store: s, Objects: objects}.endAll(t.Context(), all, time.UnixMilli(2).Add(uploadGrace))
 		if failed != len(all) || !errors.Is(err, ErrBucket) || s.asked != round+1 {
 			t.Errorf("%d have not ended, %v, and it was asked %d times in %d rounds", failed, err, s.asked, round+1)
 		}
@@ -83,7 +83,7 @@ func TestSilentStore(t *testing.T) {
 func TestUploadsAfterABucket(t *testing.T) {
 	objects := datatest.New(func() int64 { return 1 })
 	var all begun
-	const stuck, others = maxEnded + 100, 20
+	const stuck, others = maxExpiredBatch + 100, 20
 	for i := range stuck + others {
 		c := Content{Until: 1}
 		if i < stuck {
@@ -99,10 +99,10 @@ func TestUploadsAfterABucket(t *testing.T) {
 		}
 		all = append(all, at)
 	}
-	now := time.UnixMilli(2).Add(late)
+	now := time.UnixMilli(2).Add(uploadGrace)
 	broken := &failing{Store: objects}
 	u := Uploads{Store: noBucket{}, Objects: broken}
-	if ended, _, err := u.endAll(t.Context(), all, now); ended != 0 || err == nil || broken.tries != maxInRow+1 {
+	if ended, _, err := u.endAll(t.Context(), all, now); ended != 0 || err == nil || broken.tries != maxConsecutiveFailures+1 {
 		t.Errorf("without a quorum %d have ended after %d tries, %v", ended, broken.tries, err)
 	}
 	u.Objects = objects

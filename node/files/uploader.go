@@ -18,7 +18,7 @@ func BelongsTo(file *document.Document, user wire.UserID) bool {
 		Owner wire.UserID `json:"owner"`
 	}
 	var uploader wire.UserID
-	_ = json.Unmarshal(file.Column("metaData"), &meta) // an invalid value names nobody
+	_ = json.Unmarshal(file.Column("metaData"), &meta) // an invalid value leaves the owner empty
 	for _, secret := range file.Secrets {
 		if secret.Name == SecretUploader {
 			_ = json.Unmarshal(secret.Value, &uploader)
@@ -27,5 +27,5 @@ func BelongsTo(file *document.Document, user wire.UserID) bool {
 	return user != "" && (uploader == user || uploader == "" && meta.Owner == user && user != anonymousOwner)
 }
 
-// anonymousOwner is the owner that the SDKs name if nobody is signed in.
+// anonymousOwner is the owner that the SDKs set if no user is signed in.
 const anonymousOwner = "unknown"

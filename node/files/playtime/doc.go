@@ -1,7 +1,7 @@
 // Package playtime finds the duration of a recording, in the formats that phones and browsers
 // write: MP4 with its relatives (M4A, 3GP, MOV), WebM, Ogg, AMR, AAC, MP3 and WAV.
 //
-// A duration is right or absent. A recorder that writes a stream cannot go back to put the length
-// into the header, and an upload may be cut off, so a header counts only if the file agrees with
-// it. Otherwise the frames are counted. Nothing is decoded, and reading is bounded.
+// A duration is either correct or unknown. A streaming recorder cannot go back to write the length into the header, and
+// an upload may be truncated. So a header is trusted only if it is consistent with the file. Otherwise the frames are
+// counted. Nothing is decoded, and the number of bytes read is bounded.
 package playtime

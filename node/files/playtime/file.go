@@ -3,7 +3,7 @@ package playtime
 import "io"
 
 const (
-	// maxRead is how many bytes of a file are read. A duration that needs more stays unknown.
+	// maxRead limits the bytes that are read from a file. A duration that needs more stays unknown.
 	maxRead = 64 << 20
 	// windowSize is how many bytes are read at a time. Each seek may cost a request to another node.
 	windowSize = 32 << 10
@@ -13,13 +13,13 @@ const (
 type file struct {
 	from     io.ReadSeeker
 	size     int64
-	window   []byte // the bytes before position
-	position int64  // of from
+	window   []byte // the buffered bytes, which end at position
+	position int64  // the current offset of from
 	read     int64
 	failed   bool // a read has failed, or maxRead is reached
 }
 
-// at returns n bytes, which are valid until the next call, or nil if there are not as many.
+// at returns n bytes at an offset, or nil if they are not available. They are valid until the next call.
 func (f *file) at(offset int64, n int) []byte {
 	if f.failed || offset < 0 || offset > f.size-int64(n) {
 		return nil

@@ -7,10 +7,10 @@ import (
 )
 
 const (
-	// maxCounted is how many bytes of frames are read if they all have one size. The rest of such a
-	// file has the same bit rate.
+	// maxCounted limits the bytes that are read if all frames have the same size. The rest of such a file is assumed to
+	// have the same bit rate.
 	maxCounted = 8 << 20
-	// frameHeader is how many bytes describe a frame, in any of the formats.
+	// frameHeader is enough bytes to hold a frame header in any of the formats.
 	frameHeader = 7
 
 	amrMagic, amrWideMagic = "#!AMR\n", "#!AMR-WB\n"
@@ -33,28 +33,28 @@ func (f *file) frameAt(offset int64, parse frameParser) frame {
 	return parse(head[:])
 }
 
-// countFrames adds up the frames from an offset on. It skips tags and other bytes between them.
+// countFrames sums the durations of the frames from an offset onward. It skips tags and other bytes between frames.
 func countFrames(f *file, begin int64, parse frameParser) time.Duration {
 	var seconds float64
 	var counted, largest int64
-	smallest, inStep := f.size, true
+	smallest, inSync := f.size, true
 	for at := begin; at < f.size && !f.failed; {
 		next := f.frameAt(at, parse)
-		// After other bytes, a header could be a coincidence, unless another one follows.
-		if inStep = next.size > 0 && at+next.size <= f.size && (inStep || f.frameAt(at+next.size, parse).size > 0); !inStep {
+		// After skipped bytes, a header may be a false match, so it counts only if another header follows it.
+		if inSync = next.size > 0 && at+next.size <= f.size && (inSync || f.frameAt(at+next.size, parse).size > 0); !inSync {
 			at++
 			continue
 		}
 		at, counted, seconds = at+next.size, counted+next.size, seconds+next.seconds
 		smallest, largest = min(smallest, next.size), max(largest, next.size)
 		if at > maxCounted-windowSize && counted == at-begin && counted > maxCounted/2 && largest-smallest <= 1 { // MP3 pads some frames
-			return lasts(seconds*float64(f.size-begin), float64(counted))
+			return toDuration(seconds*float64(f.size-begin), float64(counted))
 		}
 	}
 	if counted < (f.size-begin)/2 {
 		return 0
 	}
-	return lasts(seconds, 1)
+	return toDuration(seconds, 1)
 }
 
 //nolint:gochecknoglobals // tables that never change
@@ -63,7 +63,7 @@ var (
 	amrWideSizes = [16]int64{18, 24, 33, 37, 41, 47, 51, 59, 61, 6, 14: 1, 15: 1}
 	aacRates     = [16]int64{96000, 88200, 64000, 48000, 44100, 32000, 24000, 22050, 16000, 12000, 11025, 8000, 7350}
 	mp3Rates     = [4][4]int64{3: {44100, 48000, 32000}, 2: {22050, 24000, 16000}, 0: {11025, 12000, 8000}} // by version: 1, 2 and 2.5
-	mp3Kilobits  = [2][16]int64{                                                                            // a second: of version 1, and of the others
+	mp3Kilobits  = [2][16]int64{                                                                            // kbit/s, for version 1 and for the other versions
 		{0, 32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320},
 		{0, 8, 16, 24, 32, 40, 48, 56, 64, 80, 96, 112, 128, 144, 160},
 	}
@@ -97,7 +97,7 @@ func mp3Frame(head []byte) frame {
 // ofMPEG measures AAC or MP3, which may follow an ID3 tag and its padding.
 func ofMPEG(f *file) time.Duration {
 	begin := int64(0)
-	for tag := f.at(0, 10); bytes.HasPrefix(tag, []byte("ID3")); tag = f.at(begin, 10) { // its length has 7 bits in each byte
+	for tag := f.at(0, 10); bytes.HasPrefix(tag, []byte("ID3")); tag = f.at(begin, 10) { // the tag's length has 7 bits per byte
 		begin += 10 + (int64(tag[6]&127)<<21 | int64(tag[7]&127)<<14 | int64(tag[8]&127)<<7 | int64(tag[9]&127))
 	}
 	for limit := begin + windowSize; begin < limit && f.number(begin, 1) != 0xff; {
@@ -111,7 +111,7 @@ func ofMPEG(f *file) time.Duration {
 		return 0
 	}
 	if frames := xingFrames(f.at(begin, 64), f.size-begin); frames > 0 {
-		return lasts(float64(frames)*first.seconds, 1)
+		return toDuration(float64(frames)*first.seconds, 1)
 	}
 	return countFrames(f, begin, mp3Frame)
 }

@@ -9,23 +9,23 @@ import (
 // maxTracks bounds the memory for the tracks of an MP4 or a WebM.
 const maxTracks = 64
 
-// movie is what the boxes of an MP4 have said so far. A box is
+// movie holds the state from the MP4 boxes parsed so far. A box is
 //
-//	| length with itself, 4 | type, 4 | data |
+//	| length including the header, 4 | type, 4 | data |
 //
 // where length 1 means that the length is in the next 8 bytes, and 0 that the box ends with the
 // file. The data of the boxes that are read here begins with | version | flags, 3 |.
 type movie struct {
 	*file
 
-	announced  time.Duration // by mvhd, which does not count fragments
+	announced  time.Duration // the duration in mvhd, which excludes fragments
 	fragmented bool
 	tracks     map[uint64]*mp4Track
-	track      *mp4Track // that the current trak or traf is about
-	sample     uint64    // the duration of a sample in the current traf, unless it has its own
+	track      *mp4Track // the track of the current trak or traf
+	sample     uint64    // the default sample duration in the current traf
 }
 
-// mp4Track counts in units of its own.
+// mp4Track holds a track's times, in its own time scale of perSecond units per second.
 type mp4Track struct {
 	perSecond, defaultSample uint64
 	begin, end               uint64
@@ -36,10 +36,10 @@ func ofMP4(f *file) time.Duration {
 	for at := int64(0); at+8 <= f.size && !f.failed; {
 		kind, data, end := m.box(at)
 		if end < data || end > f.size {
-			if kind == "mdat" || m.fragmented { // it is cut off
+			if kind == "mdat" || m.fragmented { // the file is truncated
 				return 0
 			}
-			break // some phones append data that is no box
+			break // some phones append data that is not a box
 		}
 		switch at = end; kind {
 		case "moov", "trak", "mdia", "minf", "stbl", "mvex", "moof", "traf":
@@ -53,7 +53,7 @@ func ofMP4(f *file) time.Duration {
 	}
 	var longest time.Duration
 	for _, t := range m.tracks {
-		longest = max(longest, lasts(float64(t.end-t.begin), float64(t.perSecond)))
+		longest = max(longest, toDuration(float64(t.end-t.begin), float64(t.perSecond)))
 	}
 	return longest
 }
@@ -95,7 +95,7 @@ func (m *movie) readBox(kind string, data, end int64) {
 	}
 }
 
-// timeSize returns the bytes of a time, which depend on the box's version.
+// timeSize returns the size of a time field in bytes, which depends on the box's version.
 func (m *movie) timeSize(data int64) int { return 4 + 4*int(m.number(data, 1)&1) }
 
 // readHeader reads | created | modified |, and then the id of a track or | units a second, 4 | duration |.
@@ -108,8 +108,8 @@ func (m *movie) readHeader(kind string, data int64) {
 	case "mdhd":
 		m.track.perSecond = value
 	default:
-		if units := m.number(at+4, size); units != math.MaxUint32 { // which means unknown
-			m.announced = lasts(float64(units), float64(value))
+		if units := m.number(at+4, size); units != math.MaxUint32 { // MaxUint32 means unknown
+			m.announced = toDuration(float64(units), float64(value))
 		}
 	}
 }
@@ -134,8 +134,8 @@ func (m *movie) readFragmentHeader(data int64) {
 	}
 }
 
-// readRun reads | samples, 4 |, up to two more fields, and up to four for each sample, of which the
-// first is its duration. The flags say which there are.
+// readRun reads a trun box: | samples, 4 |, up to two more fields, and then up to four fields per sample. A sample's
+// duration is its first field. The flags determine which fields are present.
 func (m *movie) readRun(data, end int64) {
 	const ofRun, ofSample, hasDurations = 0x005, 0xf00, 0x100
 	flags, samples := m.number(data, 4), m.number(data+4, 4)

@@ -8,11 +8,11 @@ import (
 
 // oggPage is | "OggS" | version | flags | position, 8 | stream, 4 | number, 4 | checksum, 4 | count | lengths | data |.
 type oggPage struct {
-	first              bool // of its stream
+	first              bool // this is the first page of its stream
 	stream             uint32
-	position           int64 // in samples, after the last packet that ends in it; -1: none does
-	packets            int64 // that end in it
-	lengths, data, end int64 // offsets
+	position           int64 // sample position after the last packet that ends on this page; -1 if no packet does
+	packets            int64 // number of packets that end on this page
+	lengths, data, end int64 // file offsets
 }
 
 // oggStream is an Opus or Vorbis stream.
@@ -20,21 +20,21 @@ type oggStream struct {
 	id        uint32
 	opus      bool
 	rate      float64
-	maxPacket int64 // samples
-	start     int64 // the position of its first sample, which is not 0 in a part of a broadcast
+	maxPacket int64 // maximum samples per packet
+	start     int64 // position of the first sample; not 0 in an excerpt of a live stream
 	skipped   int64 // samples at the start that are not played
 	packets   int64
 	position  int64
 }
 
-// ofOgg adds up the streams that follow one another. It does not measure a video, whose streams are interleaved.
+// ofOgg sums the durations of chained streams. It returns 0 for a video, whose streams are interleaved.
 func ofOgg(f *file) time.Duration {
 	var total time.Duration
 	var s oggStream
 	for at := int64(0); ; {
 		page, ok := readPage(f, at)
 		if !ok {
-			if at+maxOggPage < f.size { // more is left than a page that is cut off
+			if at+maxOggPage < f.size { // the remainder is too long to be one truncated page
 				return 0
 			}
 			return total + s.duration()
@@ -47,7 +47,7 @@ func ofOgg(f *file) time.Duration {
 		if s.opus && s.position == 0 && page.position > 0 {
 			s.start = max(page.position-opusSamples(f, page), 0)
 		}
-		// Only a decoder could tell where a Vorbis stream starts.
+		// A Vorbis stream that starts at a later position is rejected, because finding its start would need a decoder.
 		if s.rate == 0 || page.stream != s.id || page.position-s.start > s.packets*s.maxPacket {
 			return 0
 		}
@@ -74,7 +74,7 @@ func readPage(f *file, at int64) (p oggPage, ok bool) {
 	return p, p.end <= f.size
 }
 
-// newStream reads the first packet. The rate is 0 for another codec.
+// newStream parses the first packet of a stream. The rate is 0 if the codec is neither Opus nor Vorbis.
 func newStream(id uint32, head []byte) oggStream {
 	switch {
 	case bytes.HasPrefix(head, []byte("OpusHead")):
@@ -87,10 +87,11 @@ func newStream(id uint32, head []byte) oggStream {
 }
 
 func (s oggStream) duration() time.Duration {
-	return lasts(float64(s.position-s.start-s.skipped), s.rate)
+	return toDuration(float64(s.position-s.start-s.skipped), s.rate)
 }
 
-// opusSamples adds up the packets that end in a stream's first page of sound. A length of 255 continues a packet.
+// opusSamples sums the samples of the packets that end on a stream's first audio page. A segment length of 255 means
+// that the packet continues.
 func opusSamples(f *file, page oggPage) (samples int64) {
 	begin, end := page.data, page.data
 	for _, length := range bytes.Clone(f.at(page.lengths, int(page.data-page.lengths))) {

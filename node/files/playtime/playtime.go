@@ -43,10 +43,10 @@ func (f *file) duration() time.Duration {
 	}
 }
 
-// lasts converts a number of units to a duration. It returns 0 for one that no recording has.
-func lasts(units, perSecond float64) time.Duration {
+// toDuration converts a number of time units to a duration. It returns 0 if the result is implausible for a recording.
+func toDuration(units, perSecond float64) time.Duration {
 	const longest = 30 * 24 * time.Hour
-	if seconds := units / perSecond; seconds > 0 && seconds <= longest.Seconds() { // nor NaN
+	if seconds := units / perSecond; seconds > 0 && seconds <= longest.Seconds() { // also rejects NaN
 		return time.Duration(seconds * float64(time.Second))
 	}
 	return 0

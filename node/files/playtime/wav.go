@@ -26,14 +26,14 @@ func ofWAV(f *file) time.Duration {
 			samples = le.Uint32(head[8:])
 		case "data":
 			whole := length <= f.size-at && (length > 0 || complete)
-			if !whole { // a stream has 0 or a huge length
+			if !whole { // a streamed recording declares a length of 0 or a huge one
 				length, samples = f.size-at, 0
 			}
 			const pcm, float, aLaw, muLaw, extensible = 1, 3, 6, 7, 0xfffe
 			if slices.Contains([]uint32{pcm, float, aLaw, muLaw, extensible}, format) {
-				return lasts(float64(length), float64(rate)*float64(sampleSize))
+				return toDuration(float64(length), float64(rate)*float64(sampleSize))
 			}
-			return lasts(float64(samples), float64(rate))
+			return toDuration(float64(samples), float64(rate))
 		}
 		at += length + length%2
 	}

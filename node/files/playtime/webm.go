@@ -20,18 +20,19 @@ const (
 	idSimpleBlock    = 0xa3
 )
 
-// webm is what the elements of a WebM have said so far. Times are in ticks.
+// webm holds the state from the WebM elements parsed so far. Times are in ticks.
 type webm struct {
 	*file
 
-	tick      float64 // nanoseconds
+	tick      float64 // nanoseconds per tick
 	announced float64
 	complete  bool // the segment has a length, and the file has all of it
 	cluster   int64
 	tracks    map[uint64]webmTrack
 }
 
-// webmTrack has the times of a track's blocks. The last one is taken to last as long as the shortest step.
+// webmTrack holds the timestamps of a track's blocks. The last block is assumed to last for step, the shortest interval
+// between two blocks.
 type webmTrack struct{ first, last, previous, step int64 }
 
 // ofWebM reads the times of all blocks, unless the header has a duration. A browser's recording has none.
@@ -40,10 +41,10 @@ func ofWebM(f *file) time.Duration {
 	for at := int64(0); at < f.size; {
 		id, data, end := w.element(at)
 		switch {
-		case id == idHeader && at > 0, id == 0 && f.size-at > 12: // two files are joined, or it is damaged
+		case id == idHeader && at > 0, id == 0 && f.size-at > 12: // two files were concatenated, or the file is corrupt
 			return 0
 		case id == idCluster && w.complete && w.announced > 0:
-			return lasts(w.announced*w.tick, 1e9)
+			return toDuration(w.announced*w.tick, 1e9)
 		case id == idSegment:
 			w.complete, at = end == f.size, data
 		case id == idInfo, id == idCluster, id == idBlockGroup:
@@ -56,8 +57,8 @@ func ofWebM(f *file) time.Duration {
 	return w.span()
 }
 
-// element returns an element's id, or 0, and the offsets at which its data begins and ends. An
-// unknown length ends past the file.
+// element returns an element's id (0 if it is invalid), and the offsets at which its data begins and ends. If the
+// length is unknown, end is past the end of the file.
 func (w *webm) element(at int64) (id uint64, data, end int64) {
 	_, idSize := w.varint(at)
 	length, lengthSize := w.varint(at + int64(idSize))
@@ -71,7 +72,8 @@ func (w *webm) element(at int64) (id uint64, data, end int64) {
 	return w.number(at, idSize), data, data + int64(length)
 }
 
-// varint reads a number whose first 1 bit says how many bytes it has. The size of an invalid one is 0.
+// varint reads a variable-length integer, whose size is given by the position of its first 1 bit. The size is 0 if the
+// integer is invalid.
 func (w *webm) varint(at int64) (value uint64, size int) {
 	if size = bits.LeadingZeros8(uint8(w.number(at, 1))) + 1; size > 8 {
 		return 0, 0
@@ -117,5 +119,5 @@ func (w *webm) span() time.Duration {
 	for _, t := range w.tracks {
 		begin, end = min(begin, float64(t.first)), max(end, float64(t.last+t.step))
 	}
-	return lasts((end-begin)*w.tick, 1e9)
+	return toDuration((end-begin)*w.tick, 1e9)
 }

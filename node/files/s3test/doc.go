@@ -1,2 +1,2 @@
-// Package s3test gives tests a server that speaks S3, on loopback.
+// Package s3test runs an S3-compatible server on loopback for tests.
 package s3test

@@ -22,7 +22,8 @@ const (
 // Start starts minio with a bucket, and returns its URL. Without minio the test is skipped.
 func Start(t *testing.T, bucket string) string { return StartIn(t, bucket, "") }
 
-// StartIn is [Start] for a server that refuses signatures for any other region. Empty: it accepts all.
+// StartIn is like [Start], but the server accepts only signatures for the given region. With an empty region, it
+// accepts all.
 func StartIn(t *testing.T, bucket, region string) string {
 	program, err := exec.LookPath("minio")
 	if err != nil {
@@ -42,12 +43,12 @@ func StartIn(t *testing.T, bucket, region string) string {
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = server.Wait() }) // the context has ended it
+	t.Cleanup(func() { _ = server.Wait() }) // canceling the test's context has killed the process
 	client, err := minio.New(address, &minio.Options{Creds: credentials.NewStaticV4(AccessKey, SecretKey, ""), Region: region})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for end := time.Now().Add(30 * time.Second); ; time.Sleep(50 * time.Millisecond) { // it is another process, with a clock of its own
+	for end := time.Now().Add(30 * time.Second); ; time.Sleep(50 * time.Millisecond) { // poll in real time, because minio is a separate process
 		err := client.MakeBucket(t.Context(), bucket, minio.MakeBucketOptions{})
 		if err == nil {
 			return "http://" + address

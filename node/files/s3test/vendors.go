@@ -8,20 +8,20 @@ import (
 	"strings"
 )
 
-// Bucket is a name that all vendors allow. Tencent COS wants the account's number at its end.
+// Bucket is a bucket name that all vendors accept. Tencent COS requires the account number as a suffix.
 const Bucket = "tea-1250000000"
 
 const (
 	ossHost = "s3.oss-cn-hangzhou.aliyuncs.com"
 	cosHost = "cos.ap-guangzhou.myqcloud.com"
 	awsHost = "s3.dualstack.eu-west-1.amazonaws.com"
-	// domains are those under which minio takes the bucket from the host name.
+	// domains lists the domains under which minio reads the bucket from the host name.
 	domains = ossHost + "," + cosHost + "," + awsHost + ",example.org"
 )
 
-// Vendor is an http.RoundTripper that stands for a vendor's service. It refuses what the vendor
-// documents that it refuses, and passes the rest to minio, which checks the signature. It never
-// resolves a host name.
+// Vendor is an http.RoundTripper that simulates a vendor's S3 service. It refuses the requests that the vendor's
+// documentation says are refused. It forwards the rest to minio, which checks the signature. It never resolves a host
+// name.
 type Vendor struct {
 	Name            string
 	URL, Addressing string // as an operator configures them
@@ -32,7 +32,7 @@ type Vendor struct {
 	refuse func(*http.Request) *http.Response
 }
 
-// Vendors returns the vendors, in front of the minio at this URL, which has [Bucket].
+// Vendors returns all simulated vendors. They forward to the minio at minioURL, which must have [Bucket].
 func Vendors(minioURL string) []Vendor {
 	all := []Vendor{
 		{Name: "OSS", URL: "https://" + ossHost, FixedType: true, refuse: ossEndpoint},
@@ -51,11 +51,11 @@ func Vendors(minioURL string) []Vendor {
 
 // RoundTrip implements http.RoundTripper.
 func (v Vendor) RoundTrip(r *http.Request) (*http.Response, error) {
-	if answer := v.refuse(r); answer != nil {
+	if response := v.refuse(r); response != nil {
 		if r.Body != nil {
 			_ = r.Body.Close()
 		}
-		return answer, nil
+		return response, nil
 	}
 	r = r.Clone(r.Context())
 	r.Host, r.URL.Scheme, r.URL.Host = r.URL.Host, "http", v.minio
@@ -78,7 +78,8 @@ func ossEndpoint(r *http.Request) *http.Response {
 	return oss(r)
 }
 
-// ossDomain is an account opened after 2025-03-20, with a bucket in mainland China.
+// ossDomain simulates an OSS account opened after 2025-03-20, with a bucket in mainland China. Such a bucket must be
+// accessed through a custom domain.
 func ossDomain(r *http.Request) *http.Response {
 	if r.URL.Host != Bucket+".example.org" {
 		return refusal(r, http.StatusBadRequest, "PublicEndpointForbidden")
@@ -88,15 +89,15 @@ func ossDomain(r *http.Request) *http.Response {
 
 func oss(r *http.Request) *http.Response {
 	switch {
-	case r.URL.Query().Has("response-content-type"): // 0017-00000902
+	case r.URL.Query().Has("response-content-type"): // OSS error 0017-00000902
 		return refusal(r, http.StatusBadRequest, "InvalidRequest")
-	case strings.HasPrefix(r.Header.Get("X-Amz-Content-Sha256"), "STREAMING-"): // 0017-00000804: aws-chunked, with or without a trailer
+	case strings.HasPrefix(r.Header.Get("X-Amz-Content-Sha256"), "STREAMING-"): // OSS error 0017-00000804: aws-chunked, with or without a trailer
 		return refusal(r, http.StatusBadRequest, "InvalidArgument")
 	}
 	return nil
 }
 
-// cos is a bucket made after 2024-01-01. COS documents only the first version of ListObjects.
+// cos simulates a COS bucket created after 2024-01-01. COS documents only version 1 of ListObjects.
 func cos(r *http.Request) *http.Response {
 	switch {
 	case r.URL.Host != Bucket+"."+cosHost:
@@ -109,18 +110,18 @@ func cos(r *http.Request) *http.Response {
 
 var signedRegion = regexp.MustCompile(`/\d{8}/([^/]*)/s3/aws4_request`)
 
-// aws has the bucket in eu-west-1, and names that region in its refusals.
+// aws simulates a bucket in eu-west-1. Its error responses name that region.
 func aws(r *http.Request) *http.Response {
-	var answer *http.Response
+	var response *http.Response
 	region := signedRegion.FindStringSubmatch(r.Header.Get("Authorization") + r.URL.Query().Get("X-Amz-Credential"))
 	switch {
 	case r.URL.Host != Bucket+"."+awsHost:
-		answer = refusal(r, http.StatusMovedPermanently, "PermanentRedirect")
+		response = refusal(r, http.StatusMovedPermanently, "PermanentRedirect")
 	case region == nil || region[1] != "eu-west-1":
-		answer = refusal(r, http.StatusBadRequest, "AuthorizationHeaderMalformed")
+		response = refusal(r, http.StatusBadRequest, "AuthorizationHeaderMalformed")
 	default:
 		return nil
 	}
-	answer.Header.Set("X-Amz-Bucket-Region", "eu-west-1")
-	return answer
+	response.Header.Set("X-Amz-Bucket-Region", "eu-west-1")
+	return response
 }

@@ -2,17 +2,17 @@ package thumbnail
 
 import "container/list"
 
-// key names a thumbnail. With a zero Wanted it names all thumbnails of a source.
+// key identifies a thumbnail. A key with a zero Wanted covers all thumbnails of a source.
 type key struct {
 	source string
 	wanted Wanted
 }
 
-// entry is a thumbnail, or the fact that there is none.
+// entry is a cached thumbnail, or a cached failure to make one.
 type entry struct {
 	key     key
-	data    []byte // nil: ErrPicture
-	readers int    // responses that are sending it
+	data    []byte // nil for a cached ErrPicture
+	readers int    // number of responses that are sending data
 }
 
 // entryOverhead covers an entry's struct, list element and map slot.
@@ -20,8 +20,8 @@ const entryOverhead = 384
 
 func (e *entry) size() int { return cap(e.data) + len(e.key.source) + entryOverhead }
 
-// cache evicts the least recently used entries. It never evicts one that is being sent, so its
-// capacity also bounds the memory that slow clients hold. The caller synchronizes.
+// cache is an LRU cache of thumbnails. It never evicts an entry that is being sent, so its capacity also bounds the
+// memory that slow clients hold. Service.mu guards it.
 type cache struct {
 	free    int
 	recency list.List // of *entry, the most recent first
@@ -40,7 +40,8 @@ func (c *cache) get(k key) *entry {
 	return element.Value.(*entry)
 }
 
-// add does nothing if entries that are being sent leave no room.
+// add inserts an entry, and evicts others to make space. It drops the new entry if those that are being sent leave too
+// little space.
 func (c *cache) add(e *entry) {
 	if c.entries[e.key] != nil {
 		return

@@ -6,19 +6,19 @@ import (
 	"time"
 )
 
-// cost is what a step takes. The formulas follow the allocations and loops of the decoders,
-// and TestMemoryEstimate compares them with the real ones.
+// cost is the estimated memory and CPU time of a step. The formulas model the allocations and loops of the decoders.
+// TestMemoryEstimate compares them with measurements.
 type cost struct {
 	memory int64         // bytes; an upper bound
 	time   time.Duration // on one core of a current server; typical of detailed images
 }
 
-// plus adds n units that each take some bytes and nanoseconds.
+// plus adds the cost of n units, given the bytes and nanoseconds per unit.
 func (c cost) plus(n, memory, nanoseconds int64) cost {
 	return cost{c.memory + n*memory, c.time + time.Duration(n*nanoseconds)}
 }
 
-// slowPixel is the extra time, in nanoseconds, of a pixel type for which image/draw has no fast path.
+// slowPixel is the extra time per pixel, in nanoseconds, for a pixel type that has no fast path in image/draw.
 const slowPixel = 12
 
 // decodeCost returns the cost of decoding a file whose header Measure has accepted.
@@ -35,12 +35,12 @@ func decodeCost(file []byte, p Picture) (cost, bool) {
 		return cost{}.plus(width*height, 2, 5+slowPixel).plus(min(int64(len(file)), 2*width*height), 0, 12), true
 	case "webp":
 		return webpCost(firstFrame(file, p))
-	default: // it can only be measured
+	default: // other formats can be measured but not decoded
 		return cost{}, false
 	}
 }
 
-// renderCost adds the scaler, the thumbnail and its encoding.
+// renderCost adds the cost of scaling, of the thumbnail's pixels, and of encoding them.
 func (c cost) renderCost(part image.Rectangle, size image.Point, w Wanted) cost {
 	const fixed = 3 << 20 // tables and buffers of the decoder, and of the compressors for the pixels and the profile
 	perPixel := int64(130)
@@ -54,14 +54,14 @@ func (c cost) renderCost(part image.Rectangle, size image.Point, w Wanted) cost 
 		plus(encodedBound(size), 2, 0)                         // the buffer, and the copy of its used part
 }
 
-// encodedBound is the most that an encoded thumbnail may take.
+// encodedBound returns the maximum size of an encoded thumbnail, in bytes.
 func encodedBound(size image.Point) int64 {
 	return min(4*int64(size.X+16)*int64(size.Y+16)+32<<10, maxThumbnail)
 }
 
 func pngCost(file []byte, width, height int64) cost {
 	const gray, rgb, palette, grayAlpha = 0, 2, 3, 4
-	depth, kind, interlaced := int64(file[24]), file[25], file[28] != 0 // of IHDR
+	depth, kind, interlaced := int64(file[24]), file[25], file[28] != 0 // fields of IHDR
 	channels, stored, perPixel := int64(4), int64(4), int64(0)
 	switch kind {
 	case gray:
@@ -90,7 +90,7 @@ func pngCost(file []byte, width, height int64) cost {
 		plus(int64(len(file)), 0, 22)
 }
 
-// pngHasTransparency looks for a tRNS chunk, with which gray pixels are stored as RGBA.
+// pngHasTransparency reports whether the file has a tRNS chunk, which makes the decoder store gray pixels as RGBA.
 func pngHasTransparency(file []byte) bool {
 	// Chunks: | length, 4 | type, 4 | data | checksum, 4 |
 	for at := int64(8); at+8 <= int64(len(file)); at += 12 + int64(binary.BigEndian.Uint32(file[at:])) {
@@ -122,9 +122,9 @@ func webpCost(frame webpFrame) (cost, bool) {
 	return c, false
 }
 
-// losslessCost adds a VP8L stream. Only decoding tells how many groups of Huffman trees it has, so
-// the memory is for as many as its length and its tiles allow. Each tree also leaves about half its
-// size in short-lived garbage, which is not counted.
+// losslessCost adds the cost of a VP8L stream. The number of Huffman tree groups is unknown before decoding, so the
+// estimate assumes the most that the stream's length and tile count allow. Each tree also produces about half its size
+// in short-lived garbage, which is not counted.
 func (c cost) losslessCost(width, height, length int64) cost {
 	const maxGroups, groupMemory, minLargeGroup = 2600, 56 << 10, 4
 	tiles := ceilDiv(width, 4) * ceilDiv(height, 4)

@@ -1,15 +1,15 @@
 package thumbnail
 
-// jpegFrame is what the segments of a JPEG have said so far.
+// jpegFrame holds the frame properties that jpegCost has parsed so far.
 type jpegFrame struct {
-	blocks      map[byte]int64 // of 8×8 samples, by component id
+	blocks      map[byte]int64 // number of 8×8 blocks, by component id
 	progressive bool
 	converted   bool // the decoder makes an RGBA or CMYK copy
-	slow        bool // of a subsampling for which image/draw has no fast path
+	slow        bool // image/draw has no fast path for this subsampling
 }
 
-// jpegCost visits every segment, because each scan is another pass over the image however few
-// bytes it has.
+// jpegCost estimates the cost of decoding with image/jpeg. It visits every segment, because even a very short scan is
+// another pass over the image.
 func jpegCost(file []byte, width, height int64) (cost, bool) {
 	var c cost
 	var f jpegFrame
@@ -42,7 +42,7 @@ func (f *jpegFrame) readHeader(data []byte, width, height int64) bool {
 		return false
 	}
 	components := data[6:]
-	if len(components) == 3 { // gray, whose factors are ignored
+	if len(components) == 3 { // grayscale: the sampling factors are ignored
 		components = []byte{components[0], 0x11, 0}
 	}
 	h, v := int64(components[1]>>4), int64(components[1]&15)

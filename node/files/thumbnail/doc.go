@@ -1,6 +1,6 @@
 // Package thumbnail makes thumbnails of JPEG, PNG, GIF and WebP images, and measures HEIC and AVIF too.
 //
-// The query of the image's URL describes the thumbnail, as LeanCloud's SDKs write it:
+// The query of the image's URL describes the thumbnail, in the syntax that LeanCloud's SDKs use:
 //
 //	…/cat.jpg?imageView/2/w/200/h/100/q/80/format/png
 //	…/cat.jpg?imageMogr2/thumbnail/200.0x100.0!

@@ -17,7 +17,7 @@ import (
 const (
 	// quickPNG is the number of pixels above which a PNG is compressed for speed, not for size.
 	quickPNG = 1 << 16
-	// A compact JPEG gives up quality in steps, down to a floor.
+	// To fit its size limit, a compact JPEG lowers its quality by qualityStep at a time, down to minQuality.
 	qualityStep, minQuality = 12, 45
 )
 
@@ -29,7 +29,8 @@ type encoder struct {
 	buffer   fixedBuffer
 }
 
-// encode returns errCost if the thumbnail has too many bytes. Gray says that the image has no colors.
+// encode encodes a thumbnail, and returns errCost if the result is too large. The argument gray is true for a grayscale
+// image.
 func (p *plan) encode(small *image.RGBA, gray bool) ([]byte, error) {
 	e := encoder{pixels: small, pngColor: p.metadata.pngColor, buffer: make(fixedBuffer, 0, encodedBound(small.Rect.Size()))}
 	switch grayProfile := p.metadata.profileIs("GRAY"); {
@@ -67,7 +68,7 @@ func (e *encoder) compact(w Wanted, opaque bool, limit int) ([]byte, error) {
 }
 
 func (e *encoder) jpeg(quality, limit int) ([]byte, error) {
-	const start = 2 // the first marker
+	const start = 2 // length of the start marker
 	var segment []byte
 	if e.profile != nil {
 		segment = binary.BigEndian.AppendUint16([]byte{0xff, markerProfile}, uint16(2+len(profileSegment)+2+len(e.profile)))
@@ -81,12 +82,12 @@ func (e *encoder) jpeg(quality, limit int) ([]byte, error) {
 }
 
 func (e *encoder) png(limit int) ([]byte, error) {
-	const start = 8 + 25 // the signature and IHDR
+	const start = 8 + 25 // length of the signature and IHDR
 	chunks := e.pngColor
 	if e.profile != nil {
 		data := bytes.NewBufferString("ICC\x00\x00")
 		z := zlib.NewWriter(data)
-		_, _ = z.Write(e.profile) // a Buffer takes everything
+		_, _ = z.Write(e.profile) // a write to a bytes.Buffer cannot fail
 		_ = z.Close()
 		chunks = slices.Concat(chunks, pngChunk("iCCP", data.Bytes()))
 	}
@@ -138,7 +139,7 @@ func withPalette(pixels image.Image) image.Image {
 // fixedBuffer refuses to grow beyond its capacity.
 type fixedBuffer []byte
 
-// limited returns an empty buffer in the same memory that takes at most n bytes.
+// limited returns an empty buffer that shares b's memory and holds at most n bytes.
 func (b *fixedBuffer) limited(n int) fixedBuffer { return (*b)[:0:min(max(n, 0), cap(*b))] }
 
 // Write implements io.Writer.

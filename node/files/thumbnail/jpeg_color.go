@@ -5,16 +5,17 @@ import (
 	"image/color"
 )
 
-// isRGB follows libjpeg: three components are YCbCr, unless a file that is not JFIF says otherwise.
+// isRGB reports whether the components are RGB. As in libjpeg, three components are YCbCr, unless the file is not JFIF
+// and its Adobe segment or component ids indicate RGB.
 func (d *reducedJPEG) isRGB() bool {
 	c := d.components
 	return len(c) == 3 && !d.jfif && (d.adobe && !d.transformed || !d.adobe && c[0].id == 'R' && c[1].id == 'G' && c[2].id == 'B')
 }
 
-// converted reports whether compose copies the samples, to four bytes for each pixel.
+// converted reports whether compose copies the samples into an image with four bytes per pixel.
 func (d *reducedJPEG) converted() bool { return len(d.components) == 4 || d.isRGB() }
 
-// compose makes an image of the samples of all components.
+// compose builds an image from the sample planes of all components.
 func (d *reducedJPEG) compose(planes [4][]byte) image.Image {
 	bounds, stride := reduce(image.Rectangle{Max: d.size}, d.eighths), d.components[0].blocks.X*d.components[0].output.X
 	switch {

@@ -11,7 +11,8 @@ type huffmanTable struct {
 	symbols []byte
 }
 
-// read takes the number of codes of each length, and returns what follows their symbols.
+// read builds the table from the number of codes of each length, and from the symbols at the start of data. It returns
+// the data after the symbols.
 func (t *huffmanTable) read(counts, data []byte) (rest []byte, ok bool) {
 	*t = huffmanTable{symbols: data}
 	code, index := 0, 0
@@ -31,12 +32,12 @@ func (t *huffmanTable) read(counts, data []byte) (rest []byte, ok bool) {
 	return data[index:], true
 }
 
-// bitReader reads the entropy-coded data of a scan. After a marker or an invalid code it goes on
-// with zeros, so that its caller needs to check for failure only now and then.
+// bitReader reads the entropy-coded data of a scan. After a marker or an invalid code it returns zeros, so the caller
+// needs to check for failure only occasionally.
 type bitReader struct {
 	data    []byte
 	buffer  uint64 // the next bit is the highest
-	count   uint   // of bits in the buffer
+	count   uint   // number of valid bits in buffer
 	padding uint   // bits that were added after the data ended
 	damaged bool
 }
@@ -68,7 +69,7 @@ func (r *bitReader) bits(n uint) int {
 	return int(value)
 }
 
-// signed reads a value whose magnitude has n bits. A negative one begins with a 0.
+// signed reads an n-bit value in JPEG's signed encoding, where a leading 0 bit means a negative value.
 func (r *bitReader) signed(n uint) int {
 	value := r.bits(n)
 	return value + (2*value>>n-1)&(1-1<<n)
@@ -91,7 +92,7 @@ func (r *bitReader) symbol(t *huffmanTable) uint {
 	return 0
 }
 
-// restart goes on after the next marker, which must be a restart marker.
+// restart resumes reading after the next marker, which must be a restart marker.
 func (r *bitReader) restart() {
 	data := r.data
 	for len(data) > 1 && (data[0] != 0xff || data[1] == 0 || data[1] == 0xff) {

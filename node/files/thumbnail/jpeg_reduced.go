@@ -17,7 +17,8 @@ const maxHuffmanTables = 1024
 
 var errJPEG = errors.New("malformed or unsupported JPEG")
 
-// reducedJPEG decodes a JPEG (ITU-T T.81) with 8-bit samples and Huffman codes at some eighths of its size.
+// reducedJPEG decodes a JPEG (ITU-T T.81) at n/8 of its size, where n is the field eighths. It supports 8-bit samples
+// and Huffman coding.
 //
 // image/jpeg decodes only at full size, and needs 7.5 to 15 bytes for each pixel of a progressive
 // photo. This decoder keeps only the lowest frequencies of each block of 8×8 samples, so its memory
@@ -26,11 +27,11 @@ type reducedJPEG struct {
 	eighths int
 
 	size        image.Point // at full size
-	mcus        image.Point // minimum coded units, which hold some blocks of each component
+	mcus        image.Point // size in minimum coded units (MCUs); each MCU has blocks from every component
 	progressive bool
 	components  []component
 
-	jfif, adobe bool // the file has such a segment
+	jfif, adobe bool // the file has a JFIF or an Adobe segment
 	transformed bool // Adobe's segment says YCbCr or YCCK, not RGB or CMYK
 	unusual     bool // the scans or their end have a form that image/jpeg does not read
 
@@ -46,11 +47,12 @@ type component struct {
 	sampling  image.Point // blocks in an MCU
 	blocks    image.Point // in all MCUs
 	visible   image.Point // blocks that are not only padding
-	// A block becomes output samples, so that all components have one resolution. It takes the kept frequencies.
+	// output is the size, in samples, to which a block is decoded. It gives all components the same resolution. kept is
+	// the number of frequencies that are kept in each direction.
 	output, kept image.Point
 
 	slots        [64]int8 // by zigzag position: the index among a block's kept coefficients, or -1
-	complete     uint64   // a bit for each zigzag position whose lowest bit was in a scan
+	complete     uint64   // a bit for each zigzag position whose least significant bit has been scanned
 	quantization [64]uint16
 	coefficients []int16
 	nonzero      []uint64 // by block, a bit for each zigzag position; refinement scans cannot be parsed without it
@@ -58,11 +60,11 @@ type component struct {
 
 func area(p image.Point) int { return p.X * p.Y }
 
-// jpegDecoders reports whether image/jpeg and reducedJPEG may be used for a file. The choice is made
-// before decoding, because a second attempt would exceed the estimated memory and time.
+// jpegDecoders reports whether image/jpeg and reducedJPEG may be used for a file. The choice is made before decoding,
+// because a second attempt would exceed the estimated memory and time.
 //
-// image/jpeg knows only the common sampling factors, needs Adobe's segment for CMYK and an end
-// marker, and miscounts the blocks of some scans. RGB and CMYK stay with it if it reads them.
+// image/jpeg supports only the common sampling factors, and miscounts the blocks of some scans. It also requires an end
+// marker, and Adobe's segment for CMYK. RGB and CMYK files always use image/jpeg if it can read them.
 func jpegDecoders(file []byte) (standard, reduced bool) {
 	d := &reducedJPEG{eighths: 1}
 	if _, err := d.walk(file, func(*scan) error { return nil }); err != nil {
@@ -73,7 +75,8 @@ func jpegDecoders(file []byte) (standard, reduced bool) {
 	return standard, !standard || !d.converted()
 }
 
-// reducedJPEGCost reports false for a file that this decoder does not read.
+// reducedJPEGCost estimates the cost of decoding with reducedJPEG. It returns false for a file that this decoder cannot
+// read.
 func reducedJPEGCost(file []byte, eighths int) (cost, bool) {
 	var c cost
 	d := &reducedJPEG{eighths: eighths}
@@ -96,7 +99,8 @@ func reducedJPEGCost(file []byte, eighths int) (cost, bool) {
 	return c.plus(int64(read), 0, 20), err == nil
 }
 
-// decodeReducedJPEG needs a file whose reducedJPEGCost is allowed.
+// decodeReducedJPEG decodes a file at eighths/8 of its size. The caller must have checked that its reducedJPEGCost is
+// within the limits.
 func decodeReducedJPEG(ctx context.Context, file []byte, eighths int) (image.Image, error) {
 	d := &reducedJPEG{eighths: eighths}
 	if _, err := d.walk(file, func(s *scan) error { return s.decode(ctx) }); err != nil {
@@ -112,12 +116,13 @@ func decodeReducedJPEG(ctx context.Context, file []byte, eighths int) (image.Ima
 	return d.compose(planes), nil
 }
 
-// reduce returns the pixels that cover a rectangle at some eighths of its size.
+// reduce scales a rectangle by eighths/8, and rounds outward.
 func reduce(r image.Rectangle, eighths int) image.Rectangle {
 	return image.Rectangle{r.Min.Mul(eighths).Div(8), r.Max.Mul(eighths).Add(image.Pt(7, 7)).Div(8)}
 }
 
-// walk reads the segments, and visits each scan that has something to keep. It returns the length of the image in the file.
+// walk parses the segments, and calls visit for each scan with coefficients that are kept. It returns the length of the
+// image's data in the file.
 //
 // It stops when the image is complete. Samsung's panoramas have no end marker, and their trailer may look like segments.
 func (d *reducedJPEG) walk(file []byte, visit func(*scan) error) (int, error) {
@@ -142,10 +147,10 @@ func (d *reducedJPEG) walk(file []byte, visit func(*scan) error) (int, error) {
 	}
 }
 
-// addScan records what a scan has, and reports whether it completes the image.
+// addScan records which coefficients a scan covers, and reports whether the image is now complete.
 func (d *reducedJPEG) addScan(s *scan) bool {
-	// In a scan of one component each block is an MCU. image/jpeg still counts restart intervals in
-	// the frame's MCUs, and expects a subsampled component's blocks of padding.
+	// In a scan with one component, each block is an MCU. image/jpeg wrongly counts restart intervals in the frame's
+	// MCUs, and expects the padding blocks of a subsampled component.
 	if c := s.parts[0]; len(s.parts) == 1 && area(c.sampling) > 1 {
 		subsampled := c.output != image.Pt(d.eighths, d.eighths)
 		d.unusual = d.unusual || d.restartInterval > 0 || subsampled
@@ -192,7 +197,7 @@ func (d *reducedJPEG) readFrame(data []byte) bool {
 	for b := data[6:]; len(b) > 0; b = b[3:] {
 		d.components = append(d.components, component{id: b[0], sampling: image.Pt(int(b[1]>>4), int(b[1]&15)), table: b[2] & 3})
 	}
-	if len(d.components) == 1 { // the factors of gray are ignored
+	if len(d.components) == 1 { // grayscale: the sampling factors are ignored
 		d.components[0].sampling = image.Pt(1, 1)
 	}
 	var most image.Point
@@ -205,7 +210,7 @@ func (d *reducedJPEG) readFrame(data []byte) bool {
 	d.mcus = cover(d.size, most.Mul(8))
 	for i := range d.components {
 		c := &d.components[i]
-		if most.X%c.sampling.X != 0 || most.Y%c.sampling.Y != 0 { // libjpeg refuses fractions too
+		if most.X%c.sampling.X != 0 || most.Y%c.sampling.Y != 0 { // libjpeg also refuses fractional ratios
 			return false
 		}
 		c.layOut(d, image.Pt(most.X/c.sampling.X, most.Y/c.sampling.Y))
@@ -213,12 +218,12 @@ func (d *reducedJPEG) readFrame(data []byte) bool {
 	return true
 }
 
-// cover returns how many tiles cover a size.
+// cover returns how many tiles are needed to cover size in each direction.
 func cover(size, tile image.Point) image.Point {
 	return image.Pt((size.X+tile.X-1)/tile.X, (size.Y+tile.Y-1)/tile.Y)
 }
 
-// layOut sizes a component of which each sample stands for some pixels.
+// layOut computes a component's dimensions. Each of its samples covers an area of the given size in pixels.
 func (c *component) layOut(d *reducedJPEG, pixels image.Point) {
 	c.blocks, c.visible = image.Pt(d.mcus.X*c.sampling.X, d.mcus.Y*c.sampling.Y), cover(d.size, pixels.Mul(8))
 	c.output = pixels.Mul(d.eighths)
@@ -299,7 +304,8 @@ func (c *component) reconstruct() []byte {
 	return plane
 }
 
-// cosines returns, for each of some samples across a block, the weight of each frequency.
+// cosines returns the inverse DCT weights for a block that is decoded to the given number of samples, indexed by sample
+// and frequency.
 func cosines(samples int) [][8]float32 {
 	weights := make([][8]float32, samples)
 	for x := range weights {

@@ -8,17 +8,17 @@ import (
 	"slices"
 )
 
-// scan is one pass over the blocks of a JPEG. A sequential scan has all of their coefficients. A
-// progressive one has a band of them, and either their high bits or one more bit.
+// scan is one pass over the blocks of a JPEG. A sequential scan carries all coefficients. A progressive scan carries
+// one band of coefficients: either their high bits, or one more bit of refinement.
 type scan struct {
 	frame       *reducedJPEG
 	parts       []scanPart
 	first, last int  // the band, as zigzag positions
-	shift       uint // the position of the lowest bit that it has
+	shift       uint // position of the lowest bit that the scan carries
 	refines     bool
 
 	in     bitReader
-	eobRun int // blocks that have no more new coefficients in the band
+	eobRun int // remaining blocks in the current end-of-band run, which have no new coefficients
 }
 
 // scanPart is a component in a scan.
@@ -49,7 +49,7 @@ func (s *scan) readHeader(d *reducedJPEG, header, data []byte) bool {
 	return s.last == 0 && s.first == 0 || 0 < s.first && s.first <= s.last && s.last < 64 && len(s.parts) == 1
 }
 
-// band returns a bit for each zigzag position that the scan has.
+// band returns a mask of the zigzag positions that the scan covers.
 func (s *scan) band() uint64 { return ^uint64(0) >> (63 - s.last) >> s.first << s.first }
 
 func (s *scan) decode(ctx context.Context) error {

@@ -37,8 +37,8 @@ func isFrame(marker byte) bool {
 // endsData reports whether the byte after a 0xff is a marker that ends entropy-coded data or padding.
 func endsData(b byte) bool { return b != 0 && b != 0xff && b&^7 != markerRestart }
 
-// nextSegment reads | 0xff | marker | length with itself, 2 | data |. It skips entropy-coded data
-// and padding as image/jpeg does.
+// nextSegment reads | 0xff | marker | length including this field, 2 | data |. It skips entropy-coded data and padding
+// as image/jpeg does.
 func nextSegment(b []byte) (marker byte, data, rest []byte) {
 	for {
 		i := bytes.IndexByte(b, 0xff)
@@ -62,9 +62,9 @@ func nextSegment(b []byte) (marker byte, data, rest []byte) {
 	}
 }
 
-// headerSegments yields the markers and data of a JPEG before its first scan. Data is cut to the
-// reader's buffer. It must find the same segments as nextSegment, because costs are estimated from
-// the size that it finds.
+// headerSegments yields the marker and data of each segment before a JPEG's first scan. Data is truncated to the size
+// of the reader's buffer. It must find the same segments as nextSegment, because cost estimates use the image size from
+// these segments.
 func headerSegments(r *bufio.Reader) iter.Seq2[byte, []byte] {
 	return func(yield func(byte, []byte) bool) {
 		for length := int64(len(jpegStart)); skip(r, length); {

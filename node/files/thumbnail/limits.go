@@ -20,10 +20,11 @@ const (
 	maxFullJPEG = 16 << 20
 )
 
-// errCost is the ErrPicture of an image of which a smaller thumbnail may be possible.
+// errCost is an ErrPicture for a thumbnail that is too expensive. A smaller thumbnail of the same image may still be
+// possible.
 var errCost = fmt.Errorf("%w: the thumbnail would take too much memory or time", ErrPicture)
 
-// sizeOf returns the size of a file that is small enough to be loaded, and rewinds it.
+// sizeOf returns the size of a file, and rewinds it. It returns ErrPicture for a file larger than maxFile.
 func sizeOf(from io.Seeker) (int64, error) {
 	size, err := from.Seek(0, io.SeekEnd)
 	if err == nil {

@@ -16,10 +16,10 @@ const maxHeader = 16 << 20
 // Picture is the format and size of an image.
 type Picture struct {
 	Format        string // "jpeg", "png", "gif" or "webp"; or "heic" or "avif", which have no thumbnails
-	Width, Height int    // as it is stored
+	Width, Height int    // as stored, before any rotation
 }
 
-func (p Picture) turned(sideways bool) Picture {
+func (p Picture) rotated(sideways bool) Picture {
 	if sideways {
 		p.Width, p.Height = p.Height, p.Width
 	}
@@ -56,27 +56,27 @@ func measureFrame(data []byte) (Picture, error) {
 	return Picture{"jpeg", bigEndian(data[3:5]), bigEndian(data[1:3])}, nil
 }
 
-// MeasureUpright is [Measure] with the sides as a viewer shows them, after the image's orientation.
+// MeasureUpright is like [Measure], but returns the size as displayed, after applying the image's orientation.
 // It reads up to 32 MiB, in constant memory.
 func MeasureUpright(from io.Reader) (Picture, error) {
 	r := bufio.NewReaderSize(io.LimitReader(from, maxFile), maxHead)
 	head := peek(r, maxHead)
 	if format := heifFormat(head); format != "" {
 		p, sideways, err := measureHEIF(r, format)
-		return p.turned(sideways), err
+		return p.rotated(sideways), err
 	}
 	if bytes.HasPrefix(head, []byte(jpegStart)) {
 		m := metadata{orientation: 1}
 		if p := m.readJPEG(r); p.Format != "" {
-			return p.turned(m.sideways()), nil
+			return p.rotated(m.sideways()), nil
 		}
 		return Picture{}, ErrPicture
 	}
 	if p, err := Measure(bytes.NewReader(head)); err == nil {
 		m := readMetadata(r)
-		return p.turned(m.sideways()), nil
+		return p.rotated(m.sideways()), nil
 	}
-	m := readMetadata(bytes.NewReader(head)) // the size comes later than the orientation
+	m := readMetadata(bytes.NewReader(head)) // the size is beyond head, so the orientation comes before it
 	p, err := Measure(r)
-	return p.turned(m.sideways()), err
+	return p.rotated(m.sideways()), err
 }

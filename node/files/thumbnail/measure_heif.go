@@ -7,7 +7,7 @@ import (
 	"math"
 )
 
-// HEIC and AVIF files are trees of boxes: | length with itself, 4 | type, 4 | data |.
+// HEIC and AVIF files are trees of boxes: | length including the header, 4 | type, 4 | data |.
 const (
 	maxBrands  = 128     // bytes of the first box that are read
 	maxMetaBox = 1 << 20 // bytes; a photo of 200 tiles needs about 10 KiB
@@ -50,8 +50,8 @@ func measureHEIF(r *bufio.Reader, format string) (_ Picture, sideways bool, _ er
 	return Picture{}, false, ErrPicture
 }
 
-// measurePrimaryItem applies the properties of the image that viewers show. The other items are its
-// tiles, thumbnails and depth maps.
+// measurePrimaryItem returns the size and rotation of the primary item, which is the image that viewers show. The other
+// items are its tiles, thumbnails and depth maps.
 func measurePrimaryItem(meta []byte, format string) (_ Picture, sideways bool, _ error) {
 	properties := findBox(meta, "iprp")
 	wanted := associations(findBox(properties, "ipma"), findBox(meta, "pitm"))
@@ -96,7 +96,7 @@ func associations(ipma, pitm []byte) map[int]bool {
 		if bigEndian(rest[:idSize]) == bigEndian(pitm[4:min(len(pitm), 8)]) {
 			indexes := map[int]bool{}
 			for b := rest[idSize+1 : end]; len(b) >= indexSize; b = b[indexSize:] {
-				indexes[bigEndian(b[:indexSize])&^(1<<(8*indexSize-1))] = true // the top bit marks an essential one
+				indexes[bigEndian(b[:indexSize])&^(1<<(8*indexSize-1))] = true // the top bit only marks the property as essential
 			}
 			return indexes
 		}
@@ -112,7 +112,7 @@ func bigEndian(b []byte) (n int) {
 	return n
 }
 
-// nextBox returns no rest after a malformed box.
+// nextBox splits the first box off b. It returns zero values if the box is malformed.
 func nextBox(b []byte) (kind string, data, rest []byte) {
 	if len(b) < 8 {
 		return "", nil, nil

@@ -13,12 +13,13 @@ const (
 	maxHead = 128 << 10
 	// maxProfile is the size of the largest ICC profile that is kept. It fills one JPEG segment.
 	maxProfile = 1<<16 - 1 - 2 - len(profileSegment) - 2
-	// profileSegment begins a JPEG segment with a part of a profile. Its number and the count of parts follow.
+	// profileSegment is the prefix of a JPEG segment that holds part of an ICC profile. The part's number and the count
+	// of parts follow it.
 	profileSegment = "ICC_PROFILE\x00"
 	exifPrefix     = "Exif\x00\x00"
 )
 
-// metadata is what a file says about how to show its pixels.
+// metadata is the orientation and color information of an image.
 type metadata struct {
 	orientation int    // 1 to 8, as in EXIF
 	profile     []byte // ICC
@@ -56,7 +57,7 @@ func peek(r *bufio.Reader, n int64) []byte {
 	return b
 }
 
-// skip discards n bytes, and reports whether there were as many.
+// skip discards n bytes, and reports whether that many were available.
 func skip(r *bufio.Reader, n int64) bool {
 	if n < 0 || n > maxFile {
 		return false
@@ -65,7 +66,8 @@ func skip(r *bufio.Reader, n int64) bool {
 	return err == nil
 }
 
-// readJPEG also returns the size, since a stream is read only once. Its Format is empty if there is none.
+// readJPEG reads a JPEG's metadata. It also returns the image's size, because a stream can be read only once. The
+// result's Format is empty if no size was found.
 func (m *metadata) readJPEG(r *bufio.Reader) (p Picture) {
 	for marker, data := range headerSegments(r) {
 		switch {
@@ -138,7 +140,7 @@ func (m *metadata) readWebP(r *bufio.Reader) {
 	}
 }
 
-// orientationOf looks into the first directory of EXIF data. It returns 1 if that has no orientation.
+// orientationOf returns the orientation in the first directory of EXIF data, or 1 if there is none.
 func orientationOf(exif []byte) int {
 	const entry, tag, short = 12, 0x0112, 3
 	tiff := bytes.TrimPrefix(exif, []byte(exifPrefix))

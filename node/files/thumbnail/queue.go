@@ -17,11 +17,12 @@ import (
 const (
 	cacheBytes = 64 << 20
 	maxJobs    = 256 // different thumbnails that are queued or being rendered
-	maxLoading = 4   // open files; downloads need the store's other readers
+	maxLoading = 4   // files open at once; leaves the store's other read slots for downloads
 
-	// A request waits queueTimeout for its job's turn, and then answerTimeout for the result.
-	queueTimeout, answerTimeout = 5 * time.Second, 1500 * time.Millisecond
-	// renderTimeout is longer, so that a slow machine has the result for the next request.
+	// A request waits up to queueTimeout for its job to start, and then up to resultTimeout for the result.
+	queueTimeout, resultTimeout = 5 * time.Second, 1500 * time.Millisecond
+	// renderTimeout is longer than resultTimeout, so that a slow machine can still cache the result for the next
+	// request.
 	renderTimeout = 4 * time.Second
 )
 
@@ -41,7 +42,7 @@ type Service struct {
 	loading *semaphore.Weighted
 	loaded  *semaphore.Weighted // bytes of files
 	memory  *semaphore.Weighted // bytes for rendering
-	// minShare is the least that a job takes of memory. It leaves half of the cores to other work.
+	// minShare is the minimum memory that a job reserves. It limits concurrent jobs to half of the cores.
 	minShare int64
 	render   func(*plan, context.Context) ([]byte, error)
 
@@ -50,17 +51,17 @@ type Service struct {
 	jobs  map[key]*job
 }
 
-// job makes one thumbnail for all who request it.
+// job makes one thumbnail. Concurrent requests for that thumbnail share the job.
 type job struct {
 	key     key
 	source  Source
-	started chan struct{} // closed when it has its memory
+	started chan struct{} // closed once the job has reserved its memory
 	done    chan struct{} // closed when the result is in the cache, or err is set
 	err     error
 }
 
-// NewService returns a Service with an empty cache. Start runs a task in a goroutine that its
-// owner waits for, with a context that ends at shutdown.
+// NewService returns a Service with an empty cache. The function start must run a task in a goroutine that the caller
+// waits for at shutdown. The task's context must be canceled then.
 func NewService(start func(task func(ctx context.Context))) *Service {
 	return &Service{
 		start: start, loading: semaphore.NewWeighted(maxLoading), loaded: semaphore.NewWeighted(maxFile), memory: semaphore.NewWeighted(maxMemory),
@@ -68,8 +69,8 @@ func NewService(start func(task func(ctx context.Context))) *Service {
 	}
 }
 
-// Get returns a thumbnail. The caller must not change it, and calls release once when it is sent.
-// Of the errors only ErrPicture is permanent. Get does not check that the source still exists.
+// Get returns a thumbnail. The caller must not modify it, and must call release exactly once after sending it.
+// ErrPicture is the only permanent error. Get does not check that the source still exists.
 func (s *Service) Get(ctx context.Context, source Source, w Wanted) (data []byte, release func(), err error) {
 	k := key{source.Key, w.normalized()}
 	s.mu.Lock()
@@ -123,7 +124,7 @@ func (j *job) wait(ctx context.Context) error {
 		select {
 		case <-started:
 			started = nil
-			timer.Reset(answerTimeout)
+			timer.Reset(resultTimeout)
 		case <-j.done:
 			return j.err
 		case <-timer.C:
@@ -134,7 +135,7 @@ func (j *job) wait(ctx context.Context) error {
 	}
 }
 
-// run does a job. It takes loading, loaded and memory in that order.
+// run executes a job. It acquires the semaphores loading, loaded and memory, in that order.
 func (s *Service) run(ctx context.Context, j *job) {
 	queued, cancel := context.WithTimeout(ctx, queueTimeout)
 	defer cancel()
@@ -189,7 +190,7 @@ func (s *Service) load(ctx context.Context, source Source) ([]byte, error) {
 	return file, err
 }
 
-// finish caches a thumbnail or a permanent refusal, and wakes the requests.
+// finish caches a thumbnail or a permanent failure, and wakes the waiting requests.
 func (s *Service) finish(j *job, data []byte, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

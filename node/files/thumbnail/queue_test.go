@@ -144,7 +144,7 @@ func TestFloodStaysWithinBudgetAndTime(t *testing.T) {
 			f.t.Errorf("%d requests are refused at once, want %d", busy.Load(), maxJobs)
 		}
 		all.Wait()
-		if took := time.Since(began); made.Load() != 12 || made.Load()+busy.Load() != 2*maxJobs || f.peak.Load() > maxMemory || took > queueTimeout+answerTimeout {
+		if took := time.Since(began); made.Load() != 12 || made.Load()+busy.Load() != 2*maxJobs || f.peak.Load() > maxMemory || took > queueTimeout+resultTimeout {
 			f.t.Errorf("%d made and %d refused in %v, with a peak of %d bytes", made.Load(), busy.Load(), took, f.peak.Load())
 		}
 	})

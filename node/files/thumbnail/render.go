@@ -44,15 +44,15 @@ func readFile(from io.Reader, size int64) ([]byte, error) {
 	return file, nil
 }
 
-// plan is a thumbnail that is within the limits.
+// plan describes how to make one thumbnail. newPlan returns only plans that are within the limits.
 type plan struct {
 	file     []byte
 	picture  Picture
 	metadata metadata
 	wanted   Wanted
-	eighths  int             // of its size at which a JPEG is decoded; 0: at full size, by image/jpeg
-	part     image.Rectangle // of the image as it is decoded
-	size     image.Point     // of the thumbnail, before it is rotated
+	eighths  int             // decode a JPEG at eighths/8 of its size; 0 means full size, with the standard decoder
+	part     image.Rectangle // the visible area, in the coordinates of the decoded image
+	size     image.Point     // the thumbnail's size, before rotation
 	cost     cost
 }
 

@@ -37,18 +37,19 @@ func scale(large image.Image, part image.Rectangle, size image.Point, orientatio
 	return out.RGBA
 }
 
-// wholeShare is the weight of a source pixel. A row of maxImageSide pixels still sums up in 32 bits.
+// wholeShare is the total weight of a source pixel. The weighted sum of a row of maxImageSide pixels still fits in 32
+// bits.
 const wholeShare = 256
 
 // axis divides each source pixel between the two target pixels whose centers are nearest. There
 // is an extra target pixel at each end, for the shares that fall outside the thumbnail.
 type axis struct {
 	ends   []int     // by target pixel: the first source pixel that lies past the next target's center
-	shares []uint32  // by source pixel: what goes to the second of its targets
+	shares []uint32  // by source pixel: the weight that goes to the second of its two targets
 	norms  []float32 // by target pixel: one over the sum of its weights
 }
 
-// newAxis needs to <= from.
+// newAxis computes the weights for reducing an axis. It requires to <= from.
 func newAxis(from, to int) axis {
 	a := axis{ends: make([]int, to+1), shares: make([]uint32, from), norms: make([]float32, to+2)}
 	ratio := float64(to) / float64(from)
@@ -86,7 +87,7 @@ func (a axis) reduce(sums []uint32, pix []byte) {
 	}
 }
 
-// canvas is an upright thumbnail that is written in the stored image's order.
+// canvas rotates a thumbnail as it is written. Rows are written in the stored image's order, and the result is upright.
 type canvas struct {
 	*image.RGBA
 

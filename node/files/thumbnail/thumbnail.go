@@ -11,27 +11,27 @@ import (
 const (
 	// maxSide is the longest side of a thumbnail.
 	maxSide = 4096
-	// maxQuery is the longest text that Parse reads.
+	// maxQuery is the longest query that Parse accepts, in bytes.
 	maxQuery = 200
 )
 
 // ErrPicture is returned for a file that is not an image, or whose thumbnail would cost too much.
 var ErrPicture = errors.New("thumbnail: not a picture, or too large a one")
 
-// Wanted is a small picture.
+// Wanted holds the parameters of a thumbnail.
 type Wanted struct {
-	Width, Height int     // 0: as the other one says
-	Percent       float64 // of both sides, in place of them; 0: none
-	Fill          bool    // cut off what sticks out; else all of the picture fits into it
-	Stretch       bool    // have both sides whatever the picture has
-	Quality       int     // of a JPEG, 1 to 100
-	JPEG          bool    // else PNG
-	// Compact chooses the format in place of JPEG, and may lower the quality, so that the thumbnail
-	// has no more bytes than its image. If that is not possible, the result is [ErrPicture].
+	Width, Height int     // a side that is 0 follows from the other side and the aspect ratio
+	Percent       float64 // if not 0, scales both sides and overrides Width and Height
+	Fill          bool    // crop the image to fill the size, instead of fitting all of it inside
+	Stretch       bool    // use both Width and Height, ignoring the image's aspect ratio
+	Quality       int     // JPEG quality, 1 to 100
+	JPEG          bool    // encode as JPEG instead of PNG
+	// Compact keeps the thumbnail's size in bytes at or below the image's. It chooses the format, overriding the field
+	// JPEG, and may lower the quality. If that is not enough, the result is [ErrPicture].
 	Compact bool
 }
 
-// Parse reads what stands behind a URL; false: nothing about a small picture.
+// Parse parses the query of an image's URL. It returns false if the query is not a valid thumbnail request.
 func Parse(query string) (Wanted, bool) {
 	words := strings.Split(query, "/")
 	if len(query) > maxQuery || len(words) < 3 {
@@ -40,20 +40,20 @@ func Parse(query string) (Wanted, bool) {
 	w := Wanted{Quality: 90}
 	switch words[0] {
 	case "imageView", "imageView2":
-		return w.viewed(words[1:])
+		return w.parseImageView(words[1:])
 	case "imageMogr2":
 		if words[1] == "thumbnail" {
-			return w.sized(words[2])
+			return w.parseSize(words[2])
 		}
 	}
 	return w, false
 }
 
-// viewed reads how a picture is cut, and then names with their values.
-func (w Wanted) viewed(words []string) (Wanted, bool) {
+// parseImageView parses the arguments of imageView: the crop mode, followed by pairs of name and value.
+func (w Wanted) parseImageView(words []string) (Wanted, bool) {
 	w.Fill = words[0] == "1"
 	for words = words[1:]; len(words) >= 2; words = words[2:] {
-		n, _ := strconv.Atoi(words[1]) // of no number it is 0
+		n, _ := strconv.Atoi(words[1]) // 0 if it is not a number
 		switch words[0] {
 		case "w":
 			w.Width = min(n, maxSide)
@@ -68,23 +68,23 @@ func (w Wanted) viewed(words []string) (Wanted, bool) {
 	return w, w.Width >= 0 && w.Height >= 0 && w.Width+w.Height > 0
 }
 
-// sized reads a size as the SDK for Swift writes it: "100.0x50.0!" or "!50.0p".
-func (w Wanted) sized(text string) (Wanted, bool) {
+// parseSize parses a size in the Swift SDK's syntax: "100.0x50.0!" or "!50.0p".
+func (w Wanted) parseSize(text string) (Wanted, bool) {
 	if percent, ok := strings.CutSuffix(strings.TrimPrefix(text, "!"), "p"); ok {
-		w.Percent, _ = strconv.ParseFloat(percent, 64) // of no number it is 0
+		w.Percent, _ = strconv.ParseFloat(percent, 64) // 0 if it is not a number
 		return w, w.Percent > 0 && w.Percent <= 100
 	}
 	width, height, _ := strings.Cut(strings.TrimSuffix(text, "!"), "x")
 	x, _ := strconv.ParseFloat(width, 64)
 	y, _ := strconv.ParseFloat(height, 64)
-	if !(x >= 1 && y >= 1) { // nor NaN
+	if !(x >= 1 && y >= 1) { // also rejects NaN
 		return w, false
 	}
 	w.Width, w.Height, w.Stretch = int(min(x, maxSide)), int(min(y, maxSide)), true
 	return w, true
 }
 
-// normalized clears what has no effect on the result, so that equal thumbnails have one cache key.
+// normalized clears the fields that have no effect on the result, so that equal thumbnails have the same cache key.
 func (w Wanted) normalized() Wanted {
 	if !w.JPEG && !w.Compact {
 		w.Quality = 0
@@ -93,7 +93,7 @@ func (w Wanted) normalized() Wanted {
 	return w
 }
 
-// fit says which part of a picture is shown, and how large.
+// fit returns the part of the image that the thumbnail shows, and the thumbnail's size.
 func (w Wanted) fit(all image.Rectangle) (part image.Rectangle, width, height int) {
 	x, y := float64(all.Dx()), float64(all.Dy())
 	byWidth, byHeight := float64(w.Width)/x, float64(w.Height)/y
@@ -101,9 +101,9 @@ func (w Wanted) fit(all image.Rectangle) (part image.Rectangle, width, height in
 	switch {
 	case w.Percent > 0:
 		scale = w.Percent / 100
-	case w.Stretch: // and no larger than it is
-		most := min(1/byWidth, 1/byHeight, 1)
-		return all, max(int(float64(w.Width)*most), 1), max(int(float64(w.Height)*most), 1)
+	case w.Stretch: // but never enlarge the image
+		factor := min(1/byWidth, 1/byHeight, 1)
+		return all, max(int(float64(w.Width)*factor), 1), max(int(float64(w.Height)*factor), 1)
 	case w.Width == 0 || w.Height == 0:
 		scale = max(byWidth, byHeight)
 	case w.Fill:

@@ -11,11 +11,11 @@ import (
 type webpFrame struct {
 	area   image.Rectangle // on the canvas, which is transparent elsewhere
 	chunks []byte          // nil: the file is malformed
-	header []byte          // makes a still WebP of the chunks
+	header []byte          // a file header that turns chunks into a still WebP
 }
 
-// nextChunk reads | type, 4 | length, 4 | data, padded to an even length |. The type is empty at
-// the end, and for a chunk that is cut off: the decoder would allocate its announced length.
+// nextChunk reads | type, 4 | length, 4 | data, padded to an even length |. It returns an empty type at the end of the
+// data. It does the same for a truncated chunk, because the decoder would allocate the chunk's declared length.
 func nextChunk(b []byte) (kind string, data, rest []byte) {
 	if len(b) <= 8 {
 		return "", nil, nil
@@ -39,8 +39,8 @@ func findChunk(chunks []byte, wanted string) []byte {
 	return nil
 }
 
-// firstFrame needs a file that Measure has accepted. The decoder of golang.org/x/image reads no
-// animations, so it gets their first frame as a file of its own.
+// firstFrame extracts the first frame of a file that Measure has accepted. The decoder in golang.org/x/image does not
+// support animations, so it is given that frame as a separate file.
 func firstFrame(file []byte, p Picture) webpFrame {
 	const alphaFlag = 0x10
 	canvas := image.Rect(0, 0, p.Width, p.Height)
