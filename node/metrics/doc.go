@@ -1,6 +1,5 @@
-// Package metrics writes what a node counts in the form that Prometheus reads.
+// Package metrics exposes a node's metrics in the Prometheus format.
 //
-// What always holds: values are read when they are asked for, and cost nothing while nobody
-// does; and no label is named after a user, a conversation or an app, of which there may be
-// millions.
+// Values are read at scrape time, so they cost nothing between scrapes. No label may identify a user, a conversation or
+// an app, because there can be millions of those.
 package metrics

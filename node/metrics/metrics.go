@@ -11,10 +11,10 @@ import (
 	"github.com/quorate/quorate/histogram"
 )
 
-// prefix is before each name.
+// prefix begins the name of every metric that [Values] reports.
 const prefix = "quorate_"
 
-// bounds are those of the buckets that are shown of durations.
+// bounds are the upper bounds of the buckets in duration histograms.
 //
 //nolint:gochecknoglobals // a table
 var bounds = []time.Duration{
@@ -23,23 +23,23 @@ var bounds = []time.Duration{
 	100 * time.Millisecond, 250 * time.Millisecond, 500 * time.Millisecond, time.Second, 2500 * time.Millisecond, 5 * time.Second, 10 * time.Second,
 }
 
-// Values takes what was read for one answer.
+// Values collects the metrics for one scrape.
 type Values struct{ out chan<- prometheus.Metric }
 
 // Label is a name and a value.
 type Label struct{ Name, Value string }
 
-// Count gives how often something has happened since the process began.
+// Count reports a counter: the number of events since the process started.
 func (v *Values) Count(name, help string, n uint64, labels ...Label) {
-	v.give(prometheus.CounterValue, name, help, float64(n), labels)
+	v.emit(prometheus.CounterValue, name, help, float64(n), labels)
 }
 
-// Gauge gives what something is now.
+// Gauge reports a current value.
 func (v *Values) Gauge(name, help string, value float64, labels ...Label) {
-	v.give(prometheus.GaugeValue, name, help, value, labels)
+	v.emit(prometheus.GaugeValue, name, help, value, labels)
 }
 
-// Flag gives 1 for what is so, and else 0.
+// Flag reports a gauge that is 1 for true and 0 for false.
 func (v *Values) Flag(name, help string, is bool, labels ...Label) {
 	value := 0.0
 	if is {
@@ -48,7 +48,7 @@ func (v *Values) Flag(name, help string, is bool, labels ...Label) {
 	v.Gauge(name, help, value, labels...)
 }
 
-// Durations gives how long something has taken.
+// Durations reports a histogram of durations, in seconds.
 func (v *Values) Durations(name, help string, c histogram.Counts, labels ...Label) {
 	desc, values := describe(name, help, labels)
 	buckets := make(map[float64]uint64, len(bounds))
@@ -58,7 +58,7 @@ func (v *Values) Durations(name, help string, c histogram.Counts, labels ...Labe
 	v.out <- prometheus.MustNewConstHistogram(desc, c.Total(), c.Sum().Seconds(), buckets, values...)
 }
 
-func (v *Values) give(kind prometheus.ValueType, name, help string, value float64, labels []Label) {
+func (v *Values) emit(kind prometheus.ValueType, name, help string, value float64, labels []Label) {
 	desc, values := describe(name, help, labels)
 	v.out <- prometheus.MustNewConstMetric(desc, kind, value, values...)
 }
@@ -72,17 +72,18 @@ func describe(name, help string, labels []Label) (desc *prometheus.Desc, values 
 	return prometheus.NewDesc(prefix+name, help, names, nil), values
 }
 
-// collector has the values read anew for each answer.
+// collector adapts a function to [prometheus.Collector]. The function is called for each scrape.
 type collector func(*Values)
 
-// Describe implements [prometheus.Collector]: what there is shows when it is read.
+// Describe implements [prometheus.Collector]. It sends nothing, because the set of metrics is known only at scrape
+// time.
 func (collector) Describe(chan<- *prometheus.Desc) {}
 
 // Collect implements [prometheus.Collector].
 func (c collector) Collect(out chan<- prometheus.Metric) { c(&Values{out}) }
 
-// Handler answers with what read gives, and with what Go's runtime and the system say of
-// the process.
+// Handler returns the metrics endpoint. It serves the values that read reports, and the standard Go runtime and process
+// metrics.
 func Handler(read func(*Values)) http.Handler {
 	all := prometheus.NewRegistry()
 	all.MustRegister(collector(read), collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))

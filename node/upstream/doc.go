@@ -1,9 +1,11 @@
-// Package upstream hands requests on to a server that an app has named, and its answers
-// back.
+// Package upstream is a reverse proxy to the servers that apps have configured.
 //
-// What always holds: bodies go through piece by piece, so that large ones take no more
-// memory than small ones. A server has some seconds, and a bounded number of requests at a
-// time, so that a slow one holds up nobody else's. A request that comes back on this way is
-// refused. Of what the server answers clients get the status, the type and the body, and
-// only if it is JSON.
+// Invariants:
+//
+//   - Bodies are streamed, so memory use does not depend on their size.
+//   - Each request has a timeout, and each app has a limit on concurrent requests, so a slow server cannot delay other
+//     apps.
+//   - A request that loops back to this proxy is refused.
+//   - Only JSON responses are passed on. Clients get the status, the body, and the headers Content-Type, Content-Length
+//     and Retry-After.
 package upstream

@@ -19,54 +19,52 @@ import (
 )
 
 const (
-	// Patience is how long a server has, with the way of both bodies.
+	// Patience is the timeout for a proxied request, including the transfer of both bodies.
 	Patience = 30 * time.Second
-	// MaxSent is how many bytes a request's body may have.
+	// MaxSent is the size limit of a request body, in bytes.
 	MaxSent = 20 << 20
 
-	most      = 256 // requests at a time
-	mostOfOne = 64  // and of one app
+	maxRequests       = 256 // concurrent requests in total
+	maxRequestsPerApp = 64  // concurrent requests per app
 
-	// What says that a request has been on this way, as RFC 8586 has it.
+	// The header and value that mark a proxied request, for loop detection as in RFC 8586.
 	loopHeader = "CDN-Loop"
 	loopName   = "quorate"
 )
 
-// Why a server has not answered. Whatever else comes out of [Passage.Pass] is a failed
-// connection, or a time that is over.
+// Errors from [Passage.Pass]. Any other error means a failed connection, a timeout, or a body larger than [MaxSent].
 var (
 	ErrBusy   = errors.New("the app's server has too many requests at this moment")
 	ErrLoop   = errors.New("the app's server sends requests back to where they come from")
 	ErrNoJSON = errors.New("the app's server has answered something that is no JSON")
 )
 
-// Passage leads to the servers of all apps. Its methods may be called from any goroutine.
+// Passage is the reverse proxy for the servers of all apps. It is safe for concurrent use.
 type Passage struct {
 	transport http.RoundTripper
 
-	mu    sync.Mutex
-	all   int
-	under map[string]int // requests that are under way, by app
+	mu       sync.Mutex
+	total    int
+	inFlight map[string]int // requests in flight, by app
 }
 
-// New returns a passage to the servers that a dialer reaches.
+// New returns a proxy that connects through dialer.
 func New(dialer *outbound.Dialer) *Passage {
-	return &Passage{under: map[string]int{}, transport: &http.Transport{
+	return &Passage{inFlight: map[string]int{}, transport: &http.Transport{
 		DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: 8, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
 	}}
 }
 
-// Pass hands a request on to a URL, for an app, with this header in place of the client's.
-// If it returns an error, nothing was answered yet. An answer that breaks off in the
-// middle ends the client's connection, as net/http has it.
+// Pass proxies an app's request to a URL, and replaces the client's headers with header. If it returns an error, it has
+// written nothing to rw. If the server's response breaks off, net/http aborts the client's connection.
 func (p *Passage) Pass(rw http.ResponseWriter, r *http.Request, app string, to *url.URL, header http.Header) error {
 	if strings.Contains(strings.Join(r.Header.Values(loopHeader), ","), loopName) {
 		return ErrLoop
 	}
-	if !p.enter(app) {
+	if !p.acquire(app) {
 		return ErrBusy
 	}
-	defer p.leave(app)
+	defer p.release(app)
 	ctx, cancel := context.WithTimeout(r.Context(), Patience)
 	defer cancel()
 	r = r.WithContext(ctx)
@@ -78,45 +76,45 @@ func (p *Passage) Pass(rw http.ResponseWriter, r *http.Request, app string, to *
 			pr.Out.URL, pr.Out.Host, pr.Out.Header = to, "", http.Header{http.CanonicalHeaderKey(loopHeader): {loopName}}
 			maps.Copy(pr.Out.Header, header)
 		},
-		ModifyResponse: plain,
+		ModifyResponse: filterResponse,
 		ErrorHandler:   func(_ http.ResponseWriter, _ *http.Request, err error) { failed = err },
-		ErrorLog:       log.New(io.Discard, "", 0), // who asks is told
+		ErrorLog:       log.New(io.Discard, "", 0), // the error is returned to the caller instead
 	}).ServeHTTP(rw, r)
 	return failed
 }
 
-// plain leaves of an answer what clients get, if it is one.
-func plain(answer *http.Response) error {
-	kind, _, _ := mime.ParseMediaType(answer.Header.Get("Content-Type")) // empty if it is none
-	if kind != "application/json" || answer.StatusCode >= 300 && answer.StatusCode < 400 {
-		return fmt.Errorf("%w: status %d, type %.40q", ErrNoJSON, answer.StatusCode, kind)
+// filterResponse refuses redirects and responses that are not JSON. It removes the headers that clients must not get.
+func filterResponse(response *http.Response) error {
+	kind, _, _ := mime.ParseMediaType(response.Header.Get("Content-Type")) // empty if the header is invalid
+	if kind != "application/json" || response.StatusCode >= 300 && response.StatusCode < 400 {
+		return fmt.Errorf("%w: status %d, type %.40q", ErrNoJSON, response.StatusCode, kind)
 	}
 	header := http.Header{"Cache-Control": {"no-store"}}
 	for _, name := range []string{"Content-Type", "Content-Length", "Retry-After"} {
-		if values := answer.Header.Values(name); len(values) > 0 {
+		if values := response.Header.Values(name); len(values) > 0 {
 			header[name] = values
 		}
 	}
-	answer.Header, answer.Trailer = header, nil
+	response.Header, response.Trailer = header, nil
 	return nil
 }
 
-func (p *Passage) enter(app string) bool {
+func (p *Passage) acquire(app string) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.all >= most || p.under[app] >= mostOfOne {
+	if p.total >= maxRequests || p.inFlight[app] >= maxRequestsPerApp {
 		return false
 	}
-	p.all++
-	p.under[app]++
+	p.total++
+	p.inFlight[app]++
 	return true
 }
 
-func (p *Passage) leave(app string) {
+func (p *Passage) release(app string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.all--
-	if p.under[app]--; p.under[app] == 0 {
-		delete(p.under, app)
+	p.total--
+	if p.inFlight[app]--; p.inFlight[app] == 0 {
+		delete(p.inFlight, app)
 	}
 }

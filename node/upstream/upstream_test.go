@@ -52,8 +52,8 @@ func TestPass(t *testing.T) {
 	if rw.Code != http.StatusNotFound || rw.Body.String() != `{"code":1}` || rw.Header().Get("Set-Cookie") != "" || rw.Header().Get("Content-Type") != "application/json; charset=UTF-8" {
 		t.Errorf("answered %d %v %s", rw.Code, rw.Header(), rw.Body)
 	}
-	if len(p.under) != 0 || p.all != 0 {
-		t.Errorf("under way: %v", p.under)
+	if len(p.inFlight) != 0 || p.total != 0 {
+		t.Errorf("under way: %v", p.inFlight)
 	}
 }
 
@@ -154,7 +154,7 @@ func TestBusy(t *testing.T) {
 		rw.Header().Set("Content-Type", "application/json")
 	})
 	ends := make(chan error)
-	for range mostOfOne {
+	for range maxRequestsPerApp {
 		go func() { ends <- p.Pass(httptest.NewRecorder(), asked(nil), "app", at, nil) }()
 		<-arrived
 	}
@@ -164,7 +164,7 @@ func TestBusy(t *testing.T) {
 	go func() { ends <- p.Pass(httptest.NewRecorder(), asked(nil), "other", at, nil) }()
 	<-arrived
 	close(leave)
-	for range mostOfOne + 1 {
+	for range maxRequestsPerApp + 1 {
 		if err := <-ends; err != nil {
 			t.Error(err)
 		}
