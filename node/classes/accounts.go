@@ -10,17 +10,18 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Accounts applies the rules of [UserClass] for one caller. Package people stores accounts in the
-// server's name, and asks first.
+// Accounts applies the rules of [UserClass] for one caller. Package people writes accounts with the node's privileges,
+// so it checks these rules first.
 type Accounts struct {
 	classes *Classes
 	visit   *Visit
 }
 
-// Accounts returns the rules of accounts for a caller.
+// Accounts returns the account rules for a caller.
 func (c *Classes) Accounts(v *Visit) Accounts { return Accounts{c, v} }
 
-// Create is [Classes.Admit] for the account with an id. The account is its own _owner, whoever signs it up.
+// Create is [Classes.Admit] for a new account with the given id. In a default ACL, _owner is the account itself, no
+// matter who signs it up.
 func (a Accounts) Create(ctx context.Context, id string, columns map[string]json.RawMessage) ([]data.Change, error) {
 	changes, err := accountChanges(columns)
 	if err != nil {
@@ -61,8 +62,8 @@ func (a Accounts) may(ctx context.Context, id, op string, condition json.RawMess
 	return r.refuseHidden(&data.Search{Class: UserClass, Where: condition}, nil, RuleHidden)
 }
 
-// accountChanges returns what the rules see of a request, with at least one change for each column.
-// Package people parses some columns in its own way, and may store what is an empty operation here.
+// accountChanges converts a request to the changes that the rules check. Every column yields at least one change,
+// because package people parses some columns differently and may store a value that is a no-op here.
 func accountChanges(columns map[string]json.RawMessage) ([]data.Change, error) {
 	var changes []data.Change
 	for _, path := range slices.Sorted(maps.Keys(columns)) {

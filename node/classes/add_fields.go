@@ -10,21 +10,21 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Clients add to the list of fields only while it is shorter than maxFields, and only short names.
-// Otherwise they could fill the object of the rules, and no rule could be added any more.
+// Limits on the length of the field list, and on the names that clients add to it. Without them, clients could fill the
+// rules object so that no further rule fits.
 const maxFields, maxFieldBytes = 500, 64
 
-// addFields adds columns to the list of fields as far as there is room. A column that is left out
-// keeps needing [OpAddFields].
+// addFields adds columns to the field list, up to its limits. A column that does not fit still needs [OpAddFields] on
+// later writes.
 func (c *Classes) addFields(ctx context.Context, at data.Place, r *rules, columns []string) error {
-	columns = slices.DeleteFunc(slices.Compact(columns), func(column string) bool { return len(text(column)) > maxFieldBytes+len(`""`) })
+	columns = slices.DeleteFunc(slices.Compact(columns), func(column string) bool { return len(jsonString(column)) > maxFieldBytes+len(`""`) })
 	columns = columns[:min(len(columns), max(maxFields-len(r.lists[RuleFields]), 0))]
 	if len(columns) == 0 {
 		return nil
 	}
-	defer c.access.forget(at)
+	defer c.cache.forget(at)
 	_, err := c.store.Save(ctx, &data.Save{
-		Place: at, By: node(), Changes: []data.Change{{Path: RuleFields, Op: jsonop.AddUnique, Value: texts(columns)}},
+		Place: at, By: asNode(), Changes: []data.Change{{Path: RuleFields, Op: jsonop.AddUnique, Value: jsonStrings(columns)}},
 		Where: fmt.Appendf(nil, `{"%s.%d":{"$exists":false}}`, RuleFields, maxFields-len(columns)), // r may be out of date
 	})
 	if errors.Is(err, data.ErrCondition) {

@@ -14,42 +14,41 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErrClass is the cause when a class has a name that none can have.
+// ErrClass is returned for an invalid class name.
 var ErrClass = errors.New("a class is called by letters, digits and _, up to 64, and begins with a letter")
 
-// Classes are the classes of all apps. Its methods may be called from any goroutine.
+// Classes serves the classes of all apps. It is safe for concurrent use.
 type Classes struct {
 	store  data.Store
 	millis func() int64
-	access access
+	cache  accessCache
 	roster Roster
 }
 
-// New returns the classes whose objects a store keeps. Millis is the time in milliseconds
-// since 1970.
+// New returns a Classes that keeps its objects in store. Millis returns the Unix time in milliseconds.
 func New(store data.Store, millis func() int64) *Classes {
-	return &Classes{store: store, millis: millis, access: newAccess(), roster: NewRoster(store)}
+	return &Classes{store: store, millis: millis, cache: newAccessCache(), roster: NewRoster(store)}
 }
 
-// Visit is for whom, and of which app, something is done.
+// Visit describes one request: the app, its settings and the caller.
 type Visit struct {
 	App      wire.AppID
 	By       data.Asker
 	Users    bool // accounts may be searched
-	Contacts bool // also by e-mail addresses and phone numbers
+	Contacts bool // accounts may also be searched by e-mail address and phone number
 	Files    bool // files may be listed, unless a permission says otherwise
 
 	NoNewClasses bool // only the master key may create the first object of a class
 
-	// Owner is whom _owner in a default ACL stands for; empty: By.User. A request with the master key can
-	// have a session too.
+	// Owner is the user that _owner in a default ACL stands for; empty: By.User. It is a separate field because a
+	// request with the master key can also have a session.
 	Owner string
 
 	Hooks Hooks // nil: none are called
 }
 
-// check refuses names of classes that cannot be.
-func check(class string) error {
+// checkClassName returns ErrClass for an invalid class name.
+func checkClassName(class string) error {
 	if len(class) > wire.MaxIDBytes || class == "" {
 		return ErrClass
 	}
@@ -62,7 +61,7 @@ func check(class string) error {
 	return nil
 }
 
-// Unique returns the columns of a class in which no two objects have the same text.
+// Unique returns the built-in columns of a class whose values must be unique.
 func Unique(class string) []string {
 	switch class {
 	case RoleClass:
@@ -74,11 +73,11 @@ func Unique(class string) []string {
 	}
 }
 
-// Create makes an object of what a client has sent: values and operations by column.
+// Create creates an object from a request's columns, which are values or update operations.
 func (c *Classes) Create(ctx context.Context, v *Visit, class string, columns map[string]json.RawMessage) (*data.Object, error) {
 	if class == InstallationClass {
 		o, err := c.Install(ctx, v, columns)
-		return c.told(ctx, v, o, err)
+		return c.redactSaved(ctx, v, o, err)
 	}
 	if class == PermissionClass && v.By.Node {
 		return nil, invalid("rules belong to a class: save them with PUT to %s/<name of the class>", PermissionClass)
@@ -100,14 +99,14 @@ func (c *Classes) Create(ctx context.Context, v *Visit, class string, columns ma
 		return nil, err
 	}
 	if class == RoleClass && !slices.ContainsFunc(changes, func(one data.Change) bool { return one.Path == columnACL }) {
-		// Without an ACL whoever likes could join.
+		// Without an ACL, anybody could join the role.
 		changes = append(changes, data.Change{Path: columnACL, Op: jsonop.Set, Value: json.RawMessage(`{"*":{"read":true}}`)})
 	}
 	o, err := c.save(ctx, &data.Save{Place: data.Place{App: v.App, Class: class}, By: v.By, Mode: data.Create, Changes: changes})
-	return c.told(ctx, v, o, err)
+	return c.redactSaved(ctx, v, o, err)
 }
 
-// Change changes an object, if a condition holds for it; none: it does.
+// Change updates an object if it matches the condition. An empty condition always matches.
 func (c *Classes) Change(ctx context.Context, v *Visit, at data.Place, columns map[string]json.RawMessage, condition json.RawMessage) (*data.Object, error) {
 	if err := c.may(ctx, v, at.Class, OpUpdate); err != nil {
 		return nil, err
@@ -129,20 +128,19 @@ func (c *Classes) Change(ctx context.Context, v *Visit, at data.Place, columns m
 	if errors.Is(err, data.ErrNotFound) && len(condition) == 0 && c.lostRow(ctx, at, columns) {
 		o, err = c.Install(ctx, v, columns)
 	}
-	return c.told(ctx, v, o, err)
+	return c.redactSaved(ctx, v, o, err)
 }
 
-// told is what somebody is told of an object that he has saved: no columns, if its class does
-// not let him read any.
-func (c *Classes) told(ctx context.Context, v *Visit, o *data.Object, err error) (*data.Object, error) {
+// redactSaved strips the columns from a saved object if the class permissions do not let the caller read it.
+func (c *Classes) redactSaved(ctx context.Context, v *Visit, o *data.Object, err error) (*data.Object, error) {
 	if err == nil && c.may(ctx, v, o.Class, OpGet) != nil {
 		o.Columns = nil
 	}
 	return o, err
 }
 
-// condition resolves the condition of a change. It refuses one about what the caller may not read,
-// because the outcome would reveal it.
+// condition resolves the subqueries in a write condition. It refuses a condition on data that the caller may not read,
+// because the outcome would reveal that data.
 func (c *Classes) condition(ctx context.Context, v *Visit, class string, condition json.RawMessage) (json.RawMessage, error) {
 	if len(condition) == 0 {
 		return nil, nil
@@ -154,7 +152,7 @@ func (c *Classes) condition(ctx context.Context, v *Visit, class string, conditi
 	if err != nil {
 		return nil, err
 	}
-	return condition, c.mayLook(ctx, v, &data.Search{Class: class, Where: condition})
+	return condition, c.mayQuery(ctx, v, &data.Search{Class: class, Where: condition})
 }
 
 func (c *Classes) save(ctx context.Context, s *data.Save) (*data.Object, error) {
@@ -171,7 +169,7 @@ func (c *Classes) save(ctx context.Context, s *data.Save) (*data.Object, error) 
 	}
 }
 
-// Delete removes an object, if a condition holds for it; none: it does.
+// Delete deletes an object if it matches the condition. An empty condition always matches.
 func (c *Classes) Delete(ctx context.Context, v *Visit, at data.Place, condition json.RawMessage) error {
 	if err := c.may(ctx, v, at.Class, OpDelete); err != nil {
 		return err
@@ -183,7 +181,7 @@ func (c *Classes) Delete(ctx context.Context, v *Visit, at data.Place, condition
 	if ctx, err = c.BeforeWrite(ctx, v, &Pending{Place: at, Write: data.Deleted, By: v.By, Condition: condition}); err != nil {
 		return err
 	}
-	defer c.access.forget(at)
+	defer c.cache.forget(at)
 	err = c.store.Delete(ctx, at, v.By, condition)
 	if err == nil {
 		c.keepClass(ctx, v, at.Class)
@@ -202,7 +200,7 @@ func (c *Classes) Get(ctx context.Context, v *Visit, at data.Place) (*data.Objec
 	return c.store.Get(ctx, at, v.By)
 }
 
-// Find searches a class. The query may be about other objects, too.
+// Find searches a class. The query may contain subqueries on other classes.
 func (c *Classes) Find(ctx context.Context, v *Visit, s *data.Search) (*data.Found, error) {
 	if err := c.may(ctx, v, s.Class, OpFind); err != nil {
 		return nil, err
@@ -213,25 +211,25 @@ func (c *Classes) Find(ctx context.Context, v *Visit, s *data.Search) (*data.Fou
 	if search.Where, err = c.Resolve(ctx, v, s.Class, s.Where); err != nil {
 		return nil, err
 	}
-	if err := c.mayLook(ctx, v, &search); err != nil {
+	if err := c.mayQuery(ctx, v, &search); err != nil {
 		return nil, err
 	}
 	return c.store.Find(ctx, &search)
 }
 
-// Document returns an object as clients are shown it.
+// Document returns an object in the form that clients receive.
 func Document(o *data.Object) map[string]any {
 	document := make(map[string]any, len(o.Columns)+3)
 	for name, value := range o.Columns {
 		if name != data.ColumnRoles {
-			document[name] = shown(value)
+			document[name] = clientValue(value)
 		}
 	}
 	document[leandoc.ColumnID], document["createdAt"], document["updatedAt"] = o.ID, leandoc.Time(o.Created), leandoc.Time(o.Updated)
 	return document
 }
 
-// invalid is the error for what cannot be done as it is asked for.
+// invalid returns a formatted error that wraps [data.ErrInvalid].
 func invalid(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", data.ErrInvalid, fmt.Sprintf(format, args...))
 }

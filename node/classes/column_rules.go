@@ -13,15 +13,15 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Why the rules for a column refuse a save.
+// Errors for a save that violates a column rule.
 var (
 	ErrReadOnly = errors.New("the column is read-only")
 	ErrRequired = errors.New("a required column is missing")
 )
 
-// Admit applies the rules of a class to a new object. It refuses what the caller may not create, and
-// returns the default ACL and the default values as changes that go before the caller's own.
-// Every way of creating an object calls it.
+// Admit applies the rules of a class to a new object. It refuses an object that the caller may not create. Otherwise it
+// returns the default ACL and default values, as changes to apply before the caller's own. Every code path that creates
+// an object calls it.
 func (c *Classes) Admit(ctx context.Context, v *Visit, class string, changes []data.Change) ([]data.Change, error) {
 	if err := c.may(ctx, v, class, OpCreate); err != nil {
 		return nil, err
@@ -60,8 +60,8 @@ func (r *rules) require(v *Visit, class string, changes []data.Change) error {
 // columnPassword is sent with an account, and never shown to a hook.
 const columnPassword = "password"
 
-// hookMaySupply reports whether a beforeSave hook gets the chance to set the required columns that are
-// missing. Then [Classes.BeforeCreate] checks them.
+// hookMaySupply reports whether a beforeSave hook could still set the missing required columns. If so,
+// [Classes.BeforeCreate] checks them after the hook.
 func (r *rules) hookMaySupply(ctx context.Context, v *Visit, class string, changes []data.Change) bool {
 	if v.Hooks == nil || class == UserClass && slices.Contains(r.missing(changes), columnPassword) {
 		return false
@@ -93,8 +93,8 @@ func (c *Classes) mayUpdate(ctx context.Context, v *Visit, at data.Place, change
 	return c.maySet(ctx, v, at.Class, changes, false)
 }
 
-// maySet refuses a value of the wrong type, and a write to a read-only column or, unless the caller may add
-// columns, to a new one. New columns that it accepts join the list of fields.
+// maySet refuses a value of the wrong type and a write to a read-only column. It also refuses a new column, unless the
+// caller may add columns. Accepted new columns are added to the field list.
 func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []data.Change, creating bool) error {
 	if err := c.checkTypes(ctx, v, class, changes); err != nil || v.By.Node {
 		return err
@@ -112,7 +112,7 @@ func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []
 		if r.has(RuleReadOnly, column) && (!creating || !r.setOnce(class, column)) {
 			return fmt.Errorf("%w: writing %s in class %s needs the master key", ErrReadOnly, column, class)
 		}
-		if _, bound := r.rights[OpAddFields]; bound && !r.knows(class, column) {
+		if _, bound := r.rights[OpAddFields]; bound && !r.hasColumn(class, column) {
 			added = append(added, column)
 		}
 	}
@@ -125,13 +125,14 @@ func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []
 	return c.addFields(ctx, data.Place{App: v.App, Class: PermissionClass, ID: class}, r, added)
 }
 
-// setOnce tells whether a client may set a read-only column at creation: otherwise it could create nothing.
+// setOnce reports whether a client may set a read-only column at creation. This is allowed where the object could not
+// be created otherwise.
 func (r *rules) setOnce(class, column string) bool {
 	hasDefault := r.defaults[column] != nil || column == columnACL && r.defaultACL != nil
-	return identifies(class, column) || r.has(RuleRequired, column) && !hasDefault
+	return neededAtCreation(class, column) || r.has(RuleRequired, column) && !hasDefault
 }
 
-// knows tells whether a column exists in a class, so that writing it adds none.
-func (r *rules) knows(class, column string) bool {
+// hasColumn reports whether a column already exists in a class, so that writing it needs no [OpAddFields].
+func (r *rules) hasColumn(class, column string) bool {
 	return column == columnACL || r.has(RuleFields, column) || r.has(RuleRequired, column) || slices.Contains(BuiltinColumns(class), column)
 }

@@ -45,15 +45,15 @@ func checkType(column string, t leandoc.ColumnType) error {
 	switch {
 	case !slices.Contains(typeNames(), t.Type):
 		return fmt.Errorf("%s: column %s cannot have the type %.64q: use %s", RuleTypes, column, t.Type, strings.Join(typeNames(), ", "))
-	case t.Class != "" && (t.Type != typePointer && t.Type != typeRelation || check(t.Class) != nil):
+	case t.Class != "" && (t.Type != typePointer && t.Type != typeRelation || checkClassName(t.Class) != nil):
 		return fmt.Errorf("%s: className of column %s must be the class that a Pointer or Relation leads to", RuleTypes, column)
 	default:
 		return nil
 	}
 }
 
-// checkTypes refuses changes that write another type than a column has, also with the master key.
-// It does not look at stored values, so an object with an older value of another type can still be changed.
+// checkTypes refuses changes that write a value of the wrong type, even with the master key. It ignores stored values,
+// so an object with an older value of another type can still be updated.
 func (c *Classes) checkTypes(ctx context.Context, v *Visit, class string, changes []data.Change) error {
 	if !Served(class) {
 		return nil
@@ -79,15 +79,15 @@ func (c *Classes) checkTypes(ctx context.Context, v *Visit, class string, change
 	return nil
 }
 
-// writtenType returns the type that a change gives its column, which is declared as want. Null and
-// Delete have no type.
+// writtenType returns the type that a change gives its column. Want is the column's declared type. Null and Delete have
+// no type.
 func writtenType(one *data.Change, want leandoc.ColumnType) leandoc.ColumnType {
 	column, inner, dotted := strings.Cut(one.Path, ".")
 	switch {
 	case one.Op == jsonop.Delete:
 		return leandoc.ColumnType{}
 	case dotted:
-		return typeAround(inner, one.Value, want)
+		return containerType(inner, one.Value, want)
 	case one.Op == jsonop.Set:
 		return leandoc.TypeOf(column, one.Value)
 	case one.Op == jsonop.Add, one.Op == jsonop.AddUnique, one.Op == jsonop.Remove:
@@ -97,17 +97,17 @@ func writtenType(one *data.Change, want leandoc.ColumnType) leandoc.ColumnType {
 	}
 }
 
-// typeAround returns the type of a column in which a path is written. An operation on a relation
-// arrives as three such writes: its __type, its className and its members.
-func typeAround(path string, value json.RawMessage, want leandoc.ColumnType) leandoc.ColumnType {
+// containerType returns the column type that a write to a nested path implies. A relation operation arrives as three
+// such writes: to __type, className and the members.
+func containerType(path string, value json.RawMessage, want leandoc.ColumnType) leandoc.ColumnType {
 	var name string
-	_ = json.Unmarshal(value, &name) // else it names no type and no class
+	_ = json.Unmarshal(value, &name) // name stays empty unless the value is a string
 	switch {
 	case path == "__type" && name == typeRelation:
 		return leandoc.ColumnType{Type: typeRelation, Class: want.Class}
 	case want.Type == typeRelation && path == "className":
 		return leandoc.ColumnType{Type: typeRelation, Class: name}
-	case want.Type == typeRelation && path == related:
+	case want.Type == typeRelation && path == relationIDsKey:
 		return want
 	default:
 		return leandoc.ColumnType{Type: typeObject}

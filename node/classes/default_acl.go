@@ -5,7 +5,7 @@ import (
 	"maps"
 )
 
-// aclFor returns the default ACL with a user in the place of _owner. Without a user nobody gets those rights.
+// aclFor returns the default ACL with _owner replaced by a user. If owner is empty, those rights are dropped.
 func (r *rules) aclFor(owner string) json.RawMessage {
 	acl := maps.Clone(r.defaultACL)
 	delete(acl, aclOwner)

@@ -16,15 +16,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A column that refers to a file is answered with the whole file, without an include. SDKs
-// cannot read a File that lacks its objectId or its url.
+// A response expands every file reference to the whole file object, even without an include. SDKs cannot read a File
+// that lacks its objectId or its url.
 
 const (
 	fileClass = "_File"
 	typeFile  = "File"
 )
 
-// NamesFile tells whether a document may have a column that [Classes.Include] expands to a file.
+// NamesFile reports whether a document may have a column that [Classes.Include] expands to a file.
 func NamesFile(document map[string]any) bool {
 	for _, value := range document {
 		if valueNamesFile(value) {
@@ -34,7 +34,7 @@ func NamesFile(document map[string]any) bool {
 	return false
 }
 
-// valueNamesFile takes a column as it is stored, or decoded as that of a conversation is.
+// valueNamesFile is NamesFile for one column. The value is raw JSON, or already decoded as in a conversation.
 func valueNamesFile(value any) bool {
 	switch value := value.(type) {
 	case json.RawMessage:
@@ -49,13 +49,13 @@ func valueNamesFile(value any) bool {
 	}
 }
 
-// mayNameFile saves decoding the columns that cannot refer to a file.
+// mayNameFile is a cheap test that avoids decoding columns that cannot refer to a file.
 func mayNameFile(column json.RawMessage) bool {
 	return len(column) > 0 && (column[0] == '{' || column[0] == '[') &&
 		(bytes.Contains(column, []byte(`"`+typeFile+`"`)) || bytes.Contains(column, []byte(`"`+fileClass+`"`)))
 }
 
-// asReference reads a pointer, or a file in any form that SDKs and exports write, as a pointer.
+// asReference converts a pointer or a file reference to a pointer. It accepts every form that SDKs and exports write.
 func asReference(value map[string]any) (pointer, bool) {
 	if value["__type"] != typeFile {
 		p, ok := asPointer(value)
@@ -67,8 +67,8 @@ func asReference(value map[string]any) (pointer, bool) {
 	return p, p.ID != "" && len(p.ID) <= wire.MaxIDBytes
 }
 
-// keepFileReferences refuses a client's change of the type or id inside a stored value that has a copy of a
-// file's url. The file would then seem to be gone, and the copy would be shown in spite of the file's ACL.
+// keepFileReferences stops a client from changing the type or id inside a stored file reference that has a copy of the
+// file's url. The file would then seem to be deleted, and the copy would be returned despite the file's ACL.
 func (c *Classes) keepFileReferences(ctx context.Context, v *Visit, at data.Place, changes []data.Change) error {
 	var parents [][]string
 	for _, one := range changes {
@@ -81,9 +81,9 @@ func (c *Classes) keepFileReferences(ctx context.Context, v *Visit, at data.Plac
 	if len(parents) == 0 {
 		return nil
 	}
-	o, err := c.store.Get(ctx, at, node())
+	o, err := c.store.Get(ctx, at, asNode())
 	if errors.Is(err, data.ErrNotFound) {
-		return nil // the save says so
+		return nil // the save will report it
 	}
 	if err != nil {
 		return err
@@ -106,18 +106,18 @@ func copiesFileURL(value any) bool {
 	return ok && p.Class == fileClass && (object["url"] != nil || object["key"] != nil)
 }
 
-// missingFiles rewrites the references of the present level whose files were not found. One that the
-// caller may not read becomes a pointer, since some SDKs store a copy of the url with it. One whose
-// file is gone keeps such a url: it may lead to another server.
+// missingFiles rewrites the current level's references to files that were not found. If the caller may not read the
+// file, the reference becomes a plain pointer, because some SDKs store a copy of the url in it. If the file no longer
+// exists, the reference keeps that url, which may lead to another server.
 func (in *includer) missingFiles(ctx context.Context) error {
-	missing := slices.DeleteFunc(in.places, func(p place) bool { return p.stored["__type"] != typeFile || in.objects[p.pointer] != nil })
+	missing := slices.DeleteFunc(in.sites, func(p refSite) bool { return p.stored["__type"] != typeFile || in.objects[p.pointer] != nil })
 	hidden := map[string]bool{}
 	for _, p := range missing {
 		if p.stored["url"] != nil && !in.v.By.Node {
 			hidden[p.ID] = false
 		}
 	}
-	search := data.Search{App: in.v.App, Class: fileClass, By: node(), Only: []string{leandoc.ColumnID}}
+	search := data.Search{App: in.v.App, Class: fileClass, By: asNode(), Only: []string{leandoc.ColumnID}}
 	err := findEach(ctx, in.classes.store, search, slices.Sorted(maps.Keys(hidden)), func(o *data.Object) error {
 		hidden[o.ID] = true
 		return nil

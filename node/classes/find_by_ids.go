@@ -10,13 +10,13 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// idsAtOnce is how many ids one search names: so many of the longest fit into a query.
-const idsAtOnce = 900
+// maxIDsPerQuery is the batch size of a lookup by id. That many ids of maximum length fit in one query.
+const maxIDsPerQuery = 900
 
-// findEach finds objects by their ids, as far as they are there, and hands each to f. The search
-// says of which class they are, who wants them, and what of them.
+// findEach looks up objects by id and calls f for each one that exists. The search s supplies the class, the caller and
+// the columns.
 func findEach(ctx context.Context, store data.Store, s data.Search, ids []string, f func(*data.Object) error) error {
-	for some := range slices.Chunk(ids, idsAtOnce) {
+	for some := range slices.Chunk(ids, maxIDsPerQuery) {
 		if err := budget.Of(ctx).Check(); err != nil {
 			return err
 		}

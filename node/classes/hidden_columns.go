@@ -11,9 +11,8 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// Visible returns an object that the caller may read as the rules of its class show it: without the columns
-// that are hidden from the caller, and with the default of each column that has no value. It does not
-// change o.
+// Visible applies the class rules to an object that the caller may read. It removes hidden columns, and fills in the
+// defaults of columns without a value. It does not modify o.
 func (c *Classes) Visible(ctx context.Context, v *Visit, o *data.Object) (*data.Object, error) {
 	if !Served(o.Class) {
 		return o, nil
@@ -34,12 +33,12 @@ func (c *Classes) Visible(ctx context.Context, v *Visit, o *data.Object) (*data.
 	return &visible, nil
 }
 
-// hides tells whether the caller may not read a column of an object.
+// hides reports whether a column of an object is hidden from the caller.
 func (r *rules) hides(v *Visit, o *data.Object, column string) bool {
 	return !v.By.Node && (r.unreadable != nil || r.has(RuleHidden, column) || r.has(RuleOwnerOnly, column) && !v.owns(o))
 }
 
-// mayRead refuses a query about a column of one object that is hidden from the caller.
+// mayRead returns an error if a column of o is hidden from the caller.
 func (c *Classes) mayRead(ctx context.Context, v *Visit, o *data.Object, column string) error {
 	if v.By.Node {
 		return nil
@@ -51,9 +50,9 @@ func (c *Classes) mayRead(ctx context.Context, v *Visit, o *data.Object, column 
 	return err
 }
 
-// mayLook refuses a search that filters or sorts by a column that the caller may not read: the result
-// would reveal its values. Keys are further paths whose values the caller compares something with.
-func (c *Classes) mayLook(ctx context.Context, v *Visit, s *data.Search, keys ...string) error {
+// mayQuery refuses a search that filters or sorts by a hidden column, because the result would reveal its values. Keys
+// are additional paths whose values the query uses.
+func (c *Classes) mayQuery(ctx context.Context, v *Visit, s *data.Search, keys ...string) error {
 	if v.By.Node {
 		return nil
 	}
@@ -71,7 +70,7 @@ func (c *Classes) mayLook(ctx context.Context, v *Visit, s *data.Search, keys ..
 	return r.refuseHidden(s, keys, RuleHidden, RuleOwnerOnly)
 }
 
-// refuseHidden refuses a search that uses an internal column, or one that any of some rules lists.
+// refuseHidden refuses a search that uses an internal column, or a column in one of the named rule lists.
 func (r *rules) refuseHidden(s *data.Search, keys []string, lists ...string) error {
 	hidden := internalColumns(s.Class)
 	for _, rule := range lists {
@@ -85,7 +84,7 @@ func (r *rules) refuseHidden(s *data.Search, keys []string, lists ...string) err
 	return err
 }
 
-// firstUsed returns the first of some columns that a search or one of the keys uses; empty: none.
+// firstUsed returns the first of columns that the search or one of the keys uses, or "".
 func firstUsed(s *data.Search, keys, columns []string) (string, error) {
 	if len(columns) == 0 {
 		return "", nil

@@ -14,20 +14,20 @@ import (
 
 // Hooks are an app's class hooks, for one request.
 type Hooks interface {
-	// Before returns the hook that runs before a write; nil: there is none.
+	// Before returns the hook that runs before a write, or nil if there is none.
 	Before(ctx context.Context, class string, write data.Write) (BeforeHook, error)
 	// After returns the context in which the write also queues the event for its after-hook, if there is one.
 	// Keys are the columns that an update changes.
 	After(ctx context.Context, at data.Place, write data.Write, keys []string) (context.Context, error)
 }
 
-// BeforeHook refuses a write, or returns the object as the hook has left it; nil: as it was.
+// BeforeHook rejects a write, or returns the modified object. A nil result leaves the object unchanged.
 type BeforeHook func(ctx context.Context, object map[string]any) (map[string]json.RawMessage, error)
 
 // UpdatedKeys is the field of a hook's object that lists the columns which an update changes.
 const UpdatedKeys = "_updatedKeys"
 
-// HookDocument returns an object as hooks get it: with hidden columns, without the server's own.
+// HookDocument returns an object as hooks see it: with hidden columns, but without internal ones.
 func HookDocument(o *data.Object) map[string]any {
 	document := Document(withRoleRelations(o))
 	for _, column := range internalColumns(o.Class) {
@@ -36,10 +36,10 @@ func HookDocument(o *data.Object) map[string]any {
 	return document
 }
 
-// Edits are the columns that a beforeSave hook has changed, as values and operations of a request.
+// Edits holds the columns that a beforeSave hook has changed, in the format of a request.
 type Edits map[string]json.RawMessage
 
-// Without returns the changes to columns that the hook has left alone.
+// Without returns changes, minus those to columns that the hook edited.
 func (e Edits) Without(changes []data.Change) []data.Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(one data.Change) bool { return e[columnOf(one.Path)] != nil })
 }
@@ -50,8 +50,8 @@ func (e Edits) Apply(changes []data.Change) ([]data.Change, error) {
 	return append(e.Without(changes), edited...), err
 }
 
-// BeforeCreate calls the beforeSave hook for a new object that the rules have admitted. It returns
-// the hook's edits, and the context in which the object is to be stored.
+// BeforeCreate calls the beforeSave hook for a new object that has passed [Classes.Admit]. It returns the context to
+// use for the save, and the hook's edits.
 func (c *Classes) BeforeCreate(ctx context.Context, v *Visit, class string, changes []data.Change) (context.Context, Edits, error) {
 	if v.Hooks == nil {
 		return ctx, nil, nil
@@ -59,7 +59,7 @@ func (c *Classes) BeforeCreate(ctx context.Context, v *Visit, class string, chan
 	hook, err := v.Hooks.Before(ctx, class, data.Created)
 	var edits Edits
 	if hook != nil {
-		edits, err = askBeforeSave(ctx, hook, class, changes)
+		edits, err = callBeforeSave(ctx, hook, class, changes)
 	}
 	if err == nil {
 		err = c.requireAfterHook(ctx, v, class, changes, edits)
@@ -71,7 +71,7 @@ func (c *Classes) BeforeCreate(ctx context.Context, v *Visit, class string, chan
 	return ctx, edits, err
 }
 
-func askBeforeSave(ctx context.Context, hook BeforeHook, class string, changes []data.Change) (Edits, error) {
+func callBeforeSave(ctx context.Context, hook BeforeHook, class string, changes []data.Change) (Edits, error) {
 	o, err := (&data.Object{Class: class}).Preview(changes)
 	if err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func askBeforeSave(ctx context.Context, hook BeforeHook, class string, changes [
 	return edits, nil
 }
 
-// requireAfterHook refuses a new object that lacks a required column, or has a value of the wrong type, once its hook has run.
+// requireAfterHook checks the required columns and the types of a new object after its hook has run.
 func (c *Classes) requireAfterHook(ctx context.Context, v *Visit, class string, changes []data.Change, edits Edits) error {
 	changes, err := edits.Apply(changes)
 	if err == nil && len(edits) > 0 {
@@ -116,20 +116,20 @@ func (c *Classes) requireAfterHook(ctx context.Context, v *Visit, class string, 
 	return r.require(v, class, changes)
 }
 
-// sameValue reports whether a hook has answered with the value that it got. An SDK decodes and encodes
-// every column: that rounds large integers and adds fields to files. Such a column stays as it was sent.
+// sameValue reports whether a hook returned a value unchanged. An SDK decodes and re-encodes every column, which rounds
+// large integers and adds fields to files. Such differences are ignored, so the original value is kept.
 func sameValue(sent any, answered json.RawMessage) bool {
 	var a, b any
 	text, err := json.Marshal(sent)
-	return err == nil && json.Unmarshal(text, &a) == nil && json.Unmarshal(answered, &b) == nil && reflect.DeepEqual(reference(a), reference(b))
+	return err == nil && json.Unmarshal(text, &a) == nil && json.Unmarshal(answered, &b) == nil && reflect.DeepEqual(normalizeFiles(a), normalizeFiles(b))
 }
 
-// reference reduces the stored files in a decoded value to their ids.
-func reference(value any) any {
+// normalizeFiles reduces the file references in a decoded value to their ids.
+func normalizeFiles(value any) any {
 	switch v := value.(type) {
 	case []any:
 		for i := range v {
-			v[i] = reference(v[i])
+			v[i] = normalizeFiles(v[i])
 		}
 	case map[string]any:
 		if v["__type"] == "File" || v["__type"] == typePointer && v["className"] == fileClass {
@@ -140,7 +140,7 @@ func reference(value any) any {
 			}
 		}
 		for key := range v {
-			v[key] = reference(v[key])
+			v[key] = normalizeFiles(v[key])
 		}
 	}
 	return value
@@ -151,13 +151,13 @@ type Pending struct {
 	data.Place
 
 	Write     data.Write
-	By        data.Asker // whom the store checks the ACL for
+	By        data.Asker // the caller that the store checks the ACL against
 	Changes   []data.Change
 	Condition json.RawMessage
 }
 
-// BeforeWrite calls the beforeUpdate or beforeDelete hook, unless the object's ACL or the condition
-// refuses the write. It returns the context in which the write is to be made.
+// BeforeWrite calls the beforeUpdate or beforeDelete hook, unless the object's ACL or the condition refuses the write.
+// It returns the context to use for the write.
 func (c *Classes) BeforeWrite(ctx context.Context, v *Visit, p *Pending) (context.Context, error) {
 	if v.Hooks == nil {
 		return ctx, nil
@@ -172,7 +172,7 @@ func (c *Classes) BeforeWrite(ctx context.Context, v *Visit, p *Pending) (contex
 	keys = slices.Compact(keys)
 	hook, err := v.Hooks.Before(ctx, p.Class, p.Write)
 	if hook != nil {
-		err = c.askBeforeWrite(ctx, hook, p, keys)
+		err = c.callBeforeWrite(ctx, hook, p, keys)
 	}
 	if err != nil {
 		return ctx, err
@@ -180,8 +180,8 @@ func (c *Classes) BeforeWrite(ctx context.Context, v *Visit, p *Pending) (contex
 	return v.Hooks.After(ctx, p.Place, p.Write, keys)
 }
 
-func (c *Classes) askBeforeWrite(ctx context.Context, hook BeforeHook, p *Pending, keys []string) error {
-	o, err := c.store.Get(ctx, p.Place, node())
+func (c *Classes) callBeforeWrite(ctx context.Context, hook BeforeHook, p *Pending, keys []string) error {
+	o, err := c.store.Get(ctx, p.Place, asNode())
 	if err != nil {
 		return err
 	}
@@ -195,6 +195,6 @@ func (c *Classes) askBeforeWrite(ctx context.Context, hook BeforeHook, p *Pendin
 	if p.Write == data.Updated {
 		object[UpdatedKeys] = append([]string{}, keys...)
 	}
-	_, err = hook(ctx, object) // as on LeanCloud, what it changes is not stored
+	_, err = hook(ctx, object) // as on LeanCloud, the hook's edits are discarded
 	return err
 }

@@ -15,25 +15,25 @@ import (
 )
 
 const (
-	// maxIncluded is how many columns an included path may have, and mostIncluded how many all
-	// paths may have together. A start that paths share counts once.
-	maxIncluded, mostIncluded = 5, 100
+	// maxIncludeDepth limits the columns in one include path, and maxIncludeColumns those in all paths together. A
+	// shared prefix counts once.
+	maxIncludeDepth, maxIncludeColumns = 5, 100
 
-	// builtInBytes is what an included object has beside its columns: its id, times, type and class.
+	// builtInBytes estimates the size of an included object's id, timestamps, type and class.
 	builtInBytes = 160
-	// partBytes is the memory of a decoded value, as a budget counts it.
+	// partBytes is the memory that a budget charges for one decoded JSON value.
 	partBytes = 16
 
-	// The work of encoding an answer, in the units of package budget.
+	// The cost of encoding a response, in the units of package budget.
 	encodeByteWork, encodePartWork = 6, 1000
 )
 
-// Include replaces the pointers at some paths with their objects, and every reference to a file
-// with the file, as far as the caller may read them. The paths are between commas, each as
-// "column.column". Show says how an object of a class is shown, and with a __type as what.
+// Include replaces the pointers at the given paths with their objects, and every file reference with its file. It skips
+// objects that the caller may not read. Paths is a comma-separated list of dotted paths. Show renders an included
+// object, and may set its __type.
 //
-// The documents and all that is included are charged to the request's budget as often as they
-// appear in the answer. An object that appears several times is one map in memory.
+// Each document and included object is charged to the request's budget once for every time it appears in the response.
+// An object that appears several times is one map in memory.
 func (c *Classes) Include(ctx context.Context, v *Visit, documents []map[string]any, paths string, show func(*data.Object) map[string]any) error {
 	tree, err := parsePaths(paths)
 	if err != nil {
@@ -59,7 +59,7 @@ func (c *Classes) Include(ctx context.Context, v *Visit, documents []map[string]
 	return nil
 }
 
-// pathTree is the paths that start at one place, by their next column.
+// pathTree is a prefix tree of include paths, keyed by column.
 type pathTree struct{ next map[string]*pathTree }
 
 func (t *pathTree) under(column string) *pathTree {
@@ -72,7 +72,7 @@ func (t *pathTree) under(column string) *pathTree {
 func parsePaths(paths string) (*pathTree, error) {
 	root, columns := &pathTree{next: map[string]*pathTree{}}, 0
 	for path := range strings.SplitSeq(paths, ",") {
-		keys := strings.SplitN(strings.TrimSpace(path), ".", maxIncluded+1)
+		keys := strings.SplitN(strings.TrimSpace(path), ".", maxIncludeDepth+1)
 		if keys[0] == "" {
 			continue
 		}
@@ -84,35 +84,35 @@ func parsePaths(paths string) (*pathTree, error) {
 			}
 			at = at.next[key]
 		}
-		if columns > mostIncluded || len(keys) > maxIncluded {
-			return nil, invalid("include names more than %d columns in all, or a path of more than %d", mostIncluded, maxIncluded)
+		if columns > maxIncludeColumns || len(keys) > maxIncludeDepth {
+			return nil, invalid("include names more than %d columns in all, or a path of more than %d", maxIncludeColumns, maxIncludeDepth)
 		}
 	}
 	return root, nil
 }
 
-// includer expands the documents of one answer, one level at a time.
+// includer expands the documents of one response, one level at a time.
 type includer struct {
 	classes *Classes
 
 	v       *Visit
 	show    func(*data.Object) map[string]any
 	budget  *budget.Budget
-	objects map[pointer]*data.Object // that were looked for; nil: it is gone or hidden
-	places  []place                  // of the present level
+	objects map[pointer]*data.Object // objects looked up so far; nil: missing or hidden
+	sites   []refSite                // references found at the current level
 }
 
-// included is a document of the answer.
+// included is a document in the response.
 type included struct {
 	document map[string]any
-	paths    *pathTree // that start at it; nil: none
-	times    int64     // how often it appears in the answer
-	files    bool      // its files are included without a path
+	paths    *pathTree // include paths that start here; nil: none
+	times    int64     // number of times it appears in the response
+	files    bool      // expand its file references even without a path
 	size     size
 }
 
-// place is where a pointer is, or a reference to a file.
-type place struct {
+// refSite is one occurrence of a pointer or file reference. Calling put replaces it in its document.
+type refSite struct {
 	pointer
 
 	stored map[string]any
@@ -121,9 +121,9 @@ type place struct {
 	times  int64
 }
 
-// expand includes what the documents of one level point at, and returns the next level.
+// expand resolves the references in the documents of one level, and returns the next level.
 func (in *includer) expand(ctx context.Context, level []*included) ([]*included, error) {
-	in.places = nil
+	in.sites = nil
 	for _, one := range level {
 		if err := in.collect(ctx, one); err != nil {
 			return nil, err
@@ -138,14 +138,14 @@ func (in *includer) expand(ctx context.Context, level []*included) ([]*included,
 	}
 	var next []*included
 	made := map[key]*included{}
-	for _, p := range in.places {
+	for _, p := range in.sites {
 		o := in.objects[p.pointer]
 		if o == nil {
 			continue
 		}
 		one := made[key{p.pointer, p.paths}]
 		if one == nil {
-			one = in.shown(o, p.paths)
+			one = in.render(o, p.paths)
 			made[key{p.pointer, p.paths}], next = one, append(next, one)
 		}
 		if err := in.charge(ctx, one.size, p.times); err != nil {
@@ -157,8 +157,8 @@ func (in *includer) expand(ctx context.Context, level []*included) ([]*included,
 	return next, in.missingFiles(ctx)
 }
 
-func (in *includer) shown(o *data.Object, paths *pathTree) *included {
-	for _, value := range o.Columns { // also those that are not shown, such as the members of a relation
+func (in *includer) render(o *data.Object, paths *pathTree) *included {
+	for _, value := range o.Columns { // includes data that is not returned, such as the members of a relation
 		in.budget.Charge(encodeByteWork * int64(len(value)))
 	}
 	document := maps.Clone(in.show(o))
@@ -170,7 +170,7 @@ func (in *includer) shown(o *data.Object, paths *pathTree) *included {
 	return one
 }
 
-// collect notes the places in a document.
+// collect appends a document's references to in.sites.
 func (in *includer) collect(ctx context.Context, of *included) error {
 	for column, value := range of.document {
 		paths := of.paths.under(column)
@@ -193,7 +193,8 @@ func (in *includer) collect(ctx context.Context, of *included) error {
 	return nil
 }
 
-// collectAt notes the places in a value, which put replaces. Without paths only files have one, at any depth.
+// collectAt appends the references in a value to in.sites. Put replaces that value. Without paths it collects only file
+// references, at any depth.
 func (in *includer) collectAt(value any, put func(any), paths *pathTree, times int64) {
 	switch value := value.(type) {
 	case []any:
@@ -205,7 +206,7 @@ func (in *includer) collectAt(value any, put func(any), paths *pathTree, times i
 	case map[string]any:
 		if p, ok := asReference(value); ok {
 			if paths != nil || p.Class == fileClass {
-				in.places = append(in.places, place{pointer: p, stored: value, put: put, paths: paths, times: times})
+				in.sites = append(in.sites, refSite{pointer: p, stored: value, put: put, paths: paths, times: times})
 			}
 			return
 		}
@@ -226,23 +227,23 @@ func isContainer(value any) bool {
 	}
 }
 
-// read reads the objects of the places, each once in a request.
+// read fetches the objects that in.sites refer to, each at most once per request.
 func (in *includer) read(ctx context.Context) error {
 	ids := map[string][]string{}
-	for _, p := range in.places {
+	for _, p := range in.sites {
 		if _, known := in.objects[p.pointer]; !known {
 			in.objects[p.pointer], ids[p.Class] = nil, append(ids[p.Class], p.ID)
 		}
 	}
 	for class, some := range ids {
 		if !in.v.By.Node && strings.HasPrefix(class, "_") && !slices.Contains([]string{UserClass, RoleClass, fileClass}, class) {
-			continue // the cluster's own
+			continue // an internal class
 		}
 		if err := in.budget.Check(); err != nil {
 			return err
 		}
 		if err := in.classes.may(ctx, in.v, class, OpGet); errors.Is(err, data.ErrForbidden) || errors.Is(err, ErrClass) {
-			continue // the caller sees that something is there, and not what
+			continue // the caller gets only the pointer
 		} else if err != nil {
 			return err
 		}
@@ -257,7 +258,7 @@ func (in *includer) read(ctx context.Context) error {
 	return nil
 }
 
-// size is how much of an answer a document takes.
+// size measures a document's share of a response.
 type size struct{ bytes, parts int64 }
 
 func sizeOf(document map[string]any) size {
@@ -270,7 +271,7 @@ func sizeOf(document map[string]any) size {
 	return s
 }
 
-// charge counts a document that appears so many times in the answer.
+// charge charges the budget for a document that appears the given number of times.
 func (in *includer) charge(ctx context.Context, s size, times int64) error {
 	if err := in.budget.Answer(s.bytes * times); err != nil {
 		return err
@@ -281,7 +282,7 @@ func (in *includer) charge(ctx context.Context, s size, times int64) error {
 	return in.budget.Admit(ctx)
 }
 
-func listed(value any) []any {
+func asList(value any) []any {
 	if many, ok := value.([]any); ok {
 		return many
 	}

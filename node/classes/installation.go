@@ -12,22 +12,21 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// InstallationClass has a row for each device on which an app was installed. The device is
-// known by its token for push notifications, or by an id that the app has made.
+// InstallationClass has a row for each device that an app is installed on. A device is identified by its push token, or
+// by an installation id that the app generates.
 const InstallationClass = "_Installation"
 
 const (
 	columnInstallation = "installationId"
 	columnDeviceToken  = "deviceToken"
-	columnValid        = "valid" // push notifications go there
+	columnValid        = "valid" // the device can receive push notifications
 )
 
-// installTries is how often a device is looked for anew, because another request was
-// faster.
-const installTries = 5
+// maxInstallAttempts limits how often Install starts over after a conflict with a concurrent request.
+const maxInstallAttempts = 5
 
-// Install saves what a device says of itself: into the row that it has, or a new one. SDKs for
-// iOS name the row, also when Apple has given the device another token.
+// Install updates a device's row, or creates one. The iOS SDKs send the row's id, even after Apple has given the device
+// a new token.
 func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json.RawMessage) (*data.Object, error) {
 	if err := c.may(ctx, v, InstallationClass, OpCreate); err != nil {
 		return nil, err
@@ -36,34 +35,34 @@ func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json
 	if err != nil {
 		return nil, err
 	}
-	names := namesOf(columns)
-	if len(names) == 0 {
+	keys := deviceKeysOf(columns)
+	if len(keys) == 0 {
 		return nil, invalid("a device says its %s or its %s", columnInstallation, columnDeviceToken)
 	}
-	row, err := c.named(ctx, v, columns, names)
+	row, err := c.requestedRow(ctx, v, columns, keys)
 	if err != nil {
 		return nil, err
 	}
-	for range installTries {
+	for range maxInstallAttempts {
 		known := row
 		if known == "" {
-			if known, err = c.device(ctx, v, names); err != nil {
+			if known, err = c.findDevice(ctx, v, keys); err != nil {
 				return nil, err
 			}
 		}
-		s, err := c.installing(ctx, v, known, changes)
+		s, err := c.installationSave(ctx, v, known, changes)
 		if err != nil {
 			return nil, err
 		}
 		o, err := c.saveDevice(ctx, s)
 		taken, other := errors.AsType[*data.TakenError](err)
 		switch {
-		case errors.Is(err, data.ErrNotFound): // it was removed
+		case errors.Is(err, data.ErrNotFound): // the row was deleted
 			row = ""
 		case !other:
 			return o, err
-		case known != "": // the device has two rows: it was installed anew, and then got its old token
-			if err := c.merge(ctx, v, taken, known); err != nil {
+		case known != "": // the device has two rows: the app was reinstalled, and then got its old token
+			if err := c.deleteDuplicateRow(ctx, v, taken, known); err != nil {
 				return nil, err
 			}
 		}
@@ -71,8 +70,8 @@ func (c *Classes) Install(ctx context.Context, v *Visit, columns map[string]json
 	return nil, data.ErrTaken
 }
 
-// installing returns the save of a device's row under the rules of the class. Without an id the row is new.
-func (c *Classes) installing(ctx context.Context, v *Visit, id string, changes []data.Change) (*data.Save, error) {
+// installationSave builds the save for a device's row, applying the class rules. An empty id creates a row.
+func (c *Classes) installationSave(ctx context.Context, v *Visit, id string, changes []data.Change) (*data.Save, error) {
 	s := &data.Save{Place: data.Place{App: v.App, Class: InstallationClass, ID: id}, By: v.By, Unique: Unique(InstallationClass)}
 	var err error
 	if id == "" {
@@ -81,12 +80,12 @@ func (c *Classes) installing(ctx context.Context, v *Visit, id string, changes [
 	} else {
 		err = c.mayUpdate(ctx, v, s.Place, changes)
 	}
-	valid := data.Change{Path: columnValid, Op: jsonop.Set, Value: json.RawMessage("true")} // unless the device says otherwise
+	valid := data.Change{Path: columnValid, Op: jsonop.Set, Value: json.RawMessage("true")} // the request's own changes can override it
 	s.Changes = slices.Concat(s.Changes, []data.Change{valid}, changes)
 	return s, err
 }
 
-// saveDevice saves a device's row, and puts it into the lists of its channels.
+// saveDevice saves a device's row, and adds it to the lists of its channels.
 func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, error) {
 	added, err := addedChannels(ctx, s.Changes)
 	if err != nil {
@@ -98,18 +97,18 @@ func (c *Classes) saveDevice(ctx context.Context, s *data.Save) (*data.Object, e
 	}
 	row := saved
 	if row.Columns == nil { // the caller may not read it
-		if row, err = c.store.Get(ctx, data.Place{App: s.App, Class: InstallationClass, ID: row.ID}, node()); err != nil {
+		if row, err = c.store.Get(ctx, data.Place{App: s.App, Class: InstallationClass, ID: row.ID}, asNode()); err != nil {
 			return nil, err
 		}
 	}
 	return saved, NewDevices(c.store).noteAdded(ctx, s.App, row, added)
 }
 
-// named returns the id of the row that a device names; empty: none that is there. Who may not change
-// rows names only the one that his device has.
-func (c *Classes) named(ctx context.Context, v *Visit, columns map[string]json.RawMessage, names []name) (string, error) {
+// requestedRow returns the row id that the request specifies, or "" if it specifies none. A caller without the update
+// permission may specify only their device's own row. For such a caller, the id of a missing row is ignored.
+func (c *Classes) requestedRow(ctx context.Context, v *Visit, columns map[string]json.RawMessage, keys []deviceKey) (string, error) {
 	var row string
-	_ = json.Unmarshal(columns[leandoc.ColumnID], &row) // else it names none
+	_ = json.Unmarshal(columns[leandoc.ColumnID], &row) // may be absent
 	if row == "" {
 		return "", nil
 	}
@@ -117,7 +116,7 @@ func (c *Classes) named(ctx context.Context, v *Visit, columns map[string]json.R
 	if refused == nil {
 		return row, nil
 	}
-	own, err := c.device(ctx, v, names)
+	own, err := c.findDevice(ctx, v, keys)
 	if err != nil || own == row {
 		return own, err
 	}
@@ -128,23 +127,23 @@ func (c *Classes) named(ctx context.Context, v *Visit, columns map[string]json.R
 	return "", cmp.Or(err, refused)
 }
 
-// name is a column by which a device is known, with its value.
-type name struct{ column, value string }
+// deviceKey is a column that identifies a device, with its value.
+type deviceKey struct{ column, value string }
 
-func namesOf(columns map[string]json.RawMessage) []name {
-	var names []name
+func deviceKeysOf(columns map[string]json.RawMessage) []deviceKey {
+	var keys []deviceKey
 	for _, column := range []string{columnInstallation, columnDeviceToken} {
 		var value string
 		if json.Unmarshal(columns[column], &value) == nil && value != "" {
-			names = append(names, name{column, value})
+			keys = append(keys, deviceKey{column, value})
 		}
 	}
-	return names
+	return keys
 }
 
-// device returns the id of the row that a device has; empty: none.
-func (c *Classes) device(ctx context.Context, v *Visit, names []name) (string, error) {
-	for _, n := range names {
+// findDevice returns the id of a device's row, or "".
+func (c *Classes) findDevice(ctx context.Context, v *Visit, keys []deviceKey) (string, error) {
+	for _, n := range keys {
 		o, err := c.store.Holder(ctx, data.Place{App: v.App, Class: InstallationClass}, n.column, n.value, data.Asker{Node: true})
 		if err == nil {
 			return o.ID, nil
@@ -156,19 +155,19 @@ func (c *Classes) device(ctx context.Context, v *Visit, names []name) (string, e
 	return "", nil
 }
 
-// lostRow tells whether a device saves a row that is gone, and not one that is somebody else's.
+// lostRow reports whether a device is updating a row that was deleted, as opposed to one that its ACL hides.
 func (c *Classes) lostRow(ctx context.Context, at data.Place, columns map[string]json.RawMessage) bool {
-	if at.Class != InstallationClass || len(namesOf(columns)) == 0 {
+	if at.Class != InstallationClass || len(deviceKeysOf(columns)) == 0 {
 		return false
 	}
 	_, err := c.store.Get(ctx, at, data.Asker{Node: true})
 	return errors.Is(err, data.ErrNotFound)
 }
 
-// merge removes the other row of a device.
-func (c *Classes) merge(ctx context.Context, v *Visit, taken *data.TakenError, but string) error {
-	other, err := c.device(ctx, v, []name{{taken.Column, taken.Value}})
-	if err != nil || other == "" || other == but {
+// deleteDuplicateRow deletes the row that holds a conflicting device key, unless that row is keep.
+func (c *Classes) deleteDuplicateRow(ctx context.Context, v *Visit, taken *data.TakenError, keep string) error {
+	other, err := c.findDevice(ctx, v, []deviceKey{{taken.Column, taken.Value}})
+	if err != nil || other == "" || other == keep {
 		return err
 	}
 	err = c.store.Delete(ctx, data.Place{App: v.App, Class: InstallationClass, ID: other}, data.Asker{Node: true}, nil)

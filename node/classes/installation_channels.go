@@ -15,78 +15,75 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Devices knows which devices a client is signed in on. A device says that in its own row, by
-// channels that are called as its clients are. So that nobody has to look through all rows, each
-// channel has an object of its own, which lists them.
+// Devices finds the devices that a client is signed in on. A device's row lists its channels, and a channel is named
+// after a client's id. To avoid scanning all rows, each channel has an index object that lists its devices.
 //
-// A row that is in a list may be gone, or have left the channel: who reads the list looks at the row. A
-// row that is in no list would be missed. So it comes into the lists after it was saved, and a list
-// that does not say that it is whole was made when there were none: its reader searches once for
-// what it lacks.
+// A list may have stale entries, so readers check each row. A missing entry would hide a device, so a row is added to
+// its lists after every save. A list that is not marked complete may lack rows from before the lists existed. Its first
+// reader scans for them and completes it.
 type Devices struct{ store data.Store }
 
-// NewDevices returns the devices of the apps whose objects a store keeps.
+// NewDevices returns a Devices for the objects in store.
 func NewDevices(store data.Store) Devices { return Devices{store} }
 
 const (
-	// ChannelClass has the lists. No client reads it.
+	// ChannelClass holds the device list of each channel. Clients cannot read it.
 	ChannelClass = "_Channel"
 
-	columnChannels = "channels" // of a device
-	columnDevices  = "devices"  // of a list: the ids of rows
-	columnWhole    = "whole"    // of a list
-	columnMany     = "many"     // the channel is no client's: it has more devices than are listed
+	columnChannels = "channels" // in a device's row
+	columnDevices  = "devices"  // in a list: the ids of device rows
+	columnComplete = "whole"    // in a list: it has been completed by a scan
+	columnOverflow = "many"     // in a list: the channel has too many devices to list
 
-	// mostDevices is how many devices a client has that are found by the list. Channels with
-	// more are searched for.
-	mostDevices = 100
-	// fewChannels is how many channels a device may have for every save to check all their lists.
+	// maxListedDevices is the capacity of a list. The devices of a larger channel are found by a search.
+	maxListedDevices = 100
+	// fewChannels is the number of channels up to which every save of a device checks all their lists.
 	fewChannels = 100
 )
 
 // channelsOf returns the channels of a device.
 func channelsOf(row *data.Object) []string {
 	var channels []string
-	_ = json.Unmarshal(row.Columns[columnChannels], &channels) // else it has none
+	_ = json.Unmarshal(row.Columns[columnChannels], &channels) // may be absent
 	return slices.DeleteFunc(channels, func(c string) bool { return c == "" || len(c) > wire.MaxIDBytes })
 }
 
-// Note puts a device into the lists of its channels, after its row was saved.
+// Note adds a device to the lists of its channels. Call it after the row is saved.
 func (d Devices) Note(ctx context.Context, app wire.AppID, row *data.Object) error {
-	return d.noteAll(ctx, app, row.ID, channelsOf(row))
+	return d.addToLists(ctx, app, row.ID, channelsOf(row))
 }
 
-// noteAdded is Note after a request that has added some channels. Of many channels it notes only
-// those, since the request was admitted for no more.
+// noteAdded is like Note, for a request that added some channels. If the device has more than fewChannels, it updates
+// only the added ones, because the request's budget was checked only for those.
 func (d Devices) noteAdded(ctx context.Context, app wire.AppID, row *data.Object, added map[string]bool) error {
 	channels := channelsOf(row)
 	slices.Sort(channels)
 	if channels = slices.Compact(channels); len(channels) > fewChannels {
 		channels = slices.DeleteFunc(channels, func(channel string) bool { return !added[channel] })
 	}
-	return d.noteAll(ctx, app, row.ID, channels)
+	return d.addToLists(ctx, app, row.ID, channels)
 }
 
-func (d Devices) noteAll(ctx context.Context, app wire.AppID, id string, channels []string) error {
+func (d Devices) addToLists(ctx context.Context, app wire.AppID, id string, channels []string) error {
 	for _, channel := range channels {
-		if err := d.note(ctx, data.Place{App: app, Class: ChannelClass, ID: channel}, id); err != nil {
+		if err := d.addToList(ctx, data.Place{App: app, Class: ChannelClass, ID: channel}, id); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// addedChannels returns the channels that a save of a device may add. It refuses more than the
-// request's budget has room for, before anything is changed.
+// addedChannels returns the channels that a device's save may add. It fails before anything is written if they exceed
+// the request's budget.
 func addedChannels(ctx context.Context, changes []data.Change) (map[string]bool, error) {
-	const channelWork = int64(1200 * time.Microsecond) // to read and write its list
+	const channelWork = int64(1200 * time.Microsecond) // cost of reading and writing one channel's list
 	added := map[string]bool{}
 	for _, one := range changes {
 		if columnOf(one.Path) != columnChannels || one.Op == jsonop.Remove {
 			continue
 		}
-		value, _ := jsonop.Decode(one.Value) // else it adds none
-		for _, element := range listed(value) {
+		value, _ := jsonop.Decode(one.Value) // an invalid value adds no channels
+		for _, element := range asList(value) {
 			if channel, ok := element.(string); ok {
 				added[channel] = true
 			}
@@ -98,48 +95,47 @@ func addedChannels(ctx context.Context, changes []data.Change) (map[string]bool,
 	return added, nil
 }
 
-// roll is a channel's, as it is stored.
-type roll struct {
-	version     uint64
-	devices     []string
-	whole, many bool
+// deviceList is the decoded index object of a channel.
+type deviceList struct {
+	version            uint64
+	devices            []string
+	complete, overflow bool
 }
 
-func rollIn(o *data.Object) roll {
-	l := roll{version: o.Version, whole: o.Columns[columnWhole] != nil, many: o.Columns[columnMany] != nil}
-	_ = json.Unmarshal(o.Columns[columnDevices], &l.devices) // else it is empty
+func deviceListOf(o *data.Object) deviceList {
+	l := deviceList{version: o.Version, complete: o.Columns[columnComplete] != nil, overflow: o.Columns[columnOverflow] != nil}
+	_ = json.Unmarshal(o.Columns[columnDevices], &l.devices) // may be absent
 	return l
 }
 
-func (d Devices) note(ctx context.Context, at data.Place, id string) error {
+func (d Devices) addToList(ctx context.Context, at data.Place, id string) error {
 	for {
-		o, err := d.store.Get(ctx, at, node())
+		o, err := d.store.Get(ctx, at, asNode())
 		if errors.Is(err, data.ErrNotFound) {
 			o, err = &data.Object{}, nil
 		}
 		if err != nil {
 			return err
 		}
-		l := rollIn(o)
-		if l.many || slices.Contains(l.devices, id) {
+		l := deviceListOf(o)
+		if l.overflow || slices.Contains(l.devices, id) {
 			return nil
 		}
-		if len(l.devices) >= mostDevices {
-			if err := d.tidy(ctx, at, &l); err != nil && !errors.Is(err, data.ErrCondition) {
+		if len(l.devices) >= maxListedDevices {
+			if err := d.prune(ctx, at, &l); err != nil && !errors.Is(err, data.ErrCondition) {
 				return err
 			}
 			continue
 		}
 		_, err = d.store.Save(ctx, &data.Save{
-			Place: at, By: node(), Mode: data.Upsert, Changes: []data.Change{{Path: columnDevices, Op: jsonop.AddUnique, Value: texts([]string{id})}},
+			Place: at, By: asNode(), Mode: data.Upsert, Changes: []data.Change{{Path: columnDevices, Op: jsonop.AddUnique, Value: jsonStrings([]string{id})}},
 		})
 		return err
 	}
 }
 
-// tidy takes out of a full list what does not belong there any more. One that stays full is no
-// client's.
-func (d Devices) tidy(ctx context.Context, at data.Place, l *roll) error {
+// prune removes stale entries from a full list. If the list is still full, it is marked as overflowed.
+func (d Devices) prune(ctx context.Context, at data.Place, l *deviceList) error {
 	rows, err := d.rows(ctx, at.App, l.devices)
 	if err != nil {
 		return err
@@ -151,25 +147,25 @@ func (d Devices) tidy(ctx context.Context, at data.Place, l *roll) error {
 		}
 	}
 	slices.Sort(left)
-	changes := []data.Change{{Path: columnDevices, Op: jsonop.Set, Value: texts(append([]string{}, left...))}}
-	if len(left) >= mostDevices {
-		changes = []data.Change{{Path: columnDevices, Op: jsonop.Delete}, {Path: columnMany, Op: jsonop.Set, Value: json.RawMessage("true")}}
+	changes := []data.Change{{Path: columnDevices, Op: jsonop.Set, Value: jsonStrings(append([]string{}, left...))}}
+	if len(left) >= maxListedDevices {
+		changes = []data.Change{{Path: columnDevices, Op: jsonop.Delete}, {Path: columnOverflow, Op: jsonop.Set, Value: json.RawMessage("true")}}
 	}
-	_, err = d.store.Save(ctx, &data.Save{Place: at, By: node(), If: l.version, Changes: changes})
+	_, err = d.store.Save(ctx, &data.Save{Place: at, By: asNode(), If: l.version, Changes: changes})
 	return err
 }
 
-// rows reads rows of devices, as far as they are there.
+// rows reads device rows by id, skipping missing ones.
 func (d Devices) rows(ctx context.Context, app wire.AppID, ids []string) (map[string]*data.Object, error) {
 	rows := map[string]*data.Object{}
-	err := findEach(ctx, d.store, data.Search{App: app, Class: InstallationClass, By: node()}, ids, func(o *data.Object) error {
+	err := findEach(ctx, d.store, data.Search{App: app, Class: InstallationClass, By: asNode()}, ids, func(o *data.Object) error {
 		rows[o.ID] = o
 		return nil
 	})
 	return rows, err
 }
 
-// Of returns the rows of the devices that some clients are signed in on.
+// Of returns, for each client, the rows of the devices that it is signed in on.
 func (d Devices) Of(ctx context.Context, app wire.AppID, clients []string) (map[string][]*data.Object, error) {
 	lists, err := d.lists(ctx, app, clients)
 	if err != nil {
@@ -195,20 +191,20 @@ func (d Devices) Of(ctx context.Context, app wire.AppID, clients []string) (map[
 	return of, nil
 }
 
-// lists returns the lists of some clients, each whole.
-func (d Devices) lists(ctx context.Context, app wire.AppID, clients []string) (map[string]roll, error) {
-	lists := map[string]roll{}
-	err := findEach(ctx, d.store, data.Search{App: app, Class: ChannelClass, By: node()}, clients, func(o *data.Object) error {
-		lists[o.ID] = rollIn(o)
+// lists returns the complete device list of each client.
+func (d Devices) lists(ctx context.Context, app wire.AppID, clients []string) (map[string]deviceList, error) {
+	lists := map[string]deviceList{}
+	err := findEach(ctx, d.store, data.Search{App: app, Class: ChannelClass, By: asNode()}, clients, func(o *data.Object) error {
+		lists[o.ID] = deviceListOf(o)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	for some := range slices.Chunk(clients, mostInner) {
+	for some := range slices.Chunk(clients, maxSubqueryLimit) {
 		var lacking []string
 		for _, client := range some {
-			if l := lists[client]; !l.whole || l.many {
+			if l := lists[client]; !l.complete || l.overflow {
 				lacking = append(lacking, client)
 			}
 		}
@@ -219,8 +215,8 @@ func (d Devices) lists(ctx context.Context, app wire.AppID, clients []string) (m
 	return lists, nil
 }
 
-// search looks through all devices for those of clients whose lists are not whole, and completes these.
-func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, lists map[string]roll) error {
+// search scans all devices for clients whose lists are incomplete, and fills in those lists.
+func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, lists map[string]deviceList) error {
 	if len(clients) == 0 {
 		return nil
 	}
@@ -229,7 +225,7 @@ func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, l
 		return err
 	}
 	devices := map[string][]string{}
-	s := &data.Search{App: app, Class: InstallationClass, By: node(), Where: query, Order: leandoc.ColumnID, Limit: mostInner, Only: []string{columnChannels}}
+	s := &data.Search{App: app, Class: InstallationClass, By: asNode(), Where: query, Order: leandoc.ColumnID, Limit: maxSubqueryLimit, Only: []string{columnChannels}}
 	for {
 		found, err := d.store.Find(ctx, s)
 		if err != nil {
@@ -245,9 +241,9 @@ func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, l
 		}
 		s.After = found.Objects[len(found.Objects)-1].ID
 	}
-	tasks.ForEach(len(clients), sideBySide, func(i int) {
-		if l := lists[clients[i]]; !l.many {
-			d.complete(ctx, data.Place{App: app, Class: ChannelClass, ID: clients[i]}, &l, devices[clients[i]])
+	tasks.ForEach(len(clients), memberConcurrency, func(i int) {
+		if l := lists[clients[i]]; !l.overflow {
+			d.markComplete(ctx, data.Place{App: app, Class: ChannelClass, ID: clients[i]}, &l, devices[clients[i]])
 		}
 	})
 	for _, client := range clients {
@@ -258,14 +254,14 @@ func (d Devices) search(ctx context.Context, app wire.AppID, clients []string, l
 	return nil
 }
 
-// complete says in a list that it is whole, unless it has changed since it was read. Then the next
-// one who reads it searches again.
-func (d Devices) complete(ctx context.Context, at data.Place, l *roll, devices []string) {
-	s := &data.Save{Place: at, By: node(), If: l.version, Changes: []data.Change{
-		{Path: columnDevices, Op: jsonop.Set, Value: texts(append([]string{}, devices...))}, {Path: columnWhole, Op: jsonop.Set, Value: json.RawMessage("true")},
+// markComplete stores a scan's result in a list, unless the list has changed since it was read. In that case the next
+// reader scans again.
+func (d Devices) markComplete(ctx context.Context, at data.Place, l *deviceList, devices []string) {
+	s := &data.Save{Place: at, By: asNode(), If: l.version, Changes: []data.Change{
+		{Path: columnDevices, Op: jsonop.Set, Value: jsonStrings(append([]string{}, devices...))}, {Path: columnComplete, Op: jsonop.Set, Value: json.RawMessage("true")},
 	}}
-	if len(devices) > mostDevices {
-		s.Changes = []data.Change{{Path: columnDevices, Op: jsonop.Delete}, {Path: columnMany, Op: jsonop.Set, Value: json.RawMessage("true")}}
+	if len(devices) > maxListedDevices {
+		s.Changes = []data.Change{{Path: columnDevices, Op: jsonop.Delete}, {Path: columnOverflow, Op: jsonop.Set, Value: json.RawMessage("true")}}
 	}
 	if l.version == 0 {
 		s.Mode = data.Create
@@ -273,15 +269,15 @@ func (d Devices) complete(ctx context.Context, at data.Place, l *roll, devices [
 	_, _ = d.store.Save(ctx, s)
 }
 
-// Link has a device get what a client is pushed, or not any more. The device is known by its token or
-// by the id that the app has made; one that has no row is none.
+// Link subscribes a device to a client's push notifications, or unsubscribes it. Device is a push token or an
+// installation id. A device without a row is ignored.
 func (d Devices) Link(ctx context.Context, client data.Place, device string, on bool) error {
 	op := jsonop.AddUnique
 	if !on {
 		op = jsonop.Remove
 	}
 	for _, column := range []string{columnInstallation, columnDeviceToken} {
-		row, err := d.store.Holder(ctx, data.Place{App: client.App, Class: InstallationClass}, column, device, node())
+		row, err := d.store.Holder(ctx, data.Place{App: client.App, Class: InstallationClass}, column, device, asNode())
 		if errors.Is(err, data.ErrNotFound) {
 			continue
 		}
@@ -290,8 +286,8 @@ func (d Devices) Link(ctx context.Context, client data.Place, device string, on 
 		}
 		if slices.Contains(channelsOf(row), client.ID) != on {
 			row, err = d.store.Save(ctx, &data.Save{
-				Place: data.Place{App: client.App, Class: InstallationClass, ID: row.ID}, By: node(),
-				Changes: []data.Change{{Path: columnChannels, Op: op, Value: texts([]string{client.ID})}},
+				Place: data.Place{App: client.App, Class: InstallationClass, ID: row.ID}, By: asNode(),
+				Changes: []data.Change{{Path: columnChannels, Op: op, Value: jsonStrings([]string{client.ID})}},
 			})
 		}
 		if errors.Is(err, data.ErrNotFound) {

@@ -29,10 +29,10 @@ func (b *between) devicesOf(t *testing.T, client string) string {
 func TestDevicesOfClients(t *testing.T) {
 	b := newStore()
 	c := New(b, func() int64 { return 1000 })
-	v := &Visit{App: "app", By: node()}
+	v := &Visit{App: "app", By: asNode()}
 	install := func(token string, channels string) *data.Object {
 		t.Helper()
-		o, err := c.Install(t.Context(), v, map[string]json.RawMessage{columnDeviceToken: text(token), columnChannels: json.RawMessage(channels)})
+		o, err := c.Install(t.Context(), v, map[string]json.RawMessage{columnDeviceToken: jsonString(token), columnChannels: json.RawMessage(channels)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,7 +65,7 @@ func TestDevicesOfClients(t *testing.T) {
 	if err := NewDevices(b).Link(t.Context(), client, "unknown", true); err != nil {
 		t.Errorf("a device without a row: %v", err)
 	}
-	if err := b.Store.Delete(t.Context(), data.Place{App: "app", Class: ChannelClass, ID: "tom"}, node(), nil); err != nil {
+	if err := b.Store.Delete(t.Context(), data.Place{App: "app", Class: ChannelClass, ID: "tom"}, asNode(), nil); err != nil {
 		t.Fatal(err)
 	}
 	want("the list is lost", "t0")
@@ -75,19 +75,19 @@ func TestDevicesOfClients(t *testing.T) {
 func TestManyDevices(t *testing.T) {
 	b := newStore()
 	c := New(b, func() int64 { return 1000 })
-	v := &Visit{App: "app", By: node()}
-	for i := range mostDevices + 20 {
+	v := &Visit{App: "app", By: asNode()}
+	for i := range maxListedDevices + 20 {
 		token := fmt.Sprint("t", i)
-		if _, err := c.Install(t.Context(), v, map[string]json.RawMessage{columnDeviceToken: text(token), columnChannels: json.RawMessage(`["tom","news"]`)}); err != nil {
+		if _, err := c.Install(t.Context(), v, map[string]json.RawMessage{columnDeviceToken: jsonString(token), columnChannels: json.RawMessage(`["tom","news"]`)}); err != nil {
 			t.Fatal(err)
 		}
-		if i < mostDevices+10 { // he installs the app anew, again and again
+		if i < maxListedDevices+10 { // he installs the app anew, again and again
 			if err := NewDevices(b).Link(t.Context(), data.Place{App: "app", ID: "tom"}, token, false); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if i == mostDevices+19 {
-			if o, err := b.Get(t.Context(), data.Place{App: "app", Class: ChannelClass, ID: "news"}, node()); err != nil || !rollIn(o).many {
+		if i == maxListedDevices+19 {
+			if o, err := b.Get(t.Context(), data.Place{App: "app", Class: ChannelClass, ID: "news"}, asNode()); err != nil || !deviceListOf(o).overflow {
 				t.Errorf("the list of news: %+v, %v", o, err)
 			}
 		}
@@ -95,7 +95,7 @@ func TestManyDevices(t *testing.T) {
 	if got := strings.Fields(b.devicesOf(t, "tom")); len(got) != 10 {
 		t.Errorf("tom has the devices %v, want the last 10", got)
 	}
-	if got := strings.Fields(b.devicesOf(t, "news")); len(got) != mostDevices+20 {
-		t.Errorf("%d devices want news, want %d", len(got), mostDevices+20)
+	if got := strings.Fields(b.devicesOf(t, "news")); len(got) != maxListedDevices+20 {
+		t.Errorf("%d devices want news, want %d", len(got), maxListedDevices+20)
 	}
 }

@@ -23,76 +23,78 @@ const (
 	// Only the master key reads and changes it. docs/leancloud/permissions.md describes all rules.
 	PermissionClass = "_Permission"
 
-	// accessMillis is how long another node may go by old permissions.
-	accessMillis = 3000
-	// mostKnown is how many classes are remembered, and roles with those that they are in.
-	mostKnown = 100_000
+	// rulesTTLMillis is how long another node may keep using old permissions.
+	rulesTTLMillis = 3000
+	// maxCacheSize bounds the cache. Each class, role and parent role id counts as one.
+	maxCacheSize = 100_000
 )
 
-// access remembers for a while who may do what.
-type access struct {
-	mu    *sync.Mutex
-	known map[data.Place]remembered
-	size  int // of what was remembered since it was empty
+// accessCache caches class rules and roles for a limited time. It is cleared when it is full.
+type accessCache struct {
+	mu      *sync.Mutex
+	entries map[data.Place]cacheEntry
+	size    int // total size added since the cache was last cleared
 }
 
-type remembered struct {
+type cacheEntry struct {
 	until int64
-	rules *rules // of a class
+	rules *rules // set for a class
 
-	name    string   // of a role
-	in      []string // the ids of the roles that it is in
-	version uint64   // of the object that changes with them
+	name    string   // set for a role
+	parents []string // ids of the roles that this role is a member of
+	version uint64   // version of the object that the entry depends on; see rolesPlace
 }
 
-func newAccess() access { return access{mu: new(sync.Mutex), known: map[data.Place]remembered{}} }
+func newAccessCache() accessCache {
+	return accessCache{mu: new(sync.Mutex), entries: map[data.Place]cacheEntry{}}
+}
 
-func (a *access) get(at data.Place, now int64) (remembered, bool) {
+func (a *accessCache) get(at data.Place, now int64) (cacheEntry, bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	r, ok := a.known[at]
+	r, ok := a.entries[at]
 	return r, ok && now < r.until
 }
 
-func (a *access) put(at data.Place, r remembered) {
+func (a *accessCache) put(at data.Place, r cacheEntry) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.size += 1 + len(r.in); a.size > mostKnown {
-		clear(a.known)
+	if a.size += 1 + len(r.parents); a.size > maxCacheSize {
+		clear(a.entries)
 		a.size = 0
 	}
-	a.known[at] = r
+	a.entries[at] = r
 }
 
-// forget forgets the permissions of a class, if these are the object that has changed.
-func (a *access) forget(at data.Place) {
+// forget drops the cache entry of an object that has changed, if there is one.
+func (a *accessCache) forget(at data.Place) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	delete(a.known, at)
+	delete(a.entries, at)
 }
 
-// rulesOf returns the rules of a class, at most accessMillis old.
+// rulesOf returns the rules of a class, at most rulesTTLMillis old.
 func (c *Classes) rulesOf(ctx context.Context, v *Visit, class string) (*rules, error) {
 	at := data.Place{App: v.App, Class: PermissionClass, ID: class}
-	known, ok := c.access.get(at, c.millis())
+	known, ok := c.cache.get(at, c.millis())
 	if ok {
 		return known.rules, nil
 	}
-	known = remembered{until: c.millis() + accessMillis, rules: &rules{}}
-	o, err := c.store.Get(ctx, at, node())
+	known = cacheEntry{until: c.millis() + rulesTTLMillis, rules: &rules{}}
+	o, err := c.store.Get(ctx, at, asNode())
 	if err != nil && !errors.Is(err, data.ErrNotFound) {
 		return nil, err
 	}
 	if err == nil {
 		known.rules = storedRules(o.Columns)
 	}
-	c.access.put(at, known)
+	c.cache.put(at, known)
 	return known.rules, nil
 }
 
-// may refuses an operation on the objects of a class that is closed to the caller.
+// may returns an error if the caller may not perform an operation in a class.
 func (c *Classes) may(ctx context.Context, v *Visit, class, op string) error {
-	if err := check(class); err != nil || v.By.Node {
+	if err := checkClassName(class); err != nil || v.By.Node {
 		return err
 	}
 	if !Served(class) || masterOnly(class, op) {
@@ -132,13 +134,13 @@ func grants(who map[string]bool, by *data.Asker) bool {
 		slices.ContainsFunc(by.Roles, func(role string) bool { return who[RolePrefix+role] })
 }
 
-// MayWrite refuses OpUpdate or OpDelete of an object unless its class and its ACL allow it. It is for
-// accounts and files, which the server writes in its own name, so that the store checks no ACL.
+// MayWrite refuses OpUpdate or OpDelete of an object unless both its class and its ACL allow it. It is for accounts and
+// files. The server writes those with its own privileges, so the store does not check their ACL.
 func (c *Classes) MayWrite(ctx context.Context, v *Visit, at data.Place, op string) error {
 	if err := c.may(ctx, v, at.Class, op); err != nil || v.By.Node {
 		return err
 	}
-	o, err := c.store.Get(ctx, at, node())
+	o, err := c.store.Get(ctx, at, asNode())
 	switch {
 	case err != nil:
 		return err
@@ -156,14 +158,14 @@ func aclAllows(acl json.RawMessage, by *data.Asker, write bool) bool {
 	return d.Allows(&document.Asker{User: wire.UserID(by.User), Roles: by.Roles}, write)
 }
 
-// owns tells whether an object is the caller's account.
+// owns reports whether an object is the caller's account.
 func (v *Visit) owns(o *data.Object) bool {
 	return o.Class == UserClass && v.By.User != "" && v.By.User == o.ID
 }
 
 // DeniedError is a refusal by the rules of a class, as opposed to the ACL of an object.
 type DeniedError struct {
-	Op, Class string // empty unless the whole operation is closed to the caller
+	Op, Class string // empty unless the whole operation is denied to the caller
 	reason    string
 }
 

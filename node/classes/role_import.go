@@ -17,19 +17,19 @@ const secretImportedRoles = "importedRoles"
 // Memberships are the ids of a member's roles.
 type Memberships struct {
 	Held []string
-	// Imported are those that it had in the source at the last import. One that is not held was revoked here.
+	// Imported lists the member's roles in the source at the last import. One that is not in Held was revoked locally.
 	Imported []string
 }
 
-// MembershipsOf reads them from the object of a user or a role.
+// MembershipsOf reads the memberships from the object of a user or a role.
 func MembershipsOf(member *data.Object) (m Memberships) {
-	m.Held, _ = held(member)
-	_ = json.Unmarshal(member.Secrets[secretImportedRoles], &m.Imported) // it may have none
+	m.Held, _ = directRoles(member)
+	_ = json.Unmarshal(member.Secrets[secretImportedRoles], &m.Imported) // may be absent
 	return m
 }
 
-// Merge changes both lists of a member in one write. Edit is called again if the member has changed
-// meanwhile. If the member is a role, [Roster.Changed] has to follow.
+// Merge changes both lists of a member in one write. Edit is called again if the member has changed meanwhile. If the
+// member is a role, call [Roster.Changed] afterwards.
 func (r Roster) Merge(ctx context.Context, who data.Place, dryRun bool, edit func(*Memberships)) error {
 	for {
 		o, ids, err := r.member(ctx, who)
@@ -42,19 +42,19 @@ func (r Roster) Merge(ctx context.Context, who data.Place, dryRun bool, edit fun
 			return nil
 		}
 		if len(m.Held) > len(ids) {
-			if m.Held, err = r.more(ctx, who, slices.Clone(m.Held[:len(ids)]), m.Held[len(ids):]); err != nil {
+			if m.Held, err = r.appendRoles(ctx, who, slices.Clone(m.Held[:len(ids)]), m.Held[len(ids):]); err != nil {
 				return err
 			}
 		}
-		s := holding(who.App, o, m.Held)
-		s.Secrets[secretImportedRoles] = texts(m.Imported)
+		s := rolesSave(who.App, o, m.Held)
+		s.Secrets[secretImportedRoles] = jsonStrings(m.Imported)
 		if _, err = r.store.Save(ctx, s); !errors.Is(err, data.ErrCondition) {
 			return err
 		}
 	}
 }
 
-// forget removes roles from both lists of a member, if that exists.
+// forget removes roles from both lists of a member. A missing member is not an error.
 func (r Roster) forget(ctx context.Context, who data.Place, roles []string) error {
 	err := r.Merge(ctx, who, false, func(m *Memberships) {
 		gone := func(id string) bool { return slices.Contains(roles, id) }

@@ -9,27 +9,27 @@ import (
 )
 
 const (
-	// RoleClass has the roles of an app: a name, users, and other roles whose users have
-	// this one, too.
+	// RoleClass holds an app's roles. A role has a name, users and child roles. The users of a child role have this
+	// role too.
 	RoleClass = "_Role"
 	roleName  = "name"
 
-	// The relations of a role: the users in it, and the roles.
+	// The two relations of a role: its users and its child roles.
 	roleUsers = "users"
 	roleRoles = "roles"
 
-	// roleMillis is how long another node may go by an old role, if the one that has changed it
-	// died before it could tell.
-	roleMillis = 60_000
-	// mostRoles is how many roles of a user count, with those that his roles are in.
-	mostRoles = 10_000
-	// sideBySide is how many members are put into a role at the same time, or out of it.
-	sideBySide = 64
-	// manyRoles is how many roles a member comes into until those are looked for that are gone.
-	manyRoles = 100
+	// roleTTLMillis is how long a node may use a stale role if the node that changed it crashed before calling
+	// [Roster.Changed].
+	roleTTLMillis = 60_000
+	// maxEffectiveRoles limits a user's roles, including inherited ones.
+	maxEffectiveRoles = 10_000
+	// memberConcurrency is the number of members that are read or updated concurrently.
+	memberConcurrency = 64
+	// rolePruneInterval is how many roles a member gains between checks for deleted roles.
+	rolePruneInterval = 100
 )
 
-// memberClass returns the class of what is in a relation of a role; empty: the column is none.
+// memberClass returns the class of the members in a role's relation, or "" if column is not such a relation.
 func memberClass(column string) string {
 	switch column {
 	case roleUsers:
@@ -41,8 +41,7 @@ func memberClass(column string) string {
 	}
 }
 
-// Roles returns the names of a user's roles, by his account: of those that he is in, and of
-// those that these are in.
+// Roles returns the names of an account's roles, including inherited ones.
 func (c *Classes) Roles(ctx context.Context, app wire.AppID, account *data.Object) ([]string, error) {
 	next, err := c.roster.rolesOf(ctx, app, account)
 	if err != nil || len(next) == 0 {
@@ -52,7 +51,7 @@ func (c *Classes) Roles(ctx context.Context, app wire.AppID, account *data.Objec
 	if err != nil {
 		return nil, err
 	}
-	all, _, err := c.reach(ctx, app, next, version)
+	all, _, err := c.expandRoles(ctx, app, next, version)
 	var names []string
 	for i := range all {
 		if all[i].name != "" {
@@ -62,83 +61,84 @@ func (c *Classes) Roles(ctx context.Context, app wire.AppID, account *data.Objec
 	return names, err
 }
 
-// reach returns roles, with those that they are in, the nearest first. It is not the whole if there
-// are more than count.
-func (c *Classes) reach(ctx context.Context, app wire.AppID, next []string, version uint64) (all []remembered, whole bool, err error) {
+// expandRoles returns the given roles and all that they inherit, in breadth-first order. Complete is false if it
+// stopped at maxEffectiveRoles.
+func (c *Classes) expandRoles(ctx context.Context, app wire.AppID, next []string, version uint64) (all []cacheEntry, complete bool, err error) {
 	seen := map[string]bool{}
 	for _, id := range next {
 		seen[id] = true
 	}
-	whole = true
+	complete = true
 	for len(next) > 0 {
-		roles, err := c.known(ctx, app, next, version)
+		roles, err := c.loadRoles(ctx, app, next, version)
 		if err != nil {
 			return nil, false, err
 		}
 		all, next = append(all, roles...), nil
 		for i := range roles {
-			for _, outer := range roles[i].in {
+			for _, outer := range roles[i].parents {
 				switch {
 				case seen[outer]:
-				case len(seen) >= mostRoles:
-					whole = false
+				case len(seen) >= maxEffectiveRoles:
+					complete = false
 				default:
 					seen[outer], next = true, append(next, outer)
 				}
 			}
 		}
 	}
-	return all, whole, nil
+	return all, complete, nil
 }
 
-// counting returns the roster for who puts somebody into roles: it refuses more than count.
-func (c *Classes) counting(ctx context.Context, app wire.AppID) (Roster, error) {
+// limitedRoster returns a roster for adding members, which enforces maxEffectiveRoles.
+func (c *Classes) limitedRoster(ctx context.Context, app wire.AppID) (Roster, error) {
 	version, err := c.roster.version(ctx, app)
-	counting := c.roster
-	counting.fits = func(ctx context.Context, ids []string) error {
-		_, whole, err := c.reach(ctx, app, ids, version)
-		if err == nil && !whole {
-			return invalid("nobody can have more than %d roles, those counted that his roles are in", mostRoles)
+	limited := c.roster
+	limited.checkLimit = func(ctx context.Context, ids []string) error {
+		_, complete, err := c.expandRoles(ctx, app, ids, version)
+		if err == nil && !complete {
+			return invalid("nobody can have more than %d roles, those counted that his roles are in", maxEffectiveRoles)
 		}
 		return err
 	}
-	return counting, err
+	return limited, err
 }
 
-// known returns roles of a version, as far as they are there.
-func (c *Classes) known(ctx context.Context, app wire.AppID, ids []string, version uint64) ([]remembered, error) {
-	var roles []remembered
+// loadRoles returns roles by id, from the cache if it has them at this version. A deleted role yields an entry without
+// a name.
+func (c *Classes) loadRoles(ctx context.Context, app wire.AppID, ids []string, version uint64) ([]cacheEntry, error) {
+	var roles []cacheEntry
 	var missing []string
 	for _, id := range ids {
-		r, ok := c.access.get(data.Place{App: app, Class: RoleClass, ID: id}, c.millis())
+		r, ok := c.cache.get(data.Place{App: app, Class: RoleClass, ID: id}, c.millis())
 		if !ok || r.version != version {
 			missing = append(missing, id)
 			continue
 		}
 		roles = append(roles, r)
 	}
-	there := map[string]remembered{}
-	search := data.Search{App: app, Class: RoleClass, By: node(), Only: []string{roleName, data.ColumnRoles}}
+	found := map[string]cacheEntry{}
+	search := data.Search{App: app, Class: RoleClass, By: asNode(), Only: []string{roleName, data.ColumnRoles}}
 	err := findEach(ctx, c.store, search, missing, func(o *data.Object) (err error) {
-		r := remembered{}
-		_ = json.Unmarshal(o.Columns[roleName], &r.name) // it is none if it has no name
+		r := cacheEntry{}
+		_ = json.Unmarshal(o.Columns[roleName], &r.name) // a role without a name grants nothing
 		if len(r.name) > wire.MaxIDBytes {
-			r.name = "" // it was brought in, and no command could name it
+			r.name = "" // an imported name that is too long for a command
 		}
-		r.in, err = c.roster.rolesOf(ctx, app, o)
-		there[o.ID] = r
+		r.parents, err = c.roster.rolesOf(ctx, app, o)
+		found[o.ID] = r
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range missing {
-		r := there[id]
-		r.version, r.until = version, c.millis()+roleMillis
-		c.access.put(data.Place{App: app, Class: RoleClass, ID: id}, r)
+		r := found[id]
+		r.version, r.until = version, c.millis()+roleTTLMillis
+		c.cache.put(data.Place{App: app, Class: RoleClass, ID: id}, r)
 		roles = append(roles, r)
 	}
 	return roles, nil
 }
 
-func node() data.Asker { return data.Asker{Node: true} }
+func asNode() data.Asker { return data.Asker{Node: true} }

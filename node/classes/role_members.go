@@ -15,37 +15,39 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mostHeld is how many roles a user is in himself, or a role. They have half of the room in
-// his account.
-const mostHeld = 2000
+// maxDirectRoles limits the roles that a user or a role is directly in. That many ids take half the space of an
+// account.
+const maxDirectRoles = 2000
 
-// Roster knows who is in which roles. A member of a role is a user or another role, and lists its roles
-// in its own object.
+// Roster tracks role membership. A member is a user or another role, and lists its roles in its own object.
 //
-// Every request of a signed-in user reads their account anyway, so finding the roles of a user who has
-// none costs nothing. For other users, one more query checks that the node's cached roles are current.
-// A list of users in each role would be reread whenever someone joined, and the size of an object would
-// limit it. The column index finds a role's users instead.
+// Every request of a signed-in user reads their account anyway, so finding the roles of a user who has none costs
+// nothing. For other users, one more query checks that the node's cached roles are current. A list of users in each
+// role would be reread whenever someone joined, and the size of an object would limit it. The column index finds a
+// role's users instead.
+//
+// Older data does keep such legacy lists in the roles. A member is migrated on first use: its roles are copied into its
+// own object, which is then marked with [data.SecretRoles].
 type Roster struct {
-	store data.Store
-	fits  func(ctx context.Context, roles []string) error // refuses those that nobody can be in together; nil: none
-	full  access                                          // the versions of members that had no room to say it
+	store      data.Store
+	checkLimit func(ctx context.Context, roles []string) error // refuses a set of roles that is too large; nil: no check
+	tooLarge   accessCache                                     // versions of members that were too large to migrate
 }
 
-// NewRoster returns the roster of the apps whose objects a store keeps.
-func NewRoster(store data.Store) Roster { return Roster{store: store, full: newAccess()} }
+// NewRoster returns a Roster for the objects in store.
+func NewRoster(store data.Store) Roster { return Roster{store: store, tooLarge: newAccessCache()} }
 
-// rolesPlace is an object that changes with the names of an app's roles, and with the roles in
-// them: who has read a role knows by its version whether it is still the same.
+// rolesPlace locates the object that is rewritten whenever an app's role names or role hierarchy change. Its version
+// shows whether cached roles are still current.
 func rolesPlace(app wire.AppID) data.Place {
 	return data.Place{App: app, Class: PermissionClass, ID: RoleClass}
 }
 
-// Changed tells all nodes that roles of an app are others than they may know. The object also has the
-// rules of the class, so it keeps its time: an import must not take them for newer than its own.
+// Changed invalidates the cached roles of an app on all nodes. The object that it rewrites also holds the rules of the
+// role class. Its update time is preserved, so that an import does not consider those rules newer than its own.
 func (r Roster) Changed(ctx context.Context, app wire.AppID) error {
-	s := &data.Save{Place: rolesPlace(app), By: node(), Mode: data.Upsert, Created: 1, Updated: 1}
-	mark, err := r.store.Get(ctx, s.Place, node())
+	s := &data.Save{Place: rolesPlace(app), By: asNode(), Mode: data.Upsert, Created: 1, Updated: 1}
+	mark, err := r.store.Get(ctx, s.Place, asNode())
 	if err == nil {
 		s.Updated = mark.Updated
 	}
@@ -54,7 +56,7 @@ func (r Roster) Changed(ctx context.Context, app wire.AppID) error {
 }
 
 func (r Roster) version(ctx context.Context, app wire.AppID) (uint64, error) {
-	mark, err := r.store.Get(ctx, rolesPlace(app), node())
+	mark, err := r.store.Get(ctx, rolesPlace(app), asNode())
 	switch {
 	case errors.Is(err, data.ErrNotFound):
 		return 0, nil
@@ -65,39 +67,38 @@ func (r Roster) version(ctx context.Context, app wire.AppID) (uint64, error) {
 	}
 }
 
-// held returns the ids of the roles that a member is in; false: its object does not say it yet.
-func held(member *data.Object) ([]string, bool) {
+// directRoles returns the role ids stored in a member's object. It returns false if the member is not migrated yet.
+func directRoles(member *data.Object) ([]string, bool) {
 	var ids []string
 	if member.Secrets[data.SecretRoles] == nil {
 		return nil, false
 	}
-	_ = json.Unmarshal(member.Columns[data.ColumnRoles], &ids) // else it is in none
+	_ = json.Unmarshal(member.Columns[data.ColumnRoles], &ids) // may be absent
 	return ids, true
 }
 
-// rolesOf returns the ids of the roles that a member is in. One that does not say it yet does so
-// from then on.
+// rolesOf returns the ids of a member's direct roles, and migrates the member if needed.
 func (r Roster) rolesOf(ctx context.Context, app wire.AppID, member *data.Object) ([]string, error) {
-	ids, ok := held(member)
+	ids, ok := directRoles(member)
 	if ok {
 		return ids, nil
 	}
-	ids, err := r.listed(ctx, app, member)
+	ids, err := r.legacyRoles(ctx, app, member)
 	if err == nil {
-		_, _ = r.say(ctx, app, member, ids) // else the next one asks again
+		_, _ = r.migrate(ctx, app, member, ids) // on failure, the next call retries
 	}
 	return ids, err
 }
 
-// listed returns the ids of the roles that have a member in a list of their own, as they had
-// once. Nobody is added to such a list any more.
-func (r Roster) listed(ctx context.Context, app wire.AppID, member *data.Object) ([]string, error) {
-	return r.ids(ctx, app, RoleClass, map[string]any{listOf(member.Class): pointer{typePointer, member.Class, member.ID}}, mostRoles)
+// legacyRoles returns the ids of the roles whose legacy lists contain a member. Nothing is added to those lists any
+// more.
+func (r Roster) legacyRoles(ctx context.Context, app wire.AppID, member *data.Object) ([]string, error) {
+	return r.ids(ctx, app, RoleClass, map[string]any{listOf(member.Class): pointer{typePointer, member.Class, member.ID}}, maxEffectiveRoles)
 }
 
-// Unlisted tells whether no role has any of some members of a class in a list of its own.
+// Unlisted reports whether none of the given members is in the legacy list of any role.
 func (r Roster) Unlisted(ctx context.Context, app wire.AppID, class string, ids []string) (bool, error) {
-	for some := range slices.Chunk(ids, mostInner) {
+	for some := range slices.Chunk(ids, maxSubqueryLimit) {
 		members := make([]pointer, 0, len(some))
 		for _, id := range some {
 			members = append(members, pointer{typePointer, class, id})
@@ -109,7 +110,7 @@ func (r Roster) Unlisted(ctx context.Context, app wire.AppID, class string, ids 
 	return true, nil
 }
 
-// listOf returns the column of a role with the list of its members of a class.
+// listOf returns the column of a role that lists its members of a class.
 func listOf(class string) string {
 	if class == RoleClass {
 		return roleRoles
@@ -117,14 +118,14 @@ func listOf(class string) string {
 	return roleUsers
 }
 
-// ids returns the ids of the objects of a class that match, of more than so many only some.
-func (r Roster) ids(ctx context.Context, app wire.AppID, class string, where any, most int) ([]string, error) {
+// ids returns the ids of the matching objects of a class. It stops paging once it has more than limit.
+func (r Roster) ids(ctx context.Context, app wire.AppID, class string, where any, limit int) ([]string, error) {
 	query, err := json.Marshal(where)
 	if err != nil {
 		return nil, err
 	}
 	ids := []string{}
-	s := &data.Search{App: app, Class: class, By: node(), Where: query, Order: leandoc.ColumnID, Limit: mostInner, Only: []string{leandoc.ColumnID}}
+	s := &data.Search{App: app, Class: class, By: asNode(), Where: query, Order: leandoc.ColumnID, Limit: maxSubqueryLimit, Only: []string{leandoc.ColumnID}}
 	for {
 		found, err := r.store.Find(ctx, s)
 		if err != nil {
@@ -133,60 +134,60 @@ func (r Roster) ids(ctx context.Context, app wire.AppID, class string, where any
 		for i := range found.Objects {
 			ids = append(ids, found.Objects[i].ID)
 		}
-		if len(found.Objects) < s.Limit || len(ids) > most {
+		if len(found.Objects) < s.Limit || len(ids) > limit {
 			return ids, nil
 		}
 		s.After = ids[len(ids)-1]
 	}
 }
 
-// hold has a member's object say in which roles it is, if nobody has changed it meanwhile. It is
-// no change that anybody is told of.
-func (r Roster) hold(ctx context.Context, app wire.AppID, member *data.Object, ids []string) (*data.Object, error) {
-	return r.store.Save(ctx, holding(app, member, ids))
+// storeRoles writes role ids into a member's object, unless the object has changed since it was read. The update time
+// stays the same.
+func (r Roster) storeRoles(ctx context.Context, app wire.AppID, member *data.Object, ids []string) (*data.Object, error) {
+	return r.store.Save(ctx, rolesSave(app, member, ids))
 }
 
-func holding(app wire.AppID, member *data.Object, ids []string) *data.Save {
+func rolesSave(app wire.AppID, member *data.Object, ids []string) *data.Save {
 	return &data.Save{
-		Place: data.Place{App: app, Class: member.Class, ID: member.ID}, By: node(), If: member.Version, Updated: member.Updated,
-		Changes: []data.Change{{Path: data.ColumnRoles, Op: jsonop.Set, Value: texts(append([]string{}, ids...))}}, Secrets: map[string]json.RawMessage{data.SecretRoles: json.RawMessage("true")},
+		Place: data.Place{App: app, Class: member.Class, ID: member.ID}, By: asNode(), If: member.Version, Updated: member.Updated,
+		Changes: []data.Change{{Path: data.ColumnRoles, Op: jsonop.Set, Value: jsonStrings(append([]string{}, ids...))}}, Secrets: map[string]json.RawMessage{data.SecretRoles: json.RawMessage("true")},
 	}
 }
 
-// say is hold for a member that does not say it yet. One that had no room for that is only asked again
-// after it has changed.
-func (r Roster) say(ctx context.Context, app wire.AppID, member *data.Object, ids []string) (*data.Object, error) {
+// migrate is storeRoles for a member that is not migrated yet. If the object is too large, migration is not retried
+// until the object changes.
+func (r Roster) migrate(ctx context.Context, app wire.AppID, member *data.Object, ids []string) (*data.Object, error) {
 	at := data.Place{App: app, Class: member.Class, ID: member.ID}
-	if tried, ok := r.full.get(at, 0); ok && tried.version == member.Version {
+	if tried, ok := r.tooLarge.get(at, 0); ok && tried.version == member.Version {
 		return nil, data.ErrTooLarge
 	}
-	o, err := r.hold(ctx, app, member, ids)
+	o, err := r.storeRoles(ctx, app, member, ids)
 	if errors.Is(err, data.ErrTooLarge) {
-		r.full.put(at, remembered{version: member.Version, until: math.MaxInt64})
+		r.tooLarge.put(at, cacheEntry{version: member.Version, until: math.MaxInt64})
 	}
 	return o, err
 }
 
-// member reads a member, which says in which roles it is, if it did not before. One without room for
-// that stays in the lists of its roles.
+// member returns a member and its role ids, and migrates it if needed. A member that is too large to migrate stays in
+// the legacy lists.
 func (r Roster) member(ctx context.Context, at data.Place) (*data.Object, []string, error) {
 	for {
-		o, err := r.store.Get(ctx, at, node())
+		o, err := r.store.Get(ctx, at, asNode())
 		if err != nil {
 			return nil, nil, err
 		}
-		if ids, ok := held(o); ok {
+		if ids, ok := directRoles(o); ok {
 			return o, ids, nil
 		}
-		ids, err := r.listed(ctx, at.App, o)
+		ids, err := r.legacyRoles(ctx, at.App, o)
 		if err != nil {
 			return nil, nil, err
 		}
-		said, err := r.say(ctx, at.App, o, ids)
+		migrated, err := r.migrate(ctx, at.App, o, ids)
 		switch {
 		case err == nil:
-			ids, _ = held(said) // if the answer was lost, others may have changed them since
-			return said, ids, nil
+			ids, _ = directRoles(migrated) // a retried write returns the current object, which others may have changed
+			return migrated, ids, nil
 		case errors.Is(err, data.ErrTooLarge):
 			return o, ids, nil
 		case !errors.Is(err, data.ErrCondition):
@@ -195,13 +196,12 @@ func (r Roster) member(ctx context.Context, at data.Place) (*data.Object, []stri
 	}
 }
 
-// Member returns where the object of a role's member is, by the name of the relation.
+// Member returns the location of a role's member. Column is the relation: "users" or "roles".
 func Member(app wire.AppID, column, id string) data.Place {
 	return data.Place{App: app, Class: memberClass(column), ID: id}
 }
 
-// In returns the ids of the roles that a user is in himself, or another role. Who is not there is
-// in none.
+// In returns the ids of the roles that a user or a role is directly in. A missing member has none.
 func (r Roster) In(ctx context.Context, who data.Place) ([]string, error) {
 	_, ids, err := r.member(ctx, who)
 	if errors.Is(err, data.ErrNotFound) {
@@ -210,8 +210,8 @@ func (r Roster) In(ctx context.Context, who data.Place) ([]string, error) {
 	return ids, err
 }
 
-// Place puts a user into roles, or another role; or takes him out. It returns those for which that
-// was necessary. If it was no user, [Roster.Changed] has to follow.
+// Place adds a user or a role to roles, or removes it if in is false. It returns the roles whose membership changed. If
+// the member is a role, call [Roster.Changed] afterwards.
 func (r Roster) Place(ctx context.Context, who data.Place, roles []string, in bool) (changed []string, err error) {
 	for {
 		o, ids, err := r.member(ctx, who)
@@ -225,18 +225,18 @@ func (r Roster) Place(ctx context.Context, who data.Place, roles []string, in bo
 		if err != nil || len(changed) == 0 {
 			return nil, err
 		}
-		if _, says := held(o); !says && !in {
+		if _, migrated := directRoles(o); !migrated && !in {
 			return changed, r.unlist(ctx, who, changed)
 		}
 		if in {
-			ids, err = r.more(ctx, who, ids, changed)
+			ids, err = r.appendRoles(ctx, who, ids, changed)
 		} else {
 			ids = slices.DeleteFunc(ids, func(id string) bool { return slices.Contains(changed, id) })
 		}
 		if err != nil {
 			return nil, err
 		}
-		if _, err = r.hold(ctx, who.App, o, ids); err == nil {
+		if _, err = r.storeRoles(ctx, who.App, o, ids); err == nil {
 			return changed, nil
 		}
 		if !errors.Is(err, data.ErrCondition) {
@@ -245,29 +245,29 @@ func (r Roster) Place(ctx context.Context, who data.Place, roles []string, in bo
 	}
 }
 
-// more adds to the roles that a member is in, and refuses too many.
-func (r Roster) more(ctx context.Context, who data.Place, ids, added []string) ([]string, error) {
-	if len(ids)/manyRoles < (len(ids)+len(added))/manyRoles {
+// appendRoles adds to a member's role ids and enforces the limits. It periodically drops deleted roles.
+func (r Roster) appendRoles(ctx context.Context, who data.Place, ids, added []string) ([]string, error) {
+	if len(ids)/rolePruneInterval < (len(ids)+len(added))/rolePruneInterval {
 		var err error
-		if ids, err = r.there(ctx, who.App, ids); err != nil {
+		if ids, err = r.existingRoles(ctx, who.App, ids); err != nil {
 			return nil, err
 		}
 	}
-	if ids = append(ids, added...); len(ids) > mostHeld {
-		return nil, invalid("%s %s can be in no more than %d roles", who.Class, who.ID, mostHeld)
+	if ids = append(ids, added...); len(ids) > maxDirectRoles {
+		return nil, invalid("%s %s can be in no more than %d roles", who.Class, who.ID, maxDirectRoles)
 	}
-	if r.fits == nil {
+	if r.checkLimit == nil {
 		return ids, nil
 	}
-	return ids, r.fits(ctx, ids)
+	return ids, r.checkLimit(ctx, ids)
 }
 
-// unlist takes a member out of the lists of roles.
+// unlist removes a member from the legacy lists of roles.
 func (r Roster) unlist(ctx context.Context, who data.Place, roles []string) error {
 	for _, id := range roles {
 		_, err := r.store.Save(ctx, &data.Save{
-			Place: data.Place{App: who.App, Class: RoleClass, ID: id}, By: node(),
-			Changes: []data.Change{{Path: listOf(who.Class) + "." + related, Op: jsonop.Remove, Value: texts([]string{who.ID})}},
+			Place: data.Place{App: who.App, Class: RoleClass, ID: id}, By: asNode(),
+			Changes: []data.Change{{Path: listOf(who.Class) + "." + relationIDsKey, Op: jsonop.Remove, Value: jsonStrings([]string{who.ID})}},
 		})
 		if err != nil && !errors.Is(err, data.ErrNotFound) {
 			return err
@@ -276,22 +276,22 @@ func (r Roster) unlist(ctx context.Context, who data.Place, roles []string) erro
 	return nil
 }
 
-// Vacate takes out of some roles who was in them when they were removed, before they are made
-// again with the ids that they had.
+// Vacate removes the former members of those roles that no longer exist. Call it before recreating deleted roles with
+// the same ids.
 func (r Roster) Vacate(ctx context.Context, app wire.AppID, roles []string) error {
-	there, err := r.there(ctx, app, roles)
-	gone := slices.DeleteFunc(slices.Clone(roles), func(id string) bool { return slices.Contains(there, id) })
+	existing, err := r.existingRoles(ctx, app, roles)
+	gone := slices.DeleteFunc(slices.Clone(roles), func(id string) bool { return slices.Contains(existing, id) })
 	if err != nil || len(gone) == 0 {
 		return err
 	}
 	for _, column := range []string{roleUsers, roleRoles} {
-		for some := range slices.Chunk(gone, mostInner) {
+		for some := range slices.Chunk(gone, maxSubqueryLimit) {
 			members, err := r.ids(ctx, app, memberClass(column), map[string]any{data.ColumnRoles: map[string]any{"$in": some}}, math.MaxInt)
 			if err != nil {
 				return err
 			}
 			errs := make([]error, len(members))
-			tasks.ForEach(len(members), sideBySide, func(i int) { errs[i] = r.forget(ctx, Member(app, column, members[i]), gone) })
+			tasks.ForEach(len(members), memberConcurrency, func(i int) { errs[i] = r.forget(ctx, Member(app, column, members[i]), gone) })
 			if err := cmp.Or(errs...); err != nil {
 				return err
 			}
@@ -300,32 +300,32 @@ func (r Roster) Vacate(ctx context.Context, app wire.AppID, roles []string) erro
 	return nil
 }
 
-// there leaves of some roles those that are not gone.
-func (r Roster) there(ctx context.Context, app wire.AppID, ids []string) ([]string, error) {
-	var there []string
-	for some := range slices.Chunk(ids, mostInner) {
+// existingRoles filters role ids down to those that exist.
+func (r Roster) existingRoles(ctx context.Context, app wire.AppID, ids []string) ([]string, error) {
+	var existing []string
+	for some := range slices.Chunk(ids, maxSubqueryLimit) {
 		found, err := r.ids(ctx, app, RoleClass, map[string]any{leandoc.ColumnID: map[string]any{"$in": some}}, len(some))
 		if err != nil {
 			return nil, err
 		}
-		there = append(there, found...)
+		existing = append(existing, found...)
 	}
-	return there, nil
+	return existing, nil
 }
 
-// settle has those who are in a list of a role say so themselves, and ends the list. Who is not
-// there stays in it, and who has no room to say it: these are left in the list that it was given.
-func (r Roster) settle(ctx context.Context, app wire.AppID, role *data.Object, column string, list *relation) error {
+// migrateList migrates the members in a role's legacy list, and removes them from the stored list. Members that are
+// missing or too large to migrate stay in it. On return, list holds only those that are too large.
+func (r Roster) migrateList(ctx context.Context, app wire.AppID, role *data.Object, column string, list *relation) error {
 	all := list.Objects
 	list.Objects = nil
 	if len(all) == 0 {
 		return nil
 	}
-	errs, says := make([]error, len(all)), make([]bool, len(all))
-	tasks.ForEach(len(errs), sideBySide, func(i int) {
+	errs, migrated := make([]error, len(all)), make([]bool, len(all))
+	tasks.ForEach(len(errs), memberConcurrency, func(i int) {
 		var o *data.Object
 		if o, _, errs[i] = r.member(ctx, Member(app, column, all[i])); errs[i] == nil {
-			_, says[i] = held(o)
+			_, migrated[i] = directRoles(o)
 		}
 	})
 	var left []string
@@ -335,7 +335,7 @@ func (r Roster) settle(ctx context.Context, app wire.AppID, role *data.Object, c
 			left = append(left, all[i])
 		case err != nil:
 			return err
-		case !says[i]:
+		case !migrated[i]:
 			left, list.Objects = append(left, all[i]), append(list.Objects, all[i])
 		}
 	}
@@ -343,11 +343,11 @@ func (r Roster) settle(ctx context.Context, app wire.AppID, role *data.Object, c
 		return nil
 	}
 	_, err := r.store.Save(ctx, &data.Save{
-		Place: data.Place{App: app, Class: RoleClass, ID: role.ID}, By: node(), If: role.Version, Updated: role.Updated,
-		Changes: []data.Change{{Path: column + "." + related, Op: jsonop.Set, Value: texts(append([]string{}, left...))}},
+		Place: data.Place{App: app, Class: RoleClass, ID: role.ID}, By: asNode(), If: role.Version, Updated: role.Updated,
+		Changes: []data.Change{{Path: column + "." + relationIDsKey, Op: jsonop.Set, Value: jsonStrings(append([]string{}, left...))}},
 	})
 	if errors.Is(err, data.ErrCondition) {
-		return nil // the next one who asks does it
+		return nil // the next query retries
 	}
 	return err
 }

@@ -49,7 +49,7 @@ func newStore() *between { return &between{Store: datatest.New(func() int64 { re
 // made makes an object as older versions did: no object says in which roles it is.
 func (b *between) made(t *testing.T, class, id string, columns map[string]string) data.Place {
 	t.Helper()
-	s := &data.Save{Place: data.Place{App: "app", Class: class, ID: id}, By: node(), Mode: data.Create}
+	s := &data.Save{Place: data.Place{App: "app", Class: class, ID: id}, By: asNode(), Mode: data.Create}
 	for column, value := range columns {
 		s.Changes = append(s.Changes, data.Change{Path: column, Op: jsonop.Set, Value: json.RawMessage(value)})
 	}
@@ -83,13 +83,13 @@ func TestNoHalfRole(t *testing.T) {
 	s := newStore()
 	ctx, leave := context.WithCancel(t.Context())
 	s.then = leave
-	_, err := New(s, func() int64 { return 1000 }).Create(ctx, &Visit{App: "app", By: node()}, RoleClass, map[string]json.RawMessage{
+	_, err := New(s, func() int64 { return 1000 }).Create(ctx, &Visit{App: "app", By: asNode()}, RoleClass, map[string]json.RawMessage{
 		"name": json.RawMessage(`"half"`), "users": json.RawMessage(`{"__op":"AddRelation","objects":[{"__type":"Pointer","className":"_User","objectId":"ann"}]}`),
 	})
 	if err == nil {
 		t.Error("it was made")
 	}
-	if _, err := s.Holder(t.Context(), data.Place{App: "app", Class: RoleClass}, roleName, "half", node()); !errors.Is(err, data.ErrNotFound) {
+	if _, err := s.Holder(t.Context(), data.Place{App: "app", Class: RoleClass}, roleName, "half", asNode()); !errors.Is(err, data.ErrNotFound) {
 		t.Errorf("there is one with its name: %v", err)
 	}
 }
@@ -101,14 +101,14 @@ func TestFullAccount(t *testing.T) {
 	ann, bob := s.made(t, UserClass, "ann", nil), s.made(t, UserClass, "bob", nil)
 	role := s.made(t, RoleClass, "r", map[string]string{"name": `"admin"`, "users": `{"__type":"Relation","className":"_User","objects":["ann","bob"]}`})
 	s.full = ann.ID
-	c, v := New(s, func() int64 { return 1000 }), &Visit{App: "app", By: node()}
+	c, v := New(s, func() int64 { return 1000 }), &Visit{App: "app", By: asNode()}
 	expect := func(users, roles int) {
 		t.Helper()
 		found, err := c.Find(t.Context(), v, &data.Search{Class: UserClass, Where: json.RawMessage(`{"$relatedTo":{"object":{"__type":"Pointer","className":"_Role","objectId":"r"},"key":"users"}}`), Limit: 10})
 		if err != nil || len(found.Objects) != users {
 			t.Errorf("the role has the users %+v, %v, want %d", found, err, users)
 		}
-		account, err := s.Get(t.Context(), ann, node())
+		account, err := s.Get(t.Context(), ann, asNode())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -148,7 +148,7 @@ func TestManyRolesAreFound(t *testing.T) {
 		`{"users":{"__type":"Pointer","className":"_User","objectId":"nobody"}}`:            0,
 		`{"users":{"$nin":[{"__type":"Pointer","className":"_User","objectId":"nobody"}]}}`: 1101,
 	} {
-		found, err := New(s, func() int64 { return 1000 }).Find(t.Context(), &Visit{App: "app", By: node()}, &data.Search{Class: RoleClass, Where: json.RawMessage(where)})
+		found, err := New(s, func() int64 { return 1000 }).Find(t.Context(), &Visit{App: "app", By: asNode()}, &data.Search{Class: RoleClass, Where: json.RawMessage(where)})
 		if err != nil || found.Count != want {
 			t.Errorf("%s finds %+v, %v, want %d", where, found, err, want)
 		}
@@ -159,7 +159,7 @@ func TestManyRolesAreFound(t *testing.T) {
 // nearest to him.
 func TestTooManyRoles(t *testing.T) {
 	s := newStore()
-	r, c, v := NewRoster(s), New(s, func() int64 { return 1000 }), &Visit{App: "app", By: node()}
+	r, c, v := NewRoster(s), New(s, func() int64 { return 1000 }), &Visit{App: "app", By: asNode()}
 	into := func(who data.Place, roles ...string) {
 		t.Helper()
 		if _, err := r.Place(t.Context(), who, roles, true); err != nil {
@@ -177,7 +177,7 @@ func TestTooManyRoles(t *testing.T) {
 			}
 			account, ids, err := r.member(t.Context(), between)
 			if err == nil {
-				_, err = r.hold(t.Context(), "app", account, append(ids, outer...))
+				_, err = r.storeRoles(t.Context(), "app", account, append(ids, outer...))
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -186,7 +186,7 @@ func TestTooManyRoles(t *testing.T) {
 	}
 	ann := s.made(t, UserClass, "ann", nil)
 	into(ann, hub.ID)
-	account, err := s.Get(t.Context(), ann, node())
+	account, err := s.Get(t.Context(), ann, asNode())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -209,7 +209,7 @@ func TestMembersWithoutAColumn(t *testing.T) {
 	}
 	for key, want := range map[string]string{"users": UserClass, "roles": RoleClass, "other": ""} {
 		query := json.RawMessage(`{"$relatedTo":{"object":{"__type":"Pointer","className":"_Role","objectId":"r"},"key":"` + key + `"}}`)
-		if class, err := New(s, func() int64 { return 1000 }).Related(t.Context(), &Visit{App: "app", By: node()}, query); err != nil || class != want {
+		if class, err := New(s, func() int64 { return 1000 }).Related(t.Context(), &Visit{App: "app", By: asNode()}, query); err != nil || class != want {
 			t.Errorf("its %s are of class %q, %v, want %q", key, class, err, want)
 		}
 	}

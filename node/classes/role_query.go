@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/node/lean/leandoc"
 )
 
-// having finds the roles that some users are in, or some roles, as a condition on ids. The value
-// is what a query wants of the relation.
-func (r *resolver) having(column string, value any) (map[string]any, error) {
-	if err := r.classes.mayLook(r.ctx, r.v, &data.Search{Class: RoleClass}, column); err != nil {
+// byMembers rewrites a condition on a role's users or roles relation as a condition on role ids. Value is the original
+// condition.
+func (r *resolver) byMembers(column string, value any) (map[string]any, error) {
+	if err := r.classes.mayQuery(r.ctx, r.v, &data.Search{Class: RoleClass}, column); err != nil {
 		return nil, err
 	}
 	wanted, more, err := r.operators(column, value)
@@ -25,33 +25,33 @@ func (r *resolver) having(column string, value any) (map[string]any, error) {
 		ops = map[string]any{"$in": []any{wanted}}
 	}
 	if !ok || len(more) > 0 {
-		return nil, errHaving(column)
+		return nil, errMemberQuery(column)
 	}
 	all := []any{}
 	for op, operand := range ops {
 		in := map[string]string{"$in": "$in", "$all": "$in", "$nin": "$nin", "$ne": "$nin"}[op]
-		sets := [][]any{listed(operand)}
-		if op == "$all" { // each of them, and not one of them
-			sets = slices.Collect(slices.Chunk(listed(operand), 1))
+		sets := [][]any{asList(operand)}
+		if op == "$all" { // one condition per member, since all must match
+			sets = slices.Collect(slices.Chunk(asList(operand), 1))
 		}
-		if in == "" || len(sets) > mostQueries {
-			return nil, errHaving(column)
+		if in == "" || len(sets) > maxSubqueries {
+			return nil, errMemberQuery(column)
 		}
 		for _, set := range sets {
 			ids, err := r.rolesWith(column, set)
 			if err != nil {
 				return nil, err
 			}
-			all = append(all, among(in, ids))
+			all = append(all, idCondition(in, ids))
 		}
 	}
 	return map[string]any{"$and": all}, nil
 }
 
-// among is a condition on ids, $in or $nin, in as many parts as it takes: a query reads no longer lists.
-func among(op string, ids []string) map[string]any {
+// idCondition builds an $in or $nin condition on ids. It splits them, because a query limits the length of a list.
+func idCondition(op string, ids []string) map[string]any {
 	parts := []any{}
-	for some := range slices.Chunk(ids, mostInner) {
+	for some := range slices.Chunk(ids, maxSubqueryLimit) {
 		parts = append(parts, map[string]any{leandoc.ColumnID: map[string]any{op: list(some)}})
 	}
 	switch {
@@ -64,24 +64,24 @@ func among(op string, ids []string) map[string]any {
 	}
 }
 
-func errHaving(column string) error {
+func errMemberQuery(column string) error {
 	return invalid("roles are searched by their %s with pointers to these, and the operators $in, $nin, $ne and $all", column)
 }
 
-// rolesWith returns the ids of the roles that any of some members is in.
+// rolesWith returns the ids of the roles that contain any of the members.
 func (r *resolver) rolesWith(column string, members []any) ([]string, error) {
-	if len(members) > mostInner {
-		return nil, invalid("a query names more than %d %s", mostInner, column)
+	if len(members) > maxSubqueryLimit {
+		return nil, invalid("a query names more than %d %s", maxSubqueryLimit, column)
 	}
 	if err := budget.Of(r.ctx).Check(); err != nil {
 		return nil, err
 	}
 	found := make([][]string, len(members))
 	errs := make([]error, len(members))
-	tasks.ForEach(len(members), sideBySide, func(i int) {
+	tasks.ForEach(len(members), memberConcurrency, func(i int) {
 		p, ok := asPointer(members[i])
 		if !ok {
-			errs[i] = errHaving(column)
+			errs[i] = errMemberQuery(column)
 			return
 		}
 		found[i], errs[i] = r.classes.roster.In(r.ctx, Member(r.v.App, column, p.ID))

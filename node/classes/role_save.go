@@ -16,19 +16,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// undoTimeout is how long a new role is tried to be removed that could not have its members.
+// undoTimeout limits the time to delete a new role after adding its members has failed.
 const undoTimeout = 5 * time.Second
 
-// placing is who comes into a role, or leaves it.
-type placing struct {
-	column string // of the role
+// memberChange adds members to a role, or removes them.
+type memberChange struct {
+	column string // the relation: roleUsers or roleRoles
 	ids    []string
-	in     bool
+	add    bool
 }
 
-// placings takes out of a role's changes who comes into it and who leaves it: that is not
-// stored there.
-func placings(changes []data.Change) (placed []placing, rest []data.Change, err error) {
+// splitMemberChanges separates the membership changes from a role's other changes, because membership is not stored in
+// the role.
+func splitMemberChanges(changes []data.Change) (memberships []memberChange, rest []data.Change, err error) {
 	for i := range changes {
 		one := &changes[i]
 		column, inside, _ := strings.Cut(one.Path, ".")
@@ -37,62 +37,62 @@ func placings(changes []data.Change) (placed []placing, rest []data.Change, err 
 			rest = append(rest, *one)
 			continue
 		}
-		p := placing{column: column, in: one.Op == jsonop.AddUnique}
+		p := memberChange{column: column, add: one.Op == jsonop.AddUnique}
 		switch {
-		case inside == related && (p.in || one.Op == jsonop.Remove) && json.Unmarshal(one.Value, &p.ids) == nil:
-			placed = append(placed, p)
-		case one.Op == jsonop.Set && (inside == "__type" || inside == "className" && string(one.Value) == string(text(class))):
+		case inside == relationIDsKey && (p.add || one.Op == jsonop.Remove) && json.Unmarshal(one.Value, &p.ids) == nil:
+			memberships = append(memberships, p)
+		case one.Op == jsonop.Set && (inside == "__type" || inside == "className" && string(one.Value) == string(jsonString(class))):
 			rest = append(rest, *one)
-		case one.Op == jsonop.Set && inside == "" && isShown(one.Value): // he sends back what he was told
+		case one.Op == jsonop.Set && inside == "" && isRelationStub(one.Value): // the client sends back the relation as it received it
 		default:
 			return nil, nil, invalid("the %s of a role are changed by AddRelation and RemoveRelation, with objects of class %s", column, class)
 		}
 	}
-	return placed, rest, nil
+	return memberships, rest, nil
 }
 
-// isShown tells whether a value is a relation as clients see it.
-func isShown(value json.RawMessage) bool {
+// isRelationStub reports whether a value is a relation as clients see it, without members.
+func isRelationStub(value json.RawMessage) bool {
 	r := relationOf(value)
 	return r != nil && len(r.Objects) == 0
 }
 
-// saveRole saves a role, and then who is in it.
+// saveRole saves a role, and then applies its membership changes.
 func (c *Classes) saveRole(ctx context.Context, s *data.Save) (*data.Object, error) {
 	if err := checkRole(s.Changes); err != nil {
 		return nil, err
 	}
-	placed, rest, err := placings(s.Changes)
+	memberships, rest, err := splitMemberChanges(s.Changes)
 	if err != nil {
 		return nil, err
 	}
-	if err := mayPlace(ctx, placed); err != nil {
+	if err := checkMemberBudget(ctx, memberships); err != nil {
 		return nil, err
 	}
 	roster := c.roster
-	if slices.ContainsFunc(placed, func(p placing) bool { return p.in }) {
-		if roster, err = c.counting(ctx, s.App); err != nil {
+	if slices.ContainsFunc(memberships, func(p memberChange) bool { return p.add }) {
+		if roster, err = c.limitedRoster(ctx, s.App); err != nil {
 			return nil, err
 		}
 	}
 	s.Changes = rest
 	o, err := c.store.Save(ctx, s)
-	news := s.Mode != data.Create && maybeDone(err) && slices.ContainsFunc(rest, func(one data.Change) bool { return one.Path == roleName })
+	invalidate := s.Mode != data.Create && maybeDone(err) && slices.ContainsFunc(rest, func(one data.Change) bool { return one.Path == roleName })
 	if err == nil {
-		err = roster.placeAll(ctx, s, o, placed)
-		news = news || slices.ContainsFunc(placed, func(p placing) bool { return p.column == roleRoles })
+		err = roster.applyMemberChanges(ctx, s, o, memberships)
+		invalidate = invalidate || slices.ContainsFunc(memberships, func(p memberChange) bool { return p.column == roleRoles })
 	}
-	if news {
+	if invalidate {
 		err = cmp.Or(err, c.roster.Changed(ctx, s.App))
 	}
 	return o, err
 }
 
-// mayPlace refuses more members than the request's budget has room for, before any is changed.
-func mayPlace(ctx context.Context, placed []placing) error {
+// checkMemberBudget fails before anything is written if the changes exceed the request's budget.
+func checkMemberBudget(ctx context.Context, memberships []memberChange) error {
 	const memberWork = int64(450 * time.Microsecond)
 	members := 0
-	for _, p := range placed {
+	for _, p := range memberships {
 		members += len(p.ids)
 	}
 	if !budget.NewMeter(budget.Allowance(ctx)).Spend(memberWork * int64(members)) {
@@ -101,32 +101,32 @@ func mayPlace(ctx context.Context, placed []placing) error {
 	return nil
 }
 
-// placeAll does what a role was saved with. A new role is gone again if that fails.
-func (r Roster) placeAll(ctx context.Context, s *data.Save, o *data.Object, placed []placing) (err error) {
+// applyMemberChanges updates the members of a saved role. If that fails for a new role, it deletes the role.
+func (r Roster) applyMemberChanges(ctx context.Context, s *data.Save, o *data.Object, memberships []memberChange) (err error) {
 	at := data.Place{App: s.App, Class: RoleClass, ID: o.ID}
 	if s.Mode == data.Create {
-		_, _ = r.hold(ctx, s.App, o, nil) // else it is looked for once in the lists of others
+		_, _ = r.storeRoles(ctx, s.App, o, nil) // on failure, the role is migrated on first use
 	}
-	for _, p := range placed {
+	for _, p := range memberships {
 		errs := make([]error, len(p.ids))
-		tasks.ForEach(len(errs), sideBySide, func(i int) { _, errs[i] = r.Place(ctx, Member(s.App, p.column, p.ids[i]), []string{o.ID}, p.in) })
+		tasks.ForEach(len(errs), memberConcurrency, func(i int) { _, errs[i] = r.Place(ctx, Member(s.App, p.column, p.ids[i]), []string{o.ID}, p.add) })
 		err = cmp.Or(err, cmp.Or(errs...))
 	}
 	if err != nil && s.Mode == data.Create {
-		ctx, done := context.WithTimeout(context.WithoutCancel(ctx), undoTimeout) // who asked may have gone
+		ctx, done := context.WithTimeout(context.WithoutCancel(ctx), undoTimeout) // the caller may have canceled
 		defer done()
-		_ = r.store.Delete(ctx, at, node(), nil)
+		_ = r.store.Delete(ctx, at, asNode(), nil)
 	}
 	return err
 }
 
-// maybeDone tells whether a change was made, or may have been in spite of an error.
+// maybeDone reports whether a write succeeded, or may have been applied despite its error.
 func maybeDone(err error) bool {
 	_, unknown := errors.AsType[*wire.Error](err)
 	return err == nil || unknown
 }
 
-// checkRole refuses names that no role can have: each command of a user says which he has.
+// checkRole validates a role's name. The length is limited because a user's commands carry their role names.
 func checkRole(changes []data.Change) error {
 	for i := range changes {
 		one := &changes[i]

@@ -38,13 +38,13 @@ const (
 	RuleAutoIncrement = constraint.RuleAutoIncrement // by column, the lowest number that a new object may get
 )
 
-// Who can be named in a permission, beside the id of a user.
+// The grantees that a permission can name, besides a user id.
 const (
 	Everybody  = "*"
 	SignedIn   = "onlySignInUsers"
 	RolePrefix = "role:"
 
-	// aclOwner stands in a default ACL for the user who creates the object.
+	// aclOwner is a placeholder in a default ACL for the user who creates the object.
 	aclOwner = "_owner"
 )
 
@@ -60,7 +60,7 @@ func operations() []string {
 // rules is the parsed object of a class in PermissionClass. The zero value restricts nothing.
 // Requests share it, so it never changes after parsing.
 type rules struct {
-	rights     map[string]map[string]bool // by operation: who may
+	rights     map[string]map[string]bool // by operation: its grantees
 	lists      map[string]map[string]bool // by rule: its columns
 	defaults   map[string]json.RawMessage
 	types      map[string]leandoc.ColumnType
@@ -68,12 +68,12 @@ type rules struct {
 	counters   map[string]int64           // see RuleAutoIncrement
 	indexed    []string                   // the paths in RuleUnique and RuleAutoIncrement
 
-	// unreadable is why a stored rule cannot be applied. The class is then closed to clients.
+	// unreadable is the error from parsing a stored rule. If it is set, the class is closed to clients.
 	unreadable error
 }
 
-// storedRules parses what is stored, and fails closed. A malformed permission admits nobody, and a
-// malformed list of fields has none. Anything else that is malformed or unknown closes the class.
+// storedRules parses stored rules, and fails closed. A malformed permission grants nothing, and a malformed field list
+// counts as empty. Any other malformed or unknown rule closes the class.
 func storedRules(columns map[string]json.RawMessage) *rules {
 	r := &rules{}
 	for _, key := range slices.Sorted(maps.Keys(columns)) {
@@ -91,7 +91,7 @@ func storedRules(columns map[string]json.RawMessage) *rules {
 // parse reads one key of the object.
 func (r *rules) parse(key string, value json.RawMessage) error {
 	switch {
-	case key == columnACL: // of the object itself, which only the master key reaches
+	case key == columnACL: // the ACL of the rules object, which only the master key can access anyway
 		return nil
 	case slices.Contains(operations(), key):
 		return r.parsePermission(key, value)
@@ -145,7 +145,7 @@ func (r *rules) parseList(rule string, value json.RawMessage) error {
 	return nil
 }
 
-// has tells whether a rule lists a column.
+// has reports whether a rule lists a column.
 func (r *rules) has(rule, column string) bool { return r.lists[rule][column] }
 
 // columnOf returns the column that a path such as "column.key" begins with.

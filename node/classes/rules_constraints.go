@@ -41,7 +41,7 @@ func checkIndexed(class, rule, column string) error {
 	return nil
 }
 
-// ErrBackfilling is the cause when a request has declared constraints, and could not finish their backfill.
+// ErrBackfilling is returned when a request saved constraints but could not finish indexing the existing objects.
 var ErrBackfilling = errors.New(`the rules are saved, but not all existing objects are indexed yet: repeat the request, or run "quorate app index"`)
 
 // backfillTimeout is how long a request that declares constraints spends on existing objects.

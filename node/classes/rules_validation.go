@@ -15,10 +15,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// CheckRules checks the columns of a class's object in [PermissionClass]. It refuses what is unknown or
-// malformed, and what would have no effect in that class. The error names the rule and the reason.
+// CheckRules validates the columns of a class's object in [PermissionClass]. It refuses rules that are unknown,
+// malformed or would have no effect in that class. The error names the rule and the reason.
 func CheckRules(class string, columns map[string]json.RawMessage) error {
-	if err := check(class); err != nil {
+	if err := checkClassName(class); err != nil {
 		return fmt.Errorf("the id of an object in %s is the name of a class: %w", PermissionClass, err)
 	}
 	for _, key := range slices.Sorted(maps.Keys(columns)) {
@@ -146,28 +146,28 @@ func checkDefault(column string, value json.RawMessage) error {
 	return nil
 }
 
-// ServerColumn tells whether the server sets a column in every class, whatever a client sends.
+// ServerColumn reports whether the server sets a column in every class, ignoring the client's value.
 func ServerColumn(column string) bool {
 	return column == leandoc.ColumnID || column == "createdAt" || column == "updatedAt" || column == "className" || strings.HasPrefix(column, "__")
 }
 
-// ruleTries is how often a change of rules starts again because another request changed them first.
-const ruleTries = 20
+// maxRuleAttempts limits how often a change of rules is retried after a concurrent change.
+const maxRuleAttempts = 20
 
 // saveRules changes the rules of a class if the result passes [CheckRules]. A change that only removes
 // keys is always accepted, so that rules which were stored unchecked can be repaired one by one.
 func (c *Classes) saveRules(ctx context.Context, s *data.Save) (*data.Object, error) {
-	defer c.access.forget(s.Place)
+	defer c.cache.forget(s.Place)
 	removes := !slices.ContainsFunc(s.Changes, func(one data.Change) bool { return one.Op != jsonop.Delete })
-	var failed uint64 // the version at which the last try was refused
-	for range ruleTries {
-		old, err := c.store.Get(ctx, s.Place, node())
+	var failed uint64 // the version at which the last attempt failed
+	for range maxRuleAttempts {
+		old, err := c.store.Get(ctx, s.Place, asNode())
 		switch {
 		case errors.Is(err, data.ErrNotFound):
 			old, s.Mode, s.If = &data.Object{}, data.Create, 0
 		case err != nil:
 			return nil, err
-		case old.Version == failed: // nobody came between: the request's own condition does not hold
+		case old.Version == failed: // no concurrent change, so the request's own condition failed
 			return nil, data.ErrCondition
 		default:
 			s.Mode, s.If = data.Update, old.Version
@@ -213,7 +213,7 @@ func checkChanged(class string, old map[string]json.RawMessage, changes []data.C
 		}
 	}
 	var columns map[string]json.RawMessage
-	if err := into(object, &columns); err != nil {
+	if err := decodeAs(object, &columns); err != nil {
 		return err
 	}
 	return CheckRules(class, columns)

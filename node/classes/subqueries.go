@@ -16,16 +16,15 @@ import (
 )
 
 const (
-	// mostInner is how many objects a query within another one finds, and usualInner if
-	// it does not say how many.
-	mostInner, usualInner = 1000, 100
-	// mostRelated is how many members of a relation a query can name. An object has room for about as many.
-	mostRelated = 40_000
-	// mostQueries is how many queries there may be within one.
-	mostQueries = 10
+	// maxSubqueryLimit is the largest limit of a subquery, and defaultSubqueryLimit applies if it sets none.
+	maxSubqueryLimit, defaultSubqueryLimit = 1000, 100
+	// maxRelated limits the members of a relation that a query can search. About that many ids fit in an object.
+	maxRelated = 40_000
+	// maxSubqueries limits the subqueries in one query.
+	maxSubqueries = 10
 )
 
-// innerQuery is a query within another one.
+// innerQuery is a subquery.
 type innerQuery struct {
 	Class string          `json:"className"`
 	Where json.RawMessage `json:"where"`
@@ -34,17 +33,17 @@ type innerQuery struct {
 	Limit *int            `json:"limit"`
 }
 
-// resolver makes one query of a query about several classes.
+// resolver rewrites a query with subqueries into a query on a single class.
 type resolver struct {
 	classes *Classes
 
-	ctx   context.Context //nolint:containedctx // of one query
+	ctx   context.Context //nolint:containedctx // a resolver lives for one query
 	v     *Visit
-	n     int    // queries within it so far
-	class string // that the query is about
+	n     int    // subqueries so far
+	class string // the class being queried
 }
 
-// Resolve answers what a query about a class asks about other objects, and puts the answers into it.
+// Resolve runs the subqueries of a query on a class, and substitutes their results into it.
 func (c *Classes) Resolve(ctx context.Context, v *Visit, class string, query json.RawMessage) (json.RawMessage, error) {
 	if class != RoleClass && !bytes.Contains(query, []byte("elect\"")) && !bytes.Contains(query, []byte("Query\"")) && !bytes.Contains(query, []byte("$relatedTo")) {
 		return query, nil
@@ -73,7 +72,7 @@ func (r *resolver) resolve(query json.RawMessage) (json.RawMessage, error) {
 	return jsonop.Encode(document)
 }
 
-// document resolves the conditions that must all hold.
+// document resolves one query object, whose conditions must all hold.
 func (r *resolver) document(all map[string]any) (map[string]any, error) {
 	resolved, also := map[string]any{}, []any{}
 	for key, value := range all {
@@ -86,7 +85,7 @@ func (r *resolver) document(all map[string]any) (map[string]any, error) {
 			resolved[key], err = r.each(value)
 		case roleUsers, roleRoles:
 			if r.class == RoleClass {
-				one, err = r.having(key, value)
+				one, err = r.byMembers(key, value)
 				break
 			}
 			fallthrough
@@ -114,7 +113,7 @@ func (r *resolver) document(all map[string]any) (map[string]any, error) {
 func (r *resolver) each(list any) (any, error) {
 	branches, ok := list.([]any)
 	if !ok {
-		return list, nil // it is refused later
+		return list, nil // the query parser rejects it later
 	}
 	branches = slices.Clone(branches)
 	for i, one := range branches {
@@ -130,13 +129,13 @@ func (r *resolver) each(list any) (any, error) {
 	return branches, nil
 }
 
-// relatedTo names a relation.
+// relatedTo is the operand of $relatedTo, which identifies a relation.
 type relatedTo struct {
 	Object pointer `json:"object"`
 	Key    string  `json:"key"`
 }
 
-// relation reads the relation that a query is about.
+// relation reads the relation that a $relatedTo refers to.
 func (c *Classes) relation(ctx context.Context, v *Visit, of relatedTo) (*relation, error) {
 	if of.Object.ID == "" || of.Key == "" {
 		return nil, invalid("$relatedTo wants an object and a key")
@@ -153,14 +152,14 @@ func (c *Classes) relation(ctx context.Context, v *Visit, of relatedTo) (*relati
 		r = &relation{}
 	}
 	if class := memberClass(of.Key); of.Object.Class == RoleClass && class != "" {
-		r.Class = class // also if the role says nothing of them
-		err = c.roster.settle(ctx, v.App, owner, of.Key, r)
+		r.Class = class // even if the role has no such column
+		err = c.roster.migrateList(ctx, v.App, owner, of.Key, r)
 	}
 	return r, err
 }
 
-// Related returns the class of the objects in the relation that a query is about; empty:
-// there are none. Clients do not always know it.
+// Related returns the class of the objects in a query's $relatedTo relation, or "" if the relation does not exist.
+// Clients do not always know that class.
 func (c *Classes) Related(ctx context.Context, v *Visit, query json.RawMessage) (string, error) {
 	var about struct {
 		RelatedTo relatedTo `json:"$relatedTo"`
@@ -175,10 +174,10 @@ func (c *Classes) Related(ctx context.Context, v *Visit, query json.RawMessage) 
 	return r.Class, nil
 }
 
-// relatedTo finds the objects of a relation.
+// relatedTo rewrites a $relatedTo as a condition that matches the relation's objects.
 func (r *resolver) relatedTo(value any) (map[string]any, error) {
 	var of relatedTo
-	if err := cmp.Or(r.another(), into(value, &of)); err != nil {
+	if err := cmp.Or(r.countSubquery(), decodeAs(value, &of)); err != nil {
 		return nil, err
 	}
 	found, err := r.classes.relation(r.ctx, r.v, of)
@@ -193,12 +192,12 @@ func (r *resolver) relatedTo(value any) (map[string]any, error) {
 		if r.v.By.Node {
 			return query, nil
 		}
-		if found.Objects, err = r.classes.roster.ids(r.ctx, r.v.App, class, query, mostRelated); err != nil {
+		if found.Objects, err = r.classes.roster.ids(r.ctx, r.v.App, class, query, maxRelated); err != nil {
 			return nil, err
 		}
 	}
-	if len(found.Objects) > mostRelated {
-		return nil, invalid("the relation %s has more than %d objects, which is more than a query can look for", of.Key, mostRelated)
+	if len(found.Objects) > maxRelated {
+		return nil, invalid("the relation %s has more than %d objects, which is more than a query can look for", of.Key, maxRelated)
 	}
 	return map[string]any{leandoc.ColumnID: map[string]any{"$in": list(found.Objects)}}, nil
 }
@@ -211,8 +210,8 @@ func list(ids []string) []any {
 	return all
 }
 
-// operators answers the queries among the operators on one key. What must hold as well, and
-// has no place there, is in more.
+// operators resolves the subqueries among one key's operators into $in and $nin. If that operator is already in use,
+// the extra condition is returned in more, and must hold too.
 func (r *resolver) operators(key string, value any) (resolved any, more []any, err error) {
 	ops, ok := value.(map[string]any)
 	if !ok {
@@ -249,10 +248,10 @@ func (r *resolver) operators(key string, value any) (resolved any, more []any, e
 	return here, more, nil
 }
 
-// pointers returns pointers to what a query finds.
+// pointers runs a subquery and returns pointers to its results.
 func (r *resolver) pointers(operand any) ([]any, error) {
 	var q innerQuery
-	if err := into(operand, &q); err != nil {
+	if err := decodeAs(operand, &q); err != nil {
 		return nil, err
 	}
 	found, err := r.find(&q, "")
@@ -266,13 +265,13 @@ func (r *resolver) pointers(operand any) ([]any, error) {
 	return all, nil
 }
 
-// selected returns the values that what a query finds has at a key.
+// selected runs the subquery of a $select and returns each result's value at its key.
 func (r *resolver) selected(operand any) ([]any, error) {
 	var s struct {
 		Key   string     `json:"key"`
 		Query innerQuery `json:"query"`
 	}
-	if err := into(operand, &s); err != nil {
+	if err := decodeAs(operand, &s); err != nil {
 		return nil, err
 	}
 	found, err := r.find(&s.Query, s.Key)
@@ -292,7 +291,7 @@ func (r *resolver) selected(operand any) ([]any, error) {
 		}
 		column, err := jsonop.Decode(o.Columns[keys[0]])
 		if err != nil {
-			continue // it has none
+			continue // the object lacks the column
 		}
 		value, ok := jsonop.Get(column, keys[1:])
 		if !ok {
@@ -307,7 +306,7 @@ func (r *resolver) selected(operand any) ([]any, error) {
 	return all, nil
 }
 
-// builtIn returns the id or a time of an object, which are not among its columns.
+// builtIn returns an object's id or one of its timestamps, which are not stored as columns.
 func builtIn(o *data.Object, key string) (value any, ok bool) {
 	switch key {
 	case leandoc.ColumnID:
@@ -321,22 +320,22 @@ func builtIn(o *data.Object, key string) (value any, ok bool) {
 	}
 }
 
-// another counts a query within this one.
-func (r *resolver) another() error {
-	if r.n++; r.n > mostQueries {
-		return invalid("there are more than %d queries in it", mostQueries)
+// countSubquery counts one more subquery, and checks the limit and the budget.
+func (r *resolver) countSubquery() error {
+	if r.n++; r.n > maxSubqueries {
+		return invalid("there are more than %d queries in it", maxSubqueries)
 	}
 	return budget.Of(r.ctx).Check()
 }
 
-// find answers a query within another one, which is about what is found, or about a key of it.
+// find runs a subquery. It fetches only the column of key, or only the ids if key is empty.
 func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
-	if err := r.another(); err != nil {
+	if err := r.countSubquery(); err != nil {
 		return nil, err
 	}
-	limit := usualInner
+	limit := defaultSubqueryLimit
 	if q.Limit != nil && *q.Limit >= 0 {
-		limit = min(*q.Limit, mostInner)
+		limit = min(*q.Limit, maxSubqueryLimit)
 	}
 	query := q.Where
 	if len(query) > 0 {
@@ -352,7 +351,7 @@ func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
 		return nil, err
 	}
 	search := &data.Search{App: r.v.App, Class: q.Class, By: r.v.By, Where: query, Order: q.Order, Skip: q.Skip, Limit: limit}
-	if err := r.classes.mayLook(r.ctx, r.v, search, key); err != nil {
+	if err := r.classes.mayQuery(r.ctx, r.v, search, key); err != nil {
 		return nil, err
 	}
 	column, _, _ := strings.Cut(cmp.Or(key, leandoc.ColumnID), ".")
@@ -360,8 +359,8 @@ func (r *resolver) find(q *innerQuery, key string) (*data.Found, error) {
 	return r.classes.store.Find(r.ctx, search)
 }
 
-// into reads a decoded value as another type.
-func into(value, to any) error {
+// decodeAs converts a decoded JSON value to another type by re-encoding it.
+func decodeAs(value, to any) error {
 	b, err := jsonop.Encode(value)
 	if err == nil {
 		err = json.Unmarshal(b, to)

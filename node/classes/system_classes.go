@@ -9,22 +9,22 @@ import (
 // How the system classes differ from an app's own.
 
 const (
-	// UserClass has the accounts of users.
+	// UserClass holds user accounts.
 	UserClass = "_User"
 	// ConversationClass names conversations. They are not stored as objects, and only the permissions
 	// of their REST routes apply: see [Classes.Permit].
 	ConversationClass = "_Conversation"
 )
 
-// Served tells whether clients can reach objects of a class at all.
+// Served reports whether clients can access objects of a class at all.
 func Served(class string) bool {
 	return class != "" && class[0] != '_' || slices.Contains([]string{UserClass, RoleClass, InstallationClass, fileClass}, class)
 }
 
-// masterOnly tells whether an operation is closed to clients whatever the permissions say.
+// masterOnly reports whether an operation needs the master key regardless of the permissions.
 func masterOnly(class, op string) bool {
 	switch class {
-	case InstallationClass: // who finds a device can redirect its notifications
+	case InstallationClass: // anybody who can find a device can redirect its notifications
 		return op == OpFind || op == OpDelete
 	case fileClass: // files never change
 		return op == OpUpdate
@@ -33,10 +33,10 @@ func masterOnly(class, op string) bool {
 	}
 }
 
-// closedByDefault tells whether an operation is closed to clients until a permission grants it.
+// closedByDefault reports whether an operation is denied to clients unless a permission grants it.
 func closedByDefault(v *Visit, class, op string) bool {
 	switch class {
-	case RoleClass: // else anybody could take a role that an ACL names before it exists
+	case RoleClass: // otherwise anybody could create and join a role that an ACL already names
 		return op == OpCreate
 	case fileClass:
 		return op == OpDelete || op == OpFind && !v.Files
@@ -63,9 +63,9 @@ func BuiltinColumns(class string) []string {
 	}
 }
 
-// identifies tells whether an object cannot be created without a column. Clients set such a column
-// at creation even if it is read-only.
-func identifies(class, column string) bool {
+// neededAtCreation reports whether a column is needed to create an object. Clients may set such a column at creation
+// even if it is read-only.
+func neededAtCreation(class, column string) bool {
 	return class == RoleClass && column == roleName || (class == UserClass || class == fileClass) && slices.Contains(BuiltinColumns(class), column)
 }
 
@@ -85,7 +85,7 @@ func internalColumns(class string) []string {
 
 // managedColumns returns the columns of a class to which a rule cannot apply.
 func managedColumns(class, rule string) []string {
-	ignored := []string{"sessionToken", "salt", "emailVerified", "mobilePhoneVerified"} // when a client sends them
+	ignored := []string{"sessionToken", "salt", "emailVerified", "mobilePhoneVerified"} // ignored when a client sends them
 	switch [2]string{class, rule} {
 	case [2]string{UserClass, RuleDefaults}:
 		return slices.Concat(BuiltinColumns(class), internalColumns(class), ignored)

@@ -15,7 +15,7 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// pointer names an object, as clients do.
+// pointer is a reference to an object, in the clients' JSON format.
 type pointer struct {
 	Type  string `json:"__type"`
 	Class string `json:"className"`
@@ -26,15 +26,15 @@ const (
 	typePointer  = "Pointer"
 	typeRelation = "Relation"
 
-	// related is the key, inside of a relation, of the ids that it has.
-	related = "objects"
+	// relationIDsKey is the key of the id list inside a stored relation.
+	relationIDsKey = "objects"
 )
 
-// maxOperations bounds the operations in one Batch, at all its levels: a save has no more.
+// maxOperations limits the operations in one Batch, including nested ones. It is also the limit of a whole save.
 const maxOperations = 2000
 
-// changesOf reads what a client has sent. What only the server sets is left out, as SDKs
-// send it along.
+// changesOf parses a request's columns into changes. It skips the columns that only the server sets, which SDKs also
+// send.
 func changesOf(columns map[string]json.RawMessage) ([]data.Change, error) {
 	var changes []data.Change
 	for _, path := range slices.Sorted(maps.Keys(columns)) {
@@ -54,9 +54,10 @@ func changeOf(path string, value json.RawMessage) ([]data.Change, error) {
 	return appendChanges(nil, path, value, 0)
 }
 
-// appendChanges scans a value and does not decode it: each level of a Batch goes through all below it.
+// appendChanges parses one value or operation. It scans the JSON instead of decoding it, because each level of a nested
+// Batch processes everything below it.
 func appendChanges(changes []data.Change, path string, value json.RawMessage, depth int) ([]data.Change, error) {
-	const maxScanned = 50 << 20 // each level of Batch operations goes through all that is below it
+	const maxScanned = 50 << 20 // bytes; limits the repeated scanning of nested Batch operations
 	if len(changes) > maxOperations {
 		return nil, fmt.Errorf("%w: one save has at most %d operations", data.ErrTooLarge, maxOperations)
 	}
@@ -83,7 +84,7 @@ func appendChanges(changes []data.Change, path string, value json.RawMessage, de
 	return append(changes, data.Change{Path: one.Path, Op: one.Op, Value: one.Value}), nil
 }
 
-// operationOf returns the name of the operation that a value is, if any, and its lists.
+// operationOf returns a value's "__op", "ops" and "objects" fields. Op is empty for a plain value.
 func operationOf(value json.RawMessage) (op string, ops, objects json.RawMessage) {
 	for name, member := range jsontext.Members(value) {
 		switch string(name) {
@@ -98,12 +99,12 @@ func operationOf(value json.RawMessage) (op string, ops, objects json.RawMessage
 	return op, ops, objects
 }
 
-// ParseChange reads a value or an operation that a client has sent for a column, those on relations included.
+// ParseChange parses the value or operation that a client sent for a column, including relation operations.
 func ParseChange(path string, value json.RawMessage) ([]data.Change, error) {
 	return changeOf(path, value)
 }
 
-// errRelation is why objects cannot be put into a relation.
+// errRelation is returned for invalid objects in a relation operation.
 var errRelation = errors.New("a relation has pointers to objects of one class, at least one")
 
 func relationChanges(path, op string, objects json.RawMessage) ([]data.Change, error) {
@@ -124,30 +125,30 @@ func relationChanges(path, op string, objects json.RawMessage) ([]data.Change, e
 		do = jsonop.Remove
 	}
 	return []data.Change{
-		{Path: path + ".__type", Op: jsonop.Set, Value: text(typeRelation)},
-		{Path: path + ".className", Op: jsonop.Set, Value: text(class)},
-		{Path: path + "." + related, Op: do, Value: texts(ids)},
+		{Path: path + ".__type", Op: jsonop.Set, Value: jsonString(typeRelation)},
+		{Path: path + ".className", Op: jsonop.Set, Value: jsonString(class)},
+		{Path: path + "." + relationIDsKey, Op: do, Value: jsonStrings(ids)},
 	}, nil
 }
 
-func text(s string) json.RawMessage {
+func jsonString(s string) json.RawMessage {
 	b, _ := jsonop.Encode(s) // never fails
 	return b
 }
 
-func texts(all []string) json.RawMessage {
+func jsonStrings(all []string) json.RawMessage {
 	b, _ := json.Marshal(all) // never fails
 	return b
 }
 
-// relation is a column that is one, as it is stored.
+// relation is the stored form of a relation column.
 type relation struct {
 	Type    string   `json:"__type"`
 	Class   string   `json:"className"`
 	Objects []string `json:"objects,omitempty"`
 }
 
-// relationOf reads a relation; nil: the value is none.
+// relationOf parses a relation. It returns nil for any other value.
 func relationOf(value json.RawMessage) *relation {
 	var r relation
 	if !bytes.Contains(value, []byte(`"`+typeRelation+`"`)) || json.Unmarshal(value, &r) != nil || r.Type != typeRelation {
@@ -156,8 +157,8 @@ func relationOf(value json.RawMessage) *relation {
 	return &r
 }
 
-// shown is a column as clients see it.
-func shown(value json.RawMessage) any {
+// clientValue returns a column's value as clients see it: a relation loses its list of ids.
+func clientValue(value json.RawMessage) any {
 	if r := relationOf(value); r != nil {
 		return relation{Type: r.Type, Class: r.Class}
 	}

@@ -24,7 +24,7 @@ const (
 	columnDraw   = "draw" // identifies the latest increment
 )
 
-// shortDigest makes a part of an id from a name of any length.
+// shortDigest hashes a name of any length to a fixed-size part of an id.
 func shortDigest(name string) string {
 	sum := sha256.Sum256([]byte(name))
 	return hex.EncodeToString(sum[:12])
@@ -48,7 +48,7 @@ func (w *indexWriter) create(ctx context.Context, save *Save) (*Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	for range saveTries {
+	for range maxSaveAttempts {
 		numbered := save.clone()
 		for _, column := range slices.Sorted(maps.Keys(w.Counters)) {
 			n, err := w.nextNumber(ctx, column, trusted)
@@ -61,12 +61,12 @@ func (w *indexWriter) create(ctx context.Context, save *Save) (*Object, error) {
 		if taken, ok := errors.AsType[*DuplicateError](err); !ok || len(taken.Columns) > 1 || w.Counters[taken.Columns[0]] == 0 {
 			return o, err
 		}
-		trusted = false // an import was faster, or a restored counter is older than the objects
+		trusted = false // an import took the number, or a restored counter is behind the objects
 	}
 	return nil, errContended
 }
 
-// nextNumber draws a number. A counter that is not trusted first passes all stored objects.
+// nextNumber allocates the next number of a column. An untrusted counter is first raised above all stored values.
 func (w *indexWriter) nextNumber(ctx context.Context, column string, trusted bool) (int64, error) {
 	lowest := w.Counters[column]
 	if !trusted {
@@ -76,7 +76,7 @@ func (w *indexWriter) nextNumber(ctx context.Context, column string, trusted boo
 		}
 		lowest = max(lowest, highest+1)
 	}
-	for range saveTries {
+	for range maxSaveAttempts {
 		draw := changeTo(columnDraw, jsonop.Set, randomText())
 		counter, err := w.shards.save(ctx, &Save{
 			Place: w.counter(column), By: Asker{Node: true}, Mode: Upsert, Changes: []Change{changeTo(columnLast, jsonop.Increment, 1), draw},
@@ -91,7 +91,7 @@ func (w *indexWriter) nextNumber(ctx context.Context, column string, trusted boo
 			if err := w.shards.raiseCounter(ctx, w.counter(column), lowest-1); err != nil {
 				return 0, err
 			}
-		case bytes.Equal(counter.Columns[columnDraw], draw.Value): // a retried command returns a later state
+		case bytes.Equal(counter.Columns[columnDraw], draw.Value): // a retried command returns a later state, whose number may be another writer's
 			return n, nil
 		}
 	}
@@ -117,13 +117,13 @@ func (w *indexWriter) highestNumber(ctx context.Context, column string) (int64, 
 // raiseCounter makes a counter continue above a number.
 func (s *Shards) raiseCounter(ctx context.Context, at Place, number int64) error {
 	const exactTries = 10
-	for try := range saveTries {
+	for try := range maxSaveAttempts {
 		counter, err := s.getOrEmpty(ctx, at)
 		if err != nil || lastNumber(counter) >= number {
 			return err
 		}
 		save := replacing(at, counter, changeTo(columnLast, jsonop.Increment, number-lastNumber(counter)), changeTo(columnDraw, jsonop.Set, ""))
-		if try >= exactTries { // a busy counter never stands still, and a gap does no harm
+		if try >= exactTries { // a busy counter keeps changing, so skip the version check; a gap is harmless
 			save.If = 0
 		}
 		if _, err = s.save(ctx, save); !lostRace(err) {
@@ -147,18 +147,18 @@ func lostRace(err error) bool {
 	return errors.Is(err, ErrCondition) || errors.Is(err, ErrExists) || errors.Is(err, ErrNotFound)
 }
 
-// passEditedNumbers raises the counters past numbers that an update sets.
-func (w *indexWriter) passEditedNumbers(ctx context.Context, old, after *Object) error {
+// raiseForEditedNumbers raises the counters above the numbers that an update sets.
+func (w *indexWriter) raiseForEditedNumbers(ctx context.Context, old, after *Object) error {
 	for column := range w.Counters {
 		if old.Version != 0 && !bytes.Equal(old.Columns[column], after.Columns[column]) {
-			return w.shards.passNumbers(ctx, w.constraints, []Object{*after})
+			return w.shards.raiseCounters(ctx, w.constraints, []Object{*after})
 		}
 	}
 	return nil
 }
 
-// passNumbers raises the counters of a class past the numbers of some objects.
-func (s *Shards) passNumbers(ctx context.Context, c *constraints, objects []Object) error {
+// raiseCounters raises the counters of a class above the numbers in the given objects.
+func (s *Shards) raiseCounters(ctx context.Context, c *constraints, objects []Object) error {
 	for _, column := range slices.Sorted(maps.Keys(c.Counters)) {
 		var highest int64
 		for i := range objects {
@@ -181,5 +181,5 @@ func (s *Shards) ReserveNumbers(ctx context.Context, app wire.AppID, class strin
 	for i, row := range rows {
 		_ = json.Unmarshal(row, &objects[i].Columns) // the import refuses a malformed row
 	}
-	return s.passNumbers(ctx, c, objects)
+	return s.raiseCounters(ctx, c, objects)
 }

@@ -7,14 +7,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Classes has the classes of an app by their names, with the types of their columns.
+// Classes maps the name of each of an app's classes to the types of its columns.
 type Classes = ask.ClassList
 
 // Classes implements Store.
 func (s *Shards) Classes(ctx context.Context, app wire.AppID) (Classes, error) {
 	answers, err := s.log.AskAll(ctx, app, "", &ask.Request{AppRequest: ask.AppRequest{Classes: &ask.Classes{}}})
 	if err != nil {
-		return nil, failed(err) // some shards' answers are not all
+		return nil, searchError(err) // a partial result would be wrong
 	}
 	all := Classes{}
 	for _, a := range answers {

@@ -17,11 +17,11 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// WithLargeObjects returns a store whose objects may have [document.MaxObjectBytes] while knows
-// reports that all nodes accept them. Other stores keep to [document.MaxBytes].
-func (s *Shards) WithLargeObjects(knows func() bool) *Shards {
+// WithLargeObjects returns a store that accepts objects of up to [document.MaxObjectBytes] while supported reports that
+// all nodes accept them. Otherwise the limit is [document.MaxBytes].
+func (s *Shards) WithLargeObjects(supported func() bool) *Shards {
 	large := *s
-	large.knowsLarge = knows
+	large.supportsLarge = supported
 	return &large
 }
 
@@ -38,7 +38,7 @@ func (s *Save) declaresTypes() bool {
 
 // saveCommand returns the command of a save, or ErrTooLarge if it does not fit into one.
 func (s *Shards) saveCommand(ctx context.Context, save *Save) (*document.Save, error) {
-	upgraded := s.knowsLarge != nil && s.knowsLarge()
+	upgraded := s.supportsLarge != nil && s.supportsLarge()
 	if !upgraded && save.declaresTypes() {
 		return nil, ErrTypesTooEarly
 	}
@@ -67,11 +67,11 @@ func commandOf(save *Save, large bool) (*document.Save, error) {
 	if c.CheckSize().Refusal == kernel.None {
 		return c, nil
 	}
-	for i := range c.Changes { // escapes and spaces are not stored: Python sends 6 bytes for a Chinese character of 3
+	for i := range c.Changes { // escapes and spaces are not stored; Python escapes a 3-byte Chinese character as 6 bytes
 		c.Changes[i].Value = jsontext.Minify(c.Changes[i].Value)
 	}
 	result := c.CheckSize()
-	return c, refused(&result)
+	return c, refusalError(&result)
 }
 
 func sortedColumns(values map[string]json.RawMessage) (columns []document.Column) {
@@ -81,8 +81,8 @@ func sortedColumns(values map[string]json.RawMessage) (columns []document.Column
 	return columns
 }
 
-// Preview returns the error that the changes of a save would get on an object, which is nil if it
-// is new. It checks neither rights nor unique values, and assumes that all nodes are upgraded.
+// Preview returns the error that applying the save to o would produce. O is nil for a new object. Preview checks
+// neither permissions nor unique values, and assumes that all nodes are upgraded.
 func (s *Save) Preview(o *Object) error {
 	c, err := commandOf(s, true)
 	if err != nil {
@@ -90,16 +90,16 @@ func (s *Save) Preview(o *Object) error {
 	}
 	o = cmp.Or(o, &Object{})
 	result := c.Preview(sortedColumns(o.Columns), sortedColumns(o.Secrets))
-	return refused(&result)
+	return refusalError(&result)
 }
 
-// partWork is what the replicas take to decode and encode one part of a stored column.
+// partWork is the replicas' cost of decoding and encoding one JSON value of a stored column.
 const partWork = 900
 
-// chargeDecoding charges the stored columns that a command has made the replicas decode.
+// chargeDecoding charges the request for the stored columns that the replicas decoded for a command.
 func chargeDecoding(ctx context.Context, c kernel.Command, r *kernel.Result) {
 	parts := r.Count
-	if save, ok := c.(*document.Save); ok && !save.Large { // its result does not say: any column may have been
+	if save, ok := c.(*document.Save); ok && !save.Large { // this result has no count, so assume that every column was decoded
 		parts = document.Parts(r.Data)
 	}
 	budget.Of(ctx).Charge(partWork * int64(parts)) // bounded by the size of an object
@@ -117,18 +117,18 @@ func spendDecoding(ctx context.Context, o *Object, changes []Change) error {
 	return budget.Of(ctx).Spend(partWork * int64(parts)) // bounded by the size of a request
 }
 
-// Creation is the createdAt and the id of an object that is created concurrently with others, and
-// must sort among them as if they had been created one after the other.
+// Creation fixes the createdAt and the id of a new object. It lets objects that are created concurrently sort as if
+// they had been created one after the other.
 type Creation struct {
-	Millis int64 // since 1970; it must not decrease from one object to the next
+	Millis int64 // Unix milliseconds; must not decrease from one object to the next
 	bits   uint64
 }
 
 type creationKey struct{}
 
-// Creations returns the places of n objects in their order. The ids are random, and ascend.
+// Creations returns n Creations whose ids are random and ascending. The caller sets Millis.
 func Creations(n int) []Creation {
-	const idBits = 1<<48 - 1 // that an id takes
+	const idBits = 1<<48 - 1 // mask of the random bits in an id
 	all := make([]Creation, n)
 	for i := range all {
 		all[i].bits = random() & idBits
@@ -137,7 +137,7 @@ func Creations(n int) []Creation {
 	return all
 }
 
-// WithCreation returns a context in which one save without an id creates its object at a place.
+// WithCreation returns a context in which a save without an id uses at for its new object. Use it for one save only.
 func WithCreation(ctx context.Context, at Creation) context.Context {
 	return context.WithValue(ctx, creationKey{}, at)
 }

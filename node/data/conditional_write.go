@@ -6,42 +6,43 @@ import (
 	"errors"
 )
 
-// holds returns the version of an object for which a condition holds; 0: any. Only who may
-// read the object is told whether one does: else he could guess what is in it. By is left with
-// the roles that count.
-func (s *Shards) holds(ctx context.Context, c *change, by *Asker) (uint64, error) {
-	many := len(by.Roles) > fewRoles
+// checkPreconditions checks a change's condition and guard against the current object. It returns the version that the
+// command must be pinned to, or 0 for any. The condition is evaluated only for a caller with read access, since others
+// could use it to guess the content. If by has too many roles for a command, they are reduced to the one that grants
+// access.
+func (s *Shards) checkPreconditions(ctx context.Context, c *change, by *Asker) (uint64, error) {
+	many := len(by.Roles) > maxCommandRoles
 	if len(c.where) == 0 && !many && c.guard == nil {
-		return c.only, nil
+		return c.ifVersion, nil
 	}
 	now, err := s.Get(ctx, c.at, Asker{Node: true})
 	if errors.Is(err, ErrNotFound) && len(c.where) == 0 {
 		by.Roles = nil // there is no ACL yet
-		return c.only, c.guarded(&Object{})
+		return c.ifVersion, c.checkGuard(&Object{})
 	}
 	if err != nil {
 		return 0, err
 	}
-	if err := now.letsWrite(by, len(c.where) > 0); err != nil {
+	if err := now.checkWrite(by, len(c.where) > 0); err != nil {
 		return 0, err
 	}
-	if c.only != 0 && c.only != now.Version {
+	if c.ifVersion != 0 && c.ifVersion != now.Version {
 		return 0, ErrCondition
 	}
 	if many {
-		by.Roles = now.writer(by.Roles)
+		by.Roles = now.writerRole(by.Roles)
 	}
-	return now.Version, cmp.Or(c.guarded(now), c.matched(ctx, now))
+	return now.Version, cmp.Or(c.checkGuard(now), c.checkWhere(ctx, now))
 }
 
-func (c *change) guarded(now *Object) error {
+func (c *change) checkGuard(now *Object) error {
 	if c.guard == nil {
 		return nil
 	}
 	return c.guard(now)
 }
 
-func (c *change) matched(ctx context.Context, now *Object) error {
+func (c *change) checkWhere(ctx context.Context, now *Object) error {
 	if len(c.where) == 0 {
 		return nil
 	}

@@ -23,7 +23,7 @@ const (
 	// that is dropped and declared again is therefore backfilled again.
 	secretEpoch = "constraints"
 
-	// constraintTTL is how long a node may use constraints that it has read.
+	// constraintTTL is how long a node may use cached constraints.
 	constraintTTL    = 3 * time.Second
 	maxCachedClasses = 100_000
 )
@@ -34,7 +34,7 @@ var errConstraintsTooEarly = fmt.Errorf("%w: unique indexes and auto-increment c
 // value is empty.
 type ConstraintCache struct {
 	mu      sync.Mutex
-	classes map[Place]*constraints // by the place of their rules
+	classes map[Place]*constraints // keyed by the location of the class's rules
 }
 
 func (c *ConstraintCache) get(rules Place) *constraints {
@@ -52,21 +52,21 @@ func (c *ConstraintCache) put(rules Place, set *constraints) {
 	c.classes[rules] = set
 }
 
-// constraints are those of one class.
+// constraints holds the unique indexes and auto-increment columns of one class.
 type constraints struct {
 	constraint.Set
 
 	class      Place // without an id
 	epoch      string
 	expires    time.Time
-	backfilled atomic.Bool // known to be complete
+	backfilled atomic.Bool // the backfill is known to be complete
 }
 
-// WithConstraints returns a store that enforces the class rules "unique" and "autoIncrement". They can
-// be saved only while knows reports that all nodes enforce them.
-func (s *Shards) WithConstraints(cache *ConstraintCache, knows func() bool) *Shards {
+// WithConstraints returns a store that enforces the class rules "unique" and "autoIncrement". They can be saved only
+// while supported reports that all nodes enforce them.
+func (s *Shards) WithConstraints(cache *ConstraintCache, supported func() bool) *Shards {
 	enforcing := *s
-	enforcing.cache, enforcing.knowsConstraints = cache, knows
+	enforcing.cache, enforcing.supportsConstraints = cache, supported
 	return &enforcing
 }
 
@@ -138,7 +138,7 @@ func (s *Shards) saveConstraints(ctx context.Context, save *Save) (*Object, erro
 		return nil, err
 	}
 	declares := rules.Columns[constraint.RuleUnique] != nil || rules.Columns[constraint.RuleAutoIncrement] != nil
-	if declares && (s.cache == nil || !s.knowsConstraints()) {
+	if declares && (s.cache == nil || !s.supportsConstraints()) {
 		return nil, errConstraintsTooEarly
 	}
 	after, err := constraint.Parse(rules.Columns)
@@ -153,7 +153,7 @@ func (s *Shards) saveConstraints(ctx context.Context, save *Save) (*Object, erro
 	return s.save(ctx, save)
 }
 
-// forgetConstraints drops what is cached of an object, if it holds the rules of a class.
+// forgetConstraints invalidates the cached constraints if at is the rules object of a class.
 func (s *Shards) forgetConstraints(at Place) {
 	if s.cache != nil && at.Class == rulesClass {
 		s.cache.put(at, nil)

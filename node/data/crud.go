@@ -20,33 +20,31 @@ import (
 
 // Shards is the Store on a cluster's shards.
 type Shards struct {
-	log    door.Log
-	millis func() int64 // the time, for ids
-	knows  func() bool  // whether all nodes understand commands about objects
+	log             door.Log
+	millis          func() int64 // current Unix time, for new ids
+	supportsObjects func() bool  // whether all nodes support object commands
 
-	knowsLarge func() bool // whether they accept large objects; nil: they do not
+	supportsLarge func() bool // whether all nodes accept large objects; nil: they do not
 
-	cache            *ConstraintCache // nil: no constraints are enforced
-	knowsConstraints func() bool
+	cache               *ConstraintCache // nil: no constraints are enforced
+	supportsConstraints func() bool
 }
 
 var _ Store = (*Shards)(nil)
 
-// New returns a Store on the shards that a log brings commands to. Millis is the time in
-// milliseconds since 1970; knows tells whether all nodes understand commands about
-// objects, without which none is sent.
-func New(log door.Log, millis func() int64, knows func() bool) *Shards {
-	return &Shards{log: log, millis: millis, knows: knows}
+// New returns a Store that sends its commands and queries through log. Millis returns the Unix time in milliseconds. No
+// command is sent until supported reports that all nodes support object commands.
+func New(log door.Log, millis func() int64, supported func() bool) *Shards {
+	return &Shards{log: log, millis: millis, supportsObjects: supported}
 }
 
-// saveTries is how often a change begins anew because the object has changed meanwhile,
-// or somebody was faster with a value.
-const saveTries = 50
+// maxSaveAttempts limits how often a write starts over after a conflict on the object's version or on a unique value.
+const maxSaveAttempts = 50
 
-// errOldNodes is why nothing is changed during an upgrade.
+// errOldNodes refuses writes while some nodes do not support objects.
 var errOldNodes = &wire.Error{Code: wire.CodeUnavailable, Text: "some nodes still run a version without objects: upgrade all, then try again"}
 
-// errContended is the error after saveTries.
+// errContended is returned after maxSaveAttempts conflicts.
 var errContended = &wire.Error{Code: wire.CodeUnavailable, Text: "the object keeps changing, ask again"}
 
 // Get implements Store.
@@ -54,7 +52,7 @@ func (s *Shards) Get(ctx context.Context, at Place, by Asker) (*Object, error) {
 	if at.Class == "" || at.ID == "" {
 		return nil, ErrNotFound
 	}
-	if len(by.Roles) > fewRoles { // the object's ACL names fewer
+	if len(by.Roles) > maxCommandRoles { // too many roles to send, so check the ACL here
 		o, err := s.Get(ctx, at, Asker{Node: true})
 		if err == nil && !o.allows(&by, false) {
 			return nil, ErrNotFound
@@ -95,7 +93,7 @@ func (s *Shards) Holder(ctx context.Context, at Place, column, value string, by 
 	}
 	at.ID = id
 	o, err := s.Get(ctx, at, by)
-	if err == nil && o.text(column) != value { // it was claimed, and then not saved
+	if err == nil && o.text(column) != value { // the value was claimed, but never saved
 		return nil, ErrNotFound
 	}
 	return o, err
@@ -130,17 +128,17 @@ func (s *Shards) save(ctx context.Context, save *Save) (*Object, error) {
 		return nil, err
 	}
 	at := Place{App: save.App, Class: c.Class, ID: c.ID}
-	u := &unique{shards: s, at: at, own: map[uint64]bool{}}
+	u := &claimer{shards: s, at: at, own: map[uint64]bool{}}
 	var result kernel.Result
-	err = u.ahead(ctx, save)
+	err = u.claimAhead(ctx, save)
 	if err == nil {
 		result, err = s.change(ctx, &change{
-			at: at, by: save.By, where: save.Where, only: save.If, token: save.Token, guard: listGuard(ctx, save.Changes),
+			at: at, by: save.By, where: save.Where, ifVersion: save.If, token: save.Token, guard: listGuard(ctx, save.Changes),
 			command: func(by *Asker, version uint64) kernel.Command {
 				c.By, c.If, c.Claims = by.document(), version, u.claims
 				return c
 			},
-			unclaimed: u.claim,
+			claimValues: u.claim,
 		})
 	}
 	if err != nil {
@@ -149,9 +147,9 @@ func (s *Shards) save(ctx context.Context, save *Save) (*Object, error) {
 		}
 		return nil, err
 	}
-	if len(result.Data) == 0 { // it is the answer to a retry
-		u.renounce(ctx, "") // only the object can tell what it has by now
-		return s.saved(ctx, at, &save.By)
+	if len(result.Data) == 0 { // the response to a deduplicated retry has no data
+		u.renounce(ctx, "") // release this attempt's claims; those that the object uses stay
+		return s.readSaved(ctx, at, &save.By)
 	}
 	d, err := document.Decode(c.ID, result.Data)
 	if err != nil {
@@ -159,11 +157,11 @@ func (s *Shards) save(ctx context.Context, save *Save) (*Object, error) {
 	}
 	by := save.By.document()
 	o := ask.ObjectOf(d, &by)
-	return objectOf(c.Class, &o).shownTo(&save.By), nil
+	return objectOf(c.Class, &o).redactFor(&save.By), nil
 }
 
-// saved reads an object for who has saved it.
-func (s *Shards) saved(ctx context.Context, at Place, by *Asker) (*Object, error) {
+// readSaved reads an object on behalf of the caller who saved it.
+func (s *Shards) readSaved(ctx context.Context, at Place, by *Asker) (*Object, error) {
 	o, err := s.Get(ctx, at, Asker{Node: true})
 	if err != nil {
 		return nil, err
@@ -171,7 +169,7 @@ func (s *Shards) saved(ctx context.Context, at Place, by *Asker) (*Object, error
 	if !by.Node {
 		o.Secrets = nil
 	}
-	return o.shownTo(by), nil
+	return o.redactFor(by), nil
 }
 
 // Delete implements Store.
@@ -183,25 +181,25 @@ func (s *Shards) Delete(ctx context.Context, at Place, by Asker, where json.RawM
 	return err
 }
 
-// change is a command about an object, with what must hold for it.
+// change is a command on one object, with its preconditions.
 type change struct {
-	at    Place
-	by    Asker
-	where json.RawMessage
-	only  uint64 // the version that is to be changed; 0: any
-	token kernel.Token
-	guard func(*Object) error // may refuse the object as it is; nil: there is none
+	at        Place
+	by        Asker
+	where     json.RawMessage
+	ifVersion uint64 // the version that the object must have; 0: any
+	token     kernel.Token
+	guard     func(*Object) error // may refuse the change, given the current object; nil: no guard
 
-	command   func(by *Asker, version uint64) kernel.Command
-	unclaimed func(ctx context.Context, values []document.Claimed) error // claims values; nil: there are none
+	command     func(by *Asker, version uint64) kernel.Command
+	claimValues func(ctx context.Context, values []document.Claimed) error // claims the unique values that the shard reports as unclaimed; nil: there are none
 }
 
-// noVersion is one that no object has: only a retry is answered.
+// noVersion is a version that no object has. A command pinned to it succeeds only as a duplicate of an earlier one.
 const noVersion = 1
 
-// change does it, as often as it takes until nobody else is in between.
+// change runs a command, and retries it after conflicts with concurrent writes.
 func (s *Shards) change(ctx context.Context, c *change) (kernel.Result, error) {
-	if !s.knows() {
+	if !s.supportsObjects() {
 		return kernel.Result{}, errOldNodes
 	}
 	if c.at.Class == "" || c.at.ID == "" {
@@ -212,11 +210,11 @@ func (s *Shards) change(ctx context.Context, c *change) (kernel.Result, error) {
 	if !retried {
 		h.Token.Random = randomText()
 	}
-	for try := range saveTries {
+	for try := range maxSaveAttempts {
 		by := c.by
-		version, err := s.holds(ctx, c, &by)
+		version, err := s.checkPreconditions(ctx, c, &by)
 		if retried && (errors.Is(err, ErrCondition) || errors.Is(err, ErrForbidden) || errors.Is(err, ErrNotFound)) {
-			version, err = noVersion, nil // it may have held the first time
+			version, err = noVersion, nil // an earlier attempt may have succeeded, so check for a duplicate
 		}
 		if err != nil {
 			return kernel.Result{}, err
@@ -228,33 +226,34 @@ func (s *Shards) change(ctx context.Context, c *change) (kernel.Result, error) {
 		}
 		chargeDecoding(ctx, command, &result)
 		if result.Refusal != kernel.Conflict {
-			return result, refused(&result)
+			return result, refusalError(&result)
 		}
-		if err := c.settle(ctx, &result, version, try); err != nil {
+		if err := c.resolveConflict(ctx, &result, version, try); err != nil {
 			return result, err
 		}
 	}
 	return kernel.Result{}, errContended
 }
 
-// settle does what a change lacks that was refused with Conflict: then it can be tried again.
-func (c *change) settle(ctx context.Context, r *kernel.Result, version uint64, try int) error {
+// resolveConflict prepares to retry a command that was refused with Conflict: it claims the missing unique values, or
+// backs off. It returns an error if a retry cannot succeed.
+func (c *change) resolveConflict(ctx context.Context, r *kernel.Result, version uint64, try int) error {
 	switch {
 	case len(r.Data) > 0:
 		values, err := document.DecodeUnclaimed(r.Data)
 		if err != nil {
 			return &wire.Error{Code: wire.CodeInternal, Text: "a malformed answer of a shard", Err: err}
 		}
-		return c.unclaimed(ctx, values)
-	case version == noVersion, c.only != 0:
+		return c.claimValues(ctx, values)
+	case version == noVersion, c.ifVersion != 0:
 		return ErrCondition
 	default:
-		return pause(ctx, try)
+		return backoff(ctx, try)
 	}
 }
 
-// pause lets others finish, who change the same object.
-func pause(ctx context.Context, try int) error {
+// backoff waits for a random time that grows with the attempt, so that concurrent writers can finish.
+func backoff(ctx context.Context, try int) error {
 	if try < 2 {
 		return nil
 	}
@@ -264,8 +263,8 @@ func pause(ctx context.Context, try int) error {
 	return nil
 }
 
-// refused is the error for a refusal.
-func refused(r *kernel.Result) error {
+// refusalError converts a result's refusal to an error. It returns nil if there is none.
+func refusalError(r *kernel.Result) error {
 	reason := map[kernel.Refusal]error{
 		kernel.NotFound: ErrNotFound, kernel.Forbidden: ErrForbidden, kernel.Exists: ErrExists, kernel.Invalid: ErrInvalid, kernel.Limit: ErrTooLarge,
 	}[r.Refusal]
@@ -281,7 +280,7 @@ func refused(r *kernel.Result) error {
 	}
 }
 
-// uncertain tells whether a change may have been made, or still be, in spite of an error.
+// uncertain reports whether a write may have been applied, or may still be, despite its error.
 func uncertain(err error) bool {
 	_, ok := errors.AsType[*wire.Error](err)
 	return ok

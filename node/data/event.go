@@ -22,21 +22,21 @@ const (
 
 type noticeKey struct{}
 
-// pendingNotice is a notice with the write that it is for.
+// pendingNotice is an event, together with the write that should queue it.
 type pendingNotice struct {
 	at     Place
 	write  Write
 	notice document.Notice
 }
 
-// WithNotice returns a context in which one kind of write to an object also queues an event, in the
-// same command. A place without an id stands for a new object of the class. Other writes that the
-// request causes, such as to the members of a role, queue none. All nodes must read format level 10.
+// WithNotice returns a context in which one kind of write to an object also queues an event, in the same command. If at
+// has no id, it matches a new object of the class. Other writes that the request causes, such as to the members of a
+// role, queue no event. All nodes must support format level 10.
 func WithNotice(ctx context.Context, at Place, write Write, notice document.Notice) context.Context {
 	return context.WithValue(ctx, noticeKey{}, &pendingNotice{at, write, notice})
 }
 
-// withEvent returns the command for a write, with the event that the context has for it.
+// withEvent wraps a write's command with the context's event, if the event is for this write.
 func withEvent(ctx context.Context, at Place, c kernel.Command) kernel.Command {
 	p, ok := ctx.Value(noticeKey{}).(*pendingNotice)
 	if !ok {
@@ -68,7 +68,7 @@ func (o *Object) Preview(changes []Change) (*Object, error) {
 		all[i] = document.Change{Path: one.Path, Op: one.Op, Value: one.Value}
 	}
 	columns, result := document.Changed(columns, all)
-	if err := refused(&result); err != nil {
+	if err := refusalError(&result); err != nil {
 		return nil, err
 	}
 	return FromDocument(o.Class, &document.Document{ID: o.ID, Created: o.Created, Updated: o.Updated, Columns: columns}), nil
@@ -83,11 +83,11 @@ func FromDocument(class string, d *document.Document) *Object {
 	return o
 }
 
-// MayChange returns the error with which the store would refuse a change of the object as it is now,
-// by its ACL and by a condition.
+// MayChange checks the object's ACL and a write condition. It returns the error that the store would return for a
+// change of the object as it is now.
 func (o *Object) MayChange(ctx context.Context, by *Asker, where json.RawMessage) error {
-	if err := o.letsWrite(by, len(where) > 0); err != nil {
+	if err := o.checkWrite(by, len(where) > 0); err != nil {
 		return err
 	}
-	return (&change{where: where}).matched(ctx, o)
+	return (&change{where: where}).checkWhere(ctx, o)
 }

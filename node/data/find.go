@@ -24,21 +24,21 @@ import (
 )
 
 const (
-	// maxWhole is how many objects a shard is asked for in full, of which only a page is
-	// wanted.
-	maxWhole = 200
-	// maxPageBytes is how much the columns of a page take. A partial page ends after partialBytes.
+	// maxFullObjects is the largest limit for which shards return full objects. Above it they return brief ones, and
+	// only the final page is then read in full.
+	maxFullObjects = 200
+	// maxPageBytes limits the total size of a page's columns. A partial page ends after partialBytes.
 	maxPageBytes, partialBytes = budget.MaxAnswer, 8 << 20
-	// findTries is how often a page is looked for anew because an object of it was gone when
-	// the rest of it was read.
-	findTries = 20
-	// lastAsk is how much time a request must have left to wait for an index once more.
-	lastAsk = ask.IndexWait + 200*time.Millisecond
-	// usualOrder is that of a search that names none.
-	usualOrder = "createdAt"
+	// maxFindAttempts limits how often a search restarts because an object of the page disappeared before it was read
+	// in full.
+	maxFindAttempts = 20
+	// minIndexWaitTime is how much time a request must have left to wait for an index once more.
+	minIndexWaitTime = ask.IndexWait + 200*time.Millisecond
+	// defaultOrder applies to a search that specifies no order.
+	defaultOrder = "createdAt"
 )
 
-// Matches tells whether an object is one that a query of package where asks for.
+// Matches reports whether an object matches a query in the syntax of package where.
 func (o *Object) Matches(query json.RawMessage) (bool, error) { return o.matchesWithin(query, nil) }
 
 // matches is Matches within the budget of a request.
@@ -68,7 +68,7 @@ func (o *Object) decoded(wanted func(string) bool) map[string]any {
 	return shown.Decoded(wanted)
 }
 
-// Edge returns the [Search.Edge] that goes on after the object in an order.
+// Edge returns the cursor for [Search.Edge] that continues after this object in the given order.
 func (o *Object) Edge(sort string) (json.RawMessage, error) {
 	order, err := where.ParseSort(sort, &where.Query{})
 	if err != nil {
@@ -81,7 +81,7 @@ func (o *Object) Edge(sort string) (json.RawMessage, error) {
 	return edge, nil
 }
 
-// text returns the text at a path; empty: there is none.
+// text returns the string at a path, or "" if there is none.
 func (o *Object) text(path string) string {
 	if document.IsIndexKey(path) {
 		return string(o.Secrets[path])
@@ -96,7 +96,7 @@ func (o *Object) text(path string) string {
 	return text
 }
 
-// parse reads the query at the cost of the request's budget, and checks the bounds of the page.
+// parse parses the query, charging the request's budget, and checks the page bounds.
 func (f *Search) parse(ctx context.Context) (*where.Query, error) {
 	if err := budget.Of(ctx).Spend(where.ParseWork(f.Where)); err != nil {
 		return nil, err
@@ -138,11 +138,11 @@ func (s *Shards) Find(ctx context.Context, f *Search) (*Found, error) {
 		q.Where = withoutIDs(q.Where)
 	}
 	allWanted := plan.ByID && skip == 0 && len(plan.IDs) <= f.Limit
-	q.Brief, q.Cut = q.Limit > maxWhole && !allWanted, true
+	q.Brief, q.Cut = q.Limit > maxFullObjects && !allWanted, true
 	return s.page(ctx, f, pageSearch{q, plan, order, edge, skip})
 }
 
-// pageSearch is a search as shards are asked for it.
+// pageSearch is a search, prepared for sending to the shards.
 type pageSearch struct {
 	q     ask.Objects
 	plan  where.Plan
@@ -151,11 +151,11 @@ type pageSearch struct {
 	skip  int
 }
 
-// Why a search is refused for now. Each comes as the cause of a [wire.CodeUnavailable].
+// Temporary failures of a search. Each is wrapped in an error with [wire.CodeUnavailable].
 var (
-	// ErrIndexing is for a request that has spent its time waiting for an index.
+	// ErrIndexing means that the request ran out of time while waiting for an index.
 	ErrIndexing = errors.New("the class is being indexed: retry in a few seconds")
-	// ErrOldScan is for a scan whose cursor some shard's leader ignores.
+	// ErrOldScan means that a shard's leader runs an older release that ignores the scan's cursor.
 	ErrOldScan = errors.New("a scan by a column needs all nodes to be upgraded: scan by objectId, or retry afterwards")
 )
 
@@ -164,10 +164,10 @@ func unavailable(cause error) error {
 }
 
 func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, error) {
-	for range findTries {
-		page, count, err := s.first(ctx, f.App, p.plan, p.q, p.order)
+	for range maxFindAttempts {
+		page, count, err := s.firstMatches(ctx, f.App, p.plan, p.q, p.order)
 		if err != nil {
-			return nil, failed(err)
+			return nil, searchError(err)
 		}
 		if p.edge != nil && len(page) > 0 && p.order.Compare(p.order.PlaceOf(page[0].Decoded(p.order.Uses)), *p.edge) <= 0 {
 			return nil, unavailable(ErrOldScan)
@@ -176,10 +176,10 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 		page = page[min(p.skip, len(page)):]
 		whole, err := s.complete(ctx, f, p.q, page)
 		if err != nil {
-			return nil, failed(err)
+			return nil, searchError(err)
 		}
-		if whole { // else the next in the order takes its place: a page that is not full is taken for the last
-			page, found.More = f.fitting(page)
+		if whole { // otherwise search again, because callers treat a short page as the last one
+			page, found.More = f.truncatePage(page)
 			for i := range page {
 				found.Objects = append(found.Objects, *objectOf(f.Class, &page[i]))
 			}
@@ -189,11 +189,11 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 	return nil, &wire.Error{Code: wire.CodeUnavailable, Text: "the objects keep changing, ask again"}
 }
 
-// someWhole is how many objects are asked for at once, if more of them would not come whole.
-const someWhole = 16
+// minFetchBatch is the smallest batch that complete requests after shards have truncated a response.
+const minFetchBatch = 16
 
-// complete reads what shards have left out of a page, and tells whether all of it is still
-// there and matches.
+// complete fetches in full the objects of a page that the shards returned brief or truncated. It reports whether they
+// all still exist and match.
 func (s *Shards) complete(ctx context.Context, f *Search, q ask.Objects, page []ask.Object) (bool, error) {
 	missing, size := map[string]*ask.Object{}, 0
 	for i := range page {
@@ -204,34 +204,34 @@ func (s *Shards) complete(ctx context.Context, f *Search, q ask.Objects, page []
 		}
 	}
 	q.Brief = false
-	for most := len(missing); len(missing) > 0 && !f.enough(size); {
+	for batch := len(missing); len(missing) > 0 && !f.pageFull(size); {
 		ids := slices.Sorted(maps.Keys(missing))
-		ids = ids[:min(most, len(ids))]
+		ids = ids[:min(batch, len(ids))]
 		q.Limit = len(ids)
-		answers, err := s.askOf(ctx, f.App, ids, q)
+		answers, err := s.queryByIDs(ctx, f.App, ids, q)
 		if err != nil {
 			return false, err
 		}
-		there, came := 0, 0
+		found, fetched := 0, 0
 		for o := range objectsIn(answers) {
-			if there++; !o.Cut { // else it comes with another question
+			if found++; !o.Cut { // a truncated object is requested again
 				*missing[o.ID], size = *o, size+o.Size()
 				delete(missing, o.ID)
-				came++
+				fetched++
 			}
 		}
-		if there < len(ids) {
+		if found < len(ids) {
 			return false, nil
 		}
 		if size > maxPageBytes && !f.Partial {
 			return false, fmt.Errorf("%w: %w", ErrInvalid, budget.ErrAnswer)
 		}
-		most = max(came, someWhole)
+		batch = max(fetched, minFetchBatch)
 	}
 	return true, nil
 }
 
-// objectsIn goes through the objects of all answers.
+// objectsIn iterates over the objects of all responses.
 func objectsIn(answers []*ask.Answer) iter.Seq[*ask.Object] {
 	return func(yield func(*ask.Object) bool) {
 		for _, a := range answers {
@@ -247,7 +247,7 @@ func objectsIn(answers []*ask.Answer) iter.Seq[*ask.Object] {
 	}
 }
 
-// sort is the order as shards are asked for it.
+// sort returns the sort order to send to the shards.
 func (f *Search) sort(query *where.Query) string {
 	switch near, err := where.ParseSort("", query); {
 	case f.After != "":
@@ -256,50 +256,50 @@ func (f *Search) sort(query *where.Query) string {
 		return f.Order
 	default:
 		if by, _ := near.First(); by == "" {
-			return "" // the nearest first
+			return "" // a geo query, sorted by distance
 		}
-		return usualOrder
+		return defaultOrder
 	}
 }
 
-// first returns the first matches in their order, and their count. Ids spread objects evenly, so each
-// shard is asked for little more than its share, and for more only if that was not enough.
-func (s *Shards) first(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects, order where.Order) ([]ask.Object, int, error) {
-	most := q.Limit
+// firstMatches returns the first matches in order, and the total count. Ids spread objects evenly, so it requests
+// little more than its share of the page from each shard. It requests more only if that was not enough.
+func (s *Shards) firstMatches(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects, order where.Order) ([]ask.Object, int, error) {
+	limit := q.Limit
 	if cluster, ok := s.log.(capability.ShardShares); ok && !plan.ByID {
-		q.Limit = shareOfPage(most, cluster.LargestShare())
+		q.Limit = shareOfPage(limit, cluster.LargestShare())
 	}
 	for repeated := false; ; repeated = true {
 		allowance := budget.Allowance(ctx)
-		answers, err := s.ask(ctx, app, plan, q)
+		answers, err := s.queryShards(ctx, app, plan, q)
 		if err != nil {
 			return nil, 0, err
 		}
-		page, count, uncertain := merge(answers, order, q.Limit, most)
+		page, count, uncertain := merge(answers, order, q.Limit, limit)
 		switch {
-		case uncertain == 0 || q.Limit == most:
+		case uncertain == 0 || q.Limit == limit:
 			return page, count, nil
 		case repeated: // objects have changed meanwhile
-			q.Limit = most
-		default: // the caller does not pay for the wrong guess
+			q.Limit = limit
+		default: // refund the budget that the underestimate used
 			budget.Of(ctx).Grant(max(0, allowance-budget.Allowance(ctx)))
 			q.Limit += uncertain
 		}
 	}
 }
 
-// shareOfPage returns how many of a page's objects to ask of a shard that has a fraction of the slots.
-// Their number there is binomial, and reaches this for about one page in 1,000. In a class that
-// outgrows the store's cache, each object that is asked for costs a block from the disk.
+// shareOfPage returns how many of a page's objects to request from a shard that owns a fraction of the slots. The
+// shard's true share is binomial, and reaches this bound for about one page in 1,000. Requesting fewer matters when a
+// class outgrows the store's cache: each object then costs a disk read.
 func shareOfPage(objects int, fraction float64) int {
 	mean := float64(objects) * fraction
 	return min(objects, int(mean+3*math.Sqrt(mean*(1-fraction)))+3)
 }
 
-// ask asks the shards that may have matches.
-func (s *Shards) ask(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects) ([]*ask.Answer, error) {
+// queryShards queries the shards that may have matches.
+func (s *Shards) queryShards(ctx context.Context, app wire.AppID, plan where.Plan, q ask.Objects) ([]*ask.Answer, error) {
 	if plan.ByID {
-		return s.askOf(ctx, app, plan.IDs, q)
+		return s.queryByIDs(ctx, app, plan.IDs, q)
 	}
 	q.All = true
 	for waited := false; ; waited = true {
@@ -308,14 +308,14 @@ func (s *Shards) ask(ctx context.Context, app wire.AppID, plan where.Plan, q ask
 			return nil, unavailable(ErrIndexing)
 		}
 		if err != nil {
-			return nil, err // some shards' answers are not all
+			return nil, err // a partial result would be wrong
 		}
 		indexing := slices.ContainsFunc(answers, func(a *ask.Answer) bool { return a.Objects != nil && a.Objects.Indexing })
 		if !indexing && !q.Prepare {
 			return answers, nil
 		}
-		// Apps do not retry, so the request waits for the index. A shard holds it only briefly, and
-		// other searches get their turns in between.
+		// Apps do not retry, so the request waits for the index. A shard blocks each query only briefly, so other
+		// searches run in between.
 		if indexing && !mayWait(ctx) {
 			return nil, unavailable(ErrIndexing)
 		}
@@ -323,14 +323,14 @@ func (s *Shards) ask(ctx context.Context, app wire.AppID, plan where.Plan, q ask
 	}
 }
 
-// mayWait tells whether a request has the time and the budget to wait for an index once more.
+// mayWait reports whether a request has the time and the budget to wait for an index once more.
 func mayWait(ctx context.Context) bool {
 	deadline, limited := ctx.Deadline()
-	return (!limited || time.Until(deadline) >= lastAsk) && budget.Of(ctx).Check() == nil
+	return (!limited || time.Until(deadline) >= minIndexWaitTime) && budget.Of(ctx).Check() == nil
 }
 
-// askOf asks the shards of some objects.
-func (s *Shards) askOf(ctx context.Context, app wire.AppID, ids []string, q ask.Objects) ([]*ask.Answer, error) {
+// queryByIDs queries the shards that own the given objects.
+func (s *Shards) queryByIDs(ctx context.Context, app wire.AppID, ids []string, q ask.Objects) ([]*ask.Answer, error) {
 	of := map[string]string{}
 	var roots []string
 	for _, id := range ids {
@@ -346,13 +346,13 @@ func (s *Shards) askOf(ctx context.Context, app wire.AppID, ids []string, q ask.
 	})
 }
 
-// merge returns the most first matches of shards that were asked for so many each, and their count.
-// The last uncertain places of the page may belong to objects that a shard has left out.
-func merge(answers []*ask.Answer, order where.Order, each, most int) (page []ask.Object, count, uncertain int) {
+// merge merges the shards' responses, each limited to perShard objects, into a page of up to limit. It also returns the
+// total count. The last uncertain positions of the page may belong to objects that a shard did not return.
+func merge(answers []*ask.Answer, order where.Order, perShard, limit int) (page []ask.Object, count, uncertain int) {
 	type match struct {
 		object *ask.Object
 		place  where.Place
-		last   bool // its shard may have more
+		last   bool // its shard may have more matches
 	}
 	var all []match
 	for _, a := range answers {
@@ -362,21 +362,21 @@ func merge(answers []*ask.Answer, order where.Order, each, most int) (page []ask
 		count += a.Objects.Count
 		for i := range a.Objects.Objects {
 			o := &a.Objects.Objects[i]
-			all = append(all, match{o, order.PlaceOf(o.Decoded(order.Uses)), i == each-1})
+			all = append(all, match{o, order.PlaceOf(o.Decoded(order.Uses)), i == perShard-1})
 		}
 	}
 	slices.SortFunc(all, func(a, b match) int { return order.Compare(a.place, b.place) })
-	for i, m := range all[:min(most, len(all))] {
+	for i, m := range all[:min(limit, len(all))] {
 		page = append(page, *m.object)
 		if m.last {
-			uncertain = max(uncertain, most-1-i)
+			uncertain = max(uncertain, limit-1-i)
 		}
 	}
 	return page, count, uncertain
 }
 
-// failed gives the errors of searches their own causes.
-func failed(err error) error {
+// searchError converts a shard's rejection of a query to [ErrInvalid]. Other errors pass through.
+func searchError(err error) error {
 	if e, ok := errors.AsType[*wire.Error](err); ok && (e.Code == wire.CodeInvalid || e.Code == wire.CodeLimit) {
 		return fmt.Errorf("%w: %s", ErrInvalid, e.Text)
 	}

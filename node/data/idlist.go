@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// withoutIDs removes from a valid query the lists of ids that every match must be in. It is for
-// shards that are asked about these ids alone: each would otherwise parse the whole list again.
+// withoutIDs removes the mandatory id lists from a large, valid query. Use it when each shard is queried only for its
+// own ids. Otherwise every shard would parse the whole list again.
 func withoutIDs(query json.RawMessage) json.RawMessage {
 	const short = 4 << 10
 	if len(query) < short || query[0] != '{' {

@@ -10,19 +10,19 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Each operation on a list goes through the whole list, on every replica, and holds up the shard
-// meanwhile. A state machine cannot stop at a budget, so the work is counted before the command is sent.
+// Each list operation scans the whole list on every replica, and blocks the shard meanwhile. A state machine cannot
+// stop when a budget runs out, so the work is charged before the command is sent.
 
 const (
-	// freeRepeats is how many operations of a save may be on a list that it has changed before,
-	// without a look at the object. SDKs merge the operations on a column.
+	// freeRepeats is how many repeated operations on the same list a save may have before its cost is checked. Repeats
+	// are rare, because SDKs merge the operations on a column.
 	freeRepeats = 2
 	// replicas is how many nodes usually apply a command.
 	replicas = 3
 )
 
-// listGuard returns what refuses a save whose operations on lists are too much work for an object as
-// it is; nil: no object makes them so.
+// listGuard returns a check that refuses a save whose list operations would exceed the budget on the current object. It
+// returns nil if the save needs no check.
 func listGuard(ctx context.Context, changes []Change) func(*Object) error {
 	seen, repeats, added := map[string]bool{}, map[string]int64{}, map[string]int64{}
 	all := 0

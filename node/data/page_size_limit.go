@@ -2,15 +2,15 @@ package data
 
 import "github.com/quorate/quorate/node/ask"
 
-// enough reports whether no more objects of a page need to be read after so many bytes.
-func (f *Search) enough(bytes int) bool { return f.Partial && bytes > partialBytes }
+// pageFull reports whether a partial page has reached its size limit.
+func (f *Search) pageFull(bytes int) bool { return f.Partial && bytes > partialBytes }
 
-// fitting returns the start of a page that was read whole, and whether that leaves something out.
-// Each shard sends its first object whole, so the start is not empty.
-func (f *Search) fitting(page []ask.Object) (_ []ask.Object, more bool) {
+// truncatePage returns the prefix of a page that was read in full and fits the size limit, and whether anything was cut
+// off. The prefix is never empty, because each shard returns its first object in full.
+func (f *Search) truncatePage(page []ask.Object) (_ []ask.Object, more bool) {
 	bytes := 0
 	for i := range page {
-		if page[i].Cut || f.enough(bytes) {
+		if page[i].Cut || f.pageFull(bytes) {
 			return page[:i], true
 		}
 		bytes += page[i].Size()

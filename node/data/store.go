@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Why something was not done. Errors say more in their texts; anything else is a
-// *wire.Error, and means that the outcome is not known unless its code says so.
+// Errors for refused operations. They may be wrapped with more detail. Any other error is a *wire.Error, and means that
+// the outcome is unknown unless its code says otherwise.
 var (
 	ErrNotFound  = errors.New("there is no such object")
 	ErrForbidden = errors.New("this is not allowed")
@@ -22,24 +22,24 @@ var (
 	ErrTooLarge  = errors.New("the object is too large")
 )
 
-// TakenError says which column's value another object has. It is an ErrTaken.
+// TakenError reports a unique value that another object already has. It is an ErrTaken.
 type TakenError struct{ Column, Value string }
 
 func (e *TakenError) Error() string { return "another object has this " + e.Column }
 
-// Unwrap implements errors' way to look for causes.
+// Unwrap returns [ErrTaken].
 func (e *TakenError) Unwrap() error { return ErrTaken }
 
-// Place is where an object is.
+// Place is the location of an object.
 type Place struct {
 	App       wire.AppID
 	Class, ID string
 }
 
-// Asker is for whom something is done: an object says in its column ACL who may
-// read and write it. The zero value is somebody who has not signed in.
+// Asker is the caller, whose access is checked against an object's ACL column. The zero value is a caller who has not
+// signed in.
 type Asker struct {
-	Node  bool // the node itself, or who has the app's master key: may do everything
+	Node  bool // the node itself, or a caller with the app's master key: has full access
 	User  string
 	Roles []string
 }
@@ -53,88 +53,87 @@ type Object struct {
 	Secrets          map[string]json.RawMessage // only for the node itself, and never searched
 }
 
-// Mode says what may be there before.
+// Mode specifies whether a save requires the object to exist.
 type Mode uint8
 
 // The modes.
 const (
-	Update Mode = iota // the object must be there
-	Create             // it must not
-	Upsert             // either
+	Update Mode = iota // the object must exist
+	Create             // the object must not exist
+	Upsert             // the object may exist
 )
 
-// Change is one operation on a column, or on a place in one: "column.key.key".
+// Change is one operation on a column, or on a nested path such as "column.key.key".
 type Change struct {
 	Path  string
 	Op    jsonop.Op
-	Value json.RawMessage // of Delete none
+	Value json.RawMessage // empty for Delete
 }
 
-// Save changes an object, whole or not at all.
+// Save is an atomic write to one object.
 type Save struct {
-	Place // without an id, Create makes one
+	Place // if the id is empty, Create generates one
 	By    Asker
 	Mode  Mode
 
 	Changes []Change
-	Secrets map[string]json.RawMessage // null removes one; only the node itself may
-	Unique  []string                   // columns, or places in one, with texts that no other object of the class may have there
-	Where   json.RawMessage            // a query that must hold for what is there
-	If      uint64                     // the version that is to be changed, else ErrCondition; 0: any
-	Token   kernel.Token               // makes a repeated Save harmless, if it has an id; its zero value is none
+	Secrets map[string]json.RawMessage // null removes a secret; only the node itself may set them
+	Unique  []string                   // paths whose string values must be unique in the class
+	Where   json.RawMessage            // a query that the existing object must match
+	If      uint64                     // the version that the object must have, or the save fails with ErrCondition; 0: any
+	Token   kernel.Token               // idempotency key, effective only with an id; zero: none
 
-	// Of what is brought in from elsewhere; 0: now.
+	// Created and Updated override the timestamps, as for an import; 0: now.
 	Created, Updated int64
 }
 
-// What the members of roles have: accounts, and roles that are in other ones. Only package
-// classes goes by it, and no client is shown it.
+// Fields of role members, which are accounts and nested roles. Only package classes interprets them, and clients never
+// see them.
 const (
-	// ColumnRoles has the ids of the roles that a member is in.
+	// ColumnRoles holds the ids of the roles that a member is in.
 	ColumnRoles = "__roles"
-	// SecretRoles says that these are all. An object without it was made when roles had the
-	// lists of their members.
+	// SecretRoles marks ColumnRoles as complete. An object without it dates from when roles listed their own members.
 	SecretRoles = "roles"
 )
 
-// Search asks for the objects of a class.
+// Search is a query on the objects of a class.
 type Search struct {
 	App   wire.AppID
 	Class string
 	By    Asker
 
-	Where       json.RawMessage // as package where has it; none: all
-	Order       string          // columns between commas, with a minus sign for descending; empty: by createdAt
+	Where       json.RawMessage // in the syntax of package where; empty: all objects
+	Order       string          // comma-separated columns, with a minus sign for descending; empty: by createdAt
 	Skip, Limit int
-	After       string   // an id: only objects after it, by id, in place of Order and Skip: for who goes through all, whose first page has the Order objectId
-	Count       bool     // say how many match at all
-	Only        []string // columns that are wanted, others may be missing; none: all
-	Partial     bool     // a page of large objects may end before Limit, instead of being refused; without Skip
+	After       string   // scan cursor: only ids after this one, overriding Order and Skip; order the first page by objectId
+	Count       bool     // also return the total number of matches
+	Only        []string // the columns needed, others may be omitted; empty: all
+	Partial     bool     // end a page of large objects before Limit instead of failing; not with Skip
 
-	// Edge leaves out the objects up to one in the Order: see [Object.Edge]. It does not go with Count.
+	// Edge is a cursor: the search continues after that position in Order. See [Object.Edge]. It cannot be combined
+	// with Count.
 	Edge json.RawMessage
 }
 
-// Found is what a search found.
+// Found is the result of a search.
 type Found struct {
 	Objects []Object
 	Count   int
 	More    bool // a partial page has ended early
 }
 
-// Store keeps the objects of all apps. Its methods may be called from any goroutine.
+// Store holds the objects of all apps. It is safe for concurrent use.
 type Store interface {
-	// Get reads one object, as of whatever was acknowledged before.
+	// Get reads one object. It sees every write that was acknowledged before the call.
 	Get(ctx context.Context, at Place, by Asker) (*Object, error)
 	// Find searches a class.
 	Find(ctx context.Context, s *Search) (*Found, error)
-	// Holder returns the object of a class that has a value in a column that was saved as
-	// Unique. At has no id.
+	// Holder looks up an object by the value of a column that was saved as Unique. The id in at is unused.
 	Holder(ctx context.Context, at Place, column, value string, by Asker) (*Object, error)
-	// Classes says which classes an app has.
+	// Classes lists an app's classes.
 	Classes(ctx context.Context, app wire.AppID) (Classes, error)
-	// Save returns the object as it is then.
+	// Save applies a write and returns the resulting object.
 	Save(ctx context.Context, s *Save) (*Object, error)
-	// Delete removes an object. Where, if it is there, must hold for it.
+	// Delete deletes an object. If where is not empty, the object must match it.
 	Delete(ctx context.Context, at Place, by Asker, where json.RawMessage) error
 }

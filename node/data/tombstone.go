@@ -11,7 +11,7 @@ import (
 // Tombstones is implemented by a [Store] that records which imported objects were deleted. Creating
 // such an object with [document.SecretProvenance] fails with ErrExists. All nodes must read format level 15.
 type Tombstones interface {
-	// Tombstone returns nil if the object has none.
+	// Tombstone returns an object's tombstone, or nil if it has none.
 	Tombstone(ctx context.Context, at Place) (*document.Tombstone, error)
 	// SetTombstone does what [document.SetTombstone] describes.
 	SetTombstone(ctx context.Context, at Place, version uint64, to *document.Tombstone) error
@@ -40,7 +40,7 @@ func (s *Shards) Tombstone(ctx context.Context, at Place) (*document.Tombstone, 
 
 // SetTombstone implements Tombstones.
 func (s *Shards) SetTombstone(ctx context.Context, at Place, version uint64, to *document.Tombstone) error {
-	_, err := s.change(ctx, &change{at: at, by: Asker{Node: true}, only: version, command: func(*Asker, uint64) kernel.Command {
+	_, err := s.change(ctx, &change{at: at, by: Asker{Node: true}, ifVersion: version, command: func(*Asker, uint64) kernel.Command {
 		return &document.SetTombstone{Class: at.Class, ID: at.ID, If: version, To: to}
 	}})
 	return err

@@ -15,53 +15,53 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unique claims the values that an object alone may have, while it is saved. Package
-// document says why that is right whatever ends in between.
-type unique struct {
+// claimer claims an object's unique values for the duration of one save. Package document explains why the protocol is
+// safe if it is interrupted at any step.
+type claimer struct {
 	shards *Shards
 
 	at     Place
 	claims []document.Claimed
-	own    map[uint64]bool // numbers that were made for this save, not for another one of the object
+	own    map[uint64]bool // claim numbers created by this save, not by a concurrent save of the same object
 }
 
 const (
-	// claimTries is how often one value is claimed anew, because others come and go.
-	claimTries = 200
-	// patience is how many milliseconds somebody has for the way from a claim to the save.
-	// Only how soon another one gets a value hangs on it.
-	patience = 3000
+	// maxClaimAttempts limits the attempts to claim one contended value.
+	maxClaimAttempts = 200
+	// claimGraceMillis is how long a claim is protected while its object is not saved yet. It affects only how soon
+	// another object can take the value, not correctness.
+	claimGraceMillis = 3000
 )
 
-// ahead claims what a new object is going to have: else its save would be refused first, for
-// lack of that.
-func (u *unique) ahead(ctx context.Context, s *Save) error {
-	if s.Mode != Create || s.Class == "" || !u.shards.knows() {
+// claimAhead claims the unique values of a new object before the save. Otherwise the shard would first refuse the save
+// for its missing claims.
+func (u *claimer) claimAhead(ctx context.Context, s *Save) error {
+	if s.Mode != Create || s.Class == "" || !u.shards.supportsObjects() {
 		return nil
 	}
 	var values []document.Claimed
 	for _, path := range slices.Sorted(slices.Values(s.Unique)) {
-		if text := s.sets(path); text != "" {
+		if text := s.textAt(path); text != "" {
 			values = append(values, document.Claimed{Path: path, Text: text})
 		}
 	}
 	err := u.claim(ctx, values)
-	if s.ID != "" { // there may be such an object, and the save says so
+	if s.ID != "" { // the object may already exist, so let the save report the error
 		return nil
 	}
 	return err
 }
 
-// sets returns the text that a new object has at a path; empty: there is none, or only the
-// shard can tell.
-func (s *Save) sets(path string) (text string) {
+// textAt returns the string that the save gives a new object at a path. It returns "" if there is none, or if only the
+// shard can compute it.
+func (s *Save) textAt(path string) (text string) {
 	if document.IsIndexKey(path) {
 		return string(s.Secrets[path])
 	}
 	for _, c := range s.Changes {
 		switch {
 		case c.Path == path && c.Op == jsonop.Set:
-			value, _ := jsonop.Decode(c.Value) // else it is no text
+			value, _ := jsonop.Decode(c.Value) // an invalid value is not a string
 			text, _ = value.(string)
 		case c.Path == path, strings.HasPrefix(path, c.Path+"."), strings.HasPrefix(c.Path, path+"."):
 			text = ""
@@ -70,19 +70,19 @@ func (s *Save) sets(path string) (text string) {
 	return text
 }
 
-// claim claims some values, whose paths are in order. Of those that were claimed before the
-// numbers are not good any more.
-func (u *unique) claim(ctx context.Context, values []document.Claimed) error {
+// claim claims values, which must be sorted by path. If one was claimed before, its old claim number is treated as
+// void.
+func (u *claimer) claim(ctx context.Context, values []document.Claimed) error {
 	answers, errs := make([]kernel.Result, len(values)), make([]error, len(values))
 	voids := make([]uint64, len(values))
 	for i := range values {
 		voids[i] = u.forget(&values[i])
 	}
-	sideBySide(len(values), func(i int) { answers[i], errs[i] = u.ask(ctx, &values[i], voids[i]) })
-	first := len(values) // that another object has, or is about to
+	runParallel(len(values), func(i int) { answers[i], errs[i] = u.tryClaim(ctx, &values[i], voids[i]) })
+	first := len(values) // index of the first value that another object has or has claimed
 	for i := range values {
 		if errs[i] == nil && answers[i].Refusal == kernel.None {
-			u.has(&values[i], &answers[i])
+			u.record(&values[i], &answers[i])
 		} else {
 			first = min(first, i)
 		}
@@ -93,10 +93,10 @@ func (u *unique) claim(ctx context.Context, values []document.Claimed) error {
 	if errs[first] != nil {
 		return errs[first]
 	}
-	if _, err := u.free(ctx, &values[first], &answers[first]); err != nil {
+	if _, err := u.isFree(ctx, &values[first], &answers[first]); err != nil {
 		return err
 	}
-	// Who waits for a value keeps none that comes after it: else two could wait for each other.
+	// Release the later values before waiting for this one. Otherwise two saves could deadlock.
 	u.renounce(ctx, values[first].Path)
 	for i := range values[first:] {
 		if err := u.await(ctx, &values[first+i]); err != nil {
@@ -106,8 +106,8 @@ func (u *unique) claim(ctx context.Context, values []document.Claimed) error {
 	return nil
 }
 
-// sideBySide does n things at once.
-func sideBySide(n int, do func(i int)) {
+// runParallel calls do for 0 to n-1 concurrently, and waits for all calls.
+func runParallel(n int, do func(i int)) {
 	var others sync.WaitGroup
 	for i := 1; i < n; i++ {
 		others.Go(func() { do(i) })
@@ -118,25 +118,25 @@ func sideBySide(n int, do func(i int)) {
 	others.Wait()
 }
 
-// ask claims a value, if nobody has it, or the object itself under a number that is void.
-func (u *unique) ask(ctx context.Context, v *document.Claimed, void uint64) (kernel.Result, error) {
+// tryClaim claims a value if it is unclaimed, or if its current claim has the number void.
+func (u *claimer) tryClaim(ctx context.Context, v *document.Claimed, void uint64) (kernel.Result, error) {
 	return u.command(ctx, &document.Claim{Value: u.root(v), ID: u.at.ID, Number: random() | 1, Instead: void})
 }
 
-func (u *unique) root(v *document.Claimed) string {
+func (u *claimer) root(v *document.Claimed) string {
 	return document.Value{Class: u.at.Class, Path: v.Path, Text: v.Text}.Root()
 }
 
-// has notes a claim.
-func (u *unique) has(v *document.Claimed, r *kernel.Result) {
+// record stores a successful claim.
+func (u *claimer) record(v *document.Claimed, r *kernel.Result) {
 	u.claims = append(u.claims, document.Claimed{Path: v.Path, Text: v.Text, Number: r.ClaimNumber()})
 	if !r.Existed {
 		u.own[r.ClaimNumber()] = true
 	}
 }
 
-// forget forgets the claim of a value, and returns its number; 0: there was none.
-func (u *unique) forget(v *document.Claimed) uint64 {
+// forget drops the claim of a value from u.claims and returns its number, or 0 if there was none.
+func (u *claimer) forget(v *document.Claimed) uint64 {
 	i := slices.IndexFunc(u.claims, func(c document.Claimed) bool { return c.Path == v.Path && c.Text == v.Text })
 	if i < 0 {
 		return 0
@@ -147,32 +147,32 @@ func (u *unique) forget(v *document.Claimed) uint64 {
 }
 
 // await claims a value as soon as it is free.
-func (u *unique) await(ctx context.Context, v *document.Claimed) error {
+func (u *claimer) await(ctx context.Context, v *document.Claimed) error {
 	void := uint64(0)
-	var holder uint64 // the number under which somebody else has it
+	var holder uint64 // number of the competing claim
 	var since time.Time
-	for try := range claimTries {
-		taken, err := u.ask(ctx, v, void)
+	for try := range maxClaimAttempts {
+		taken, err := u.tryClaim(ctx, v, void)
 		if err != nil {
 			return err
 		}
 		if taken.Refusal == kernel.None {
 			u.forget(v)
-			u.has(v, &taken)
+			u.record(v, &taken)
 			return nil
 		}
 		if taken.ClaimNumber() != holder {
 			holder, since = taken.ClaimNumber(), time.Now()
 		}
-		// After a clock had run ahead, those of the shards stand still for a while.
+		// Shard clocks stand still for a while after a clock has run ahead, so also measure the claim's age locally.
 		taken.Count = max(taken.Count, uint64(time.Since(since).Milliseconds()))
-		free, err := u.free(ctx, v, &taken)
+		free, err := u.isFree(ctx, v, &taken)
 		if err != nil {
 			return err
 		}
 		if void = taken.ClaimNumber(); !free {
 			void = 0
-			if err := pause(ctx, try+2); err != nil {
+			if err := backoff(ctx, try+2); err != nil {
 				return err
 			}
 		}
@@ -180,22 +180,23 @@ func (u *unique) await(ctx context.Context, v *document.Claimed) error {
 	return &wire.Error{Code: wire.CodeUnavailable, Text: "many want the same " + v.Path + ", ask again"}
 }
 
-// free tells whether the object that has claimed a value does not have it, and never will
-// under its number. While it may be about to be saved, it is left in peace.
-func (u *unique) free(ctx context.Context, v *document.Claimed, taken *kernel.Result) (bool, error) {
+// isFree reports whether a competing claim is dead: its object does not have the value, and can no longer get it with
+// that claim. A claim younger than claimGraceMillis is left alone. It returns a [TakenError] if the object has the
+// value.
+func (u *claimer) isFree(ctx context.Context, v *document.Claimed, taken *kernel.Result) (bool, error) {
 	if taken.Refusal != kernel.Exists {
-		return false, refused(taken)
+		return false, refusalError(taken)
 	}
 	holder := Place{App: u.at.App, Class: u.at.Class, ID: string(taken.Data)}
-	has := &TakenError{Column: v.Path, Value: v.Text}
+	errTaken := &TakenError{Column: v.Path, Value: v.Text}
 	if mutant.On(mutant.RobbedClaim) { // a planted bug, see package mutant
 		return true, nil
 	}
-	if taken.Count < patience {
+	if taken.Count < claimGraceMillis {
 		o, err := u.shards.Get(ctx, holder, Asker{Node: true})
 		switch {
 		case err == nil && o.text(v.Path) == v.Text:
-			return false, has
+			return false, errTaken
 		case errors.Is(err, ErrNotFound):
 			return false, nil
 		default:
@@ -207,28 +208,28 @@ func (u *unique) free(ctx context.Context, v *document.Claimed, taken *kernel.Re
 	case err != nil:
 		return false, err
 	case renounced.Existed:
-		return false, has
+		return false, errTaken
 	default:
-		return true, refused(&renounced)
+		return true, refusalError(&renounced)
 	}
 }
 
-// renounce gives back what was claimed for this save, behind a path. What cannot be given
-// back now is free all the same for whoever wants it.
-func (u *unique) renounce(ctx context.Context, behind string) {
+// renounce releases the claims that this save created for paths that sort after the given one. Errors are ignored,
+// because another object can take over an unused claim anyway.
+func (u *claimer) renounce(ctx context.Context, after string) {
 	var back []document.Claimed
 	u.claims = slices.DeleteFunc(u.claims, func(c document.Claimed) bool {
-		given := c.Path > behind && u.own[c.Number]
+		given := c.Path > after && u.own[c.Number]
 		if given {
 			back = append(back, c)
 		}
 		return given
 	})
-	sideBySide(len(back), func(i int) {
+	runParallel(len(back), func(i int) {
 		_, _ = u.command(ctx, &document.Renounce{Class: u.at.Class, ID: u.at.ID, Value: u.root(&back[i]), Number: back[i].Number})
 	})
 }
 
-func (u *unique) command(ctx context.Context, c kernel.Command) (kernel.Result, error) {
+func (u *claimer) command(ctx context.Context, c kernel.Command) (kernel.Result, error) {
 	return u.shards.log.Change(ctx, kernel.Header{App: u.at.App, Token: kernel.Token{Random: randomText()}}, c)
 }

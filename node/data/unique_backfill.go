@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Indexer is a [Store] that enforces unique indexes and auto-increment columns. Its methods bring
-// existing and imported objects under them. Each is safe to repeat, on any node.
+// Indexer is a [Store] that enforces unique indexes and auto-increment columns. Its methods apply those constraints to
+// existing and imported objects. Each is safe to repeat, on any node.
 type Indexer interface {
 	// ConstrainedClasses returns the classes that have constraints, in order.
 	ConstrainedClasses(ctx context.Context, app wire.AppID) ([]string, error)
@@ -38,16 +38,16 @@ type Indexer interface {
 
 var _ Indexer = (*Shards)(nil)
 
-// backfillClass has the progress of each class's backfill, under the name of the class.
+// backfillClass stores the progress of each class's backfill. The object's id is the class name.
 const (
 	backfillClass = "_IndexBackfill"
-	columnEpoch   = "epoch" // of the constraints
+	columnEpoch   = "epoch" // the epoch of the constraints being backfilled
 	columnAfter   = "after" // the id of the last indexed object
 	columnDone    = "done"
 
 	backfillPage  = 500
 	backfillStep  = 2 * time.Second
-	maxConcurrent = 64 // reads or writes of one call
+	maxConcurrent = 64 // concurrent reads or writes in one call
 )
 
 // forEach calls do for all items concurrently, and returns the error of the first that fails.
@@ -57,7 +57,7 @@ func forEach[T any](items []T, do func(i int, item T) error) error {
 	return cmp.Or(errs...)
 }
 
-// pageAfter returns objects of a class by id, from after the id of a place.
+// pageAfter returns the objects of a class whose ids follow at.ID, in id order.
 func (s *Shards) pageAfter(ctx context.Context, at Place, limit int) (page []Object, more bool, err error) {
 	found, err := s.Find(ctx, &Search{App: at.App, Class: at.Class, By: Asker{Node: true}, Order: leandoc.ColumnID, After: at.ID, Limit: limit, Partial: true})
 	if err != nil {
@@ -161,7 +161,7 @@ func (s *Shards) Backfill(ctx context.Context, app wire.AppID, class string, rea
 	}
 	page, more, err := s.pageAfter(ctx, b.object(b.stored.text(columnAfter)), backfillPage)
 	if err == nil {
-		err = s.passNumbers(ctx, b.constraints, page)
+		err = s.raiseCounters(ctx, b.constraints, page)
 	}
 	if err != nil {
 		return false, err
@@ -198,7 +198,7 @@ func (s *Shards) reindexSome(ctx context.Context, c *constraints, page []Object)
 // reindex makes an object claim exactly its keys, or records it as a duplicate. Its columns and
 // updatedAt stay as they are.
 func (s *Shards) reindex(ctx context.Context, c *constraints, o *Object) error {
-	for try := range saveTries {
+	for try := range maxSaveAttempts {
 		if o.Version == 0 {
 			return nil
 		}
@@ -206,7 +206,7 @@ func (s *Shards) reindex(ctx context.Context, c *constraints, o *Object) error {
 		if !lostRace(err) {
 			return err
 		}
-		if err := pause(ctx, try); err != nil {
+		if err := backoff(ctx, try); err != nil {
 			return err
 		}
 		if o, err = s.getOrEmpty(ctx, c.object(o.ID)); err != nil {
@@ -223,7 +223,7 @@ func (s *Shards) reindexVersion(ctx context.Context, c *constraints, o *Object) 
 		if !o.claims(digest) {
 			continue
 		}
-		// A backup has each shard at another moment, so a restored object may list a claim that is lost.
+		// A backup captures each shard at a different moment, so a restored object may list a claim that was lost.
 		claimant, err := s.claimant(ctx, c.class, keyPath(digest), keyText)
 		if err != nil {
 			return err

@@ -19,11 +19,11 @@ const (
 	duplicateClass = "_IndexDuplicate"
 	columnIDs      = "ids"
 
-	// maxRecorded is how many ids fill a record. A rescan finds the others once there is room.
+	// maxRecorded is the maximum number of ids in a record. A rescan finds the rest after the record shrinks.
 	maxRecorded = 1000
-	// duplicatePage is how many records one page has at most.
+	// duplicatePage is the maximum number of records in a page.
 	duplicatePage = 100
-	// maxShownValue is the size from which a listed value is replaced by a description.
+	// maxShownValue is the size in bytes above which a listed value is replaced by a description.
 	maxShownValue = 256
 )
 
@@ -35,12 +35,12 @@ type Duplicate struct {
 	IDs     []string          `json:"objectIds"`
 	More    bool              `json:"more,omitempty"` // there may be more objects than are listed
 
-	AutoIncrement bool `json:"autoIncrement,omitempty"` // the column is one
+	AutoIncrement bool `json:"autoIncrement,omitempty"` // the column is an auto-increment column
 	// Oversize lists objects that the index does not cover, because their arrays are too long.
 	Oversize bool `json:"oversize,omitempty"`
 }
 
-// record returns the place of a key's record. The ids of one class share a prefix.
+// record returns the location of a key's duplicate record. The record ids of one class share a prefix.
 func (c *constraints) record(digest string) Place {
 	return Place{App: c.class.App, Class: duplicateClass, ID: shortDigest(c.class.Class) + digest}
 }
@@ -67,7 +67,7 @@ func (s *Shards) refuseRecorded(ctx context.Context, c *constraints, digest, sel
 	if err != nil {
 		return err
 	}
-	const atOnce = 8 // the first one usually has it
+	const atOnce = 8 // a small batch, since the first object usually still has the key
 	for ids := range slices.Chunk(without(recordedIDs(record), self), atOnce) {
 		d, err := s.sharing(ctx, c, digest, ids)
 		if err != nil {
@@ -84,7 +84,7 @@ func without(ids []string, id string) []string {
 	return slices.DeleteFunc(slices.Clone(ids), func(other string) bool { return other == id })
 }
 
-// sharing describes a key, with those of some objects that have it.
+// sharing describes a key, and lists those of the given objects that still have it.
 func (s *Shards) sharing(ctx context.Context, c *constraints, digest string, ids []string) (Duplicate, error) {
 	each := make([]Duplicate, len(ids))
 	err := forEach(ids, func(i int, id string) error {
@@ -182,7 +182,7 @@ func (s *Shards) review(ctx context.Context, c *constraints, digest string, reco
 	return d, s.prune(ctx, c, record, unclaimed)
 }
 
-// ensureClaim reports whether an object claims a key, after it has tried to.
+// ensureClaim tries to make an object claim a key, and reports whether it then does.
 func (s *Shards) ensureClaim(ctx context.Context, c *constraints, digest, id string) (bool, error) {
 	o, err := s.getOrEmpty(ctx, c.object(id))
 	if err == nil && !o.claims(digest) {
@@ -193,13 +193,13 @@ func (s *Shards) ensureClaim(ctx context.Context, c *constraints, digest, id str
 	return err == nil && o.claims(digest), err
 }
 
-// prune leaves only some ids in a record, unless it has changed since it was read.
+// prune replaces a record's ids with a shorter list, unless the record has changed since it was read.
 func (s *Shards) prune(ctx context.Context, c *constraints, record *Object, ids []string) (err error) {
 	recorded := len(recordedIDs(record))
 	if len(ids) >= min(recorded, maxRecorded) {
 		return nil
 	}
-	if recorded >= maxRecorded { // there is room now for the objects that were left out
+	if recorded >= maxRecorded { // the record was full, so rescan for the objects that did not fit
 		if err := s.StartBackfill(ctx, c.class.App, []string{c.class.Class}, true); err != nil {
 			return err
 		}
@@ -208,7 +208,7 @@ func (s *Shards) prune(ctx context.Context, c *constraints, record *Object, ids 
 	if len(ids) > 0 {
 		_, err = s.save(ctx, replacing(at, record, changeTo(columnIDs, jsonop.Set, ids)))
 	} else {
-		_, err = s.change(ctx, &change{at: at, by: Asker{Node: true}, only: record.Version, command: func(by *Asker, version uint64) kernel.Command {
+		_, err = s.change(ctx, &change{at: at, by: Asker{Node: true}, ifVersion: record.Version, command: func(by *Asker, version uint64) kernel.Command {
 			return &document.Delete{Class: at.Class, ID: at.ID, By: by.document(), If: version}
 		}})
 	}

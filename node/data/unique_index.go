@@ -33,8 +33,8 @@ func (e *DuplicateError) Unwrap() error { return ErrTaken }
 
 type importKey struct{}
 
-// Importing returns a context whose saves store what exists elsewhere already. They assign no
-// auto-increment numbers, and record a duplicate instead of refusing it.
+// Importing returns a context for saving imported objects. Such saves assign no auto-increment numbers, and record a
+// duplicate instead of refusing it.
 func Importing(ctx context.Context) context.Context { return context.WithValue(ctx, importKey{}, true) }
 
 // saveConstrained saves an object under the constraints of its class.
@@ -62,7 +62,7 @@ func (s *Shards) saveConstrained(ctx context.Context, save *Save) (o *Object, er
 // the rows of a device, or sign in to the account that a concurrent request has created.
 func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 	for _, path := range slices.Sorted(slices.Values(save.Unique)) {
-		text := save.sets(path)
+		text := save.textAt(path)
 		if text == "" {
 			continue
 		}
@@ -77,8 +77,8 @@ func (s *Shards) checkUniquePaths(ctx context.Context, save *Save) error {
 	return nil
 }
 
-// indexLateSave indexes an object whose save has outlasted the constraints that it used, since a
-// backfill may have passed it meanwhile. The save is done, so a failure is left to a rescan.
+// indexLateSave reindexes an object if the constraints changed during a slow save, because a backfill may have missed
+// it. The save has already succeeded, so errors are ignored and left to a rescan.
 func (s *Shards) indexLateSave(ctx context.Context, used *constraints, id string) {
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, noticeKey{}, nil), constraintTTL)
 	defer cancel()
@@ -104,12 +104,12 @@ type indexWriter struct {
 	lenient bool // duplicates are recorded, not refused
 }
 
-// save derives the keys from the object as it is, and starts again if that changes meanwhile.
+// save derives the index keys from the current object, and retries if the object changes meanwhile.
 func (w *indexWriter) save(ctx context.Context, save *Save) (*Object, error) {
 	if save.Mode == Create || save.Mode == Upsert && save.ID == "" {
 		return w.create(ctx, save)
 	}
-	for try := range saveTries {
+	for try := range maxSaveAttempts {
 		old, err := w.shards.getOrEmpty(ctx, save.Place)
 		if err != nil {
 			return nil, err
@@ -121,14 +121,14 @@ func (w *indexWriter) save(ctx context.Context, save *Save) (*Object, error) {
 		if !errors.Is(err, ErrCondition) && !errors.Is(err, ErrExists) {
 			return o, err
 		}
-		if err := pause(ctx, try); err != nil {
+		if err := backoff(ctx, try); err != nil {
 			return nil, err
 		}
 	}
 	return nil, errContended
 }
 
-// check returns the refusal that an update or an upsert gets whatever it changes.
+// check tests the preconditions of an update or upsert: existence, ACL, condition and version.
 func (s *Save) check(ctx context.Context, old *Object) error {
 	if old.Version == 0 {
 		if s.Mode == Update || s.If != 0 || len(s.Where) > 0 {
@@ -166,7 +166,7 @@ func (w *indexWriter) refuse(ctx context.Context, save *Save, refusal error) (*O
 	return nil, refusal
 }
 
-// write stores a save with the keys that it gives the old object.
+// write applies a save to the old object, together with the resulting index keys.
 func (w *indexWriter) write(ctx context.Context, save *Save, old *Object) (*Object, error) {
 	after, err := w.preview(ctx, save, old)
 	if err != nil {
@@ -179,7 +179,7 @@ func (w *indexWriter) write(ctx context.Context, save *Save, old *Object) (*Obje
 	if err := w.admit(ctx, old, keys); err != nil {
 		return w.refuse(ctx, save, err)
 	}
-	if err := w.passEditedNumbers(ctx, old, after); err != nil {
+	if err := w.raiseForEditedNumbers(ctx, old, after); err != nil {
 		return nil, err
 	}
 	o, err := w.shards.save(ctx, save.withKeys(old, keys))
@@ -200,8 +200,8 @@ func (w *indexWriter) preview(ctx context.Context, save *Save, old *Object) (*Ob
 	return indexed.Preview(changes)
 }
 
-// admit refuses a new key that a recorded duplicate has. It removes the keys that the object
-// already has without a claim, so that a duplicate stays editable.
+// admit refuses a new key that a recorded duplicate has. Keys that the object already has without a claim are deleted
+// from keys, so that a duplicate stays editable.
 func (w *indexWriter) admit(ctx context.Context, old *Object, keys map[string]constraint.Key) error {
 	before := w.keysOf(old)
 	var added []string
@@ -219,7 +219,7 @@ func (w *indexWriter) admit(ctx context.Context, old *Object, keys map[string]co
 	return forEach(added, func(_ int, digest string) error { return w.shards.refuseRecorded(ctx, w.constraints, digest, old.ID) })
 }
 
-// writeLeniently claims the keys that are free, and records the object under the others.
+// writeLeniently claims the keys that are free, and records the object as a duplicate of the others.
 func (w *indexWriter) writeLeniently(ctx context.Context, save *Save, old *Object, keys map[string]constraint.Key) (*Object, error) {
 	var unclaimed []string
 	for _, digest := range slices.Sorted(maps.Keys(keys)) {
@@ -228,8 +228,8 @@ func (w *indexWriter) writeLeniently(ctx context.Context, save *Save, old *Objec
 			delete(keys, digest)
 		}
 	}
-	for recorded := 0; ; { // each round gives up a key
-		// The record comes first, in case this node stops.
+	for recorded := 0; ; { // each iteration gives up one key that is taken
+		// Write the record first, in case this node crashes.
 		if err := w.shards.recordDuplicate(ctx, w.constraints, save.ID, unclaimed[recorded:]); err != nil {
 			return nil, err
 		}

@@ -1,3 +1,3 @@
-// Package datatest gives tests a store of objects in memory. It keeps the promises of
-// [data.Store], without shards, indexes or a disk.
+// Package datatest provides an in-memory object store for tests. It implements the contract of [data.Store] without
+// shards, indexes or a disk.
 package datatest

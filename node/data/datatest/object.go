@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// allows tells whether the ACL lets somebody read or write. Without one it lets everybody.
+// allows reports whether the ACL grants a caller the right "read" or "write". Without an ACL, everybody has both.
 func (o *object) allows(by data.Asker, right string) bool {
 	var acl map[string]map[string]bool
 	if by.Node || o.Columns["ACL"] == nil || json.Unmarshal(o.Columns["ACL"], &acl) != nil {
@@ -26,17 +26,17 @@ func (o *object) allows(by data.Asker, right string) bool {
 	return acl["*"][right] || by.User != "" && acl[by.User][right]
 }
 
-// shown copies the object, for those who may know all of it.
-func (o *object) shown(by data.Asker) *data.Object {
-	told := o.Object
-	told.Columns, told.Secrets = maps.Clone(o.Columns), nil
+// copyFor returns a copy of the object. Only the node itself gets the secrets.
+func (o *object) copyFor(by data.Asker) *data.Object {
+	clone := o.Object
+	clone.Columns, clone.Secrets = maps.Clone(o.Columns), nil
 	if by.Node {
-		told.Secrets = maps.Clone(o.Secrets)
+		clone.Secrets = maps.Clone(o.Secrets)
 	}
-	return &told
+	return &clone
 }
 
-// document is what queries look at.
+// document returns the object in the form that queries match against.
 func (o *object) document() map[string]any {
 	doc := map[string]any{"objectId": o.ID, "createdAt": leandoc.Time(o.Created), "updatedAt": leandoc.Time(o.Updated)}
 	for name, value := range o.Columns {
@@ -45,7 +45,7 @@ func (o *object) document() map[string]any {
 	return doc
 }
 
-func (o *object) holds(condition json.RawMessage) error {
+func (o *object) checkWhere(condition json.RawMessage) error {
 	query, err := where.Parse(condition)
 	if err != nil {
 		return fmt.Errorf("%w: %w", data.ErrInvalid, err)
@@ -56,7 +56,7 @@ func (o *object) holds(condition json.RawMessage) error {
 	return nil
 }
 
-// check says why a change cannot be made of what is there.
+// check tests a save's preconditions against the existing object, which may be nil.
 func check(c *data.Save, old *object) error {
 	switch {
 	case old == nil && c.Mode == data.Update:
@@ -72,7 +72,7 @@ func check(c *data.Save, old *object) error {
 	case c.If != 0 && c.If != old.Version:
 		return data.ErrCondition
 	default:
-		return old.holds(c.Where)
+		return old.checkWhere(c.Where)
 	}
 }
 
@@ -123,14 +123,14 @@ func decode(text json.RawMessage) (any, error) {
 	return value, nil
 }
 
-// claim takes the values that the object alone may have, and gives back those that it
-// has no more.
+// claim records the object's unique values and releases those that it no longer has. It fails if another object has
+// one.
 func (s *Store) claim(o *object, c *data.Save) error {
 	for _, column := range c.Unique {
 		o.unique[column] = ""
 	}
 	for column := range o.unique {
-		value, _ := at(o.document(), strings.Split(column, ".")).(string)
+		value, _ := valueAt(o.document(), strings.Split(column, ".")).(string)
 		if value == "" {
 			delete(o.unique, column)
 			continue
@@ -145,7 +145,7 @@ func (s *Store) claim(o *object, c *data.Save) error {
 	return nil
 }
 
-func at(v any, path []string) any {
+func valueAt(v any, path []string) any {
 	for _, key := range path {
 		inner, ok := v.(map[string]any)
 		if !ok {

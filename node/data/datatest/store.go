@@ -22,15 +22,15 @@ type Store struct {
 	now func() int64
 
 	mu      sync.Mutex
-	made    int
+	lastID  int
 	objects map[data.Place]*object
-	done    map[again]bool
+	done    map[retryKey]bool
 
 	tombstones map[data.Place]*document.Tombstone
 }
 
-// again recognises a save that is repeated.
-type again struct {
+// retryKey identifies a repeated save.
+type retryKey struct {
 	at    data.Place
 	token kernel.Token
 }
@@ -40,12 +40,12 @@ var _ data.Store = (*Store)(nil)
 type object struct {
 	data.Object
 
-	unique map[string]string // the texts that no other object may have, by their places
+	unique map[string]string // the object's unique values, by path
 }
 
-// New returns an empty store. Now is the time in milliseconds since 1970.
+// New returns an empty store. Now returns the Unix time in milliseconds.
 func New(now func() int64) *Store {
-	return &Store{now: now, objects: map[data.Place]*object{}, done: map[again]bool{}, tombstones: map[data.Place]*document.Tombstone{}}
+	return &Store{now: now, objects: map[data.Place]*object{}, done: map[retryKey]bool{}, tombstones: map[data.Place]*document.Tombstone{}}
 }
 
 // Get implements data.Store.
@@ -56,7 +56,7 @@ func (s *Store) Get(_ context.Context, at data.Place, by data.Asker) (*data.Obje
 	if o == nil || !o.allows(by, "read") {
 		return nil, data.ErrNotFound
 	}
-	return o.shown(by), nil
+	return o.copyFor(by), nil
 }
 
 // Holder implements data.Store.
@@ -65,7 +65,7 @@ func (s *Store) Holder(_ context.Context, at data.Place, column, value string, b
 	defer s.mu.Unlock()
 	for place, o := range s.objects {
 		if text, ok := o.unique[column]; ok && text == value && place.App == at.App && place.Class == at.Class && o.allows(by, "read") {
-			return o.shown(by), nil
+			return o.copyFor(by), nil
 		}
 	}
 	return nil, data.ErrNotFound
@@ -123,23 +123,23 @@ func (s *Store) Find(_ context.Context, f *data.Search) (*data.Found, error) {
 	slices.SortFunc(all, func(a, b *object) int { return order.Compare(order.PlaceOf(a.document()), order.PlaceOf(b.document())) })
 	found := &data.Found{Count: len(all)}
 	for _, o := range all[min(f.Skip, len(all)):min(f.Skip+f.Limit, len(all))] {
-		found.Objects = append(found.Objects, *o.shown(f.By))
+		found.Objects = append(found.Objects, *o.copyFor(f.By))
 	}
 	return found, nil
 }
 
 // Save implements data.Store.
-func (s *Store) Save(_ context.Context, asked *data.Save) (*data.Object, error) {
+func (s *Store) Save(_ context.Context, request *data.Save) (*data.Object, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	c := new(data.Save)
-	if *c = *asked; c.ID == "" {
-		s.made++
-		c.ID = fmt.Sprintf("%024x", s.made)
+	if *c = *request; c.ID == "" {
+		s.lastID++
+		c.ID = fmt.Sprintf("%024x", s.lastID)
 	}
 	old := s.objects[c.Place]
-	if old != nil && s.done[again{c.Place, c.Token}] {
-		return old.shown(c.By), nil
+	if old != nil && s.done[retryKey{c.Place, c.Token}] {
+		return old.copyFor(c.By), nil
 	}
 	if err := check(c, old); err != nil {
 		return nil, err
@@ -149,7 +149,7 @@ func (s *Store) Save(_ context.Context, asked *data.Save) (*data.Object, error) 
 	}
 	next := &object{Object: data.Object{Class: c.Class, ID: c.ID, Created: s.now(), Columns: map[string]json.RawMessage{}, Secrets: map[string]json.RawMessage{}}, unique: map[string]string{}}
 	if old != nil {
-		next.Object = *old.shown(data.Asker{Node: true})
+		next.Object = *old.copyFor(data.Asker{Node: true})
 		next.unique = maps.Clone(old.unique)
 	}
 	if err := next.change(c); err != nil {
@@ -159,7 +159,7 @@ func (s *Store) Save(_ context.Context, asked *data.Save) (*data.Object, error) 
 		return nil, err
 	}
 	if c.Token != (kernel.Token{}) {
-		s.done[again{c.Place, c.Token}] = true
+		s.done[retryKey{c.Place, c.Token}] = true
 	}
 	next.Updated = s.now()
 	if c.Created != 0 {
@@ -170,7 +170,7 @@ func (s *Store) Save(_ context.Context, asked *data.Save) (*data.Object, error) 
 	}
 	next.Version++
 	s.objects[c.Place] = next
-	return next.shown(c.By), nil
+	return next.copyFor(c.By), nil
 }
 
 // Delete implements data.Store.
@@ -184,7 +184,7 @@ func (s *Store) Delete(_ context.Context, at data.Place, by data.Asker, conditio
 	case !o.allows(by, "write"):
 		return data.ErrForbidden
 	}
-	if err := o.holds(condition); err != nil {
+	if err := o.checkWhere(condition); err != nil {
 		return err
 	}
 	delete(s.objects, at)
