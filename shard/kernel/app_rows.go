@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// EachOfApp calls visit with the rows of an app from a slot on, until it returns false. It seeks
-// past the rows of other apps, except for their timers and outbox rows.
+// EachOfApp calls visit for each row of an app, starting at slot from, until visit returns false. It seeks past the
+// rows of other apps, but must step through their timers and outbox rows.
 func (v *View) EachOfApp(app wire.AppID, from wire.Slot, visit func(key, value []byte) bool) {
 	next := AppendTable(nil, from, TableRecord)
 	for key, value := v.From(next); key != nil; key, value = v.From(next) {
@@ -27,8 +27,8 @@ func (v *View) EachOfApp(app wire.AppID, from wire.Slot, visit func(key, value [
 	}
 }
 
-// appPrefix returns what all keys of an app begin with in a slot's table. Among timers and outbox
-// rows, the keys of other apps begin with it too.
+// appPrefix returns the common prefix of an app's keys in a slot's table. The timer and outbox tables are not grouped
+// by app, so their prefix also matches other apps' keys.
 func appPrefix(slot wire.Slot, table byte, app wire.AppID) []byte {
 	prefix := AppendTable(nil, slot, table)
 	if table == tableTimer || table == tableOutbox {
@@ -48,12 +48,12 @@ func (t *Txn) ScanApp(slot wire.Slot, table byte, app wire.AppID, f func(key, va
 
 // DeleteApp deletes the rows of an app in a slot's table. Call [Txn.DropCaches] first.
 func (t *Txn) DeleteApp(slot wire.Slot, table byte, app wire.AppID) {
-	const mostKeys = 256 // more are deleted as a range, which slows reads until it is compacted
+	const maxKeys = 256 // beyond this, use a range deletion, which slows reads until it is compacted
 	var keys [][]byte
 	asRange := false
 	t.ScanApp(slot, table, app, func(key, _ []byte) bool {
 		keys = append(keys, bytes.Clone(key))
-		asRange = len(keys) > mostKeys && table != tableTimer && table != tableOutbox
+		asRange = len(keys) > maxKeys && table != tableTimer && table != tableOutbox
 		return !asRange
 	})
 	if asRange {
@@ -69,11 +69,11 @@ func (t *Txn) DeleteApp(slot wire.Slot, table byte, app wire.AppID) {
 	}
 }
 
-// DropCaches writes the rows that earlier commands of the entry have changed only in memory, and
-// empties the kernel's caches of decoded rows. The subjects may then empty theirs.
+// DropCaches writes out the rows that earlier commands of the entry changed only in memory. It then empties the
+// kernel's caches of decoded rows. After that, the [Subjects] can safely empty their own caches.
 func (t *Txn) DropCaches() {
 	t.writeBundles()
 	t.flushDirty()
 	t.core.rings.Clear()
-	t.core.halves.Clear()
+	t.core.buckets.Clear()
 }

@@ -8,21 +8,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Record says which entry a shard's rows are at. It is the first row of the
-// shard's range and changes in the same batch as the rows do.
+// Record is a shard's applied position in the Raft log. It is the first row of the shard's key range, and is written in
+// the same batch as the rows that it describes.
 //
 //	| version, 1 | applied | term | configuration index | chain, 8 | stamp | n | configuration, n |
 //
-// Numbers without a width are uvarints. Version 2 is of a sealed shard, and ends with | sealed |.
-// Version 3 ends with | sealed | [TimeJumps] |, and version 4 adds | [BackfillProgress] | to that.
+// Numbers without a width are uvarints. Version 2 marks a sealed shard, and ends with | sealed |. Version 3 ends with |
+// sealed | [TimeJumps] |, and version 4 adds | [BackfillProgress] | to that.
 type Record struct {
 	Applied            uint64 // index of the last applied entry
-	Term               uint64 // and its term
+	Term               uint64 // term of the last applied entry
 	ConfigurationIndex uint64 // index of the entry that Configuration came with
-	Configuration      []byte // raft's, opaque here
+	Configuration      []byte // encoded Raft configuration, opaque here
 	Chain              uint64 // hash over the writes of all entries so far
 	Stamp              int64  // the last entry's time, milliseconds since 1970; only a [Rewind] sets it back
-	Sealed             uint64 // index of the entry with the [Seal], since which Chain and Stamp stand still; 0: none
+	Sealed             uint64 // index of the [Seal] entry, after which Chain and Stamp are frozen; 0 if not sealed
 
 	Jumps    TimeJumps        `json:",omitzero"`
 	Backfill BackfillProgress `json:",omitzero"`

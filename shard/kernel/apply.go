@@ -8,27 +8,26 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// Apply applies committed entries in order and returns each one's results, one
-// a command. Entries at or below the applied index are skipped: their results
-// are nil. An error means that the store failed or that a command is not known;
-// nothing after it may be applied, and the host stops the process.
+// Apply applies committed entries in order. For each entry, it returns one result per command. Entries at or below the
+// applied index are skipped, and their results are nil. An error means that the store failed or that a command is
+// unknown. No later entry may then be applied, and the caller must stop the process.
 func (c *Core) Apply(entries []LogEntry) ([][]Result, error) {
 	b := applyBatch{c: c, t: c.txn}
-	results, tell, err := b.applyAll(entries)
+	results, notify, err := b.applyAll(entries)
 	if err != nil {
 		return nil, err
 	}
-	// Outside of the lock: who is told may ask.
-	if tell != nil {
-		tell()
+	// Notify outside the lock, because listeners may run queries.
+	if notify != nil {
+		notify()
 	}
-	for _, scrub := range b.scrubs {
+	for _, scrub := range b.startedScrubs {
 		c.opts.ScrubAt(scrub)
 	}
 	return results, nil
 }
 
-func (b *applyBatch) applyAll(entries []LogEntry) (results [][]Result, tell func(), err error) {
+func (b *applyBatch) applyAll(entries []LogEntry) (results [][]Result, notify func(), err error) {
 	c := b.c
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -44,22 +43,22 @@ func (b *applyBatch) applyAll(entries []LogEntry) (results [][]Result, tell func
 			return nil, nil, c.fail(fmt.Errorf("apply entry %d of term %d: %w", e.Index, e.Term, err))
 		}
 		c.unsettled.Store(true)
-		if b.t.own.large(c.opts.BatchBytes) || b.scrub != nil {
+		if b.t.own.large(c.opts.BatchBytes) || b.pendingScrubs != nil {
 			if err := b.settle(); err != nil {
 				return nil, nil, c.fail(err)
 			}
 		}
 	}
-	tell, err = b.end()
-	return results, tell, err
+	notify, err = b.end()
+	return results, notify, err
 }
 
-// applyBatch is the entries that are applied together.
+// applyBatch is the state of one call of Apply.
 type applyBatch struct {
-	c      *Core
-	t      *Txn
-	scrub  []*Scrub // of the last entry, to be started after its commit
-	scrubs []*Scrub // started
+	c             *Core
+	t             *Txn
+	pendingScrubs []*Scrub // scrubs of the last entry, which start after its commit
+	startedScrubs []*Scrub // scrubs to pass to Options.ScrubAt
 }
 
 // entry applies one entry to the batch.
@@ -91,7 +90,7 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 		}
 		results[i] = t.command(h, command)
 		if scrub, ok := command.(*Scrub); ok && results[i].Refusal == None {
-			b.scrub = append(b.scrub, scrub)
+			b.pendingScrubs = append(b.pendingScrubs, scrub)
 		}
 	}
 	chain := t.endEntry()
@@ -110,29 +109,29 @@ func (b *applyBatch) entry(e LogEntry) ([]Result, error) {
 	return results, nil
 }
 
-// settle commits, and starts the scrubs that waited for it.
+// settle commits the batch, and starts the scrubs that were waiting for the commit.
 func (b *applyBatch) settle() error {
 	if err := b.c.commit(); err != nil {
 		return err
 	}
-	for _, scrub := range b.scrub {
+	for _, scrub := range b.pendingScrubs {
 		started, err := b.c.startScrub(scrub)
 		if err != nil {
 			return err
 		}
 		if started {
-			b.scrubs = append(b.scrubs, scrub)
+			b.startedScrubs = append(b.startedScrubs, scrub)
 		}
 	}
-	b.scrub = nil
+	b.pendingScrubs = nil
 	return nil
 }
 
-// end shows what was applied.
-func (b *applyBatch) end() (tell func(), err error) {
+// end publishes the new record, and returns the callback that notifies listeners.
+func (b *applyBatch) end() (notify func(), err error) {
 	c := b.c
 	b.t.clear()
-	if err := b.t.pause(); err != nil {
+	if err := b.t.closeIterators(); err != nil {
 		return nil, c.fail(err)
 	}
 	if c.memory.filterReplaced() {
@@ -140,19 +139,19 @@ func (b *applyBatch) end() (tell func(), err error) {
 			return nil, c.fail(err)
 		}
 	}
-	c.show()
+	c.publishRecord()
 	c.rings.Rotate()
-	c.halves.Rotate()
+	c.buckets.Rotate()
 	return c.subjects.Done(), nil
 }
 
-// command is the dispatcher: recognise a repeated command, let it refuse or
-// change, remember the answer.
+// command dispatches one command. A retry gets its stored result. Any other command is applied, and a successful result
+// is stored under its idempotency key.
 func (t *Txn) command(h *Header, c Command) Result {
 	t.Header, t.response = h, responseState{}
 	sub := c.Subject()
 	slot := sub.slot(h.App)
-	t.bundleFor(c, slot, sub.Root == "" || sub.Slots)
+	t.prepareBundles(c, slot, sub.Root == "" || sub.Slots)
 	switch {
 	case t.core.record.Sealed > 0 && !mutant.On(mutant.UnsealedParent): // a planted bug, see package mutant
 		return Refuse(Sealed, "the shard is being split or merged")
@@ -166,9 +165,9 @@ func (t *Txn) command(h *Header, c Command) Result {
 		return Refuse(Forbidden, "what is a user's own only he and the app may change")
 	}
 	t.Scope = Scope{Slot: slot, App: h.App, Root: sub.Root}
-	memory := tokenMemory{t: t, token: h.Token, scope: t.Scope, Answers: sub.Answers}
-	if past, ok := memory.recall(); ok {
-		return past
+	dedup := deduplicator{t: t, token: h.Token, scope: t.Scope, Answers: sub.Answers}
+	if stored, ok := dedup.lookup(); ok {
+		return stored
 	}
 	result := t.apply(c, h)
 	if result.Refusal == None {
@@ -176,18 +175,18 @@ func (t *Txn) command(h *Header, c Command) Result {
 		if large, ok := c.(optional.Brief[Result]); ok {
 			kept = large.Remembered(result)
 		}
-		memory.remember(&kept)
+		dedup.store(&kept)
 	}
 	return result
 }
 
-// own is a command of the kernel itself.
-type own interface{ apply(t *Txn) Result }
+// builtinCommand is a command that the kernel applies itself.
+type builtinCommand interface{ apply(t *Txn) Result }
 
-var _ = []own{(*AckOutbox)(nil), (*Backfill)(nil), (*DeliverOutbox)(nil), (*Rewind)(nil), (*Scrub)(nil), (*Seal)(nil), (*Sweep)(nil)}
+var _ = []builtinCommand{(*AckOutbox)(nil), (*Backfill)(nil), (*DeliverOutbox)(nil), (*Rewind)(nil), (*Scrub)(nil), (*Seal)(nil), (*Sweep)(nil)}
 
 func (t *Txn) apply(c Command, h *Header) Result {
-	if c, ok := c.(own); ok {
+	if c, ok := c.(builtinCommand); ok {
 		return c.apply(t)
 	}
 	return t.core.subjects.Apply(c, h)

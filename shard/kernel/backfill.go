@@ -10,7 +10,8 @@ import (
 // backfillLevel is the format level from which shards backfill.
 const backfillLevel = 22
 
-// One step of a backfill visits at most so many slots, and about so many rows. Apply depends on both.
+// One step of a backfill visits at most backfillSlots slots and about backfillRows rows. Both values affect the result
+// of apply, so they must be the same on all replicas.
 const (
 	backfillSlots = 64
 	backfillRows  = 400
@@ -19,11 +20,11 @@ const (
 // Backfill takes one step of a pass over the shard, in which the [Backfiller] indexes rows that were
 // written before their index existed. It is harmless to repeat. Result.More says that the pass has not finished.
 //
-// A shard needs one pass after an upgrade, and none if its first entry has format level 22. The progress is
-// in the shard's record, so it survives failovers and snapshots, and heirs continue it. Old rows that
-// arrive later, as in a restore, extend the pass or start another: see [Txn.BackfillSlot].
+// A shard needs one pass after an upgrade, and none if its first entry has format level 22. The progress is in the
+// shard's record, so it survives failovers and snapshots, and the children of a split or merge continue it. Old rows
+// that arrive later, as in a restore, extend the pass or start another: see [Txn.BackfillSlot].
 type Backfill struct {
-	Slot wire.Slot // any of the shard's
+	Slot wire.Slot // any slot of the shard
 }
 
 func (*Backfill) Kind() Kind               { return KindBackfill }
@@ -33,7 +34,8 @@ func (c *Backfill) Decode(in *bin.Reader)  { c.Slot = ReadSlot(in) }
 
 // Backfiller is implemented by [Subjects] that have work for a [Backfill].
 type Backfiller interface {
-	// RowBackfills returns what one step does with the rows of each table. A row may be visited again.
+	// RowBackfills returns the backfill function for each table. The functions must be idempotent, because a row may be
+	// visited again.
 	RowBackfills() map[byte]RowRepair
 }
 
@@ -56,8 +58,8 @@ func (*Backfill) apply(t *Txn) Result {
 	return Result{More: p.Cursor != ""}
 }
 
-// BackfillSlot has a [Backfill] visit a slot again. It changes nothing before the shard's first pass, and
-// so nothing below format level 22. The [Backfiller] must not call it.
+// BackfillSlot schedules a slot to be visited again by a [Backfill]. It has no effect before the shard's first pass,
+// and therefore none below format level 22. The [Backfiller] must not call it.
 func (t *Txn) BackfillSlot(slot wire.Slot) {
 	if p := &t.core.record.Backfill; p.Level != 0 {
 		p.include(string(AppendTable(nil, slot, 0)), slot)
@@ -76,7 +78,7 @@ func (r Record) NeedsBackfill() bool {
 	return r.Sealed == 0 && r.Stamp != 0 && (r.Backfill.Level < backfillLevel || r.Backfill.Cursor != "")
 }
 
-// BackfillProgress is what a shard's [Record] keeps of its [Backfill].
+// BackfillProgress is the state of a shard's [Backfill], stored in its [Record].
 //
 //	| level | n | cursor, n | last |
 type BackfillProgress struct {
@@ -90,17 +92,18 @@ func (p *BackfillProgress) include(from string, last wire.Slot) {
 	p.Cursor, p.Last = cmp.Or(min(p.Cursor, from), p.Cursor, from), max(p.Last, last)
 }
 
-// inheritBackfill returns the progress of an heir. After a split, the pass may reach beyond its slots.
-func inheritBackfill(parents []Record) (heir BackfillProgress) {
+// inheritBackfill returns the progress of the child of a split or merge. After a split, the pass may extend beyond the
+// child's slots.
+func inheritBackfill(parents []Record) (child BackfillProgress) {
 	for i := range parents {
 		p := &parents[i].Backfill
 		if p.Level == 0 {
 			return BackfillProgress{}
 		}
-		heir.Level = min(cmp.Or(heir.Level, p.Level), p.Level)
-		heir.include(p.Cursor, p.Last)
+		child.Level = min(cmp.Or(child.Level, p.Level), p.Level)
+		child.include(p.Cursor, p.Last)
 	}
-	return heir
+	return child
 }
 
 func (p *BackfillProgress) append(b []byte) []byte {

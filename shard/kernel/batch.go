@@ -15,32 +15,31 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// batch is the rows that apply reads and writes: those of the store and, over
-// them, those that were written since the last commit. All writes go through
-// the hash chain.
+// batch is apply's read-write view of the rows: the store, overlaid with the writes since the last commit. Every write
+// is added to the hash chain.
 type batch struct {
 	store  store
 	rng    wire.SlotRange
 	own    overlay
 	memory *rowMemory
 	queues *pending
-	it     iterator // of the store as it was before the batch; opened by the first scan
-	point  iterator // the same for Get, which needs other bounds
+	it     iterator // reads the store as it was before the batch; opened by the first scan
+	point  iterator // a separate iterator for Get, which needs different bounds
 	err    error
 	chain  xxhash.Digest
 	record []byte // scratch
 	cached []byte // scratch
 
-	reads, writes  uint64 // of rows, since the last entry ended
-	rangeDeletions int    // since the last flush that they caused
+	reads, writes  uint64 // rows read and written since the last entry ended
+	rangeDeletions int    // counted since flushRangeDeletions last reached its limit
 }
 
 // begin starts the hash chain of an entry. The chain's link is
 //
 //	xxh64( previous link, 8 | index, 8 | writes ... )
 //
-// where a write is its kind (1 set, 2 delete, 3 delete range), the lengths of
-// key and value and the two, in the order in which they are made.
+// where each write is its kind (1 set, 2 delete, 3 delete range), the key's length, the value's length, the key and the
+// value. Writes are hashed in the order in which they are made.
 func (b *batch) begin(previous, index uint64) {
 	b.chain.Reset()
 	var head [16]byte
@@ -55,7 +54,7 @@ const (
 	writeDeleteRange = 3
 )
 
-func (b *batch) link(kind byte, key, value []byte) {
+func (b *batch) hashWrite(kind byte, key, value []byte) {
 	if !b.Owns(KeySlot(key)) {
 		b.Fail(fmt.Errorf("bug: a write to slot %d, which is outside of %s", KeySlot(key), b.rng))
 	}
@@ -69,25 +68,25 @@ func (b *batch) link(kind byte, key, value []byte) {
 	_, _ = b.chain.Write(value)
 }
 
-// Put writes a row. It keeps neither key nor value.
+// Put writes a row. It copies key and value.
 func (b *batch) Put(key, value []byte) {
-	b.link(writeSet, key, value)
+	b.hashWrite(writeSet, key, value)
 	b.own.put(key, value)
 }
 
 // Delete removes a row, whether it is there or not.
 func (b *batch) Delete(key []byte) {
-	b.link(writeDelete, key, nil)
+	b.hashWrite(writeDelete, key, nil)
 	b.own.delete(key)
 }
 
-// DeleteRange removes the rows in [lo, hi), which are of one slot and table.
+// DeleteRange removes the rows in [lo, hi). The range must lie within one slot and table.
 func (b *batch) DeleteRange(lo, hi []byte) {
 	if isPending(lo) {
 		b.Fail(errors.New("bug: timers and outbox rows are deleted one by one"))
 	}
-	b.link(writeDeleteRange, lo, hi)
-	b.own.cutOut(lo, hi)
+	b.hashWrite(writeDeleteRange, lo, hi)
+	b.own.deleteRange(lo, hi)
 }
 
 // Fail implements [Reader].
@@ -106,7 +105,7 @@ func (b *batch) Get(key []byte) []byte {
 	if r := b.own.find(key); r != nil {
 		return r.value
 	}
-	if b.err != nil || b.own.cut(key) {
+	if b.err != nil || b.own.rangeDeleted(key) {
 		return nil
 	}
 	if value, known := b.queues.get(key); known {
@@ -125,12 +124,12 @@ func (b *batch) Get(key []byte) []byte {
 		value = b.seek(key)
 	}
 	if b.err == nil {
-		b.memory.read(key, value)
+		b.memory.cacheRead(key, value)
 	}
 	return value
 }
 
-// getNewest reads a row from the store level by level, until one has it.
+// getNewest reads a row from the store, and stops at the first level that has it.
 func (b *batch) getNewest(key []byte) (value []byte) {
 	v, closer, err := dbOf(b.store).Get(key)
 	if err == nil {
@@ -154,7 +153,7 @@ func (b *batch) seek(key []byte) []byte {
 		}
 		b.point = it
 	}
-	if !b.point.SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
+	if !b.point.SeekPrefixGE(key) { // checks the Bloom filters first; a key's prefix is the whole key
 		b.checkIterator(b.point)
 		return nil
 	}
@@ -186,7 +185,7 @@ func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 				return
 			}
 		case ok:
-			if !b.own.cut(it.Key()) && !f(it.Key(), b.value(it)) {
+			if !b.own.rangeDeleted(it.Key()) && !f(it.Key(), b.value(it)) {
 				return
 			}
 			ok = it.Next()
@@ -200,7 +199,7 @@ func (b *batch) Scan(lo, hi []byte, f func(key, value []byte) bool) {
 // ScanBack implements [Reader].
 func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 	own := b.own.written(lo, hi)
-	if b.err == nil && len(own) == 0 && !b.own.cutsInto(lo, hi) {
+	if b.err == nil && len(own) == 0 && !b.own.overlapsDeletion(lo, hi) {
 		if hi = b.memory.scanBack(lo, hi, f, b.loadTail); hi == nil {
 			return
 		}
@@ -210,7 +209,7 @@ func (b *batch) ScanBack(lo, hi []byte, f func(key, value []byte) bool) {
 	}
 }
 
-// mergeBack calls f with the batch's own rows and those of the store, the last first.
+// mergeBack calls f for the batch's own rows merged with those of the store, in descending key order.
 func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []byte) bool) {
 	for ok := it.Last(); b.err == nil; {
 		last := len(own) - 1
@@ -225,7 +224,7 @@ func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []by
 				return
 			}
 		case ok:
-			if !b.own.cut(it.Key()) && !f(it.Key(), b.value(it)) {
+			if !b.own.rangeDeleted(it.Key()) && !f(it.Key(), b.value(it)) {
 				return
 			}
 			ok = it.Prev()
@@ -236,8 +235,7 @@ func (b *batch) mergeBack(own []*overlayRow, it iterator, f func(key, value []by
 	}
 }
 
-// Filled returns the slots of a range under which there may be rows, in order. It must not
-// be called inside of a scan.
+// Filled returns, in order, the slots of a range that may contain rows. It must not be called during a scan.
 func (b *batch) Filled(slots wire.SlotRange) []wire.Slot {
 	filled := b.own.slots(slots)
 	it := b.iterator(Bounds(slots))
@@ -257,8 +255,7 @@ func (b *batch) Filled(slots wire.SlotRange) []wire.Slot {
 	return slices.Compact(filled)
 }
 
-// iterator returns the batch's iterator over the store. A scan must not begin
-// inside of another.
+// iterator returns the batch's shared iterator over the store. Scans must therefore not be nested.
 func (b *batch) iterator(lo, hi []byte) iterator {
 	if b.err != nil {
 		return nil
@@ -291,12 +288,11 @@ func (b *batch) checkIterator(it iterator) {
 	}
 }
 
-// commit writes the record, and what was written with it. The batch is empty
-// after it.
+// commit writes the record together with the buffered rows, and empties the batch.
 func (b *batch) commit(key []byte, r Record) error {
 	err := b.err
 	if mutant.On(mutant.SeparateIndex) && len(b.record) > 0 { // a planted bug, see package mutant
-		err = errors.Join(err, dbOf(b.store).Set(key, b.record, pebble.NoSync)) // of the commit before
+		err = errors.Join(err, dbOf(b.store).Set(key, b.record, pebble.NoSync)) // the previous commit's record
 	}
 	if err == nil {
 		b.record = AppendRecord(b.record[:0], r)
@@ -310,18 +306,17 @@ func (b *batch) commit(key []byte, r Record) error {
 	return b.reset()
 }
 
-// write hands Pebble what was written, each row once and in the order of the
-// keys: in the memtable a row is found from the one before it. Ranges are
-// deleted first: rows that were written into one after that lie over it, and
-// those from before are deleted one by one, too.
+// write commits the buffered rows to Pebble. It writes each row once, in key order, which lets the memtable start each
+// insert from the previous one. Range deletions go first, so that rows written after them survive. Buffered rows
+// written before a range deletion have already been turned into point deletions.
 func (b *batch) write(recordKey []byte, at *Record) error {
-	// The batch is of Pebble's pool, with the room that it had. If that is too little, it grows in one step.
+	// Pebble takes the batch from its pool. If the pooled buffer is too small, it grows to this size in one step.
 	w := dbOf(b.store).NewBatchWithSize(min(1<<bits.Len(uint(b.own.bytes+len(b.record))), maxPooledBatchBytes))
 	var err error
 	if !mutant.On(mutant.SeparateIndex) { // a planted bug, see package mutant
 		err = w.Set(recordKey, b.record, nil)
 	}
-	for _, c := range b.own.cuts {
+	for _, c := range b.own.deletedRanges {
 		b.memory.deleteRange(at.Applied, c.lo, c.hi)
 		err = errors.Join(err, w.DeleteRange(c.lo, c.hi, nil))
 	}
@@ -346,14 +341,16 @@ func (b *batch) write(recordKey []byte, at *Record) error {
 const (
 	// maxPooledBatchBytes is the largest batch whose memory Pebble keeps.
 	maxPooledBatchBytes = 1 << 20
-	// After each range deletion, the next read sorts all those in the memtable again. They are too small to fill it.
+	// maxRangeDeletions is how many range deletions force a memtable flush. After each range deletion, the next read
+	// sorts all those in the memtable again. They are too small to fill the memtable and trigger a flush themselves.
 	maxRangeDeletions = 2048
-	// maxFlushDepth keeps such flushes from stalling a store whose compactions are behind.
+	// maxFlushDepth is the number of level 0 sublevels at which forced flushes are skipped. They could stall a store
+	// whose compactions are behind.
 	maxFlushDepth = 16
 )
 
 func (b *batch) flushRangeDeletions() (err error) {
-	if b.rangeDeletions += len(b.own.cuts); b.rangeDeletions < maxRangeDeletions {
+	if b.rangeDeletions += len(b.own.deletedRanges); b.rangeDeletions < maxRangeDeletions {
 		return nil
 	}
 	if b.rangeDeletions = 0; dbOf(b.store).Metrics().Levels[0].Sublevels < maxFlushDepth {
@@ -362,14 +359,14 @@ func (b *batch) flushRangeDeletions() (err error) {
 	return err
 }
 
-// reset drops what was written.
+// reset discards the buffered writes.
 func (b *batch) reset() error {
 	b.own.clear()
-	return b.pause()
+	return b.closeIterators()
 }
 
-// pause lets go of the store's files until the next read.
-func (b *batch) pause() (err error) {
+// closeIterators unpins the store's files. The next read opens new iterators.
+func (b *batch) closeIterators() (err error) {
 	for _, it := range [...]iterator{b.it, b.point} {
 		if it != nil {
 			err = errors.Join(err, it.Close())
@@ -379,7 +376,7 @@ func (b *batch) pause() (err error) {
 	return err
 }
 
-// Owns tells whether the slot is this shard's.
+// Owns reports whether the slot belongs to this shard.
 func (b *batch) Owns(slot wire.Slot) bool { return b.rng.Contains(slot) }
 
 // Slots returns the shard's slots.

@@ -9,15 +9,16 @@ import (
 	"github.com/cockroachdb/pebble/v2/sstable"
 )
 
-// Keys begin with their slot, so the few rows of a rare table may be anywhere in a shard. To find them
-// without a seek in every slot, the index of each sstable says which classes of rows each block sets.
-// The property is one byte for each class. A release that does not know it ignores it.
+// classProperty names a Pebble block property that lists which classes of rows each sstable block sets, with one byte
+// for each class. Keys begin with their slot, so the few rows of a rare table may be anywhere in a shard. The property
+// lets a shard find them without a seek in every slot. Older releases ignore it.
 const classProperty = "quorate.classes.1"
 
 // firstTimerClass is above all tables. Each kind of timer is a class.
 const firstTimerClass = 0x80
 
-// classOf returns a key's table, or the class of its timer. The store's other keys count as records.
+// classOf returns a key's class: its timer kind for a timer, and otherwise its table. Keys that belong to no table get
+// the class TableRecord.
 func classOf(key []byte) byte {
 	switch {
 	case len(key) < 3 || KeyTable(key) >= firstTimerClass:
@@ -31,8 +32,8 @@ func classOf(key []byte) byte {
 
 // classSet is a set of classes. As a filter, it selects the blocks that set a row of one of them.
 //
-// Deletions do not count, because upper levels are full of those of short-lived rows. So a filtered
-// iterator has every live row of the classes, and maybe deleted ones too.
+// Deletions do not count, because the upper levels are full of tombstones of short-lived rows. So a filtered iterator
+// returns every live row of the classes, and possibly deleted ones too.
 type classSet [4]uint64
 
 func (s *classSet) add(class byte)      { s[class/64] |= 1 << (class % 64) }
@@ -116,7 +117,7 @@ func classifiedBytes(db *pebble.DB, start, end []byte) (with, without uint64, _ 
 	for _, table := range slices.Concat(levels...) {
 		if _, ok := table.Properties.UserProperties[classProperty]; ok {
 			with += table.Size
-		} else if !table.Virtual { // Pebble does not say which properties those few have
+		} else if !table.Virtual { // Pebble does not report the properties of virtual sstables, which are rare
 			without += table.Size
 		}
 	}

@@ -9,59 +9,60 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A Command is a change to the state, as it stands in the raft log. What the
-// [Subjects] do not know stops the replica.
+// A Command is a change to the state, as stored in the Raft log. A command that the [Subjects] do not recognize stops
+// the replica.
 type Command interface {
-	// Kind is the command's number.
+	// Kind returns the number of the command's type.
 	Kind() Kind
-	// Subject is whose rows the command changes.
+	// Subject returns the entity whose rows the command changes.
 	Subject() Subject
 	// Append adds the command's fields.
 	Append(b []byte) []byte
-	// Decode reads what Append added. Its errors are the reader's.
+	// Decode reads the fields that Append wrote. It reports errors through the reader.
 	Decode(in *bin.Reader)
 }
 
-// Kind is a command's number in the raft log: never renumbered or used again.
+// Kind identifies a command type in the Raft log. Kinds are never renumbered or reused.
 type Kind uint64
 
 func (k Kind) String() string { return fmt.Sprintf("command kind %d", uint64(k)) }
 
-// Subject is whose rows a command changes. It decides the slot, and where the
-// command's token is remembered.
+// Subject is the entity whose rows a command changes. It determines the command's slot, and where its idempotency key
+// is stored.
 type Subject struct {
 	Root    string      // the name of a conversation, a user …
-	Answers Answers     // where the answers to its commands are remembered
-	Owner   wire.UserID // nobody but he and the app may ask; empty: the command says who may
-	Slots   bool        // without a root: the command is about slots, the first of which is Slot, and has no token
+	Answers Answers     // the tables that store the results of its commands
+	Owner   wire.UserID // only this user and the app may send the command; if empty, the command checks access itself
+	Slots   bool        // if Root is empty: the command addresses slots, starting at Slot, and has no idempotency key
 	Slot    wire.Slot
 }
 
-// Answers are the tables in which a kind of subjects has the answers to commands.
+// Answers names the tables in which one kind of subject stores command results, for native and for random tokens.
 type Answers struct{ Native, Random byte }
 
 // Header is what all commands have in common.
 type Header struct {
 	App    wire.AppID
-	Actor  wire.UserID // who asks; empty: the app itself, with its master key, or the cluster
+	Actor  wire.UserID // the calling user; empty for the app itself (master key) or the cluster
 	Token  Token
 	Origin Origin
-	Age    uint64 // milliseconds since the client sent it first; 0 the first time
+	Age    uint64 // milliseconds since the client first sent the command; 0 on the first attempt
 }
 
-// Origin is where a command came from, so that its answer and its push can be
-// told from others.
+// Origin identifies the request that produced a command, so that its response and its push can be matched to the
+// sender.
 type Origin struct {
 	Node    string
 	Session uint64
 	Request uint64
 }
 
-// Token makes a command harmless when it is repeated. Its zero value is none.
+// Token is an idempotency key, which makes it safe to retry a command. A native token is a client instance and a
+// counter. A random token is a string. The zero value means no key.
 type Token struct {
-	Instance [16]byte // of a native token: the client instance
-	N        uint64   // of a native token: 1, 2, 3 … for each subject
-	Random   string   // of a random token: 1 to 64 bytes, chosen at random by the client
+	Instance [16]byte // native token: the client instance
+	N        uint64   // native token: 1, 2, 3 … counted for each subject
+	Random   string   // random token: 1 to 64 bytes, chosen at random by the client
 }
 
 func (t Token) isNative() bool { return t.N != 0 }
@@ -69,7 +70,7 @@ func (t Token) isNative() bool { return t.N != 0 }
 const (
 	commandVersion = 1
 
-	encodedBytes = 80 // a command's numbers and lengths, about
+	encodedBytes = 80 // approximate size of a command's numbers and length prefixes
 
 	tokenNone   = 0
 	tokenNative = 1
@@ -80,8 +81,8 @@ const (
 //
 //	| version, 1 | kind | app | actor | token kind, 1 | token | node | session | request | age | fields of the kind
 //
-// where a native token is | instance, 16 | n | and a random one a string;
-// strings have their length before them, numbers are uvarints.
+// A native token is | instance, 16 | n |, and a random token is a string. Strings are prefixed with their length, and
+// numbers are uvarints.
 func EncodeCommand(b []byte, h Header, c Command) []byte {
 	size := encodedBytes + len(h.App) + len(h.Actor) + len(h.Token.Random) + len(h.Origin.Node)
 	if large, ok := c.(optional.Sized); ok {
@@ -109,8 +110,7 @@ func EncodeCommand(b []byte, h Header, c Command) []byte {
 	return c.Append(b)
 }
 
-// OpenCommand reads what all commands begin with: the version and the kind. The
-// header and the command's fields follow.
+// OpenCommand reads the version and the kind at the start of a command. The header and the command's fields follow.
 func OpenCommand(in *bin.Reader) Kind {
 	CheckVersion(in, commandVersion)
 	return Kind(in.Uvarint())
@@ -138,10 +138,10 @@ func ReadHeader(in *bin.Reader, n *Names) Header {
 	return h
 }
 
-// DecodeCommand reads what EncodeCommand wrote; fresh returns an empty command of
-// a kind, or nil. Bodies share b, ids do not.
-func DecodeCommand(b []byte, fresh func(Kind) Command) (Header, Command, error) {
-	d := Decoder{fresh: fresh}
+// DecodeCommand decodes the output of EncodeCommand. newCommand must return an empty command of the given kind, or nil
+// for an unknown kind. Decoded bodies alias b, and IDs are copied.
+func DecodeCommand(b []byte, newCommand func(Kind) Command) (Header, Command, error) {
+	d := Decoder{newCommand: newCommand}
 	h, c, err := d.Command(b)
 	if err != nil {
 		return Header{}, nil, err

@@ -10,20 +10,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A Decoder decodes commands, one after the other, as apply does. The header, and the
-// commands that the subjects use again, are valid only until the next one; ids
-// that came before are the strings of before.
+// A Decoder decodes a sequence of commands for apply, with few allocations. The returned header, and any command that
+// the [Subjects] reuse, is valid only until the next call. Repeated IDs are interned.
 type Decoder struct {
-	fresh    func(Kind) Command
-	in       bin.Reader
-	names    Names
-	commands [][]byte // scratch: of one entry
-	header   Header
+	newCommand func(Kind) Command
+	in         bin.Reader
+	names      Names
+	commands   [][]byte // scratch: the commands of one entry
+	header     Header
 }
 
-// NewDecoder returns a decoder; fresh returns an empty command of a kind, or nil.
-func NewDecoder(fresh func(Kind) Command) *Decoder {
-	return &Decoder{fresh: fresh, names: Names{kept: make([]string, keptNames)}}
+// NewDecoder returns a decoder. newCommand must return an empty command of the given kind, or nil for an unknown kind.
+func NewDecoder(newCommand func(Kind) Command) *Decoder {
+	return &Decoder{newCommand: newCommand, names: Names{interned: make([]string, internedNames)}}
 }
 
 // entry is DecodeEntry; the commands are valid until the next entry.
@@ -38,14 +37,14 @@ func (d *Decoder) Command(b []byte) (*Header, Command, error) {
 	in := &d.in
 	in.Reset(b)
 	kind := OpenCommand(in)
-	c := d.fresh(kind)
+	c := d.newCommand(kind)
 	if in.Err() == nil && c == nil {
 		return nil, nil, fmt.Errorf("decode a command: %s is not known", kind)
 	}
 	d.header = ReadHeader(in, &d.names)
 	if in.Err() == nil {
-		if often, ok := c.(optional.Frequent[bin.Reader, Names]); ok {
-			often.DecodeWith(in, &d.names)
+		if frequent, ok := c.(optional.Frequent[bin.Reader, Names]); ok {
+			frequent.DecodeWith(in, &d.names)
 		} else {
 			c.Decode(in)
 		}
@@ -56,32 +55,32 @@ func (d *Decoder) Command(b []byte) (*Header, Command, error) {
 	return &d.header, c, nil
 }
 
-// Names makes the strings of what is decoded. Its zero value makes new ones.
+// Names interns decoded strings. The zero value allocates a new string each time.
 type Names struct {
-	kept []string // one at the place of each's hash: what comes again is not allocated again
+	interned []string // direct-mapped cache, indexed by hash
 
-	None bool // no strings are wanted: what is decoded is only checked
+	None bool // return empty strings, for callers that only validate
 }
 
-// keptNames is how many strings a decoder keeps.
-const keptNames = 1024
+// internedNames is the size of a decoder's string cache.
+const internedNames = 1024
 
-// Of returns some bytes as a string.
+// Of returns b as a string, interned if possible.
 func (n *Names) Of(b []byte) string {
 	switch {
 	case n.None, len(b) == 0:
 		return ""
-	case len(n.kept) == 0 || len(b) > wire.MaxIDBytes:
+	case len(n.interned) == 0 || len(b) > wire.MaxIDBytes:
 		return string(b)
 	}
-	kept := &n.kept[xxhash.Sum64(b)%uint64(len(n.kept))]
+	kept := &n.interned[xxhash.Sum64(b)%uint64(len(n.interned))]
 	if *kept != string(b) {
 		*kept = string(b)
 	}
 	return *kept
 }
 
-// ReadName is ReadID with the strings of names.
+// ReadName is like ReadID, but interns the ID in n.
 func ReadName[S ~string](in *bin.Reader, n *Names) S {
 	b := in.Bytes()
 	if len(b) > wire.MaxIDBytes {

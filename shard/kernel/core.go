@@ -11,98 +11,94 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Core is one replica's copy of a shard. Apply and Reload are called by one
-// goroutine; queries, Record and Settle by any.
+// Core is one replica's copy of a shard. Apply and Reload must be called from one goroutine. Queries, Record and Settle
+// may be called from any goroutine.
 //
-// The rows that Apply writes are gathered in memory and go to the store when
-// they are many, or when somebody opens a [View]: many small batches cost several
-// times what one large batch does, in which a row that changed often is written
-// once. Nothing is less durable for it: the store has no log of its own, and
-// after a crash the entries since its last flush are applied again either way.
+// Apply buffers its writes in memory. They are committed to the store ("settled") when the buffer is large, or when a
+// [View] is opened. One large batch costs a fraction of many small ones, and writes a frequently changed row only once.
+// Buffering does not reduce durability: the store has no WAL, so after a crash the entries since its last flush are
+// replayed either way.
 //
 // # Reads
 //
-// A send reads the conversation's head and info and the sender's membership. Chat lists and cursors add
-// reads that mostly find nothing. Each would search every level of the store, so memory answers first:
+// A send reads the conversation's head and info and the sender's membership. Chat lists and cursors add reads that
+// mostly find nothing. Each read would search every level of the store, so these in-memory layers are checked first:
 //
-//   - Decoded rows, for each shard, are objects that apply changes in place.
-//   - The node's [PackedCache] has small rows and command numbers. A conversation with one sender takes
-//     about 250 bytes and its journal.
-//   - The node's [KeyFilter] answers for keys and prefixes that do not exist.
-//   - Mirrors have the outbox and the timers that are due soon, where the leader finds its work.
-//   - Key lists have the keys of tables that leaders read across slots, which saves a seek in each
-//     slot.
+//   - Each shard caches decoded rows, which apply changes in place.
+//   - The node's [PackedCache] holds small rows and each client's highest command number. A conversation with one
+//     sender takes about 250 bytes plus its journal.
+//   - The node's [KeyFilter] rules out keys and prefixes that do not exist.
+//   - Mirrors hold the outbox and the timers that are due soon, which the leader polls for work.
+//   - Key lists hold the keys of tables that leaders read across slots, which saves a seek in each slot.
 //
-// A [TableHint] says which tables are cached, filtered and listed. Of the messages, only each
-// conversation's last is cached. None of this may change what apply writes. To check that, every second
-// node of the simulator keeps hardly any decoded rows, and its hash chain must match the others'.
-// BenchmarkColdSend in package state compares the layers.
+// A [TableHint] says which tables are cached, filtered and listed. Only the last message of each conversation is
+// cached. No layer may change what apply writes. To check that, every second node of the simulator caches almost no
+// decoded rows, and its hash chain must match the others'. BenchmarkColdSend in package state compares the layers.
 //
-// The children of a split inherit all of it but the decoded rows and command numbers. After a start, a
-// merge or a snapshot, a shard loads from the store. A background job then fills the filter, and reads
-// use it for the slots that are done.
+// The children of a split inherit all layers except the decoded rows and command numbers. After a restart, a merge or a
+// snapshot, a shard loads from the store. A background job then fills the key filter, and reads use the filter for the
+// slots that are already loaded.
 type Core struct {
 	*Source
 
 	opts Options
 
-	shown     atomic.Pointer[Record] // as of the last entry that was applied
-	unsettled atomic.Bool            // rows are gathered that the store does not have
+	published atomic.Pointer[Record] // the record as of the last applied entry
+	unsettled atomic.Bool            // there are buffered rows that the store does not have yet
 	reloads   atomic.Uint64
 
-	mu       sync.Mutex // over what follows; held by Apply and by who settles
+	mu       sync.Mutex // guards the fields below; held by Apply and Settle
 	record   Record
-	broken   error // why Apply must not go on
+	broken   error // the error that has stopped Apply
 	subjects Subjects
-	deferrer Deferrer // the subjects, or nil
+	deferrer Deferrer // subjects, if it implements Deferrer; otherwise nil
 
 	memory  rowMemory
 	rings   rowCache[tokenRing]
-	halves  rowCache[tokenHalf]
+	buckets rowCache[tokenBucket]
 	pending pending
 	tokens  tokenFilter
 	decoder *Decoder
 	txn     *Txn // empty between two calls of Apply
 
-	unloaded *backgroundLoad // nil: timers and tokens are loaded
+	unloaded *backgroundLoad // remaining background load; nil once timers and tokens are loaded
 }
 
 // Options tune a Core. The zero value is ready to use.
 type Options struct {
-	// ScrubAt is handed the rows of a slot as they are right after a Scrub
-	// command, on the goroutine of Apply. It must not block, and must close the
-	// Scrub in time: it pins the store's files. Default: scrubs do nothing.
+	// ScrubAt receives a view of the slots' rows as they are right after a Scrub command. It is called on the goroutine
+	// of Apply and must not block. The Scrub pins the store's files, so it must be closed promptly. Default: scrubs do
+	// nothing.
 	ScrubAt func(*Scrub)
 
-	// Tokens bounds how many instances of clients and halves of days are kept in
-	// memory with their tokens; up to twice as many are held between two calls of
-	// Apply. Default 4096.
+	// Tokens limits the two caches for idempotency keys: one of client instances, and one of half-day buckets. Each
+	// holds up to twice this many items between two calls of Apply. Default 4096.
 	Tokens int
 
-	// Packed takes the cached rows, and values that leave the caches of decoded rows. Keys takes the
-	// filtered keys. The shards of a node share both. Default: the store is read.
+	// Packed stores cached rows, and values evicted from the caches of decoded rows. Keys stores the filtered keys. All
+	// shards of a node share both. Default: none, so reads go to the store.
 	Packed *PackedCache
 	Keys   *KeyFilter
 
 	// Hints says which of the subjects' rows are cached and filtered. Default: none.
 	Hints *TableHints
 
-	// BatchBytes is how much is gathered before it goes to the store, at the
-	// next border of entries. Default 64 KiB.
+	// BatchBytes is how many bytes are buffered before they are committed to the store, at the next entry boundary.
+	// Default 64 KiB.
 	BatchBytes int
 
-	// Waiting is how many rows of the outbox may wait for 256 slots. Default 100,000.
+	// Waiting limits the undelivered outbox rows for each block of 256 target slots. Default 100,000.
 	Waiting int
 
-	// Parent is the sealed shard that this one was split from, if it was open on this node. It must apply
-	// nothing more. Default: what is kept in memory is read from the store.
+	// Parent is the sealed shard that this one was split from, if it was open on this node. The parent must not apply
+	// any more entries. Default: none, so the in-memory state is loaded from the store.
 	Parent *Core
 
-	// Answers are all tables in which subjects have answers to commands.
+	// Answers lists all tables in which subjects store command results.
 	Answers []Answers
 
-	// Cleanups are the subjects' kinds of timers that are in most slots, and that no user waits for.
-	// All others are deadlines. See [Core.DueCleanups].
+	// Cleanups lists the subjects' timer kinds that occur in most slots and that no user waits for. All other kinds are
+	// deadlines. See [Core.DueCleanups].
 	Cleanups []TimerKind
 
 	largeBytes int // from this size a shard is loaded partly in the background; smaller in tests
@@ -124,21 +120,21 @@ func (o Options) withDefaults() Options {
 type LogEntry struct {
 	Index         uint64
 	Term          uint64
-	Configuration bool   // Data is raft's configuration, and nothing else changes
-	Data          []byte // as AppendEntry made it; empty: nothing changes
+	Configuration bool   // Data is a Raft configuration, and no rows change
+	Data          []byte // output of AppendEntry; empty for an entry that changes nothing
 }
 
-// Open opens the shard that owns an interval of slots in the store, with the
-// subjects that are made for its transactions. The store is not closed with it.
+// Open opens the shard that owns a range of slots in the store. It calls subjects once, with the Txn through which they
+// must write. The caller still owns db.
 func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn) Subjects) (*Core, error) {
 	parent := opts.Parent
 	opts.Parent = nil // so that it can be collected
 	opts = opts.withDefaults()
 	c := &Core{
-		Source: newSource(db, slots),
-		opts:   opts,
-		memory: newRowMemory(slots, &opts),
-		halves: NewCache[tokenHalf](opts.Tokens),
+		Source:  newSource(db, slots),
+		opts:    opts,
+		memory:  newRowMemory(slots, &opts),
+		buckets: NewCache[tokenBucket](opts.Tokens),
 	}
 	for _, kind := range append([]TimerKind{timerTokens, timerTokenRing}, opts.Cleanups...) {
 		c.pending.cleanups[kind] = true
@@ -148,26 +144,26 @@ func Open(db *pebble.DB, slots wire.SlotRange, opts Options, subjects func(*Txn)
 	c.subjects = subjects(c.txn)
 	c.deferrer, _ = c.subjects.(Deferrer)
 	c.decoder = NewDecoder(c.subjects.New)
-	c.settle, c.peek = c.settled, c.peekGathered
+	c.settle, c.peek = c.settled, c.peekBuffered
 	if err := c.open(parent); err != nil {
 		return nil, err
 	}
 	return c, nil
 }
 
-// Reload forgets what is in memory and reads the record again. It must be
-// called after the shard's range was replaced, before the next Apply; and Settle
-// before the range is replaced, so that nothing from before is written over it.
+// Reload drops the in-memory state and reads the record again. Call it after the shard's key range was replaced, and
+// before the next Apply. Call Settle before the replacement, so that no old buffered rows overwrite the new ones.
 func (c *Core) Reload() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !mutant.On(mutant.StaleCaches) { // a planted bug, see package mutant
-		c.forget()
+		c.clearCaches()
 	}
 	return c.open(nil)
 }
 
-// open reads the record, and fills the memory from the parent, which may be nil, or from the rows.
+// open reads the record and builds the in-memory state. It inherits that state from parent if it can, and otherwise
+// loads it from the store. parent may be nil.
 func (c *Core) open(parent *Core) error {
 	c.reloads.Add(1)
 	c.unloaded = nil
@@ -191,41 +187,41 @@ func (c *Core) open(parent *Core) error {
 	}
 	c.shareMemory()
 	c.broken = nil
-	c.show()
-	c.reloads.Add(1) // again: whoever looked since the first time has seen the old record
+	c.publishRecord()
+	c.reloads.Add(1) // again, because readers since the first increment saw the old record
 	return nil
 }
 
-// Reloads counts how often the rows were replaced: what was known of those from
-// before is worth nothing.
+// Reloads returns a counter that changes whenever the shard's rows are replaced. Data that was cached under an earlier
+// value is stale.
 func (c *Core) Reloads() uint64 { return c.reloads.Load() }
 
-// forget empties all caches.
-func (c *Core) forget() {
+// clearCaches empties all caches.
+func (c *Core) clearCaches() {
 	c.subjects.Forget()
 	c.rings.Clear()
-	c.halves.Clear()
+	c.buckets.Clear()
 	c.memory = newRowMemory(c.slots, &c.opts)
 }
 
-// shareMemory lets views of the last commit use the memory as it is now.
+// shareMemory publishes a copy of the rowMemory for views of the last commit.
 func (c *Core) shareMemory() {
 	m := c.memory
 	m.lists, m.listed = nil, m.lists.snapshot()
 	c.shared.Store(&m)
 }
 
-// Record returns what entry the state is at. The rows may be behind what is
-// durable: see [Core.Settle] and [pebble.DB.Flush].
-func (c *Core) Record() Record { return *c.shown.Load() }
+// Record returns the position of the last applied entry. The rows up to it may not be durable yet: see [Core.Settle]
+// and [pebble.DB.Flush].
+func (c *Core) Record() Record { return *c.published.Load() }
 
-func (c *Core) show() {
+func (c *Core) publishRecord() {
 	r := c.record
-	c.shown.Store(&r)
+	c.published.Store(&r)
 }
 
-// Settle hands the store all rows of what was applied. Queries do it themselves;
-// whoever reads or flushes the store past the Core must do it first.
+// Settle commits all buffered rows to the store. Queries call it themselves. Code that reads or flushes the store
+// directly must call it first.
 func (c *Core) Settle() error {
 	if !c.unsettled.Load() {
 		return nil
@@ -241,13 +237,13 @@ func (c *Core) Settle() error {
 	return nil
 }
 
-// settled is Settle, and says which entry the store is at, at least.
+// settled calls Settle, and returns a lower bound of the store's applied index.
 func (c *Core) settled() (uint64, error) {
 	applied := c.Record().Applied
 	return applied, c.Settle()
 }
 
-// commit writes what is gathered. The caller holds the lock.
+// commit writes the buffered rows to the store. The caller holds c.mu.
 func (c *Core) commit() error {
 	if !c.unsettled.Load() {
 		return nil
@@ -260,10 +256,10 @@ func (c *Core) commit() error {
 	return nil
 }
 
-// fail ends everything: the caches may know changes that no row has.
+// fail marks the Core as broken. It clears the caches, which may hold changes that were never written.
 func (c *Core) fail(err error) error {
 	c.broken = errors.Join(err, c.txn.reset())
 	c.unsettled.Store(false)
-	c.forget()
+	c.clearCaches()
 	return c.broken
 }

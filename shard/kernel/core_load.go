@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// load builds what the core keeps in memory from the rows.
+// load builds the core's in-memory state from the store.
 func (c *Core) load() error {
 	switch large, err := c.isLarge(); {
 	case err != nil:
@@ -54,9 +54,9 @@ func (c *Core) loadAll() error {
 	return nil
 }
 
-// LoadKeys takes a step of the work that Open has left: it reads the timers and idempotency keys of a
-// large shard, and then enters keys into the key filter. It reports whether it should be called again
-// soon. Apply does not wait for its reads. One goroutine at a time may call it.
+// LoadKeys performs one step of the loading that Open deferred. It first reads the timers and idempotency keys of a
+// large shard, and then fills the key filter. It reports whether it should be called again soon. Its reads do not block
+// Apply. Only one goroutine at a time may call it.
 func (c *Core) LoadKeys() (more bool, _ error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -98,15 +98,15 @@ func (c *Core) loadKeys() (changed bool, err error) {
 	return changed, err
 }
 
-// inherit takes what the core keeps in memory from the shard that it was split from, so that a split
-// neither pauses its users nor empties the caches. It reports false if that is not the core's only parent.
+// inherit takes over the in-memory state of the shard that this one was split from, so that a split neither pauses its
+// users nor empties the caches. It returns false if the core's record does not derive from that parent alone.
 func (c *Core) inherit(parent *Core) (bool, error) {
 	parent.mu.Lock()
 	defer parent.mu.Unlock()
-	heir := Heir(nil, parent.record)
+	child := Heir(nil, parent.record)
 	if parent.record.Sealed == 0 || parent.broken != nil || parent.memory.applied < parent.record.Sealed ||
 		!parent.slots.Contains(c.slots.First) || !parent.slots.Contains(c.slots.Last) ||
-		c.record.Applied != heir.Applied || c.record.Chain != heir.Chain {
+		c.record.Applied != child.Applied || c.record.Chain != child.Chain {
 		return false, nil
 	}
 	found, outboxes := parent.pending.within(c.slots)
@@ -120,24 +120,24 @@ func (c *Core) inherit(parent *Core) (bool, error) {
 	return true, nil
 }
 
-// handOver returns the memory for a part of the slots. Views of m that are still open no longer use
-// the cached rows of that part, because they would not notice the heir's writes.
+// handOver returns a child shard's rowMemory for some of the slots. Open views of m stop using the cached rows of those
+// slots, because they would not notice the child's writes.
 func (m *rowMemory) handOver(slots wire.SlotRange) rowMemory {
-	heir := *m
-	heir.slots, heir.lists, heir.loading = slots, m.lists.within(slots, m.hints), false
+	child := *m
+	child.slots, child.lists, child.loading = slots, m.lists.within(slots, m.hints), false
 	if m.packed != nil {
-		heir.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
-		for i := range heir.versions {
+		child.versions = make([]slotVersion, int(slots.Last-slots.First)+1)
+		for i := range child.versions {
 			v := &m.versions[int(slots.First-m.slots.First)+i]
 			v.applied.Store(math.MaxUint64)
-			heir.versions[i].epoch.Store(v.epoch.Load())
+			child.versions[i].epoch.Store(v.epoch.Load())
 		}
 	}
 	switch {
 	case m.loaded == nil || KeySlot(m.loaded) > slots.Last:
-		heir.loaded = nil
+		child.loaded = nil
 	case KeySlot(m.loaded) < slots.First:
-		heir.loaded = RecordKey(slots)
+		child.loaded = RecordKey(slots)
 	}
-	return heir
+	return child
 }

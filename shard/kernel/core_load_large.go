@@ -11,14 +11,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A large shard opens with what apply and users cannot wait for: its outbox, its key lists and its
-// deadlines. Those rows are few. Cleanup timers and idempotency keys are in nearly every slot, and are
-// loaded in the background.
+// When a large shard opens, it loads only the few rows that apply and users need at once: its outbox, its key lists and
+// its deadlines. Cleanup timers and idempotency keys are in nearly every slot, and are loaded in the background. Until
+// that finishes, retention is delayed and apply looks up idempotency keys in the store.
 //
-// Until then, retention is late and apply looks keys up in the store. A shard below 16 MiB visits all
-// its slots when it opens. So does one with more than a ninth of its data in files of release 0.3.0 or
-// earlier, which lack [classProperty]. That takes seconds, until compactions or a move have replaced
-// those files.
+// A shard below 16 MiB visits all its slots when it opens. So does a shard with more than a ninth of its data in files
+// from release 0.3.0 or earlier, which lack [classProperty]. Such a shard takes seconds to open, until compactions or a
+// move have replaced those files.
 const (
 	// maxOpenDeadlines is how many deadlines are read while a shard opens. Others are found in the background.
 	maxOpenDeadlines = 10_000
@@ -29,18 +28,18 @@ const (
 // backgroundLoad is the part of a large shard's load that is still to be done.
 type backgroundLoad struct {
 	slots     wire.SlotRange
-	deadlines bool // they were too many to read at once
-	tokens    int  // rows so far
+	deadlines bool // there were too many deadlines to read in Open
+	tokens    int  // idempotency rows read so far
 }
 
-// isLarge reports whether the shard is worth loading in two parts. That reads all of the sstables
-// that earlier releases have written, so those must be few.
+// isLarge reports whether the shard should be loaded in two phases. The first phase must read every sstable that lacks
+// [classProperty] in full, so there must be few of them.
 func (c *Core) isLarge() (bool, error) {
 	with, without, err := classifiedBytes(dbOf(c.store), c.start, c.end)
 	return with >= uint64(c.opts.largeBytes) && without <= with/8, err
 }
 
-// loadRare reads the rare rows, and leaves the rest to [Core.LoadKeys].
+// loadRare reads the outbox, the listed keys and the deadlines, and leaves the rest to [Core.LoadKeys].
 func (c *Core) loadRare() error {
 	r := rareRows{found: newPendingRows(), lists: newKeyLists(c.memory.hints)}
 	r.wanted.add(tableOutbox)
@@ -62,7 +61,8 @@ func (c *Core) loadRare() error {
 	return nil
 }
 
-// rareRows is one pass over the blocks that have rows of some classes. A class with too many rows is dropped from it.
+// rareRows is one pass over the blocks that contain rows of the wanted classes. A class with too many rows is dropped
+// from the pass.
 type rareRows struct {
 	wanted    classSet
 	found     *pendingRows
@@ -83,7 +83,7 @@ func (r *rareRows) read(db *pebble.DB, start, end []byte) error {
 		switch key := candidates.Key(); {
 		case !r.wanted.has(classOf(key)):
 		case KeyTable(key) == tableTimer:
-			r.addDeadline(key) // a deleted one only costs a look
+			r.addDeadline(key) // a deleted timer only costs one extra scan
 		case !live.SeekPrefixGE(key):
 			err = live.Error()
 		case KeyTable(key) == tableOutbox:
@@ -102,8 +102,8 @@ func (r *rareRows) addDeadline(key []byte) {
 	r.found.list(pendingTimers, KeySlot(key), timerKeyDue(key))
 }
 
-// loadNextSlots reads the first timers and the idempotency keys of some slots. The caller holds the
-// lock, which is released meanwhile. Apply records its own writes, so older rows are good enough.
+// loadNextSlots reads the first timer and the idempotency keys of each of the next few slots. The caller holds c.mu,
+// which is released during the read. A stale read is safe, because apply records its own writes.
 func (c *Core) loadNextSlots() error {
 	load, tables := c.unloaded, []byte{tableTimer}
 	slots := wire.SlotRange{First: load.slots.First, Last: load.slots.First + min(load.slots.Last-load.slots.First, loadSlots-1)}

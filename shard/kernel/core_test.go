@@ -42,7 +42,7 @@ func TestViewWaitsForItsRows(t *testing.T) {
 func TestNames(t *testing.T) {
 	n := NewDecoder(nil).names
 	for range 3 {
-		for i := range 4 * len(n.kept) {
+		for i := range 4 * len(n.interned) {
 			want := fmt.Sprint("user", i)
 			if got := n.Of([]byte(want)); got != want {
 				t.Fatalf("%q, want %q", got, want)

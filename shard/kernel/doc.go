@@ -1,39 +1,33 @@
-// Package kernel is what all subjects of a shard's state machine stand on: rows and
-// the transactions that change them, answers to commands that come again, timers,
-// and what one slot has to tell another. What the rows are about it does not know:
-// that are the [Subjects], such as conversations, users and documents.
+// Package kernel is the foundation of a shard's state machine. It provides rows and transactions, deduplication of
+// retried commands, timers, and an outbox for updates between slots. The meaning of the rows is defined by the
+// [Subjects], such as conversations, users and documents.
 //
-// [Core.Apply] takes committed entries in order. An entry is a stamp and up to 256
-// commands; each command gets one [Result]. Apply is pure: it reads nothing but its
-// own rows and the entry, so replicas that have applied the same entries hold the
-// same bytes. Time is the entry's stamp. A refusal is a result that all replicas
-// agree on; a command that is not known is an error, upon which the host stops
-// before the replicas fork.
+// [Core.Apply] takes committed entries in order. An entry is a timestamp and up to 256 commands, and each command gets
+// one [Result]. Apply is deterministic: it reads only its own rows and the entry, so replicas that have applied the
+// same entries hold the same bytes. Its only clock is the entry's timestamp. A refusal is a result that all replicas
+// agree on. An unknown command is an error, which stops the process before the replicas diverge.
 //
-// Rows lie in a Pebble that may be shared with other shards and has no WAL; key.go
-// draws the keys. All rows of a subject begin with its slot, so a shard is one range
-// of keys and its record, the first of them, says which entry the range is at. The
-// record is written in the same batch as what the entries changed.
+// Rows are stored in a Pebble database that has no WAL and may be shared with other shards. key.go describes the key
+// layout. All keys of a subject begin with its slot, so a shard is one key range. The first row of the range is the
+// shard's [Record], which holds the applied index. It is written in the same batch as the entries' changes.
 //
-//   - command.go, raft_entry.go, result.go: what may be asked and answered, and how it is
-//     encoded for years;
-//   - core.go, txn.go, batch.go, overlay*.go: the entry that is being applied, the batch
-//     of some entries with the hash chain over all writes, and what the batch has
-//     written so far; row_bundle.go: rows that the commands of an entry share;
-//   - row_cache.go: decoded rows; row_memory.go, with packed_cache.go, key_filter.go, row_tail.go
-//     and table_hint.go: what answers a read without the store;
-//   - idempotency*.go, timer.go, outbox*.go, scrub.go: what all subjects use;
-//   - view.go: how queries read, from any goroutine while Apply runs. Each reads
-//     through one iterator, so it sees the rows of one applied index, even if the
-//     shard's range is replaced by an install meanwhile.
+//   - command.go, raft_entry.go, result.go: commands, results and their durable encodings.
+//   - core.go, txn.go, batch.go, overlay*.go: the entry being applied, the write batch with its hash chain, and the
+//     batch's uncommitted rows.
+//   - row_bundle.go: rows that the commands of one entry share.
+//   - row_cache.go: the cache of decoded rows.
+//   - row_memory.go, packed_cache.go, key_filter.go, row_tail.go, table_hint.go: caches and filters that serve reads
+//     without the store.
+//   - idempotency*.go, timer.go, outbox*.go, scrub.go: services for all subjects.
+//   - view.go: reads for queries, from any goroutine while Apply runs. Each view uses one iterator, so it sees the rows
+//     of one applied index, even if a snapshot is installed meanwhile.
 //
-// What always holds:
+// Invariants:
 //
-//   - What a command changes lies under the one slot the command is for.
-//   - A command whose token is remembered changes nothing: its answer is the first
-//     one's.
+//   - A command changes only rows in the one slot that it addresses.
+//   - A command whose idempotency key is already stored changes nothing, and returns the result of the first attempt.
 //
-// A durable form that has grown says what is new in a later version, in more flags
-// or, of a command, after all else; and only where something is new. So old rows
-// and old commands are read, and what does not use what is new is written as ever.
+// A durable encoding is extended with a new version, with new flags or, for a command, with trailing fields. The
+// extension is written only when it is used. So old rows and commands stay readable, and values that use no new feature
+// keep their old encoding.
 package kernel

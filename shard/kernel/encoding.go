@@ -17,8 +17,7 @@ func CheckVersion(in *bin.Reader, want byte) {
 	}
 }
 
-// ReadVersion reads the version byte of a durable form that has had several, the
-// newest of which is known.
+// ReadVersion reads the version byte of a durable form that has several versions. It accepts 1 to newest.
 func ReadVersion(in *bin.Reader, newest byte) byte {
 	v := in.Byte()
 	if (v == 0 || v > newest) && in.Err() == nil {
@@ -29,15 +28,14 @@ func ReadVersion(in *bin.Reader, newest byte) byte {
 
 const rowVersion = 1
 
-// OpenRow checks the version byte of a value that has had only the first version,
-// and returns a reader of the rest.
+// OpenRow checks that a value's version byte is 1, and returns a reader for the rest.
 func OpenRow(b []byte) *bin.Reader {
 	r := bin.NewReader(b)
 	CheckVersion(r, rowVersion)
 	return r
 }
 
-// CloseRow is the reader's Close, saying what row was read.
+// CloseRow closes the reader, and adds the row's description to any error.
 func CloseRow(r *bin.Reader, what string) error {
 	if err := r.Close(); err != nil {
 		return fmt.Errorf("decode a row, %s: %w", what, err)
@@ -92,19 +90,18 @@ func ReadSlot(in *bin.Reader) wire.Slot {
 	return wire.Slot(v)
 }
 
-// maxPacked is how many rows one packed command may name. Packed commands are
-// the cluster's own: their rows may lie in several slots, which must all be the
-// shard's, or the command is refused whole.
+// maxPacked limits the rows in one packed command. A packed command is an internal command that names many rows,
+// possibly in several slots. It is refused as a whole unless the shard owns all those slots.
 const maxPacked = 1000
 
 // ReadMany reads the rows of a packed command, at most maxPacked.
 func ReadMany[T any](in *bin.Reader, one func(*bin.Reader) T) []T { return readManyInto(nil, in, one) }
 
-// readManyInto is ReadMany with memory to overwrite, which may be nil.
+// readManyInto is like ReadMany, but reuses the memory of rows, which may be nil.
 func readManyInto[T any](rows []T, in *bin.Reader, one func(*bin.Reader) T) []T {
 	n := in.Count(maxPacked)
 	if rows = rows[:0]; cap(rows) == 0 {
-		rows = make([]T, 0, min(n, 64)) // the count is only a claim as yet
+		rows = make([]T, 0, min(n, 64)) // the count is untrusted until the rows have been read
 	}
 	for i := 0; i < n && in.Err() == nil; i++ {
 		rows = append(rows, one(in))

@@ -46,7 +46,7 @@ func forms() []form {
 	return []form{
 		formOf("token", tokenRow{n: 3, stamp: 1e12, result: Result{MessageID: id, Seq: 7, Offset: 9, Timestamp: 1e12}},
 			writeToken, decodeTokenRow),
-		formOf("token, bundled", tokenRow{n: 3, stamp: 1e12, result: Result{Seq: 7}, later: []laterAnswer{{4, Result{Seq: 8}}, {6, Result{Seq: 9}}}},
+		formOf("token, bundled", tokenRow{n: 3, stamp: 1e12, result: Result{Seq: 7}, later: []laterResult{{4, Result{Seq: 8}}, {6, Result{Seq: 9}}}},
 			writeToken, decodeTokenRow),
 		formOf("outbox", outboxValue{5, OutboxNote{On: true, Gone: true, At: 1e12, By: "ann", ContentType: "text", Body: []byte("bye")}},
 			writeValue, readValue),
@@ -71,10 +71,10 @@ func TestGolden(t *testing.T) {
 			}
 		case "keys":
 			s := Scope{Slot: 0x0102, App: "app", Root: "tea"}
-			native := tokenMemory{token: Token{Instance: [16]byte{1, 2}}, scope: s, Answers: Answers{Native: 0x1c}}
-			random := tokenMemory{scope: s, Answers: Answers{Random: 0x24}}
+			native := deduplicator{token: Token{Instance: [16]byte{1, 2}}, scope: s, Answers: Answers{Native: 0x1c}}
+			random := deduplicator{scope: s, Answers: Answers{Random: 0x24}}
 			fmt.Fprintf(&b, "native token: %x\n", native.nativeKey(nil, 300))
-			fmt.Fprintf(&b, "random token: %x\n", append(random.halfKey(nil, 44444), "dt"...))
+			fmt.Fprintf(&b, "random token: %x\n", append(random.bucketKey(nil, 44444), "dt"...))
 			fmt.Fprintf(&b, "key of an inbox row: %x\n", inboxKey(&OutboxRef{Kind: 3, App: "app", Conversation: "tea", User: "ann"}))
 		}
 		return b.String()
@@ -88,7 +88,7 @@ func TestFormsRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Errorf("decode %s: %v", f.name, err)
 		}
-		if diff := cmp.Diff(f.value, got, cmp.AllowUnexported(tokenRow{}, laterAnswer{}, outboxValue{})); diff != "" {
+		if diff := cmp.Diff(f.value, got, cmp.AllowUnexported(tokenRow{}, laterResult{}, outboxValue{})); diff != "" {
 			t.Errorf("%s (-encoded +decoded):\n%s", f.name, diff)
 		}
 		for n := range b {
@@ -117,7 +117,7 @@ func FuzzForms(f *testing.F) {
 		if err != nil {
 			t.Fatalf("%s: decoded %x to %+v, which encodes to %x: %v", form.name, b, got, again, err)
 		}
-		if diff := cmp.Diff(got, back, cmp.AllowUnexported(tokenRow{}, laterAnswer{}, outboxValue{}), cmpopts.EquateEmpty()); diff != "" {
+		if diff := cmp.Diff(got, back, cmp.AllowUnexported(tokenRow{}, laterResult{}, outboxValue{}), cmpopts.EquateEmpty()); diff != "" {
 			t.Fatalf("%s (-first +second):\n%s", form.name, diff)
 		}
 	})

@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tokenMillis is how long a random token is remembered, and the ring of a client
-// instance after its last command: 24 h of the entries' time.
+// tokenMillis is the lifetime of an idempotency key (a [Token]): 24 h, measured by entry timestamps. For a random token
+// it counts from the command. For a client instance's ring of native tokens it counts from the last command.
 const tokenMillis = 24 * 60 * 60 * 1000
 
-// tokenLife is tokenMillis.
+// tokenLife returns tokenMillis, unless a planted bug is enabled.
 func tokenLife() int64 {
 	if mutant.On(mutant.TokensExpireEarly) { // a planted bug, see package mutant
 		return 1000
@@ -20,18 +20,17 @@ func tokenLife() int64 {
 	return tokenMillis
 }
 
-// MaxNativeAge is the age in milliseconds from which a retry of a native token
-// is refused if its answer is not remembered: its ring may have been removed. It
-// is less than tokenMillis by more than a command can wait on its way.
+// MaxNativeAge is the age in milliseconds at which a retry with a native token is refused if no result is stored for
+// it, because its ring may have been deleted. The margin to tokenMillis exceeds the time that a command can spend in
+// transit.
 const MaxNativeAge = tokenMillis - 60*60*1000
 
-// tokenRing is what apply keeps in memory of one client instance's native
-// tokens: the highest n that was done. A command with a higher one cannot be a
-// repetition, so its row need not be read.
+// tokenRing is the cached state of one client instance's native tokens. It holds the highest n that succeeded. A
+// command with a higher n cannot be a retry, so no row needs to be read for it.
 type tokenRing struct {
 	highest uint64
 	bundle  Bundle
-	first   uint64 // n of the bundle's first answer
+	first   uint64 // n of the first result in bundle
 }
 
 func packRing(b []byte, r *tokenRing) []byte { return binary.LittleEndian.AppendUint64(b, r.highest) }
@@ -40,16 +39,17 @@ func unpackRing(_, b []byte) (*tokenRing, error) {
 	return &tokenRing{highest: binary.LittleEndian.Uint64(b)}, nil
 }
 
-// tokenMemory remembers what one command was answered, under its token.
+// deduplicator looks up and stores one command's result under its idempotency key.
 //
-// A native token's row is its place in a ring of 256; the 256th later command
-// overwrites it, and a sweep removes a ring that has not been used for 24 h. A
-// random token's row is gone for apply when it is past its time, and a sweep
-// removes those of half a day when the last of them is.
+// A native token's row is one position in a ring of 256, so the 256th later command overwrites it. A sweep deletes a
+// ring that has not been used for 24 h.
 //
-// Answers that are bundled lie in the place of the last of them: when that is overwritten,
-// all of them are out of the window.
-type tokenMemory struct {
+// Random tokens are grouped into half-day buckets. Apply ignores a token's row once it has expired, and a sweep deletes
+// the bucket once all its tokens have expired.
+//
+// Bundled results are stored at the ring position of the last of them. By the time that position is overwritten, all of
+// them are outside the retry window.
+type deduplicator struct {
 	t     *Txn
 	token Token
 	scope Scope
@@ -60,20 +60,20 @@ type tokenMemory struct {
 	Answers
 }
 
-// recall returns the answer to a command that must not be done: the
-// remembered one, or a refusal of a retry that is too old to be known.
-func (m *tokenMemory) recall() (Result, bool) {
+// lookup reports whether the command must be skipped. If so, it returns either the stored result, or a refusal for a
+// retry that is too old to check.
+func (m *deduplicator) lookup() (Result, bool) {
 	switch {
 	case m.token.isNative():
-		return m.recallNative()
+		return m.lookupNative()
 	case m.token.Random != "":
-		return m.recallRandom()
+		return m.lookupRandom()
 	default:
 		return Result{}, false
 	}
 }
 
-func (m *tokenMemory) recallNative() (Result, bool) {
+func (m *deduplicator) lookupNative() (Result, bool) {
 	t, n := m.t, m.token.N
 	d := t.deferred(m.Native, m.scope, &t.Header.Token)
 	if d.Response != nil {
@@ -81,12 +81,12 @@ func (m *tokenMemory) recallNative() (Result, bool) {
 		return *d.Response, true
 	}
 	if m.highestDeferred = d.Highest; d.Highest != 0 && n > d.Highest {
-		return m.unknown(d.Highest)
+		return m.handleMiss(d.Highest)
 	}
 	m.ring = m.findRing()
 	highest := max(d.Highest, m.ring.highest)
 	if n > m.ring.highest {
-		return m.unknown(highest)
+		return m.handleMiss(highest)
 	}
 	t.WriteBundle(&m.ring.bundle)
 	for at := n; at-n <= min(tokenSpan-1, m.ring.highest-n); at++ {
@@ -100,7 +100,7 @@ func (m *tokenMemory) recallNative() (Result, bool) {
 			t.Fail(err)
 			return Result{}, true
 		}
-		if result, ok := row.answerTo(n); ok {
+		if result, ok := row.resultFor(n); ok {
 			result.Again = true
 			return result, true
 		}
@@ -108,12 +108,12 @@ func (m *tokenMemory) recallNative() (Result, bool) {
 			return Refuse(TooOld, "later commands have taken the token's place"), true
 		}
 	}
-	return m.unknown(highest)
+	return m.handleMiss(highest)
 }
 
-// unknown decides about a token that has no row. Within the window its command
-// was refused or has not come yet, and is done now; below it nobody knows.
-func (m *tokenMemory) unknown(highest uint64) (Result, bool) {
+// handleMiss handles a native token that has no stored result. Within the retry window, the command was either refused
+// or never seen, so it runs now. Below the window its outcome is unknown, so it is refused with TooOld.
+func (m *deduplicator) handleMiss(highest uint64) (Result, bool) {
 	m.t.response.newest = m.token.N > highest
 	if m.token.N+wire.TokenWindow <= highest || m.t.Header.Age >= MaxNativeAge {
 		return Refuse(TooOld, "the token is older than the window"), true
@@ -121,8 +121,8 @@ func (m *tokenMemory) unknown(highest uint64) (Result, bool) {
 	return Result{}, false
 }
 
-// findRing returns the instance's ring, read from its rows if need be. An empty one is not cached.
-func (m *tokenMemory) findRing() *tokenRing {
+// findRing returns the instance's ring, and loads it from the store on a cache miss. An empty ring is not cached.
+func (m *deduplicator) findRing() *tokenRing {
 	t := m.t
 	t.KeyBuf = m.ringKey(t.KeyBuf[:0])
 	if ring := t.core.rings.Get(t.KeyBuf); ring != nil {
@@ -144,18 +144,18 @@ func (m *tokenMemory) findRing() *tokenRing {
 	return ring
 }
 
-// recallRandom looks in the halves of days in which the token may have come.
-func (m *tokenMemory) recallRandom() (Result, bool) {
+// lookupRandom searches the half-day buckets that may contain the token.
+func (m *deduplicator) lookupRandom() (Result, bool) {
 	t := m.t
-	if t.Jumps().hidesAges(t.Stamp) && !mutant.On(mutant.JumpForgetsKeys) { // a planted bug, see package mutant
-		return m.recallOfAnyAge()
+	if t.Jumps().agesUnreliable(t.Stamp) && !mutant.On(mutant.JumpForgetsKeys) { // a planted bug, see package mutant
+		return m.lookupAnyAge()
 	}
 	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.token.Random)
 	if !t.core.tokens.mayHave(t.KeyBuf, t.Stamp) {
 		return Result{}, false
 	}
-	for half := halfDay(t.Stamp); half >= halfDay(max(0, t.Stamp-tokenLife())); half-- {
-		t.KeyBuf = append(m.halfKey(t.KeyBuf[:0], half), m.token.Random...)
+	for bucket := halfDay(t.Stamp); bucket >= halfDay(max(0, t.Stamp-tokenLife())); bucket-- {
+		t.KeyBuf = append(m.bucketKey(t.KeyBuf[:0], bucket), m.token.Random...)
 		v := t.Get(t.KeyBuf)
 		if v == nil {
 			continue
@@ -174,65 +174,66 @@ func (m *tokenMemory) recallRandom() (Result, bool) {
 	return Result{}, false
 }
 
-// recallOfAnyAge looks in all halves of days that have rows.
-func (m *tokenMemory) recallOfAnyAge() (Result, bool) {
+// lookupAnyAge searches all half-day buckets that have rows, whatever their age.
+func (m *deduplicator) lookupAnyAge() (Result, bool) {
 	t, prefix := m.t, m.scope.Key(nil, m.Random)
 	for from := prefix; ; {
 		next := t.keysFrom(prefix, from, 1)
-		if len(next) == 0 || len(next[0]) < len(prefix)+halfBytes {
+		if len(next) == 0 || len(next[0]) < len(prefix)+bucketNumberBytes {
 			return Result{}, false
 		}
-		half := next[0][:len(prefix)+halfBytes]
-		if v := t.Get(append(bytes.Clone(half), m.token.Random...)); v != nil {
+		bucket := next[0][:len(prefix)+bucketNumberBytes]
+		if v := t.Get(append(bytes.Clone(bucket), m.token.Random...)); v != nil {
 			result, err := AnswerIn(v)
 			t.Fail(err)
 			result.Again = true
 			return result, true
 		}
-		from = PrefixEnd(half)
+		from = PrefixEnd(bucket)
 	}
 }
 
-// rememberRandom keeps a success under a random token, among those of its half of
-// a day: they are removed together.
-func (m *tokenMemory) rememberRandom(r *Result) {
+// storeRandom stores a successful result under a random token, in the current half-day bucket. One timer deletes the
+// whole bucket.
+func (m *deduplicator) storeRandom(r *Result) {
 	t := m.t
 	t.KeyBuf = m.scope.Name(t.KeyBuf[:0], m.Random, m.token.Random)
 	t.core.tokens.add(t.KeyBuf, t.Stamp)
-	half := m.halfKey(nil, halfDay(t.Stamp))
-	t.KeyBuf = append(append(t.KeyBuf[:0], half...), m.token.Random...)
+	bucket := m.bucketKey(nil, halfDay(t.Stamp))
+	t.KeyBuf = append(append(t.KeyBuf[:0], bucket...), m.token.Random...)
 	t.ValBuf = appendTokenRow(t.ValBuf[:0], 0, t.Stamp, r)
 	t.Put(t.KeyBuf, t.ValBuf)
-	if t.core.halves.Get(half) != nil {
+	if t.core.buckets.Get(bucket) != nil {
 		return
 	}
-	t.core.halves.Put(half, new(tokenHalf))
-	w := Timer{Due: (halfDay(t.Stamp)+1)*halfDayMillis + tokenLife(), Kind: timerTokens, Row: half}
-	// A repair moves rows away from their timer, which the filter then does not know after a restart.
-	if t.Jumps().Total == 0 && !t.core.tokens.mayHave(half, t.Stamp) || t.Get(w.key()) == nil {
+	t.core.buckets.Put(bucket, new(tokenBucket))
+	w := Timer{Due: (halfDay(t.Stamp)+1)*halfDayMillis + tokenLife(), Kind: timerTokens, Row: bucket}
+	// After a rewind, the repair moves rows out of their bucket but leaves its timer. After a restart the filter then
+	// lacks that bucket, so it is trusted only if there was no rewind.
+	if t.Jumps().Total == 0 && !t.core.tokens.mayHave(bucket, t.Stamp) || t.Get(w.key()) == nil {
 		t.SetTimer(w.Due, w.Kind, w.Row)
-		t.core.tokens.add(half, t.Stamp)
+		t.core.tokens.add(bucket, t.Stamp)
 	}
 }
 
-// tokenHalf says that the random tokens of half a day have their timer.
-type tokenHalf struct{}
+// tokenBucket is a cached marker that a half-day bucket already has its timer.
+type tokenBucket struct{}
 
 const halfDayMillis = 12 * 60 * 60 * 1000
 
-// halfBytes is the size of the number of half a day in a key.
-const halfBytes = 4
+// bucketNumberBytes is the size of a half-day bucket's number in a key.
+const bucketNumberBytes = 4
 
-// halfDay says in which half of a day since 1970 a time is.
+// halfDay returns the number of half days between 1970 and a timestamp.
 func halfDay(stamp int64) int64 { return stamp / halfDayMillis }
 
-// halfKey is the beginning of the rows of random tokens of half a day.
-func (m *tokenMemory) halfKey(b []byte, half int64) []byte {
-	return binary.BigEndian.AppendUint32(m.scope.Key(b, m.Random), uint32(half))
+// bucketKey returns the key prefix of a half-day bucket of random tokens.
+func (m *deduplicator) bucketKey(b []byte, bucket int64) []byte {
+	return binary.BigEndian.AppendUint32(m.scope.Key(b, m.Random), uint32(bucket))
 }
 
-// remember keeps a success.
-func (m *tokenMemory) remember(r *Result) {
+// store saves a successful result under the command's token, if it has one.
+func (m *deduplicator) store(r *Result) {
 	t := m.t
 	switch {
 	case t.response.deferred:
@@ -243,12 +244,12 @@ func (m *tokenMemory) remember(r *Result) {
 		}
 		m.addToRing(r)
 	case m.token.Random != "":
-		m.rememberRandom(r)
+		m.storeRandom(r)
 	}
 }
 
-func (m *tokenMemory) addToRing(r *Result) {
-	m.rememberNative(r)
+func (m *deduplicator) addToRing(r *Result) {
+	m.storeNative(r)
 	if t := m.t; m.ring.highest == 0 {
 		key := m.ringKey(nil)
 		t.SetTimer(t.Stamp+tokenLife(), timerTokenRing, key)
@@ -257,13 +258,13 @@ func (m *tokenMemory) addToRing(r *Result) {
 	m.ring.highest = max(m.ring.highest, m.token.N)
 }
 
-func (m *tokenMemory) rememberNative(r *Result) {
+func (m *deduplicator) storeNative(r *Result) {
 	t, n, b := m.t, m.token.N, &m.ring.bundle
-	alone := len(r.Users) > 0 // an erasure looks for users in a row's first answer
+	alone := len(r.Users) > 0 // data erasure looks for users only in a row's first result
 	if b.Open() && !alone && n > m.ring.highest && n-m.ring.first < tokenSpan {
-		b.Value = appendLaterAnswer(b.Value, n, r)
+		b.Value = appendLaterResult(b.Value, n, r)
 		if !mutant.On(mutant.BundleAtFirst) { // a planted bug, see package mutant
-			b.Key[len(b.Key)-1] = ringPlace(n)
+			b.Key[len(b.Key)-1] = ringPosition(n)
 		}
 		return
 	}
@@ -273,39 +274,40 @@ func (m *tokenMemory) rememberNative(r *Result) {
 	m.ring.first = n
 }
 
-func (m *tokenMemory) ringKey(b []byte) []byte {
+func (m *deduplicator) ringKey(b []byte) []byte {
 	return append(m.scope.Key(b, m.Native), m.token.Instance[:]...)
 }
 
-func (m *tokenMemory) nativeKey(b []byte, n uint64) []byte { return append(m.ringKey(b), ringPlace(n)) }
+func (m *deduplicator) nativeKey(b []byte, n uint64) []byte {
+	return append(m.ringKey(b), ringPosition(n))
+}
 
-func ringPlace(n uint64) byte { return byte(n % wire.TokenWindow) }
+func ringPosition(n uint64) byte { return byte(n % wire.TokenWindow) }
 
-// sweepTokens removes the random tokens of half a day; a timer named the beginning
-// of their rows, when the last of them was past its time.
-func sweepTokens(t *Txn, half []byte) {
+// sweepTokens deletes the half-day bucket with the given key prefix. Its timer fires when the last token in it has
+// expired.
+func sweepTokens(t *Txn, bucket []byte) {
 	var keys [][]byte
-	t.Scan(half, PrefixEnd(half), func(k, _ []byte) bool {
+	t.Scan(bucket, PrefixEnd(bucket), func(k, _ []byte) bool {
 		keys = append(keys, bytes.Clone(k))
-		return len(keys) <= maxSingly
+		return len(keys) <= maxPointDeletes
 	})
-	if len(keys) > maxSingly {
-		t.DeleteRange(half, PrefixEnd(half))
+	if len(keys) > maxPointDeletes {
+		t.DeleteRange(bucket, PrefixEnd(bucket))
 	} else {
 		for _, k := range keys {
 			t.Delete(k)
 		}
 	}
-	t.core.halves.Drop(half)
+	t.core.buckets.Drop(bucket)
 }
 
-// maxSingly is how many tokens are removed one by one: the store reads past the
-// tombstone of a range more slowly.
-const maxSingly = 16
+// maxPointDeletes is the largest bucket that is deleted row by row. Larger ones use a range deletion, whose tombstone
+// slows reads.
+const maxPointDeletes = 16
 
-// sweepTokenRing removes a client instance's ring that has not been used for 24
-// h; a timer named it. If it has been used, it gets its next timer. It tells
-// whether the ring is gone.
+// sweepTokenRing handles the timer of a client instance's ring. It deletes the ring if it has not been used for 24 h,
+// and otherwise sets a new timer. It reports whether it deleted the ring.
 func sweepTokenRing(t *Txn, ringKey []byte) bool {
 	var newest int64
 	var keys [][]byte
@@ -332,16 +334,16 @@ func sweepTokenRing(t *Txn, ringKey []byte) bool {
 	return true
 }
 
-// Once runs a part of a command under a random token of its own, unless that has a result already. A success is
-// remembered as a command's would be.
+// Once runs part of a command under its own random token, unless a result is already stored for that token. A
+// successful result is stored like that of a command.
 func (t *Txn) Once(s Scope, tables Answers, token Token, do func() Result) Result {
-	m := tokenMemory{t: t, token: token, scope: s, Answers: tables}
-	r, done := m.recallRandom()
+	m := deduplicator{t: t, token: token, scope: s, Answers: tables}
+	r, done := m.lookupRandom()
 	if done {
 		return r
 	}
 	if r = do(); r.Refusal == None {
-		m.rememberRandom(&r)
+		m.storeRandom(&r)
 	}
 	return r
 }

@@ -2,8 +2,9 @@ package kernel
 
 import "github.com/quorate/quorate/mutant"
 
-// Deferrer is implemented by [Subjects] that keep the newest responses to native tokens in a row which
-// the commands write anyway. An instance's deferred responses have rising numbers, above all in its ring.
+// Deferrer is implemented by [Subjects] that save a write by keeping the newest responses to native tokens in a row
+// that the commands write anyway. The deferred responses of a client instance have increasing numbers, all higher than
+// those in its ring.
 type Deferrer interface {
 	// Deferred looks a token up among a subject's deferred responses. table is the subject's [Answers.Native].
 	Deferred(table byte, s Scope, token *Token) Deferred
@@ -11,29 +12,30 @@ type Deferrer interface {
 	FlushDeferred(s Scope)
 }
 
-// Deferred is what a [Deferrer] has of one client instance. The zero value is nothing.
+// Deferred is a [Deferrer]'s state for one client instance. The zero value means that it has no responses.
 type Deferred struct {
-	Highest  uint64  // the number of its last response
-	Stamp    int64   // and the time of that
-	Response *Result // to the token, if it has that
+	Highest  uint64  // number of the instance's last response
+	Stamp    int64   // time of that response
+	Response *Result // response to the requested token, or nil
 }
 
-// responseState is what is known of the current command's response.
+// responseState tracks how the current command's response is stored.
 type responseState struct {
 	newest   bool // its token is native, and has its instance's highest number
 	deferred bool
 }
 
-// DeferResponse reports whether the subject can keep the current command's response. If so, it must,
-// and the command must succeed. Only a [Bundler] with its instance's highest number can.
+// DeferResponse reports whether the subject may store the current command's response itself. If it returns true, the
+// subject must store the response, and the command must succeed. It returns true only for a [Bundler] that has its
+// client instance's highest number so far.
 func (t *Txn) DeferResponse() bool {
 	t.response.deferred = t.response.newest && t.bundles.inCommand
 	return t.response.deferred
 }
 
-// StoreResponse moves a deferred response into its instance's ring, where its 24 h begin anew.
+// StoreResponse moves a deferred response into its instance's ring. This restarts its lifetime of 24 h.
 func (t *Txn) StoreResponse(s Scope, tables Answers, token Token, r *Result) {
-	m := tokenMemory{t: t, token: token, scope: s, Answers: tables}
+	m := deduplicator{t: t, token: token, scope: s, Answers: tables}
 	m.ring = m.findRing()
 	m.addToRing(r)
 }

@@ -10,28 +10,26 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// tokenFilter tells of most random tokens that they have no row, so that it need
-// not be looked for: nearly all commands come once, and a row that is not there
-// is sought in every level of the store. It is memory only: a few filters, each of
-// the tokens of a time, and changes nothing but what is read.
+// tokenFilter is an in-memory Bloom filter of the stored random tokens (idempotency keys). Nearly all commands are
+// first attempts, and looking up their absent rows would search every level of the store. The filter is a list of
+// parts, each of which covers one period. It only avoids reads, and never changes a result.
 type tokenFilter struct {
-	parts []*tokenPart // the newest is the last
-	// completeFrom is the entries' time from which all rows that count are known; 0:
-	// always.
+	parts []*tokenPart // oldest first
+	// completeFrom is the entry time from which the filter covers all unexpired rows. 0 means always.
 	completeFrom int64
 	loading      bool // stored rows are still being added
 }
 
 const (
-	firstPart = 8 << 10   // tokens of the first part; the next is twice as large
-	largePart = 128 << 10 // of those from the fifth on
+	firstPart = 8 << 10   // capacity of the first part, in tokens; each later part doubles it
+	largePart = 128 << 10 // capacity of the fifth and later parts
 	maxParts  = 24        // some 3 million tokens in 6 MB
-	// maxLoaded is how many rows are read when a state is opened. With more of them,
-	// rows are looked for until those have had their time.
+	// maxLoaded limits how many token rows are read when a shard opens. If there are more, the filter is bypassed until
+	// all of them have expired.
 	maxLoaded = 200_000
 )
 
-// mayHave tells whether a token's key may have a row that counts now.
+// mayHave reports whether a token's key may have an unexpired row.
 func (f *tokenFilter) mayHave(key []byte, now int64) bool {
 	for len(f.parts) > 0 && f.parts[0].newest+tokenMillis <= now {
 		f.parts = f.parts[1:]
@@ -48,7 +46,7 @@ func (f *tokenFilter) mayHave(key []byte, now int64) bool {
 	return false
 }
 
-// add notes a token's key, which has a row as of a time.
+// add records the key of a token whose row was written at stamp.
 func (f *tokenFilter) add(key []byte, stamp int64) {
 	if n := len(f.parts); n == 0 || f.parts[n-1].Full() {
 		f.grow()
@@ -70,16 +68,17 @@ func (f *tokenFilter) grow() {
 	}
 }
 
-// fork returns a filter that knows the same tokens. It shares their parts, and adds only to its own.
+// fork returns a filter with the same tokens. It shares the existing parts, and adds new tokens only to a part of its
+// own.
 func (f *tokenFilter) fork() tokenFilter {
-	heir := tokenFilter{parts: slices.Clone(f.parts), completeFrom: f.completeFrom, loading: f.loading}
-	if len(heir.parts) > 0 {
-		heir.grow()
+	child := tokenFilter{parts: slices.Clone(f.parts), completeFrom: f.completeFrom, loading: f.loading}
+	if len(child.parts) > 0 {
+		child.grow()
 	}
-	return heir
+	return child
 }
 
-// addRow notes a row: the token, as if it had no time, and that the time has some.
+// addRow adds two keys for a stored row: the token without its bucket number, and the prefix of its half-day bucket.
 func (f *tokenFilter) addRow(key, value []byte) error {
 	row, err := decodeTokenRow(value)
 	if err != nil {
@@ -97,7 +96,7 @@ func (f *tokenFilter) addRow(key, value []byte) error {
 	return nil
 }
 
-// tokenPart is the tokens of a time.
+// tokenPart is a Bloom filter of the tokens from one period.
 type tokenPart struct {
 	*Filter
 

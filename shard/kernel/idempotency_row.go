@@ -6,20 +6,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// tokenRow is the decoded row of a token:
+// tokenRow is the decoded row of an idempotency key:
 //
 //	| version, 1 | n, 0 if random | stamp | result | n, result | n, result | ... | 0 |
 //
-// A row with one answer has the first version, and ends with that answer.
+// A row with a single result has version 1, and ends after that result.
 type tokenRow struct {
 	n      uint64
 	stamp  int64
 	result Result
-	later  []laterAnswer // by rising n
+	later  []laterResult // in ascending order of n
 }
 
-// laterAnswer is that to a later command of the same ring and entry.
-type laterAnswer struct {
+// laterResult is the result of a later command from the same client instance and entry.
+type laterResult struct {
 	n      uint64
 	result Result
 }
@@ -28,7 +28,7 @@ const (
 	tokenRowVersion    = 1
 	tokenBundleVersion = 2
 
-	// tokenSpan is how many numbers one row may reach over, and so how many rows a retry looks at.
+	// tokenSpan is the range of command numbers that one row may cover. A retry therefore reads at most this many rows.
 	tokenSpan = 16
 )
 
@@ -39,8 +39,8 @@ func appendTokenRow(b []byte, n uint64, stamp int64, r *Result) []byte {
 	return EncodeResult(b, *r)
 }
 
-// appendLaterAnswer adds an answer to a row.
-func appendLaterAnswer(row []byte, n uint64, r *Result) []byte {
+// appendLaterResult adds a result to an encoded row.
+func appendLaterResult(row []byte, n uint64, r *Result) []byte {
 	if row[0] == tokenBundleVersion {
 		row = row[:len(row)-1]
 	}
@@ -51,7 +51,7 @@ func appendLaterAnswer(row []byte, n uint64, r *Result) []byte {
 func (r *tokenRow) encode() []byte {
 	b := appendTokenRow(nil, r.n, r.stamp, &r.result)
 	for i := range r.later {
-		b = appendLaterAnswer(b, r.later[i].n, &r.later[i].result)
+		b = appendLaterResult(b, r.later[i].n, &r.later[i].result)
 	}
 	return b
 }
@@ -65,7 +65,7 @@ func decodeTokenRow(b []byte) (tokenRow, error) {
 		if n == 0 {
 			break
 		}
-		row.later = append(row.later, laterAnswer{n: n, result: readResult(in)})
+		row.later = append(row.later, laterResult{n: n, result: readResult(in)})
 	}
 	if err := in.Close(); err != nil {
 		return tokenRow{}, fmt.Errorf("decode a token's row: %w", err)
@@ -73,7 +73,7 @@ func decodeTokenRow(b []byte) (tokenRow, error) {
 	return row, nil
 }
 
-// last returns the highest n that the row answers.
+// last returns the highest n for which the row has a result.
 func (r *tokenRow) last() uint64 {
 	if len(r.later) == 0 {
 		return r.n
@@ -81,7 +81,7 @@ func (r *tokenRow) last() uint64 {
 	return r.later[len(r.later)-1].n
 }
 
-func (r *tokenRow) answerTo(n uint64) (Result, bool) {
+func (r *tokenRow) resultFor(n uint64) (Result, bool) {
 	for i := range r.later {
 		if r.later[i].n == n {
 			return r.later[i].result, true

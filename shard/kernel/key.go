@@ -13,14 +13,13 @@ import (
 //
 //	| slot, 2 | table, 1 | ... |      numbers are big-endian, so bytes sort as numbers do
 //
-// In most tables the subject follows, app and then its name, the root, each
-// with its length so that no id is the beginning of another:
+// In most tables the subject follows: its app, and then its name, called the root. Each is prefixed with its length, so
+// that no ID is a prefix of another:
 //
 //	| slot, 2 | table, 1 | n, 1 | app, n | m, 1 | root, m | rest |
 //
-// The rest, by table, is drawn beside the table's byte. Every value begins with
-// the version of its own form. Bytes of tables are never used for another thing:
-// subjects have those between 0x10 and 0x6f.
+// The comment on each table's constant shows the rest of its keys. Every value begins with its format version. Table
+// bytes are never reused. The subjects' tables are 0x10 to 0x6f.
 const (
 	TableRecord byte = 0x00 // only under the shard's first slot: | slot, 2 | 0x00 |
 	tableTimer  byte = 0x70 // | due ms, 8 | kind, 1 | key of the row that is due, without its slot |
@@ -28,7 +27,7 @@ const (
 	tableInbox  byte = 0x73 // | n, 1 | app, n | kind, 1 | m, 1 | conversation, m | user |  newest version taken, kept as tombstone
 )
 
-// Scope is whose rows a key belongs to.
+// Scope identifies the subject that a key belongs to.
 type Scope struct {
 	Slot wire.Slot
 	App  wire.AppID
@@ -40,7 +39,7 @@ func ScopeOf(app wire.AppID, root string) Scope {
 	return Scope{Slot: wire.SlotOf(app, root), App: app, Root: root}
 }
 
-// Key appends the beginning of the subject's keys in a table.
+// Key appends the prefix of the subject's keys in a table.
 func (s Scope) Key(b []byte, table byte) []byte {
 	if b == nil { // one allocation instead of one for each part
 		const usualRest = 32
@@ -51,28 +50,27 @@ func (s Scope) Key(b []byte, table byte) []byte {
 	return AppendShort(b, s.Root)
 }
 
-// Number is a key that ends in a sequence or an offset.
+// Number appends a key that ends in a sequence number or an offset.
 func (s Scope) Number(b []byte, table byte, n uint64) []byte {
 	return binary.BigEndian.AppendUint64(s.Key(b, table), n)
 }
 
-// Name is a key that ends in an id.
+// Name appends a key that ends in an ID.
 func (s Scope) Name(b []byte, table byte, id string) []byte {
 	return append(s.Key(b, table), id...)
 }
 
-// NameNumber is a key that ends in an id and a sequence.
+// NameNumber appends a key that ends in an ID and a sequence number.
 func (s Scope) NameNumber(b []byte, table byte, id string, n uint64) []byte {
 	return binary.BigEndian.AppendUint64(AppendShort(s.Key(b, table), id), n)
 }
 
-// AppendTable appends the beginning of all keys of a slot's table.
+// AppendTable appends the prefix of all keys in a slot's table.
 func AppendTable(b []byte, slot wire.Slot, table byte) []byte {
 	return append(binary.BigEndian.AppendUint16(b, uint16(slot)), table)
 }
 
-// AppendShort appends an id with its length in one byte. Ids have at most 64
-// bytes; the decoder of commands sees to it.
+// AppendShort appends an ID with a one-byte length prefix. The command decoder limits IDs to 64 bytes.
 func AppendShort[S ~string](b []byte, s S) []byte {
 	return append(append(b, byte(len(s))), s...)
 }
@@ -96,10 +94,10 @@ func SplitKey(key []byte) (s Scope, rest []byte, err error) {
 	return s, rest, nil
 }
 
-// KeyTable tells what table a key is of.
+// KeyTable returns a key's table.
 func KeyTable(key []byte) byte { return key[2] }
 
-// KeySlot tells what slot a key is under.
+// KeySlot returns a key's slot.
 func KeySlot(key []byte) wire.Slot { return wire.Slot(binary.BigEndian.Uint16(key)) }
 
 // PrefixEnd is the first key after all that begin with the prefix.
@@ -128,8 +126,7 @@ func RecordKey(rng wire.SlotRange) []byte {
 	return AppendTable(nil, rng.First, TableRecord)
 }
 
-// Bounds is the range of keys that a shard's interval of slots owns: start is
-// in it, end is not.
+// Bounds returns the key range [start, end) of a range of slots.
 func Bounds(rng wire.SlotRange) (start, end []byte) {
 	start = binary.BigEndian.AppendUint16(nil, uint16(rng.First))
 	if rng.Last == wire.Slots-1 {

@@ -7,9 +7,9 @@ import (
 	"unsafe"
 )
 
-// KeyFilter is a Bloom filter of the keys in all shards of a node. Most reads of a chat find nothing:
-// a new client instance has no tokens, and a new member no cursor. The store would search each of its
-// levels for them, and its own filters do not help a scan.
+// KeyFilter is a Bloom filter of the keys in all shards of a node. Most reads in a chat find nothing: a new client
+// instance has no idempotency keys, and a new member has no cursor. Without the filter, the store would search each of
+// its levels for them. The store's own filters do not help scans.
 //
 // It grows by adding larger parts. Keys are never removed, so an overfull filter is replaced by an empty
 // generation, which the shards fill from their rows. It is safe for concurrent use.
@@ -18,15 +18,15 @@ type KeyFilter struct {
 	current  atomic.Pointer[filterGeneration]
 }
 
-// filterGeneration is the parts of a filter at one time. Only the last takes keys.
+// filterGeneration is an immutable list of the filter's parts. Keys are added only to the last part.
 type filterGeneration struct {
-	number uint64 // from 1
+	number uint64 // starts at 1
 	parts  []*filterWords
-	words  int // of all parts
+	words  int // total over all parts
 }
 
-// filterWords is a part. Each key sets five bits of one word. The words lie outside of the Go heap, so
-// whoever reads them must keep the part alive.
+// filterWords is one part of the filter. Each key sets five bits of one word. The words are outside the Go heap, so
+// readers must keep the part alive.
 type filterWords struct {
 	words []atomic.Uint64
 	keys  atomic.Int64
@@ -35,12 +35,12 @@ type filterWords struct {
 const (
 	firstFilterWords = 128 << 10
 	filterGrowth     = 8
-	// With fullKeys in a word, about 1 % of absent keys pass a part; with overfullKeys, 5 %.
+	// At fullKeys keys per word, a part's false positive rate is about 1%. At overfullKeys it is 5%.
 	fullKeys     = 5
 	overfullKeys = 9
 )
 
-// NewKeyFilter returns an empty filter that grows to about so many bytes.
+// NewKeyFilter returns an empty filter that grows to about limit bytes.
 func NewKeyFilter(limit int64) *KeyFilter {
 	f := &KeyFilter{maxWords: int(max(limit/8, 1))}
 	f.current.Store((&filterGeneration{number: 1}).with(min(firstFilterWords, f.maxWords)))
@@ -50,9 +50,9 @@ func NewKeyFilter(limit int64) *KeyFilter {
 // Bytes returns the memory that the filter uses.
 func (f *KeyFilter) Bytes() int64 { return 8 * int64(f.current.Load().words) }
 
-// renewed returns the current generation, after making room if need be. At the limit, shards stop
-// loading when it is full, and it is replaced only when new keys have made it overfull. So data that
-// is too large for the filter is not read again and again.
+// renewed grows or replaces the filter if needed, and returns the current generation. At the size limit, shards stop
+// loading keys once the filter is full. The filter is replaced only when new writes have made it overfull. This avoids
+// endless reloading of data that is too large for it.
 func (f *KeyFilter) renewed() *filterGeneration {
 	g := f.current.Load()
 	switch last := len(g.parts[len(g.parts)-1].words); {

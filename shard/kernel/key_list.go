@@ -6,12 +6,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// keyLists has all keys of the shard's [TableHint.Listed] tables. A table that outgrows its list is
-// read from the store until the shard is loaded again. Then most slots have some of its rows, so
-// few seeks are wasted.
+// keyLists holds all keys of the shard's [TableHint.Listed] tables. A table that outgrows its list is read from the
+// store until the shard is reloaded. Such a table has rows in most slots, so few seeks are wasted.
 type keyLists struct {
 	lists  map[byte]*keyList
-	shared listedKeys // nil: a list has changed since it was made
+	shared listedKeys // cached snapshot; nil after a list has changed
 }
 
 type keyList struct {
@@ -28,9 +27,9 @@ func keysOf(t keyTree) *btree.BTreeG[string] { return t.tree.(*btree.BTreeG[stri
 type listedKeys map[byte]keyTree
 
 const (
-	// maxListBytes is some 12,000 keys.
+	// maxListBytes limits a list to about 12,000 keys.
 	maxListBytes = 1 << 20
-	listKeyBytes = 32 // beside the key's own
+	listKeyBytes = 32 // overhead per key
 )
 
 func newKeyLists(hints *TableHints) *keyLists {
@@ -44,7 +43,7 @@ func newKeyLists(hints *TableHints) *keyLists {
 	return l
 }
 
-// write takes a row of a commit.
+// write updates the lists for a committed write or deletion.
 func (l *keyLists) write(key []byte, exists bool) {
 	if exists {
 		l.add(key)
@@ -76,7 +75,7 @@ func (l *keyLists) delete(key []byte) {
 	}
 }
 
-// deleteRange deletes the keys in [lo, hi), which are of one table.
+// deleteRange deletes the keys in [lo, hi). The range must lie within one table.
 func (l *keyLists) deleteRange(lo, hi []byte) {
 	if list := l.lists[KeyTable(lo)]; list != nil {
 		keysOf(list.keys).Clone().AscendRange(string(lo), string(hi), func(key string) bool {
@@ -86,7 +85,7 @@ func (l *keyLists) deleteRange(lo, hi []byte) {
 	}
 }
 
-// within returns the lists of some of the slots.
+// within returns a copy of the lists, restricted to the given slots.
 func (l *keyLists) within(slots wire.SlotRange, hints *TableHints) *keyLists {
 	part := newKeyLists(hints)
 	start, end := Bounds(slots)
@@ -100,7 +99,7 @@ func (l *keyLists) within(slots wire.SlotRange, hints *TableHints) *keyLists {
 	return part
 }
 
-// snapshot returns the lists as they are. It copies lazily.
+// snapshot returns a copy-on-write snapshot of the lists.
 func (l *keyLists) snapshot() listedKeys {
 	if l.shared == nil {
 		l.shared = listedKeys{}
@@ -111,8 +110,8 @@ func (l *keyLists) snapshot() listedKeys {
 	return l.shared
 }
 
-// isUnlisted reports whether a view's lists show that a row of a cached table is absent. The key filter
-// cannot say that of a row that was deleted, as most dirty marks are.
+// isUnlisted reports whether a view's lists prove that a row of a cached table is absent. The key filter cannot prove
+// that for a deleted row, and most dirty marks are deleted rows.
 func (m *rowMemory) isUnlisted(key []byte) bool {
 	table := KeyTable(key)
 	if hint := m.hints[table]; !hint.Cached || !hint.Listed {
@@ -122,9 +121,9 @@ func (m *rowMemory) isUnlisted(key []byte) bool {
 	return list.tree != nil && !keysOf(list).Has(string(key))
 }
 
-// NextInTable returns the first row from a key on that is in the same table, in any slot of the shard;
-// nil: there is none. Both are valid until the view is used again. Unless the table is
-// [TableHint.Listed], this costs a seek for each slot on the way that has any rows.
+// NextInTable returns the first row at or after lo that is in the same table as lo, in any slot of the shard. It
+// returns nil if there is none. Key and value are valid until the view is used again. Unless the table is
+// [TableHint.Listed], this costs one seek for each nonempty slot that it passes.
 func (v *View) NextInTable(lo []byte) (key, value []byte) {
 	table := KeyTable(lo)
 	if v.memory != nil && v.memory.listed[table].tree != nil {

@@ -9,25 +9,23 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// OutboxFull tells whether too many rows wait for some users' slots for one more
-// to be added for each: the command must be refused with Backlogged. The row is
-// that of each user but for his name.
+// OutboxFull reports whether adding one outbox row for each user would exceed [Options.Waiting]. If so, the command
+// must be refused with Backlogged. o is the template of the rows, and its User field is ignored.
 func (t *Txn) OutboxFull(o OutboxRef, users []wire.UserID) bool {
 	var adds [targetBlocks]int32
-	most := t.core.opts.Waiting
+	limit := t.core.opts.Waiting
 	for _, u := range users {
 		o.User = u
 		block := targetBlock(o.Target())
-		// Near the limit only, the rows are looked at one by one: one that
-		// replaces another adds none.
-		if t.core.pending.rows[block]+int(adds[block])+len(users) <= most {
+		// Rows are looked up only near the limit. A row that replaces an existing one does not count.
+		if t.core.pending.rows[block]+int(adds[block])+len(users) <= limit {
 			adds[block]++
 			continue
 		}
 		if t.Get(outboxKey(&o)) == nil {
 			adds[block]++
 		}
-		if adds[block] > 0 && t.core.pending.rows[block]+int(adds[block]) > most {
+		if adds[block] > 0 && t.core.pending.rows[block]+int(adds[block]) > limit {
 			return true
 		}
 	}
@@ -39,8 +37,7 @@ func (t *Txn) OutboxFullFor(o *OutboxRef) bool {
 	return t.core.pending.rows[targetBlock(o.Target())] >= t.core.opts.Waiting && t.Get(outboxKey(o)) == nil
 }
 
-// Note writes an outbox row, in the place of an older one of its subject that
-// was not sent.
+// Note writes an outbox row. It replaces any unacknowledged row with the same key.
 func (t *Txn) Note(o *OutboxRow) {
 	key := outboxKey(&o.OutboxRef)
 	if t.Get(key) == nil {
@@ -64,8 +61,8 @@ func (t *Txn) PendingNote(o *OutboxRef) OutboxNote {
 	return note
 }
 
-// AckOutbox removes, on the source's side, the rows that were delivered: exactly
-// these versions. Result.Count is how many it removed.
+// AckOutbox deletes delivered rows from the source's outbox, but only if their versions match exactly. Result.Count is
+// the number of rows deleted.
 type AckOutbox struct {
 	Rows []OutboxRef
 }
@@ -109,7 +106,7 @@ func (c *AckOutbox) apply(t *Txn) Result {
 			return result
 		}
 		if version != o.Version {
-			continue // what was delivered is older than what is to be said now
+			continue // a newer version has replaced the delivered one
 		}
 		t.Delete(key)
 		t.core.pending.rows[targetBlock(o.Target())]--
@@ -118,20 +115,18 @@ func (c *AckOutbox) apply(t *Txn) Result {
 	return result
 }
 
-// An OutboxBatch is what waits for one slot.
+// An OutboxBatch holds undelivered outbox rows for one target slot.
 type OutboxBatch struct {
 	Target wire.Slot
 	Rows   []OutboxRow
 }
 
-// maxBatchRows is how many rows of one source slot for one target slot a batch
-// holds.
+// maxBatchRows limits how many rows a batch takes from one source slot.
 const maxBatchRows = 500
 
-// OutboxBatches returns about limit rows that wait to be delivered, by target
-// slot in order; batches for slots of one shard can go in one [DeliverOutbox].
-// It leaves out targets that skip says are being told already, or do not
-// answer, so that one of them does not hold up the others.
+// OutboxBatches returns about limit undelivered rows, grouped and sorted by target slot. Batches for slots of the same
+// shard can share one [DeliverOutbox]. Targets for which skip returns true are left out. The caller uses this for
+// targets that are unreachable or have a delivery in flight, so that they do not delay the others.
 func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]OutboxBatch, error) {
 	if err := c.Settle(); err != nil {
 		return nil, err
@@ -159,12 +154,12 @@ func (c *Core) OutboxBatches(limit int, skip func(target wire.Slot) bool) ([]Out
 	return batches, nil
 }
 
-// storedOutbox returns rows of the slots of a search.
+// storedOutbox reads the outbox rows of a search's slots from the store.
 func (c *Core) storedOutbox(s search, limit int, skip func(wire.Slot) bool) (all []OutboxRow, _ error) {
 	if len(s.slots) == 0 {
 		return nil, nil
 	}
-	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
+	v, err := c.View() // opened after the search, so it includes every write that the search saw
 	if err != nil {
 		return nil, err
 	}
@@ -177,15 +172,15 @@ func (c *Core) storedOutbox(s search, limit int, skip func(wire.Slot) bool) (all
 			return nil, v.Close()
 		}
 		if all = append(all, rows...); !some {
-			c.pending.looked(pendingOutbox, slot, s.before[i], never)
+			c.pending.recordScan(pendingOutbox, slot, s.before[i], never)
 		}
 	}
 	return all, v.Close()
 }
 
-// outboxOf returns rows of one source slot, and whether there are any, skipped
-// ones too. Each target's rows are a range of their own.
-func outboxOf(v *View, slot wire.Slot, limit int, skip func(wire.Slot) bool) (rows []OutboxRow, some bool) {
+// outboxOf returns outbox rows of one source slot. It also reports whether the slot has any rows, including skipped
+// ones. The rows for each target form a contiguous key range.
+func outboxOf(v *View, slot wire.Slot, limit int, skip func(wire.Slot) bool) (rows []OutboxRow, hasRows bool) {
 	lo := AppendTable(nil, slot, tableOutbox)
 	end := PrefixEnd(lo)
 	for lo != nil && len(rows) < limit {
@@ -209,12 +204,12 @@ func outboxOf(v *View, slot wire.Slot, limit int, skip func(wire.Slot) bool) (ro
 		if at == nil {
 			break
 		}
-		some = true
+		hasRows = true
 		if lo = PrefixEnd(at); bytes.Compare(lo, end) >= 0 {
 			break
 		}
 	}
-	return rows, some
+	return rows, hasRows
 }
 
 func decodeOutboxRow(key, value []byte) (OutboxRow, error) {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeliverOutbox takes, on the target's side, rows of other slots' outboxes. Any
-// order, doubled or late: the newest version wins.
+// DeliverOutbox applies rows from other slots' outboxes at their target. Rows may be reordered, duplicated or late: the
+// newest version wins.
 type DeliverOutbox struct {
 	Rows []OutboxRow
 }
@@ -22,7 +22,7 @@ func (c *DeliverOutbox) Subject() Subject {
 }
 
 func (c *DeliverOutbox) Append(b []byte) []byte {
-	const numbers = 12 // the bytes of a row's lengths and numbers, usually
+	const numbers = 12 // typical size of a row's length prefixes and numbers
 	size := 0
 	for i := range c.Rows {
 		r := &c.Rows[i]
@@ -35,7 +35,7 @@ func (c *DeliverOutbox) Append(b []byte) []byte {
 	return b
 }
 
-// Decode uses the memory of the rows again.
+// Decode reuses the memory of c.Rows.
 func (c *DeliverOutbox) Decode(in *bin.Reader) {
 	clear(c.Rows)
 	c.Rows = readManyInto(c.Rows, in, readOutboxRow)
@@ -56,8 +56,8 @@ func (c *DeliverOutbox) apply(t *Txn) Result {
 	return result
 }
 
-// inboxKey is the key of the version taken last, for effects that leave no row
-// of their own:
+// inboxKey returns the key that stores the last applied version of an outbox row. It is used for updates that leave no
+// row of their own:
 //
 //	| slot, 2 | table, 1 | n, 1 | app, n | kind, 1 | m, 1 | conversation, m | user |
 func inboxKey(o *OutboxRef) []byte {
@@ -66,8 +66,8 @@ func inboxKey(o *OutboxRef) []byte {
 	return append(b, o.User...)
 }
 
-// News tells whether the row is newer than what was taken of its subject, and
-// remembers it.
+// News reports whether the row is newer than the last version applied for the same key. If so, it records the row's
+// version.
 func (t *Txn) News(o *OutboxRef) bool {
 	key := inboxKey(o)
 	if b := t.Get(key); b != nil {

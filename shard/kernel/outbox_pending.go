@@ -10,10 +10,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Outbox rows are limited for each block of 256 target slots. The limit is meant
-// for a shard that does not take what it is told; but the state machine must
-// not know which shard owns a slot (that changes without a command), and a
-// limit for each single slot would let far too much wait.
+// Outbox rows are limited for each block of 256 target slots. The limit protects against a target shard that stops
+// accepting deliveries. It cannot be per shard, because slot ownership changes without a command, so apply must not
+// depend on it. A limit per slot would allow far too large a backlog.
 const targetBlocks = wire.Slots / 256
 
 func targetBlock(slot wire.Slot) int { return int(slot) >> 8 }
@@ -21,30 +20,30 @@ func targetBlock(slot wire.Slot) int { return int(slot) >> 8 }
 // never is later than any timer.
 const never = math.MaxInt64
 
-// nearMillis is how soon a timer must be due to be mirrored: a chat list's timers are.
+// nearMillis is how soon a timer must be due to be mirrored. It is long enough for the timers of chat lists.
 const nearMillis = 60_000
 
-// pending is what the Core keeps in memory of its timers and outboxes, so that a query does not look
-// into thousands of slots. Each committed row is in a mirror, or its slot is listed or held, or both. All of
-// it follows from the rows.
+// pending is the Core's in-memory index of timers and outbox rows, which saves queries from scanning thousands of
+// slots. Every committed row is in a mirror, or its slot is listed or held, or both. The index can be rebuilt from the
+// rows.
 type pending struct {
-	// rows counts outbox rows by target block, including those of the batch. Only apply uses it.
+	// rows counts outbox rows by target block, including uncommitted ones. Only apply uses it.
 	rows [targetBlocks]int
 	// allMirrored says that the mirror has every committed outbox row. Only apply uses it.
 	allMirrored bool
-	// firstUncommitted is when the first timer that the batch has set is due, or never.
+	// firstUncommitted is the earliest due time of any uncommitted timer, or never.
 	firstUncommitted atomic.Int64
-	// cleanups has the kinds of timers that are kept apart from the deadlines. It never changes.
+	// cleanups marks the timer kinds that are queued separately from the deadlines. It never changes.
 	cleanups [256]bool
 
 	mu struct {
 		sync.Mutex
 		mirrors [pendingQueues]mirror
-		of      [pendingQueues]map[wire.Slot]waiting
-		held    map[wire.Slot]int64                // slots with timers that were set aside, and when the first was due
-		least   [pendingQueues][targetBlocks]int64 // no listed slot of the block has anything before
-		clock   uint64                             // counts changes over all slots and loads
-		cursor  wire.Slot                          // where the last search for cleanups found the first
+		listed  [pendingQueues]map[wire.Slot]slotEntry
+		held    map[wire.Slot]int64                // slots with timers that hold has set aside, and their earliest due time
+		least   [pendingQueues][targetBlocks]int64 // lower bound of the due times in each block's listed slots
+		clock   uint64                             // logical clock, incremented by each change to a slot and by each load
+		cursor  wire.Slot                          // slot at which the next search for cleanups starts
 	}
 }
 
@@ -56,10 +55,10 @@ const (
 	pendingQueues
 )
 
-// waiting says that a slot may have rows outside of the mirror, the first of them not due before
-// earliest. It is a lower bound: apply only lowers it, and a query that has
-// looked raises it, unless apply has been there since (then change differs).
-type waiting struct {
+// slotEntry lists a slot that may have rows outside the mirror. earliest is a lower bound of their due times. Apply
+// only lowers it. A query that has scanned the slot raises it, unless change shows that apply has written to the slot
+// since.
+type slotEntry struct {
 	earliest int64
 	change   uint64 // the clock at the slot's last change
 }
@@ -67,7 +66,7 @@ type waiting struct {
 func isPending(key []byte) bool { return KeyTable(key) == tableOutbox || KeyTable(key) == tableTimer }
 
 // queueOf returns which queue a key belongs to, if any.
-func (p *pending) queueOf(key []byte) (which int, ok bool) {
+func (p *pending) queueOf(key []byte) (queue int, ok bool) {
 	switch {
 	case KeyTable(key) == tableOutbox:
 		return pendingOutbox, true
@@ -88,10 +87,10 @@ func dueOf(key []byte) int64 {
 	return 0
 }
 
-// write takes a row of a commit; nil: it is deleted. The store need not have it yet, because a view
-// waits for the commit.
+// write indexes a row that is being committed. A nil value is a deletion. The store need not have the row yet, because
+// a view waits for the commit.
 func (p *pending) write(key, value []byte, now int64) {
-	which, ok := p.queueOf(key)
+	queue, ok := p.queueOf(key)
 	if !ok {
 		return
 	}
@@ -99,28 +98,28 @@ func (p *pending) write(key, value []byte, now int64) {
 	defer p.mu.Unlock()
 	due := dueOf(key)
 	if value == nil {
-		p.mu.mirrors[which].delete(key)
-	} else if due > now+nearMillis || !p.mu.mirrors[which].put(key, value) {
-		p.listLocked(which, KeySlot(key), due)
+		p.mu.mirrors[queue].delete(key)
+	} else if due > now+nearMillis || !p.mu.mirrors[queue].put(key, value) {
+		p.listLocked(queue, KeySlot(key), due)
 	}
 }
 
-func (p *pending) listLocked(which int, slot wire.Slot, due int64) {
-	w, ok := p.mu.of[which][slot]
+func (p *pending) listLocked(queue int, slot wire.Slot, due int64) {
+	w, ok := p.mu.listed[queue][slot]
 	if !ok || due < w.earliest {
 		w.earliest = due
 	}
 	p.mu.clock++
 	w.change = p.mu.clock
-	p.setLocked(which, slot, w)
+	p.setLocked(queue, slot, w)
 }
 
-func (p *pending) setLocked(which int, slot wire.Slot, w waiting) {
-	least := &p.mu.least[which][targetBlock(slot)]
-	p.mu.of[which][slot], *least = w, min(*least, w.earliest)
+func (p *pending) setLocked(queue int, slot wire.Slot, w slotEntry) {
+	least := &p.mu.least[queue][targetBlock(slot)]
+	p.mu.listed[queue][slot], *least = w, min(*least, w.earliest)
 }
 
-// listLoaded takes the first timer of a slot, which bounds the times of all others.
+// listLoaded lists a slot by its first timer, whose due time is a lower bound for all its other timers.
 func (p *pending) listLoaded(key []byte, deadlines bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -133,8 +132,8 @@ func (p *pending) listLoaded(key []byte, deadlines bool) {
 func (p *pending) hold(key []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	which, _ := p.queueOf(key)
-	p.mu.mirrors[which].delete(key)
+	queue, _ := p.queueOf(key)
+	p.mu.mirrors[queue].delete(key)
 	if first, ok := p.mu.held[KeySlot(key)]; !ok || timerKeyDue(key) < first {
 		p.mu.held[KeySlot(key)] = timerKeyDue(key)
 	}
@@ -163,11 +162,11 @@ func (p *pending) committed() {
 	p.firstUncommitted.Store(never)
 }
 
-// hasMirrored reports whether a mirrored timer is due. The batch may have deleted it.
-func (p *pending) hasMirrored(which int, now int64) bool {
+// hasMirrored reports whether a mirrored timer is due. The uncommitted batch may have deleted that timer.
+func (p *pending) hasMirrored(queue int, now int64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	first, ok := rowsOf(&p.mu.mirrors[which]).Min()
+	first, ok := rowsOf(&p.mu.mirrors[queue]).Min()
 	return ok && timerKeyDue(first.key) <= now
 }
 
@@ -179,39 +178,41 @@ func (p *pending) count() (rows int) {
 	return rows
 }
 
-// get returns a committed row to apply, if it knows the row; nil for one that is absent.
+// get looks up a committed row for apply. If known is false, the caller must read the store. Otherwise a nil value
+// means that the row is absent.
 func (p *pending) get(key []byte) (value []byte, known bool) {
-	which, ok := p.queueOf(key)
+	queue, ok := p.queueOf(key)
 	if !ok {
 		return nil, false
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	value = p.mu.mirrors[which].get(key)
-	return value, value != nil || which == pendingOutbox && p.allMirrored
+	value = p.mu.mirrors[queue].get(key)
+	return value, value != nil || queue == pendingOutbox && p.allMirrored
 }
 
-// search is where a query finds timers or outbox rows.
+// search lists the mirrored rows and the slots in which a query finds timers or outbox rows.
 type search struct {
-	which    int
+	queue    int
 	mirrored []mirrorRow
-	slots    []wire.Slot // their rows are in the store, and not among the mirrored
-	before   []waiting   // of each slot, for [pending.looked]
+	slots    []wire.Slot // slots to read from the store; their rows are left out of mirrored
+	before   []slotEntry // each slot's entry at the time of the search, for [pending.recordScan]
 }
 
-// search returns the slots that may have something by now, in order, and up to limit mirrored rows that
-// are due and wanted.
-func (p *pending) search(which int, now int64, limit int, wanted func(key []byte) bool) search {
+// search returns, in order, the slots that may have rows due by now. It also returns up to limit mirrored rows that are
+// due and wanted.
+func (p *pending) search(queue int, now int64, limit int, wanted func(key []byte) bool) search {
 	p.mu.Lock()
-	s := search{which: which}
+	s := search{queue: queue}
 	p.addDueSlotsLocked(&s, now, wire.SlotRange{Last: wire.Slots - 1}, wire.Slots)
 	return p.addMirroredAndUnlock(s, now, limit, wanted)
 }
 
-// searchCleanups is search for up to limit slots. The slots take turns, so that none starves in a backlog.
+// searchCleanups is like search, but for up to limit slots of the cleanup queue. It visits slots round-robin, so that
+// none starves in a backlog.
 func (p *pending) searchCleanups(now int64, limit int) search {
 	p.mu.Lock()
-	s := search{which: pendingCleanups}
+	s := search{queue: pendingCleanups}
 	p.addDueSlotsLocked(&s, now, wire.SlotRange{First: p.mu.cursor, Last: wire.Slots - 1}, limit)
 	if p.mu.cursor > 0 {
 		p.addDueSlotsLocked(&s, now, wire.SlotRange{Last: p.mu.cursor - 1}, limit)
@@ -228,14 +229,14 @@ func anyKey([]byte) bool { return true }
 func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, limit int) {
 	const blockSlots = wire.Slots / targetBlocks
 	for block := targetBlock(slots.First); block <= targetBlock(slots.Last) && len(s.slots) < limit; block++ {
-		least := &p.mu.least[s.which][block]
+		least := &p.mu.least[s.queue][block]
 		if *least > now {
 			continue
 		}
 		*least = never
 		for i := range blockSlots {
 			slot := wire.Slot(block*blockSlots + i) // it is below wire.Slots
-			w, ok := p.mu.of[s.which][slot]
+			w, ok := p.mu.listed[s.queue][slot]
 			if !ok {
 				continue
 			}
@@ -247,7 +248,7 @@ func (p *pending) addDueSlotsLocked(s *search, now int64, slots wire.SlotRange, 
 }
 
 func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, wanted func(key []byte) bool) search {
-	rows := rowsOf(&p.mu.mirrors[s.which]).Clone() // lazily, so that wanted is called without the lock
+	rows := rowsOf(&p.mu.mirrors[s.queue]).Clone() // copy-on-write, so that wanted is called without the lock
 	p.mu.Unlock()
 	slots := slices.Sorted(slices.Values(s.slots))
 	rows.Ascend(func(r mirrorRow) bool {
@@ -262,36 +263,37 @@ func (p *pending) addMirroredAndUnlock(s search, now int64, limit int, wanted fu
 	return s
 }
 
-// looked tells what a query found in a slot: when the first row is due, or never.
-func (p *pending) looked(which int, slot wire.Slot, before waiting, first int64) {
+// recordScan records a slot's first due time, or never, after a query has scanned it. It does nothing if the slot has
+// changed since the search.
+func (p *pending) recordScan(queue int, slot wire.Slot, before slotEntry, first int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	switch w, ok := p.mu.of[which][slot]; {
+	switch w, ok := p.mu.listed[queue][slot]; {
 	case !ok || w.change != before.change:
 	case first == never:
-		delete(p.mu.of[which], slot)
+		delete(p.mu.listed[queue], slot)
 	default:
-		p.setLocked(which, slot, waiting{earliest: first, change: w.change})
+		p.setLocked(queue, slot, slotEntry{earliest: first, change: w.change})
 	}
 }
 
-// pendingRows is what a pass over the store has found of the timers and outboxes.
+// pendingRows collects the timers and outbox rows that a pass over the store finds.
 type pendingRows struct {
-	rows [targetBlocks]int
-	of   [pendingQueues]map[wire.Slot]waiting
+	rows   [targetBlocks]int
+	listed [pendingQueues]map[wire.Slot]slotEntry
 }
 
 func newPendingRows() *pendingRows {
-	return &pendingRows{of: [pendingQueues]map[wire.Slot]waiting{{}, {}, {}}}
+	return &pendingRows{listed: [pendingQueues]map[wire.Slot]slotEntry{{}, {}, {}}}
 }
 
-func (f *pendingRows) list(which int, slot wire.Slot, due int64) {
-	if w, ok := f.of[which][slot]; !ok || due < w.earliest {
-		f.of[which][slot] = waiting{earliest: due}
+func (f *pendingRows) list(queue int, slot wire.Slot, due int64) {
+	if w, ok := f.listed[queue][slot]; !ok || due < w.earliest {
+		f.listed[queue][slot] = slotEntry{earliest: due}
 	}
 }
 
-// add takes an outbox row or a slot's first timer, and reports whether it needs the table's next row.
+// add records an outbox row or a slot's first timer, and reports whether it needs the table's next row.
 func (f *pendingRows) add(key, _ []byte) (more bool, _ error) {
 	if KeyTable(key) == tableTimer {
 		w, err := decodeTimerKey(key)
@@ -300,49 +302,50 @@ func (f *pendingRows) add(key, _ []byte) (more bool, _ error) {
 		return false, err
 	}
 	f.rows[targetBlock(outboxKeyTarget(key))]++
-	f.of[pendingOutbox][KeySlot(key)] = waiting{}
+	f.listed[pendingOutbox][KeySlot(key)] = slotEntry{}
 	return true, nil
 }
 
-// within returns the timers of some slots, and in order those of the slots that may have outbox rows.
+// within returns the timer index for the given slots. It also returns, in order, the slots among them that may have
+// outbox rows.
 func (p *pending) within(slots wire.SlotRange) (timers *pendingRows, outboxes []wire.SlotRange) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.releaseHeldLocked()
 	timers = newPendingRows()
-	for which := range pendingQueues {
+	for queue := range pendingQueues {
 		list := func(slot wire.Slot, due int64) {
 			if slots.Contains(slot) {
-				timers.list(which, slot, due)
+				timers.list(queue, slot, due)
 			}
 		}
-		for slot, w := range p.mu.of[which] {
+		for slot, w := range p.mu.listed[queue] {
 			list(slot, w.earliest)
 		}
-		rowsOf(&p.mu.mirrors[which]).Ascend(func(r mirrorRow) bool {
+		rowsOf(&p.mu.mirrors[queue]).Ascend(func(r mirrorRow) bool {
 			list(KeySlot(r.key), dueOf(r.key))
 			return true
 		})
 	}
-	for _, slot := range slices.Sorted(maps.Keys(timers.of[pendingOutbox])) {
+	for _, slot := range slices.Sorted(maps.Keys(timers.listed[pendingOutbox])) {
 		outboxes = append(outboxes, wire.SlotRange{First: slot, Last: slot})
 	}
-	clear(timers.of[pendingOutbox])
+	clear(timers.listed[pendingOutbox])
 	return timers, outboxes
 }
 
-// reset replaces everything with what was found.
+// reset replaces the whole index with found.
 func (p *pending) reset(found *pendingRows) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.mu.clock++
-	p.rows, p.mu.of = found.rows, found.of
-	for which, slots := range found.of {
+	p.rows, p.mu.listed = found.rows, found.listed
+	for queue, slots := range found.listed {
 		for block := range targetBlocks {
-			p.mu.least[which][block] = never
+			p.mu.least[queue][block] = never
 		}
 		for slot, w := range slots {
-			p.setLocked(which, slot, waiting{earliest: w.earliest, change: p.mu.clock})
+			p.setLocked(queue, slot, slotEntry{earliest: w.earliest, change: p.mu.clock})
 		}
 	}
 	p.mu.held = map[wire.Slot]int64{}

@@ -9,18 +9,18 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// OutboxKind says what an outbox row tells its target. The numbers are the
-// subjects', and on disk: add at the end, never renumber.
+// OutboxKind is the type of update that an outbox row carries. The subjects define the values, which are stored on
+// disk: add new ones at the end, and never renumber.
 type OutboxKind uint8
 
-const outboxKindEnd OutboxKind = 17 // is above all kinds
+const outboxKindEnd OutboxKind = 17 // one above the highest kind
 
-// toUser tells whether rows of the kind go from the conversation to the user that
-// they name, or the other way round.
+// toUser reports whether rows of this kind go from the conversation to the user. Otherwise they go from the user to the
+// conversation.
 func (k OutboxKind) toUser() bool { return k != 2 && k != 3 && k != 14 }
 
-// An OutboxRef names one version of an outbox row. It stands between two subjects,
-// a conversation and a user; or others, whose names are then in these fields.
+// An OutboxRef identifies one version of an outbox row. A row connects two subjects, usually a conversation and a user.
+// Other kinds of subjects put their names in the same two fields.
 type OutboxRef struct {
 	Kind         OutboxKind
 	App          wire.AppID
@@ -68,8 +68,7 @@ func readOutboxKind(r *bin.Reader) OutboxKind {
 	return k
 }
 
-// An OutboxNote is what an outbox row says; which fields count depends on the
-// row's kind.
+// An OutboxNote is the payload of an outbox row. The row's kind determines which fields are used.
 type OutboxNote struct {
 	On          bool
 	Gone        bool
@@ -81,7 +80,7 @@ type OutboxNote struct {
 	NoteMore
 }
 
-// NoteMore is what a message may have beside its content.
+// NoteMore is a message's optional metadata.
 //
 //	| id | mentions | mention all, 1 |
 type NoteMore struct {
@@ -90,7 +89,7 @@ type NoteMore struct {
 	MentionAll bool
 }
 
-// IsZero tells whether there is nothing.
+// IsZero reports whether all fields are empty.
 func (m *NoteMore) IsZero() bool { return m.ID == "" && len(m.Mentions) == 0 && !m.MentionAll }
 
 // Append appends the durable form.
@@ -105,7 +104,7 @@ func ReadNoteMore(r *bin.Reader) NoteMore {
 
 const (
 	noteOn   = 1
-	noteMore = 2 // what there is beside the content follows
+	noteMore = 2 // a NoteMore follows
 	noteEnd  = 4
 )
 
@@ -148,8 +147,8 @@ func readOutboxNote(r *bin.Reader) OutboxNote {
 	return n
 }
 
-// An OutboxRow is an update that one slot owes another, such as a membership for a user's list, a block
-// or a will. There are no transactions across slots, so such updates go through a transactional outbox:
+// An OutboxRow is an update from one slot to another, such as a membership for a user's list, a block or a will. There
+// are no transactions across slots, so such updates go through a transactional outbox:
 //
 //  1. The command writes the row under its own slot, in the same batch as its change.
 //  2. The shard's leader proposes it to the target's shard in a [DeliverOutbox].
@@ -169,7 +168,7 @@ func readOutboxRow(r *bin.Reader) OutboxRow {
 	return OutboxRow{OutboxRef: readOutboxRef(r), OutboxNote: readOutboxNote(r)}
 }
 
-// The value of an outbox row; all else is in its key.
+// appendOutboxValue appends the value of an outbox row. The other fields are in its key.
 //
 //	| version 1 | row version | note |
 func appendOutboxValue(dst []byte, version uint64, n *OutboxNote) []byte {

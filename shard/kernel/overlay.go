@@ -9,35 +9,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// overlay is the rows that a batch has written so far.
+// overlay holds a batch's uncommitted writes.
 //
-// Writes are only listed: a send reads nothing that is not cached. The first read
-// puts them into a hash table, because nearly all reads of apply are of one key. Only
-// when something is scanned the rows are chained by (slot, table), and those
-// that the scan needs are sorted. (An indexed batch would sort every write.)
+// Writes are only appended to a list, because a send reads nothing that is not cached. The first read builds a hash
+// table, because nearly all reads in apply are point reads. Only a scan chains the rows by (slot, table), and it sorts
+// only the rows that it needs. An indexed Pebble batch would sort every write.
 //
-// One overlay serves all batches: its memory is used again.
+// One overlay is reused for all batches.
 type overlay struct {
-	table   []uint32       // a row's number + 1, at the place of its key's hash or the next free one; 0: free
-	rows    [][]overlayRow // in chunks, so that a row stays where it is
-	count   int            // of rows
-	hashed  int            // rows that the table knows, or that were merged into earlier ones
-	tables  [256]bool      // that have a row; most reads are of the others
-	heads   map[uint32]*overlayRow
-	indexed int        // rows chained in heads, by slot and table, the newest first
-	cuts    []keyRange // range deletions in the batch
-	arena   arena      // of keys and values
-	bytes   int        // of all writes
-	sorted  []placed   // one for each row, until inOrder
-	spare   []placed   // scratch of inOrder
+	table         []uint32       // open-addressing hash table of row numbers plus 1; 0 is free
+	rows          [][]overlayRow // in chunks, so that rows never move
+	count         int            // number of rows
+	hashed        int            // rows added to the hash table or merged into earlier rows
+	tables        [256]bool      // tables that have a row; most reads are for other tables
+	heads         map[uint32]*overlayRow
+	indexed       int        // rows chained in heads, by slot and table, the newest first
+	deletedRanges []keyRange // range deletions in the batch
+	arena         arena      // holds keys and values
+	bytes         int        // total size of all writes
+	sorted        []rowRef   // one for each row, until inOrder
+	spare         []rowRef   // scratch of inOrder
 }
 
-// overlayRow is a row that the batch wrote, or deleted: then value is nil.
+// overlayRow is a row that the batch wrote. A nil value is a deletion.
 type overlayRow struct {
-	key   []byte // nil: merged into an earlier row of the key
+	key   []byte // nil if merged into an earlier row with the same key
 	value []byte
 	hash  uint64
-	next  *overlayRow // another row of the slot and table
+	next  *overlayRow // next row in the same slot and table
 }
 
 type keyRange struct{ lo, hi []byte }
@@ -45,14 +44,15 @@ type keyRange struct{ lo, hi []byte }
 const (
 	overlayChunk = 64
 
-	// keptRows is how many rows' memory is kept for the next batch.
+	// keptRows is the largest row count whose memory is reused for the next batch.
 	keptRows = 16384
 
-	// writeBytes is about what a write takes beside its key and value.
+	// writeBytes is the approximate overhead of a write, beyond its key and value.
 	writeBytes = 16
 )
 
-// large tells whether so many bytes were written, or more was written or read than memory is kept for.
+// large reports whether the batch should be committed. That is the case after limit bytes of writes, or when its writes
+// and reads would outgrow the memory that clear retains.
 func (o *overlay) large(limit int) bool {
 	return o.bytes >= limit || o.count >= keptRows/2 || o.arena.used > max(keptChunks, 2*limit/arenaChunk)
 }
@@ -63,8 +63,8 @@ func newOverlay() overlay {
 
 func (o *overlay) at(i int) *overlayRow { return &o.rows[i/overlayChunk][i%overlayChunk] }
 
-// place is where a key's row is in the table, or would be.
-func (o *overlay) place(key []byte, hash uint64) uint64 {
+// probe returns the hash table position that holds a key's row, or the free position where it belongs.
+func (o *overlay) probe(key []byte, hash uint64) uint64 {
 	mask := uint64(len(o.table) - 1)
 	at := hash & mask
 	for ; o.table[at] != 0; at = (at + 1) & mask {
@@ -81,36 +81,36 @@ func (o *overlay) find(key []byte) *overlayRow {
 		return nil
 	}
 	o.hash()
-	if n := o.table[o.place(key, xxhash.Sum64(key))]; n != 0 {
+	if n := o.table[o.probe(key, xxhash.Sum64(key))]; n != 0 {
 		return o.at(int(n) - 1)
 	}
 	return nil
 }
 
-// put notes a row that is written. It keeps neither key nor value.
+// put records a write. It copies key and value.
 func (o *overlay) put(key, value []byte) {
 	o.bytes += len(key) + len(value) + writeBytes
 	o.add(key, o.arena.keep(value))
 }
 
-// delete notes a row that is deleted.
+// delete records a deletion.
 func (o *overlay) delete(key []byte) {
 	o.bytes += len(key) + writeBytes
 	o.add(key, nil)
 }
 
-// add lists a row, whether its key has one or not.
+// add appends a row, without checking for an earlier row with the same key.
 func (o *overlay) add(key, value []byte) {
 	if o.count == len(o.rows)*overlayChunk {
 		o.rows = append(o.rows, make([]overlayRow, overlayChunk))
 	}
 	*o.at(o.count) = overlayRow{key: o.arena.keep(key), value: value}
-	o.sorted = append(o.sorted, placed(slotTable(key))<<32|placed(o.count))
+	o.sorted = append(o.sorted, rowRef(slotTable(key))<<32|rowRef(o.count))
 	o.tables[KeyTable(key)] = true
 	o.count++
 }
 
-// hash puts the rows that were only listed into the table.
+// hash adds the rows appended since its last call to the hash table.
 func (o *overlay) hash() {
 	for ; o.hashed < o.count; o.hashed++ {
 		if 4*o.hashed >= len(o.table) {
@@ -118,7 +118,7 @@ func (o *overlay) hash() {
 		}
 		r := o.at(o.hashed)
 		r.hash = xxhash.Sum64(r.key)
-		at := o.place(r.key, r.hash)
+		at := o.probe(r.key, r.hash)
 		if n := o.table[at]; n != 0 {
 			o.at(int(n)-1).value, r.key = r.value, nil
 			continue
@@ -131,7 +131,7 @@ func (o *overlay) grow() {
 	o.table = make([]uint32, 2*len(o.table))
 	for i := range o.hashed {
 		if r := o.at(i); r.key != nil {
-			o.table[o.place(r.key, r.hash)] = uint32(i) + 1
+			o.table[o.probe(r.key, r.hash)] = uint32(i) + 1
 		}
 	}
 }
@@ -140,9 +140,9 @@ func slotTable(key []byte) uint32 {
 	return uint32(key[0])<<16 | uint32(key[1])<<8 | uint32(key[2])
 }
 
-// cut tells whether the batch deleted the store's row of the key in a range.
-func (o *overlay) cut(key []byte) bool {
-	for _, c := range o.cuts {
+// rangeDeleted reports whether one of the batch's range deletions covers the key.
+func (o *overlay) rangeDeleted(key []byte) bool {
+	for _, c := range o.deletedRanges {
 		if bytes.Compare(c.lo, key) <= 0 && bytes.Compare(key, c.hi) < 0 {
 			return true
 		}
@@ -150,23 +150,22 @@ func (o *overlay) cut(key []byte) bool {
 	return false
 }
 
-// cutsInto tells whether the batch deleted a range that overlaps [lo, hi).
-func (o *overlay) cutsInto(lo, hi []byte) bool {
-	return slices.ContainsFunc(o.cuts, func(c keyRange) bool { return bytes.Compare(c.lo, hi) < 0 && bytes.Compare(lo, c.hi) < 0 })
+// overlapsDeletion reports whether one of the batch's range deletions overlaps [lo, hi).
+func (o *overlay) overlapsDeletion(lo, hi []byte) bool {
+	return slices.ContainsFunc(o.deletedRanges, func(c keyRange) bool { return bytes.Compare(c.lo, hi) < 0 && bytes.Compare(lo, c.hi) < 0 })
 }
 
-// cutOut notes that the batch deletes the rows in [lo, hi), which are of one
-// slot and table.
-func (o *overlay) cutOut(lo, hi []byte) {
+// deleteRange records the deletion of [lo, hi). The range must lie within one slot and table.
+func (o *overlay) deleteRange(lo, hi []byte) {
 	o.bytes += len(lo) + len(hi) + writeBytes
 	for _, r := range o.written(lo, hi) {
 		r.value = nil
 	}
-	o.cuts = append(o.cuts, keyRange{lo: bytes.Clone(lo), hi: bytes.Clone(hi)})
+	o.deletedRanges = append(o.deletedRanges, keyRange{lo: bytes.Clone(lo), hi: bytes.Clone(hi)})
 }
 
-// written returns the batch's own rows in [lo, hi), deleted ones too, in order.
-// Both ends are of one slot and table.
+// written returns the batch's own rows in [lo, hi) in order, including deletions. The range must lie within one slot
+// and table.
 func (o *overlay) written(lo, hi []byte) []*overlayRow {
 	if !o.tables[KeyTable(lo)] {
 		return nil
@@ -198,8 +197,7 @@ func (o *overlay) slots(of wire.SlotRange) (written []wire.Slot) {
 	return written
 }
 
-// clear drops what the overlay holds of a batch. Keys and values that it gave
-// out are not valid any more.
+// clear empties the overlay. Keys and values that it has returned become invalid.
 func (o *overlay) clear() {
 	if o.count > keptRows {
 		*o = newOverlay()
@@ -207,7 +205,7 @@ func (o *overlay) clear() {
 	}
 	o.clearIndexes()
 	clear(o.tables[:])
-	o.sorted, o.cuts = o.sorted[:0], o.cuts[:0]
+	o.sorted, o.deletedRanges = o.sorted[:0], o.deletedRanges[:0]
 	o.count, o.hashed, o.indexed, o.bytes = 0, 0, 0, 0
 	if o.arena.clear() {
 		for _, rows := range o.rows {
@@ -216,34 +214,35 @@ func (o *overlay) clear() {
 	}
 }
 
-// clearIndexes takes time for the rows of this batch, not for the size that an earlier one has left.
+// clearIndexes empties the indexes. Its cost depends on this batch's size, not on how far an earlier batch has grown
+// the hash table.
 func (o *overlay) clearIndexes() {
 	if o.hashed >= fewRows {
 		clear(o.table)
 		clear(o.heads)
 		return
 	}
-	for i := o.hashed - 1; i >= 0; i-- { // the newest first, because its probe passes older rows
+	for i := o.hashed - 1; i >= 0; i-- { // newest first, because a row's probe sequence passes through older rows
 		if r := o.at(i); r.key != nil {
-			o.table[o.place(r.key, r.hash)] = 0
+			o.table[o.probe(r.key, r.hash)] = 0
 			delete(o.heads, slotTable(r.key))
 		}
 	}
 }
 
-// arena holds bytes that are dropped together. It keeps the memory that its recent batches needed.
-// If it kept that of the largest ever, each replica's memory would rise with its uptime.
+// arena allocates byte slices that are freed together. It retains only as much memory as recent batches needed.
+// Retaining the all-time peak would make each replica's memory grow with its uptime.
 type arena struct {
 	chunks [][]byte
 	used   int // chunks in use; the last of them is being filled
 
-	batches, peak int // since the last trim, and the most chunks that they used
+	batches, peak int // batches since the last trim, and the most chunks that one of them used
 }
 
 const (
 	arenaChunk = 16 << 10
-	keptChunks = 48 // whose memory is kept by clear, at most
-	trimAfter  = 64 // batches
+	keptChunks = 48 // the most chunks that clear retains
+	trimAfter  = 64 // batches between two trims
 )
 
 // keep copies a value into the arena. The copy is never nil.
@@ -257,7 +256,7 @@ func (a *arena) keep(value []byte) []byte {
 	return (*last)[n:len(*last):len(*last)]
 }
 
-// next begins another chunk, with room for so many bytes.
+// next starts a new chunk of at least size bytes.
 func (a *arena) next(size int) {
 	if a.used == len(a.chunks) {
 		a.chunks = append(a.chunks, nil)
@@ -279,7 +278,7 @@ func (a *arena) end() arenaEnd {
 	return arenaEnd{a.used, len(a.chunks[a.used-1])}
 }
 
-// truncate drops what was kept after an earlier end.
+// truncate frees everything that was allocated after e.
 func (a *arena) truncate(e arenaEnd) {
 	for ; a.used > e.chunks; a.used-- {
 		a.chunks[a.used-1] = a.chunks[a.used-1][:0]

@@ -8,16 +8,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// placed is a row's slot and table, and in the lower half its number.
-type placed uint64
+// rowRef holds a row's slot and table in its upper 32 bits, and its row number in the lower 32.
+type rowRef uint64
 
-func (p placed) row() int        { return int(uint32(p)) }
-func (p placed) slot() wire.Slot { return wire.Slot(p >> 40) }
+func (p rowRef) row() int        { return int(uint32(p)) }
+func (p rowRef) slot() wire.Slot { return wire.Slot(p >> 40) }
 
-// inOrder yields the last row of each key, in the order of the keys.
+// inOrder yields the last write to each key, in key order.
 //
-// Rows are sorted by slot and table first, which compares no keys and leaves those of one table as
-// they were written: that is nearly always their order.
+// Rows are first sorted by slot and table, which needs no key comparisons. That sort is stable, and the rows of one
+// table are nearly always written in key order already.
 func (o *overlay) inOrder(yield func(*overlayRow) bool) {
 	o.sortByTable()
 	for rest := o.sorted; len(rest) > 0; {
@@ -37,7 +37,7 @@ func (o *overlay) inOrder(yield func(*overlayRow) bool) {
 	}
 }
 
-// fewRows are sorted faster by comparing than by counting.
+// fewRows is the size below which a comparison sort is faster than a radix sort.
 const fewRows = 64
 
 // sortByTable is a radix sort over the three bytes of slot and table.
@@ -64,10 +64,11 @@ func (o *overlay) sortByTable() {
 	}
 }
 
-// sortByKey sorts the rows of one slot and table, and those of one key as they were written. It
-// tells whether there are such: a sort compares all that end up side by side.
-func (o *overlay) sortByKey(rows []placed) (repeated bool) {
-	slices.SortFunc(rows, func(a, b placed) int {
+// sortByKey sorts the rows of one slot and table by key, and rows with equal keys in write order. It reports whether
+// any key is repeated. The comparison function detects this, because a sort must compare every pair that ends up
+// adjacent.
+func (o *overlay) sortByKey(rows []rowRef) (repeated bool) {
+	slices.SortFunc(rows, func(a, b rowRef) int {
 		if order := bytes.Compare(o.at(a.row()).key, o.at(b.row()).key); order != 0 {
 			return order
 		}

@@ -10,14 +10,13 @@ import (
 	"sync"
 )
 
-// PackedCache holds small values for all shards of a node, at about 25 bytes each beside their own,
-// so that a million conversations fit and a send to any of them reads nothing from the store.
-// It is bounded in bytes, evicts the oldest values first, and is safe for concurrent use.
+// PackedCache holds small values for all shards of a node, with about 25 bytes of overhead each. A million
+// conversations fit, so that a send to any of them reads nothing from the store. The cache is bounded in bytes, evicts
+// the oldest values first, and is safe for concurrent use.
 //
-// Its memory lies outside of the Go heap, where the garbage collector would double it, and is
-// touched only as the cache fills. Until it is nearly full, new values take the place of dropped and
-// outgrown ones, and of those that have expired. Otherwise short-lived rows, such as dirty marks, would
-// fill it in time, whatever the data.
+// Its memory is outside the Go heap, where the garbage collector would double its cost. Pages are touched only as the
+// cache fills. Until it is nearly full, new values reuse the space of dropped, outgrown and expired ones. Otherwise
+// short-lived rows, such as dirty marks, would eventually fill it even with little live data.
 type PackedCache struct {
 	stripes [packedStripes]packedStripe
 	expired int64 // the last step of [PackedCache.Expire]; 0: there was none
@@ -32,15 +31,16 @@ const (
 
 	// A record of the log is | second half of the key's hash, 8 | length, 2 | unused bytes after it, 1 | value |.
 	recordHead = 11
-	// idleBit in the length marks a record that nobody has used since the last pass of [PackedCache.Expire].
+	// idleBit in the length marks a record that has not been used since the last pass of [PackedCache.Expire].
 	idleBit = 1 << 15
-	// Holes are listed in classes of holeClassBytes. A record takes one of up to holeClasses, from its own on.
+	// A hole is a freed record. Holes are listed in size classes that are holeClassBytes wide. An allocation searches
+	// holeClasses classes, starting at its own.
 	holeClassBytes, holeClasses = 8, 12
 	// A bucket of the index is | tag, 4 | ... | position, 4 | ... |. A free way has the tag 0.
 	bucketWays  = 16
 	bucketBytes = 2 * 4 * bucketWays
-	// bucketLoad is how many ways are used on average before the index doubles. A key takes the
-	// emptier of two buckets, so until then few are full.
+	// bucketLoad is the average number of used ways per bucket at which the index doubles. A key takes the emptier of
+	// two buckets, so few buckets are full before that.
 	bucketLoad = 14
 )
 
@@ -48,16 +48,16 @@ const (
 type packedStripe struct {
 	mu      sync.Mutex
 	log     []byte
-	written uint64 // bytes, in all laps; a position is its lower half at the time
+	written uint64 // total bytes over all laps; a record's position is the low 32 bits at its write
 	index   []byte // a power of two of buckets; it grows within its capacity
-	used    int    // ways
+	used    int    // ways in use
 
-	// holes has a list of unused records for each class of sizes. A link is a position plus one. The first
-	// bytes of a hole link to the next, and the rest of its head still gives its size.
+	// holes has a free list for each size class. A link is a position plus one. The first bytes of a hole link to the
+	// next hole, and the rest of its header still gives its size.
 	holes [(recordHead+maxPackedBytes+math.MaxUint8)/holeClassBytes + 1]uint32
 }
 
-// NewPackedCache returns an empty cache that grows to about so many bytes.
+// NewPackedCache returns an empty cache that grows to about limit bytes.
 func NewPackedCache(limit int64) *PackedCache {
 	size := int(min(max(limit/packedStripes, minStripeBytes), maxStripeBytes))
 	indexBytes := 1 << (bits.Len(uint(size/3)) - 1)
@@ -105,14 +105,14 @@ func (p *PackedCache) get(b []byte, key keyHash) ([]byte, bool) {
 	}
 	start := len(b)
 	b = append(b, record[recordHead:len(record)-int(record[10])]...)
-	if s.age(w) > s.oldAge() { // a value that is in use stays
+	if s.age(w) > s.oldAge() { // append it again, so that a value in use is not evicted
 		s.append(w, key, b[start:], 0)
 	}
 	return b, true
 }
 
-// put replaces a key's value with a copy of value, or drops it if that is too large. It reports whether
-// there was one, and it was not empty.
+// put replaces a key's value with a copy of value, or drops the key if value is too large. It reports whether the key
+// had a nonempty value before.
 func (p *PackedCache) put(key keyHash, value []byte) (replaced bool) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
@@ -131,7 +131,7 @@ func (p *PackedCache) offer(key keyHash, value []byte) {
 	}
 }
 
-// replace stores a value in place of what [packedStripe.find] has returned.
+// replace stores a value, given the way and record that [packedStripe.find] returned.
 func (s *packedStripe) replace(w way, record []byte, key keyHash, value []byte) {
 	switch unused := len(record) - recordHead - len(value); {
 	case !s.fits(value):
@@ -141,16 +141,16 @@ func (s *packedStripe) replace(w way, record []byte, key keyHash, value []byte) 
 		}
 	case record == nil:
 		s.append(s.vacate(key), key, value, 0)
-	case unused >= 0 && unused <= math.MaxUint8: // a record cannot account for more
+	case unused >= 0 && unused <= math.MaxUint8: // the count of unused bytes must fit in one byte
 		writeRecord(record, key, value)
-	default: // it will probably grow again
+	default: // reallocate with spare bytes, because it will probably grow again
 		s.release(w, record)
 		s.append(w, key, value, min(len(value)/4, math.MaxUint8))
 	}
 }
 
-// fill adds a value for a key that has none, if it is still current. That is checked under the lock, so
-// a writer that first makes current false and then calls put or drop always wins.
+// fill adds a value for an absent key, if current returns true. current is called under the lock, so a writer that
+// first makes current false and then calls put or drop always wins.
 func (p *PackedCache) fill(key keyHash, value []byte, current func() bool) {
 	s := p.lock(key)
 	defer s.mu.Unlock()
@@ -188,7 +188,7 @@ func (s *packedStripe) release(w way, record []byte) {
 	*list = s.position(w) + 1
 }
 
-// takeHole returns an unused record of a size or a little more, and its position; nil: there is none.
+// takeHole returns a hole of size bytes or slightly more, and its position. It returns nil if there is none.
 func (s *packedStripe) takeHole(size int) (record []byte, position uint32) {
 	own := size / holeClassBytes
 	for class := own; s.reusesHoles() && class < min(own+holeClasses, len(s.holes)); class++ {
@@ -204,7 +204,7 @@ func (s *packedStripe) takeHole(size int) (record []byte, position uint32) {
 	return nil, 0
 }
 
-// way is where a tag lies in the index.
+// way is the byte offset of a tag in the index.
 type way int
 
 func (s *packedStripe) tag(w way) uint32 { return binary.LittleEndian.Uint32(s.index[w:]) }
@@ -213,7 +213,8 @@ func (s *packedStripe) position(w way) uint32 {
 	return binary.LittleEndian.Uint32(s.index[w+bucketBytes/2:])
 }
 
-// age returns how much was written since a record began. Above the log's size, it is overwritten.
+// age returns how many bytes were written since a record began. A record whose age exceeds the log's size has been
+// overwritten.
 func (s *packedStripe) age(w way) int { return int(uint32(s.written) - s.position(w)) }
 
 func (s *packedStripe) set(w way, tag, position uint32) {
@@ -317,7 +318,7 @@ func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
 	if at+size > len(s.log) {
 		s.written, at = s.written+uint64(len(s.log)-at), 0
 	}
-	if at == 0 { // in each lap, before positions wrap and overwritten records look young again
+	if at == 0 { // free stale ways once per lap, before positions wrap and make them look valid
 		for old := range s.usedWays(way(len(s.index))) {
 			if s.age(old) > len(s.log) {
 				s.free(old)
@@ -329,7 +330,7 @@ func (s *packedStripe) append(w way, key keyHash, value []byte, spare int) {
 	s.written += uint64(size)
 }
 
-// firstRecord cuts off what follows a record.
+// firstRecord returns the record at the start of log.
 func firstRecord(log []byte) []byte {
 	return log[:recordHead+int(binary.LittleEndian.Uint16(log[8:])&^idleBit)+int(log[10])]
 }
@@ -341,13 +342,13 @@ func writeRecord(record []byte, key keyHash, value []byte) {
 	copy(record[recordHead:], value)
 }
 
-// keyHash stands for a row's key, which is several times as long. The cache compares 101 of its
-// bits, and the seeds are secret, so two keys collide far less often than memory fails.
+// keyHash replaces a row's key, which is several times as long. The cache compares 101 of its bits, and the seeds are
+// secret, so collisions are far rarer than hardware memory errors.
 type keyHash [2]uint64
 
 func (h keyHash) tag() uint32 { return uint32(h[0]>>32) | 1<<31 }
 
-// keyHasher has the seeds of one user of the cache, which keep its keys apart from those of others.
+// keyHasher holds the hash seeds of one client of the cache. They separate its keys from those of other clients.
 type keyHasher [2]maphash.Seed
 
 func newKeyHasher() keyHasher { return keyHasher{maphash.MakeSeed(), maphash.MakeSeed()} }

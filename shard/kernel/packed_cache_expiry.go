@@ -7,15 +7,15 @@ import (
 
 // A pass over the cache takes eight hours, in steps that hold a stripe's lock only briefly.
 const (
-	expirySlices = 64 // of a stripe's index
+	expirySlices = 64 // steps per stripe
 	expirySteps  = packedStripes * expirySlices
 	expiryStep   = 8 * time.Hour / expirySteps
 )
 
-// Expire drops the values that nobody has used for 8 to 16 hours: the rows of users who have left,
-// and those that a range deletion has made unreachable. One goroutine calls it, every few seconds.
+// Expire drops values that have not been used for 8 to 16 hours, such as the rows of inactive users and rows that a
+// range deletion has made unreachable. One goroutine must call it every few seconds.
 //
-// That outlasts a night. Keeping a row for longer would save at most three reads of the store in a day.
+// Eight hours is long enough to keep a row overnight. Keeping it longer would save at most three store reads a day.
 func (p *PackedCache) Expire(now time.Time) {
 	due := now.UnixMilli() / expiryStep.Milliseconds()
 	for step := max(p.expired, due-expirySteps) + 1; p.expired != 0 && step <= due; step++ {
@@ -27,7 +27,7 @@ func (p *PackedCache) Expire(now time.Time) {
 func (s *packedStripe) expire(slice int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.reusesHoles() { // the stripe has all its memory, and evicts by age
+	if !s.reusesHoles() { // the stripe is fully allocated, and evicts by age instead
 		return
 	}
 	for first := way(slice * bucketBytes); int(first) < len(s.index); first += expirySlices * bucketBytes {

@@ -4,9 +4,9 @@ import "errors"
 
 // Peek calls read with the rows of the last applied entry, and returns the reader's error.
 //
-// It is for the few rows that a leader reads after each entry. A [View] would have every entry committed to
-// the store by itself, and then search the store for what apply has just written. Peek reads the gathered
-// rows instead, as apply does. Apply waits meanwhile, so read must be brief, and must not call the shard.
+// Peek is for the few rows that a leader reads after each entry. A [View] would force a separate commit for every
+// entry, and then search the store for rows that apply has just written. Peek reads the buffered rows instead, as apply
+// does. It blocks Apply, so read must be brief, and must not call back into the shard.
 //
 // Values are valid only until read returns. Each scan must stay within one slot and table.
 func (s *Source) Peek(read func(Reader)) error {
@@ -23,9 +23,10 @@ func (s *Source) Peek(read func(Reader)) error {
 	return v.Close()
 }
 
-// peekGathered reports false if a view has to be used. The store is replaced only while nothing is gathered,
-// and the heirs of a sealed shard write its rows.
-func (c *Core) peekGathered(read func(Reader)) (done bool, _ error) {
+// peekBuffered runs read on the uncommitted batch. It returns false if the caller must use a view instead, which
+// happens in two cases. When nothing is buffered, a snapshot may be replacing the store's rows. When the shard is
+// sealed, its children may be writing them.
+func (c *Core) peekBuffered(read func(Reader)) (done bool, _ error) {
 	if !c.unsettled.Load() {
 		return false, nil
 	}
@@ -38,7 +39,7 @@ func (c *Core) peekGathered(read func(Reader)) (done bool, _ error) {
 	end := b.own.arena.end()
 	read(peeker{c})
 	b.own.arena.truncate(end)
-	err := errors.Join(b.err, b.pause())
+	err := errors.Join(b.err, b.closeIterators())
 	b.err = nil // a failed query does not stop apply
 	return true, err
 }

@@ -10,8 +10,8 @@ import (
 // MaxCommands is how many commands an entry may pack.
 const MaxCommands = 256
 
-// The first two versions of an entry look alike. From the second on, commands write rows as a
-// [Bundle]. The third has a format level after its version.
+// Entry versions 1 and 2 have the same layout. From version 2 on, commands may write rows as a [Bundle]. Version 3 adds
+// a format level after the version byte.
 const (
 	entryVersion    = 1
 	bundlingVersion = 2
@@ -66,14 +66,14 @@ func appendEntryBody(b []byte, stampMillis int64, commands [][]byte) []byte {
 	return b
 }
 
-// Bundled changes an entry so that its commands write fewer rows, and returns it. It is for clusters
-// whose nodes all know format level 7.
+// Bundled marks an entry so that its commands may share rows (see [Bundle]), and returns it. All nodes of the cluster
+// must support format level 7.
 func Bundled(entry []byte) []byte {
 	entry[0] = max(entry[0], bundlingVersion)
 	return entry
 }
 
-// DecodeEntry reads what AppendEntry wrote. The commands share b.
+// DecodeEntry decodes the output of AppendEntry. The commands alias b.
 func DecodeEntry(b []byte) (stampMillis int64, commands [][]byte, err error) {
 	return decodeEntry(new(bin.Reader), nil, b)
 }

@@ -2,35 +2,35 @@ package kernel
 
 import "fmt"
 
-// Refusal is the state machine's deterministic "no". It is part of the durable
-// encoding of results: add at the end, never renumber.
+// Refusal is the reason for which the state machine deterministically rejected a command. It is part of the durable
+// encoding of results: add new values at the end, and never renumber.
 type Refusal uint8
 
-// The refusals. None is the zero value: the command was done.
+// The refusals. None, the zero value, means that the command succeeded.
 const (
 	None          Refusal = iota
 	NotFound              // no such conversation, message or user
 	NotMember             // the actor, or the user named, is not a member
 	Forbidden             // the actor's role or the policy does not allow it
-	Exists                // there is one already
+	Exists                // it already exists
 	Gone                  // it was destroyed, expired or recalled
-	Limit                 // more than the policy or the house allows
-	TooOld                // a retry older than the token window: whether it was done is not known any more
+	Limit                 // a limit of the policy or the server is exceeded
+	TooOld                // a retry is older than the idempotency window, so its outcome is unknown
 	Conflict              // another device or session holds it
-	Muted                 // the user or the conversation may not speak now
-	Invalid               // can never succeed as it stands
+	Muted                 // the user or the conversation is muted
+	Invalid               // the command is invalid, and a retry cannot succeed
 	StartOver             // the position is not in the log any more, or never was
-	Moved                 // the slot is not this shard's
+	Moved                 // the slot belongs to another shard
 	Blocked               // the user does not want to be added
-	Backlogged            // too much waits to be told to another slot: ask again later
+	Backlogged            // the outbox backlog for a target slot is full; retry later
 	SignedOut             // the session token was issued before the user was signed out everywhere
-	NeedOwner             // he is the owner, and the conversation must keep one
-	Banned                // the conversation does not let the user in
-	BlockListFull         // the conversation blocks as many users as it may
-	MuteListFull          // the conversation mutes as many users as it may
-	MutedForNow           // the user may not speak until some time; Muted is for ever
-	BannedUser            // the app does not let the user sign in
-	Sealed                // the shard is split or merged just now: its heir takes the command
+	NeedOwner             // the user is the owner, and the conversation must keep one
+	Banned                // the user is banned from the conversation
+	BlockListFull         // the conversation's block list is full
+	MuteListFull          // the conversation's mute list is full
+	MutedForNow           // the user is muted temporarily; Muted has no end time
+	BannedUser            // the user is banned from signing in to the app
+	Sealed                // the shard is being split or merged; retry at the child shard
 	TooSoon               // slow mode, for [Result.RetryAfter]; or a room's message budget
 	refusalEnd
 )
@@ -47,10 +47,10 @@ func (r Refusal) String() string {
 	return fmt.Sprintf("refusal %d", uint8(r))
 }
 
-// RefusedError is how a query says no. The rules are the same as for commands.
+// RefusedError is a query's refusal. The rules are the same as for commands.
 type RefusedError struct {
 	Refusal Refusal
-	Text    string // for people
+	Text    string // human-readable explanation
 }
 
 func (e *RefusedError) Error() string {

@@ -4,8 +4,8 @@ package kernel
 
 import "syscall"
 
-// reserve returns zeroed memory outside of the Go heap, which costs nothing until it is touched.
-// If the system refuses, the memory is the heap's.
+// reserve returns zeroed memory outside the Go heap, which costs nothing until it is touched. If mmap fails, it falls
+// back to the heap.
 func reserve(size int) (memory []byte, free func()) {
 	memory, err := syscall.Mmap(-1, 0, size, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_PRIVATE)
 	if err != nil {

@@ -9,37 +9,37 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Result is the answer to one command. All replicas agree on it; a success is
-// remembered with the command's token, so that a retry gets it again.
+// Result is the outcome of one command, on which all replicas agree. A successful result is stored under the command's
+// idempotency key, so that a retry gets the same result.
 type Result struct {
-	Refusal Refusal // None: the command was done
-	Text    string  // of a refusal, for people
-	Again   bool    // the answer was remembered: nothing was done this time
-	Existed bool    // of a create: it was there already
+	Refusal Refusal // None if the command succeeded
+	Text    string  // human-readable explanation of a refusal
+	Again   bool    // the command was a retry, and this is the stored result
+	Existed bool    // for a create: it already existed
 
 	Conversation wire.ConversationID
 	MessageID    wire.MessageID
 	Seq          wire.Seq
-	Offset       wire.Offset // of the entry that the command made; 0: none
-	Timestamp    int64       // of the message or the change, milliseconds since 1970
+	Offset       wire.Offset // offset of the log entry that the command added; 0 for none
+	Timestamp    int64       // time of the message or the change, in milliseconds since 1970
 	Users        []UserResult
 	Login        uint64 // number of the login that took the tag; also [Result.RelationVersion] and [Result.ClaimNumber]
 	Count        uint64 // how many rows the command dealt with; also [Result.ShownTime]
 	More         bool   // a sweep or a trim has more to do
 
-	Conversations []wire.ConversationID // of a unique conversation: the candidates, oldest first
-	Data          []byte                // of an update: what Entry.Changed tells
+	Conversations []wire.ConversationID // for a unique conversation: the candidates, oldest first
+	Data          []byte                // for an update: the changes, as in Entry.Changed
 }
 
 // RelationVersion returns, for a change to the relationship of two users, the version that their
 // contacts reach once the outbox is delivered. It is 0 if nothing changed.
 func (r *Result) RelationVersion() uint64 { return r.Login }
 
-// ShownTime returns, for a send, the time that the native protocol shows. Count says how many
-// milliseconds the timestamp is ahead of it, which happens behind a message from a wrong clock.
+// ShownTime returns, for a send, the time that the native protocol shows. Count holds how many milliseconds Timestamp
+// is ahead of that time. It is nonzero after an earlier message was stamped by a wrong clock.
 func (r *Result) ShownTime() int64 { return r.Timestamp - int64(r.Count) }
 
-// RetryAfter returns, for the refusal [TooSoon], how long it lasts. It is 0 for any other result.
+// RetryAfter returns how long to wait after the refusal [TooSoon]. It is 0 for any other result.
 func (r *Result) RetryAfter() time.Duration {
 	if r.Refusal != TooSoon {
 		return 0
@@ -50,7 +50,7 @@ func (r *Result) RetryAfter() time.Duration {
 // ClaimNumber returns, for a claim of a unique value, the number of the claim that holds the value.
 func (r *Result) ClaimNumber() uint64 { return r.Login }
 
-// UserResult is what a command about several users came to for one of them.
+// UserResult is one user's outcome in a command about several users.
 type UserResult struct {
 	User    wire.UserID
 	Refusal Refusal

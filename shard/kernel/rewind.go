@@ -6,19 +6,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MaxAheadMillis is how far a time may be ahead before it counts as wrong. Less passes by itself.
+// MaxAheadMillis is how far a time may be ahead before it counts as wrong. A smaller error resolves itself as real time
+// catches up.
 const MaxAheadMillis = 10_000
 
 // RewindLevel is the format level from which a shard's time can go back.
 const RewindLevel = 16
 
-// Rewind sets back the time of a shard that is more than [MaxAheadMillis] ahead, from the next entry
-// on. Otherwise it takes one step of the repair that follows a rewind. It is harmless to repeat.
-// Result.More says that the repair has not finished.
+// Rewind sets back the time of a shard that is more than [MaxAheadMillis] ahead, starting with the next entry. If the
+// shard is not ahead, it performs one step of the repair that follows a rewind. It is safe to repeat. Result.More means
+// that the repair has not finished.
 //
-// A shard's time is the highest timestamp of its entries, so a wrong clock can leave it in the future.
-// Its time then stands still, and its timers are late. A leader whose own time is not in doubt corrects
-// that in two stages:
+// A shard's time is the highest timestamp of its entries, so a wrong clock can leave it in the future. Its time then
+// stands still, and its timers are late. A leader with a trusted clock corrects this in two stages:
 //
 //  1. When the shard has stayed ahead for 7 s, it proposes a Rewind, which sets the time to
 //     [Rewind.Target].
@@ -35,7 +35,7 @@ const RewindLevel = 16
 // each command brings its own time. A restore gives a future-dated change of an app the time of the
 // next change.
 type Rewind struct {
-	Slot wire.Slot // any of the shard's
+	Slot wire.Slot // any slot of the shard
 	Now  int64     // the trusted time, in milliseconds since 1970
 }
 
@@ -53,8 +53,8 @@ func (c *Rewind) Append(b []byte) []byte {
 // Decode implements [Command].
 func (c *Rewind) Decode(in *bin.Reader) { c.Slot, c.Now = ReadSlot(in), in.Varint() }
 
-// Target returns the time to go back to, in an entry that its leader proposed with a stamp. The
-// later of the two counts, because the command may be old, or may have reached another leader.
+// Target returns the time to rewind to, given the leader's timestamp on the entry. It takes the later of that timestamp
+// and Now, because the command may be old, or may have reached another leader.
 func (c *Rewind) Target(proposed int64) int64 {
 	if mutant.On(mutant.StaleRewind) { // a planted bug, see package mutant
 		return c.Now
@@ -71,7 +71,7 @@ func (c *Rewind) apply(t *Txn) Result {
 	if jumps.Repairing() {
 		step := repairStep{repairs: t.rowRepairs(), slots: repairSlots, rows: repairRows}
 		jumps.Cursor = string(step.run(t, []byte(jumps.Cursor), t.rng.Last))
-		// The filter has dropped keys by the wrong time, and their rows count again.
+		// The filter has expired keys based on the wrong time. Their rows are valid again, so bypass it.
 		if !mutant.On(mutant.RewindKeepsFilter) { // a planted bug, see package mutant
 			t.core.tokens.completeFrom = max(t.core.tokens.completeFrom, t.Stamp+tokenMillis)
 		}
@@ -79,13 +79,13 @@ func (c *Rewind) apply(t *Txn) Result {
 	return Result{More: jumps.Repairing()}
 }
 
-// InFuture reports whether a stored time of an event can only have come from a wrong clock. It is
+// InFuture reports whether an event's stored time is so far ahead that it must have come from a wrong clock. It is
 // always false below [RewindLevel].
 func (t *Txn) InFuture(millis int64) bool {
 	return t.AtLevel(RewindLevel) && millis > t.Stamp+MaxAheadMillis
 }
 
-// Jumps returns what the shard remembers of jumps of its time.
+// Jumps returns the shard's record of time jumps.
 func (t *Txn) Jumps() TimeJumps { return t.core.record.Jumps }
 
 // Monotonic returns a count of milliseconds that never goes back, for versions. It equals the stamp

@@ -8,7 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// One step of a repair visits at most so many slots, and about so many rows. Apply depends on both.
+// One step of a repair visits at most repairSlots slots and about repairRows rows. Both values affect the result of
+// apply, so they must be the same on all replicas.
 const (
 	repairSlots = 256
 	repairRows  = 1000
@@ -19,9 +20,9 @@ type RowRepair func(key, value []byte) int
 
 // Repairer is implemented by [Subjects] whose rows need a repair after a [Rewind].
 type Repairer interface {
-	// RowRepairs returns a new map with the repair of each table that has one.
+	// RowRepairs returns a new map with the repair function of each table that has one.
 	RowRepairs() map[byte]RowRepair
-	// RepairTimer is called for each timer that is not due, and returns when it should be.
+	// RepairTimer is called for each timer that is not yet due, and returns its corrected due time.
 	RepairTimer(w Timer) (due int64)
 }
 
@@ -32,7 +33,8 @@ type repairStep struct {
 	rows    int
 }
 
-// run visits the rows from a cursor on, and returns the next cursor, or nil after the slot end.
+// run visits rows starting at cursor, and returns the next cursor. It returns nil once it has finished the slot given
+// by end.
 func (s repairStep) run(t *Txn, cursor []byte, end wire.Slot) []byte {
 	repairs, budget := s.repairs, s.rows
 	tables := slices.Sorted(maps.Keys(repairs))
@@ -59,7 +61,7 @@ func (s repairStep) run(t *Txn, cursor []byte, end wire.Slot) []byte {
 	return AppendTable(nil, last+1, 0)
 }
 
-// keysFrom returns the first keys with a prefix that are not before a cursor.
+// keysFrom returns up to limit keys with a prefix, starting at cursor.
 func (t *Txn) keysFrom(prefix, cursor []byte, limit int) (keys [][]byte) {
 	lo, hi := slices.MaxFunc([][]byte{prefix, cursor}, bytes.Compare), PrefixEnd(prefix)
 	if bytes.Compare(lo, hi) < 0 {
@@ -104,12 +106,12 @@ func (t *Txn) repairRandomToken(key, value []byte) int {
 		return 0
 	}
 	scope, rest, err := SplitKey(key)
-	if err != nil || len(rest) <= halfBytes {
+	if err != nil || len(rest) <= bucketNumberBytes {
 		t.Fail(err)
 		return 0
 	}
 	t.Delete(key)
-	m := tokenMemory{t: t, token: Token{Random: string(rest[halfBytes:])}, scope: scope, Answers: Answers{Random: KeyTable(key)}}
-	m.rememberRandom(&row.result)
+	m := deduplicator{t: t, token: Token{Random: string(rest[bucketNumberBytes:])}, scope: scope, Answers: Answers{Random: KeyTable(key)}}
+	m.storeRandom(&row.result)
 	return 1
 }

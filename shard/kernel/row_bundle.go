@@ -5,33 +5,33 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Bundle is a row that several commands of one entry add to, and that is written once. A row
-// costs the store far more than its bytes do.
+// Bundle is a row that several commands of one entry append to, and that is written only once. This pays off because
+// the store's cost per row is far higher than its cost per byte.
 //
-// Until it is written no read finds it. So only a [Bundler] may open one, and all bundles of
-// a slot are written before another kind of command comes to it, and when the entry ends.
+// An open bundle is invisible to reads, so only a [Bundler] may open one. A slot's bundles are written before any other
+// kind of command runs in that slot, and at the end of the entry.
 //
 // The sends of one entry thus write one row of unread exceptions for each sender, and one row of
 // responses for every 16 command numbers of a client. Bundled responses are stored at the ring position
 // of the last of them, so none is overwritten while it can still be retried.
 type Bundle struct{ Key, Value []byte }
 
-// Open tells whether the row is not written yet, and may be added to.
+// Open reports whether the row is still unwritten and can be appended to.
 func (b *Bundle) Open() bool { return b.Key != nil }
 
 // Bundler is a command that reads no row of an open [Bundle].
 type Bundler interface{ Bundles() }
 
-// bundles is what a transaction knows of them.
+// bundles is a transaction's bundling state.
 type bundles struct {
-	inEntry   bool // the entry's version has them
-	inCommand bool // and the command is a Bundler
+	inEntry   bool // the entry's version allows bundles
+	inCommand bool // inEntry is set, and the current command is a Bundler
 	opened    []*Bundle
-	free      []Bundle // the memory of those that were written
+	free      []Bundle // buffers of written bundles, for reuse
 }
 
-// OpenBundle puts a copy of a row into a bundle, after it has written the row that was there.
-// Where the command may not bundle, the new row is written too, and the bundle stays closed.
+// OpenBundle writes b if it is open, and then reopens it with a copy of the given row. If the current command may not
+// bundle, the row is written at once and b stays closed.
 func (t *Txn) OpenBundle(b *Bundle, key, value []byte) {
 	t.WriteBundle(b)
 	if !t.bundles.inCommand {
@@ -53,8 +53,9 @@ func (t *Txn) WriteBundle(b *Bundle) {
 	}
 }
 
-// bundleFor readies the bundles for a command to a slot, or to several.
-func (t *Txn) bundleFor(c Command, slot wire.Slot, several bool) {
+// prepareBundles writes the open bundles that the command might read: those of its slot, or all of them if it addresses
+// several slots.
+func (t *Txn) prepareBundles(c Command, slot wire.Slot, several bool) {
 	_, bundler := c.(Bundler)
 	t.bundles.inCommand = t.bundles.inEntry && bundler
 	switch {
@@ -66,7 +67,8 @@ func (t *Txn) bundleFor(c Command, slot wire.Slot, several bool) {
 	}
 }
 
-// WriteBundlesOf writes those of a slot. A command calls it before it reads in another slot than its subject's.
+// WriteBundlesOf writes the open bundles of a slot. A command must call it before it reads from a slot other than its
+// subject's.
 func (t *Txn) WriteBundlesOf(slot wire.Slot) {
 	for _, b := range t.bundles.opened {
 		if b.Open() && KeySlot(b.Key) == slot {
@@ -75,7 +77,7 @@ func (t *Txn) WriteBundlesOf(slot wire.Slot) {
 	}
 }
 
-// writeBundles writes all that are open.
+// writeBundles writes all open bundles.
 func (t *Txn) writeBundles() {
 	for _, b := range t.bundles.opened {
 		t.WriteBundle(b)

@@ -1,21 +1,18 @@
 package kernel
 
-// Cache keeps what apply has decoded, by the row's key, in two generations:
-// when the young one is full it becomes the old one, and the old one goes, or
-// moves to a [PackedCache]. A value that is used moves to the young one, so what
-// is in use stays.
+// Cache holds the rows that apply has decoded, by key, in two generations. When the young generation is full, it
+// becomes the old one. The previous old generation is then dropped, or moved to a [PackedCache]. A hit promotes a value
+// to the young generation, so values in use stay cached.
 //
-// Values are pointers that apply changes in place, which is write-through as
-// long as nothing is dropped between a change and its row: [Cache.Rotate] is
-// called only between two calls of Apply, when each change has its row, gathered
-// or in the store. After a failed commit the [Core] refuses to go on, so a value
-// never outlives a change that was not written.
+// Values are pointers that apply changes in place. This is safe only if no value is evicted between a change and the
+// write of its row. So [Cache.Rotate] is called only between two calls of Apply, when every change has been written to
+// the batch or the store. A failed commit stops the [Core], so a value with an unwritten change is never used again.
 type Cache[V any] struct {
 	young, old map[string]*V
-	limit      int // of one generation
+	limit      int // size of one generation
 
-	// A packed copy may be outdated while a generation has the value. It is replaced when the value leaves.
-	packed  *PackedCache // nil: values that leave are lost
+	// A packed copy may be stale while a generation holds the value. It is replaced when the value is evicted.
+	packed  *PackedCache // if nil, evicted values are discarded
 	codec   Codec[V]
 	hasher  keyHasher
 	scratch []byte
@@ -36,11 +33,11 @@ type Codec[V any] struct {
 	Pack func(b []byte, v *V) []byte
 	// Unpack reads what Pack wrote. The value must share nothing with either argument.
 	Unpack func(key, b []byte) (*V, error)
-	// Fail is told if Unpack fails, which is a bug.
+	// Fail is called if Unpack fails, which is a bug.
 	Fail func(error)
 }
 
-// NewCache returns a cache whose generations have at least so many values.
+// NewCache returns a cache that starts a new generation once the current one exceeds limit values.
 func NewCache[V any](limit int) *Cache[V] { return NewTieredCache(limit, nil, Codec[V]{}) }
 
 // NewTieredCache is [NewCache] with a second tier, which may be nil.
@@ -82,10 +79,10 @@ func (c *Cache[V]) unpack(key []byte) *V {
 	return v
 }
 
-// Put keeps the value of a row.
+// Put caches the value of a row.
 func (c *Cache[V]) Put(key []byte, v *V) { c.young[string(key)] = v }
 
-// Drop forgets the value of a row.
+// Drop removes the value of a row.
 func (c *Cache[V]) Drop(key []byte) {
 	delete(c.young, string(key))
 	delete(c.old, string(key))
@@ -121,7 +118,7 @@ func (c *Cache[V]) packOld() {
 	}
 }
 
-// Clear forgets everything. Packed values become unreachable, and are evicted in time.
+// Clear empties the cache. Its packed values become unreachable, and are eventually evicted.
 func (c *Cache[V]) Clear() {
 	c.young, c.old, c.hasher = map[string]*V{}, map[string]*V{}, newKeyHasher()
 }

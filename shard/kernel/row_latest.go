@@ -6,15 +6,15 @@ import (
 	"slices"
 )
 
-// A [TableHint.Latest] table has one cached row for each subject, so the cache does not grow with the
-// table. It is the row that was written last or, without one, read first:
+// A [TableHint.Latest] table has one cached row for each subject, so the cache does not grow with the table. That row
+// is the last one written or, if there is none, the first one read. It is encoded as:
 //
 //	| n, 1 | key after the subject, n | value |
 //
-// A larger one than maxLatestBytes is read from the store.
+// A row larger than maxLatestBytes is not cached.
 const maxLatestBytes = 512
 
-// appendLatest returns nil for a row that is not cached.
+// appendLatest appends a row's cached form. It returns nil if the row cannot be cached.
 func appendLatest(b, suffix, value []byte) []byte {
 	if len(value) == 0 || len(suffix) > math.MaxUint8 || 1+len(suffix)+len(value) > maxLatestBytes {
 		return nil
@@ -39,7 +39,7 @@ func (m *rowMemory) latest(dst, key []byte) (value []byte, known bool) {
 	return slices.Delete(value, start, end), true
 }
 
-// fillLatest takes a row that was read from the store.
+// fillLatest caches a row that was read from the store.
 func (m *rowMemory) fillLatest(key, value []byte) {
 	var scratch [maxLatestBytes]byte
 	subject, v := FilterSubject.of(key), m.slotVersion(key)
@@ -48,7 +48,8 @@ func (m *rowMemory) fillLatest(key, value []byte) {
 	}
 }
 
-// writeLatest takes a row of a commit. Nobody may ever read it, so it must not displace the rows that apply needs.
+// writeLatest caches a row that is being committed. The row may never be read, so it must not displace the rows that
+// apply needs.
 func (m *rowMemory) writeLatest(applied uint64, key, value []byte) {
 	subject, v := FilterSubject.of(key), m.slotVersion(key)
 	if subject == nil || v == nil {

@@ -12,35 +12,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// rowMemory answers reads without the store: from the node's [PackedCache], to which each commit is
-// written through, and from its [KeyFilter].
+// rowMemory serves reads without the store. It uses the node's [PackedCache], to which each commit is written through,
+// and the node's [KeyFilter].
 //
-// A value describes the store after one commit, and stays right for a [View] of that commit while
-// later ones are made. The filter only gains keys, and a cached row is used only if its slot was not
-// written since. Only apply changes a rowMemory; views get a copy, and cache what they read.
+// A rowMemory value describes the store after one commit. It stays valid for a [View] of that commit during later
+// commits, because the filter only gains keys, and a cached row is used only if its slot has not been written since.
+// Only apply changes a rowMemory. Views get a copy, and add the rows that they read to the shared cache.
 type rowMemory struct {
-	applied, chain uint64 // of the commit
+	applied, chain uint64 // identify the commit
 
 	hints  *TableHints
 	slots  wire.SlotRange
-	hasher keyHasher // a new one makes everything from before unreachable
+	hasher keyHasher // replacing it makes all earlier cache entries unreachable
 
 	packed   *PackedCache // nil: no rows are cached
 	versions []slotVersion
 
 	filter     *KeyFilter // nil: there is none
-	generation uint64     // of the filter
+	generation uint64     // the filter generation that holds this shard's keys
 	loaded     []byte     // all keys below this one are in that generation; nil: all are
-	loading    bool       // a step reads further keys, and misses those that are written meanwhile
+	loading    bool       // a load step is running, and will miss keys that are written meanwhile
 
 	lists  *keyLists  // only for apply
 	listed listedKeys // only for views
 }
 
-// slotVersion tells a reader whether the cached rows of a slot are still those of its commit.
+// slotVersion lets a reader check that a slot's cached rows still match the reader's commit.
 type slotVersion struct {
-	applied atomic.Uint64 // of the last commit that wrote one; stored before the cache is changed
-	epoch   atomic.Uint64 // is part of their keys, so that a range deletion can drop them all
+	applied atomic.Uint64 // last commit that wrote a cached row; stored before the cache is changed
+	epoch   atomic.Uint64 // part of the cache keys, so that a range deletion can invalidate them all
 }
 
 func newRowMemory(slots wire.SlotRange, opts *Options) rowMemory {
@@ -52,7 +52,7 @@ func newRowMemory(slots wire.SlotRange, opts *Options) rowMemory {
 	return m
 }
 
-// describes reports whether the store's record is that of the memory's commit.
+// describes reports whether m corresponds to the commit that wrote r.
 func (m *rowMemory) describes(r *Record) bool { return m.applied == r.Applied && m.chain == r.Chain }
 
 // slotVersion returns the version of a key's slot, or nil if none of its rows are cached.
@@ -90,7 +90,8 @@ func (m *rowMemory) cached(dst, key []byte, v *slotVersion) ([]byte, bool) {
 	return value, true
 }
 
-// get appends a row's value to dst, if it knows the row. It returns nil for one that is absent.
+// get appends a row's value to dst. If known is false, the caller must read the store. Otherwise a nil value means that
+// the row is absent.
 func (m *rowMemory) get(dst, key []byte) (value []byte, known bool) {
 	hint := m.hints.of(key)
 	if hint.Latest {
@@ -121,8 +122,8 @@ func (m *rowMemory) groupOf(lo, hi []byte) []byte {
 // isEmpty reports whether the range [lo, hi) is known to have no rows.
 func (m *rowMemory) isEmpty(lo, hi []byte) bool { return m.lacks(m.groupOf(lo, hi)) }
 
-// scanBack scans as much of [lo, hi) as it can, and returns the end of what is left to scan, or nil if
-// nothing is. load is asked for a tail that is not cached.
+// scanBack scans [lo, hi) backwards as far as the cached tail reaches. It returns the upper bound of the range that
+// remains to be scanned, or nil if the scan is complete. It calls load if the tail is not cached.
 func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load func(group []byte) tail) []byte {
 	group := m.groupOf(lo, hi)
 	if m.lacks(group) {
@@ -141,7 +142,7 @@ func (m *rowMemory) scanBack(lo, hi []byte, f func(key, value []byte) bool, load
 	return tail(t).scanBack(group, lo, hi, f)
 }
 
-// lacks reports whether the filter knows that no key has a part.
+// lacks reports whether the filter proves that no key has the given [FilterPart].
 func (m *rowMemory) lacks(part []byte) bool {
 	if part == nil || m.filter == nil || !m.slots.Contains(KeySlot(part)) || m.loaded != nil && KeySlot(part) >= KeySlot(m.loaded) {
 		return false
@@ -150,9 +151,9 @@ func (m *rowMemory) lacks(part []byte) bool {
 	return g.number == m.generation && !g.mayHave(maphash.Bytes(m.hasher[0], part))
 }
 
-// read caches a row that was read from the store, unless its slot was written after the memory's commit;
-// nil: the row is absent.
-func (m *rowMemory) read(key, value []byte) {
+// cacheRead caches a row that was read from the store, unless its slot was written after the memory's commit. A nil
+// value means that the row is absent.
+func (m *rowMemory) cacheRead(key, value []byte) {
 	// An empty cached value stands for an absent row, so an empty row is never cached.
 	if v := m.version(key); v != nil && (value == nil || len(value) > 0) {
 		m.fill(key, value, v)
@@ -165,7 +166,7 @@ func (m *rowMemory) fill(key, value []byte, v *slotVersion) {
 	m.packed.fill(m.cacheKey(key, v), value, func() bool { return v.applied.Load() <= m.applied })
 }
 
-// write takes a row of a commit before the store does; nil: it is deleted.
+// write updates the cache, the lists and the filter, before a row is committed to the store. A nil value is a deletion.
 func (m *rowMemory) write(applied uint64, key, value []byte) {
 	hint, existed := m.hints.of(key), false
 	part := hint.Filter.of(key)
@@ -205,7 +206,7 @@ func (m *rowMemory) filterNeeds(slot wire.Slot, existed bool) bool {
 	}
 }
 
-// deleteRange takes a range deletion before the rows of its commit.
+// deleteRange applies a range deletion. It must be called before write is called for the rows of the same commit.
 func (m *rowMemory) deleteRange(applied uint64, lo, hi []byte) {
 	m.lists.deleteRange(lo, hi)
 	switch hint, v := m.hints[KeyTable(lo)], m.slotVersion(lo); {
@@ -230,7 +231,7 @@ const (
 	seekRows = 16
 )
 
-// filterReplaced lets the filter grow if need be, and reports whether it has to be loaded anew.
+// filterReplaced grows the filter if needed, and reports whether the shard must load its keys into it again.
 func (m *rowMemory) filterReplaced() bool {
 	return m.filter != nil && m.filter.renewed().number != m.generation
 }
@@ -268,7 +269,8 @@ func (m *rowMemory) unloadedKeys(s store) (iterator, error) {
 	return it, nil
 }
 
-// loadFrom takes a step and closes the iterator. It returns the key at which the next step begins, or nil.
+// loadFrom performs one load step and closes the iterator. It returns the key at which the next step begins, or nil if
+// loading is complete.
 func (m *rowMemory) loadFrom(it iterator) (next []byte, _ error) {
 	next = m.addKeys(it)
 	if err := errors.Join(it.Error(), it.Close()); err != nil {

@@ -6,8 +6,8 @@ import (
 	"github.com/google/btree"
 )
 
-// mirror is a copy in memory of some rows of a table, in order. Outbox rows and most timers live for
-// moments, and finding them in the store would take a scan of each of its levels.
+// mirror is an ordered in-memory copy of some rows of a table. Outbox rows and most timers are short-lived, and finding
+// them in the store would take a scan of each of its levels.
 type mirror struct {
 	rows  mirrorTree
 	bytes int
@@ -21,14 +21,14 @@ func rowsOf(m *mirror) *btree.BTreeG[mirrorRow] { return m.rows.tree.(*btree.BTr
 type mirrorRow struct{ key, value []byte }
 
 const (
-	// maxMirrorBytes is some 20,000 rows. Those of a larger backlog are found in the store.
+	// maxMirrorBytes limits a mirror to about 20,000 rows. The rest of a larger backlog is read from the store.
 	maxMirrorBytes = 4 << 20
-	mirrorRowBytes = 80 // beside key and value
+	mirrorRowBytes = 80 // overhead per row
 )
 
 func (r mirrorRow) size() int { return len(r.key) + len(r.value) + mirrorRowBytes }
 
-// newMirror returns a mirror that is ordered by the keys from a byte on, and then by their beginnings.
+// newMirror returns a mirror that is ordered by key[from:], and then by the whole key.
 func newMirror(from int) mirror {
 	const degree = 8
 	return mirror{rows: mirrorTree{btree.NewG(degree, func(a, b mirrorRow) bool {
@@ -45,7 +45,7 @@ func (m *mirror) get(key []byte) []byte {
 	return r.value
 }
 
-// put copies a row, and reports whether there was room. If not, an older value is dropped.
+// put stores a copy of a row, and reports whether it fit. If it did not, any older value of the key is dropped.
 func (m *mirror) put(key, value []byte) bool {
 	if m.bytes+(mirrorRow{key, value}).size() > maxMirrorBytes {
 		m.delete(key)

@@ -7,16 +7,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Owner is whose a row is, as far as the kernel can tell from its key.
+// Owner describes what a row belongs to, as derived from its key.
 type Owner struct {
 	App wire.AppID
-	Row []byte    // the key itself, or of a timer the one that it is about; nil: the row is between slots
-	Ref OutboxRef // of a row between slots
+	Row []byte    // the key itself, or for a timer the key of its row; nil for outbox and inbox rows
+	Ref OutboxRef // set for outbox and inbox rows
 
-	Timer, Outbox bool // the row makes something happen
+	Timer, Outbox bool // the row is a timer or an outbox row, and so triggers an action
 }
 
-// OwnerOf reads the key of a row. It is false for one that is of no app, or malformed.
+// OwnerOf parses a row's key. It returns false if the key is malformed or belongs to no app.
 func OwnerOf(key []byte) (o Owner, ok bool) {
 	if len(key) < 4 {
 		return o, false
@@ -43,7 +43,8 @@ func OwnerOf(key []byte) (o Owner, ok bool) {
 	return o, in.Err() == nil && KeyTable(key) != TableRecord && KeyTable(key) <= tableInbox
 }
 
-// Adopt writes a row that another cluster has made, and that is not there. [OwnerOf] knows its key.
+// Adopt writes a row that was imported from another cluster. The row must not exist yet, and [OwnerOf] must accept its
+// key.
 func (t *Txn) Adopt(key, value []byte) {
 	switch table := KeyTable(key); {
 	case table == tableTimer:
@@ -64,22 +65,23 @@ func (t *Txn) Adopt(key, value []byte) {
 	t.Put(key, value)
 }
 
-// Discard deletes a row, also a timer or the answer to a command, but none of the outbox.
+// Discard deletes a row, which may be a timer or a stored command result. It must not be used for outbox rows.
 func (t *Txn) Discard(key []byte) {
 	if w, err := decodeTimerKey(key); err == nil {
-		t.core.halves.Drop(w.Row)
+		t.core.buckets.Drop(w.Row)
 	}
 	t.core.rings.Drop(key[:len(key)-1])
 	t.Delete(key)
 }
 
-// AnswerIn returns the first answer in a token's row: no later one names users.
+// AnswerIn returns the first result in the row of an idempotency key. Only the first result can name users.
 func AnswerIn(value []byte) (Result, error) {
 	row, err := decodeTokenRow(value)
 	return row.result, err
 }
 
-// WithAnswer returns a token's row, which [AnswerIn] could read, with another first answer.
+// WithAnswer returns the row of an idempotency key with its first result replaced by r. [AnswerIn] must have accepted
+// the row.
 func WithAnswer(value []byte, r *Result) []byte {
 	row, _ := decodeTokenRow(value)
 	row.result = *r

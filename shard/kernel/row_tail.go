@@ -6,14 +6,16 @@ import (
 	"slices"
 )
 
-// tail is the last few rows of a group: the keys that share a [FilterPart]. It is cached as one value,
+// tail holds the last few rows of a group, which is the set of keys that share a [FilterPart]. It is cached as one
+// value:
 //
 //	| whole, 1 | n, 1 | key after the group, n | m, 1 | value, m | ... |
 //
-// with the rows in order. The group has no other row from the first of them on. If it is whole, it has none before.
+// The rows are in key order, with no gaps up to the end of the group. If whole is set, the tail contains the entire
+// group.
 type tail []byte
 
-// maxTailBytes is some 20 unread exceptions, or 4 memberships.
+// maxTailBytes fits about 20 unread exceptions, or 4 memberships.
 const maxTailBytes = 240
 
 // tailLimits returns how large a group's tail may be, and how many of its rows are read from the store at once.
@@ -21,19 +23,20 @@ func (m *rowMemory) tailLimits(group []byte) (size, rows int) {
 	if m.hints.of(group).Filter == FilterKind { // a page of an index, such as 50 chats of a list
 		return maxPackedBytes, 64
 	}
-	return maxTailBytes, 4 // each may lie in another block
+	return maxTailBytes, 4 // few rows, because each may be in a different block
 }
 
 func (t tail) whole() bool { return t[0] == 1 }
 
-// row reads the row at an offset, and returns the next one's.
+// row decodes the row at an offset, and also returns the offset of the next row.
 func (t tail) row(at int) (suffix, value []byte, next int) {
 	end := at + 1 + int(t[at])
 	next = end + 1 + int(t[end])
 	return t[at+1 : end], t[end+1 : next], next
 }
 
-// with changes a row in place; a nil value deletes it. It returns nil if nothing is known any more.
+// with sets a row in place. A nil value deletes the row. It returns nil if the tail ends up empty and not whole,
+// because it then holds no information.
 func (t tail) with(suffix, value []byte, limit int) tail {
 	at, end := 1, 1
 	for ; at < len(t); at = end {
@@ -47,7 +50,7 @@ func (t tail) with(suffix, value []byte, limit int) tail {
 		}
 	}
 	switch {
-	case end == 1 && !t.whole(): // before what it knows
+	case end == 1 && !t.whole(): // the key sorts before the cached rows
 		return t
 	case value == nil:
 		t = slices.Delete(t, at, end)
@@ -69,8 +72,8 @@ func (t tail) with(suffix, value []byte, limit int) tail {
 	return t
 }
 
-// scanBack calls f with its rows in [lo, hi), the last first. It returns the end of what is left to scan, or
-// nil if nothing is.
+// scanBack calls f for the tail's rows in [lo, hi), in descending order. It returns the upper bound of the range that
+// remains to be scanned, or nil if the scan is complete.
 func (t tail) scanBack(group, lo, hi []byte, f func(key, value []byte) bool) []byte {
 	offsets := make([]int, 0, 24)
 	for at := 1; at < len(t); _, _, at = t.row(at) {
@@ -89,15 +92,15 @@ func (t tail) scanBack(group, lo, hi []byte, f func(key, value []byte) bool) []b
 	switch {
 	case t.whole():
 		return nil
-	case bytes.Compare(key, hi) < 0: // that of the first row
+	case bytes.Compare(key, hi) < 0: // key is now that of the tail's first row
 		return key
 	default:
 		return hi
 	}
 }
 
-// writeTail takes a row of a commit, before its key is entered into the filter. It reports whether the
-// group is known to have had rows.
+// writeTail updates a group's tail for a row that is being committed. It must be called before the key is added to the
+// filter. It reports whether the group is known to have had rows before.
 func (m *rowMemory) writeTail(v *slotVersion, group, key, value []byte) (existed bool) {
 	var scratch [maxPackedBytes + 2 + maxTailBytes]byte
 	at := m.cacheKey(group, v)

@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Scrub is the command that compares replicas' rows of some slots: each replica
-// hashes them as they are right after the command. It changes nothing.
+// Scrub is the command that compares replicas. Each replica hashes the rows of the given slots as they are right after
+// the command. It changes nothing.
 type Scrub struct {
 	Slots wire.SlotRange
-	ID    uint64 // names the scrub in what replicas report
+	ID    uint64 // identifies the scrub in the replicas' reports
 
-	Index uint64 // of the entry; set when the scrub is handed to Options.ScrubAt
+	Index uint64 // index of the entry; set before the scrub is passed to Options.ScrubAt
 	it    iterator
 }
 
@@ -47,8 +47,8 @@ func (c *Scrub) apply(t *Txn) Result {
 	return Result{}
 }
 
-// startScrub opens the iterator over the slots' rows as they are now, right
-// after the entry's commit. It returns false if nobody wants them.
+// startScrub opens an iterator over the slots' rows. It must be called right after the entry's commit. It returns false
+// if Options.ScrubAt is not set.
 func (s *Core) startScrub(c *Scrub) (bool, error) {
 	if s.opts.ScrubAt == nil {
 		return false, nil
@@ -62,9 +62,9 @@ func (s *Core) startScrub(c *Scrub) (bool, error) {
 	return true, nil
 }
 
-// Hash returns a hash over all rows of the slots but the shard's record. It calls
-// pace after each row with its size, so that the caller can slow it down; false
-// stops it with ok false. It is called once, from any goroutine.
+// Hash returns a hash of all rows in the slots, except the shard's record. After each row it calls pace with the row's
+// size, so that the caller can throttle it. If pace returns false, Hash stops and ok is false. Hash may be called once,
+// from any goroutine.
 func (c *Scrub) Hash(pace func(bytes int) bool) (hash uint64, ok bool, err error) {
 	var d xxhash.Digest
 	d.Reset()
@@ -93,7 +93,7 @@ func (c *Scrub) Hash(pace func(bytes int) bool) (hash uint64, ok bool, err error
 	return d.Sum64(), true, nil
 }
 
-// Close lets go of the rows. It must be called once for each Scrub handed out.
+// Close releases the iterator. It must be called once for each Scrub passed to Options.ScrubAt.
 func (c *Scrub) Close() error {
 	if err := c.it.Close(); err != nil {
 		return fmt.Errorf("end the scrub of slots %s: %w", c.Slots, err)

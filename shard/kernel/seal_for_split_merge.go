@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Seal ends a shard: no row changes after it, and every command is refused with [Sealed]. So all
-// replicas that have applied it hold the same rows, from which other shards can begin.
+// Seal freezes a shard for a split or merge. No row changes after it, and every command is refused with [Sealed]. All
+// replicas that have applied it therefore hold the same rows, from which the child shards start.
 type Seal struct {
-	Slots wire.SlotRange // all of the shard's
+	Slots wire.SlotRange // must be the shard's whole range
 }
 
 func (*Seal) Kind() Kind { return KindSeal }
@@ -34,11 +34,12 @@ func (c *Seal) apply(t *Txn) Result {
 	return Result{}
 }
 
-// HeirTerm is the term of the entry at which an heir begins.
+// HeirTerm is the Raft term at which the child of a split or merge starts.
 const HeirTerm = 1
 
-// Heir returns the record of a shard that begins with the rows of sealed ones, as if from a
-// snapshot. Its indexes and its time go on above theirs, and a fork of theirs stays one.
+// Heir returns the initial record of a child shard, which starts from the rows of its sealed parents as if from a
+// snapshot. Its index and time continue from the highest of its parents. Its chain derives from theirs, so a divergence
+// between replicas of a parent remains detectable.
 func Heir(configuration []byte, parents ...Record) Record {
 	r := Record{Term: HeirTerm, Configuration: configuration, Jumps: inheritJumps(parents), Backfill: inheritBackfill(parents)}
 	var chains []byte

@@ -1,28 +1,27 @@
 package kernel
 
-// Subjects is what a [Core] keeps the rows of: conversations, users, documents.
-// It is called by whoever calls [Core.Apply], with the state's lock held, and
-// changes rows through the [Txn] that it got in the beginning.
+// Subjects is the domain logic on top of a [Core], such as conversations, users and documents. Its methods run on the
+// goroutine of [Core.Apply], with the Core's lock held. They change rows through the [Txn] that [Open] passed to their
+// constructor.
 type Subjects interface {
-	// New returns a command of a kind to decode into, or nil for one that is not
-	// known. It is used up when New is called again.
+	// New returns a command to decode into, or nil for an unknown kind. The command is valid only until the next call
+	// of New.
 	New(k Kind) Command
-	// Apply refuses or changes, and answers. The dispatcher has already looked the
-	// token up and remembers the answer.
+	// Apply executes or refuses a command, and returns its result. The kernel checks the idempotency key before the
+	// call, and stores the result after it.
 	Apply(c Command, h *Header) Result
-	// Sweep does what a timer of the subjects is for. A refusal has it tried again.
+	// Sweep runs one of the subjects' timers. After a refusal, the timer is retried later.
 	Sweep(w Timer) Refusal
-	// Take is the effect of a row of another slot's outbox, and tells whether it had
-	// one. It must write no outbox row: an effect of an effect would let two slots
-	// call each other for ever.
+	// Take applies a row from another slot's outbox, and reports whether it changed anything. It must not write outbox
+	// rows, or two slots could trigger each other forever.
 	Take(o *OutboxRow) bool
 
 	// Begin begins an entry, and End ends it.
 	Begin()
 	End()
-	// Done ends a call of Apply. What it returns, if anything, is called when the lock
-	// is free and the entries can be read.
+	// Done is called at the end of [Core.Apply]. It may return a callback, which runs after the lock is released and
+	// the entries are visible to queries.
 	Done() func()
-	// Forget drops what is in memory of rows: they are others now.
+	// Forget drops all cached rows, because they may no longer match the store.
 	Forget()
 }

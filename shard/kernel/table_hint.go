@@ -5,7 +5,7 @@ import (
 	"math"
 )
 
-// TableHint says how the rows of a table are read. It changes only what is asked of the store.
+// TableHint describes the access pattern of a table. It affects only which reads reach the store, never their results.
 type TableHint struct {
 	// Cached rows are small and read again and again. They are kept in the [PackedCache].
 	Cached bool
@@ -13,37 +13,38 @@ type TableHint struct {
 	Recent bool
 	// Filter is the part of each key that is entered into the [KeyFilter].
 	Filter FilterPart
-	// Tail is for a table that is scanned backwards for a few small rows. The last rows among those with
-	// one Filter part are kept in the [PackedCache]. It excludes Cached.
+	// Tail is for a table that is scanned backwards for a few small rows. The [PackedCache] keeps the last rows of each
+	// group of keys that share a Filter part. It cannot be combined with Cached.
 	Tail bool
 	// Listed is for a table that is read across all slots and often has few rows. Its keys are kept in
 	// memory for [View.NextInTable].
 	Listed bool
-	// Latest keeps the last written row of each subject in the [PackedCache]. It excludes Cached and Tail.
+	// Latest keeps the last written row of each subject in the [PackedCache]. It cannot be combined with Cached or
+	// Tail.
 	Latest bool
-	// Kinds is for a cached and filtered table whose keys have a kind of row after the root. A kind's hint
-	// replaces the table's if it has [FilterKind].
+	// Kinds is for a cached and filtered table whose keys have a row kind byte after the root. A kind's hint replaces
+	// the table's hint if it has [FilterKind].
 	Kinds *TableHints
 }
 
-// alsoFiltersKey reports whether the filter has whole keys beside their Filter part.
+// alsoFiltersKey reports whether the filter holds whole keys in addition to their Filter part.
 func (h *TableHint) alsoFiltersKey() bool { return h.Filter == FilterKind && h.Cached }
 
-// FilterPart is the beginning of a key. The filter answers for a point read, and for a scan among the keys
-// that share this beginning.
+// FilterPart selects the key prefix that is added to the [KeyFilter]. The filter can then rule out a point read, or a
+// scan that stays within one such prefix.
 type FilterPart uint8
 
 // The parts.
 const (
 	FilterNone    FilterPart = iota
-	FilterKey                // all of it; for point reads only
+	FilterKey                // the whole key; for point reads only
 	FilterSubject            // up to the root
 	FilterName               // up to the id after the root, as in [Scope.NameNumber]
-	FilterKind               // up to the byte after the root; of Cached rows, also all of it
+	FilterKind               // up to the byte after the root; for Cached rows, also the whole key
 	filterRing               // up to the client instance after the root
 )
 
-// of returns the part of a key, or nil if the key is shorter.
+// of returns this prefix of a key, or nil if the key is too short.
 func (p FilterPart) of(key []byte) []byte {
 	const instanceBytes = len(Token{}.Instance)
 	var ids, fixed int
@@ -74,7 +75,7 @@ func (p FilterPart) of(key []byte) []byte {
 	return key[:end]
 }
 
-// shared returns the part that all keys in [lo, hi) have, or nil.
+// shared returns the prefix that all keys in [lo, hi) share, or nil.
 func (p FilterPart) shared(lo, hi []byte) []byte {
 	if part := p.of(lo); p != FilterKey && part != nil && (bytes.HasPrefix(hi, part) || isPrefixEnd(hi, part)) {
 		return part
@@ -110,7 +111,7 @@ func (h *TableHints) withKernelTables(answers []Answers) *TableHints {
 	return &all
 }
 
-// nextFiltered returns the first key after a key's table in which there is something to filter.
+// nextFiltered returns the start of the next filtered table after a key's table, in the same slot.
 func (h *TableHints) nextFiltered(key []byte) []byte {
 	for table := int(KeyTable(key)) + 1; table < len(h); table++ {
 		if h[table].Filter != FilterNone {

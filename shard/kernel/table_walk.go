@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// walkTables calls visit with the rows that some tables have in ascending ranges of slots. If it returns
-// false, the rest of that table in that slot is skipped. In a large store each slot costs a block of each
+// walkTables calls visit for the rows of the given tables in the given slot ranges, which must be ascending. If visit
+// returns false, the rest of that table in that slot is skipped. In a large store, each slot costs one block read per
 // level, so all tables are read in one pass. Empty slots cost nothing.
 func walkTables(db pebble.Reader, ranges []wire.SlotRange, tables []byte, visit func(key, value []byte) (bool, error)) error {
 	it, err := db.NewIter(nil)

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// TimeJumps is what a shard's [Record] keeps of jumps of its time. It is zero below [RewindLevel].
+// TimeJumps records the rewinds and forward leaps of a shard's time, in its [Record]. It is zero below [RewindLevel].
 // Times are in milliseconds since 1970.
 //
 //	| total | index | from | to | leap | n | cursor, n |
@@ -14,14 +14,14 @@ type TimeJumps struct {
 	Total  int64  // the sum of all rewinds, in milliseconds
 	Index  uint64 // the entry with the last rewind; 0 after a merge
 	From   int64  // the time before the last rewind
-	To     int64  // the time after it; of rewinds within one day, the earliest
+	To     int64  // the time after the last rewind; for several rewinds within a day, the earliest
 	Leap   int64  // the time after the last step forward of more than leapMillis; 0 after a rewind
 	Cursor string // the key at which the repair continues; empty: it has finished
 }
 
 const (
-	// leapMillis is the age at which all random idempotency keys have been swept. So a longer step
-	// that leaves some is a jump of the clock, or an outage.
+	// leapMillis is the age by which every random idempotency key has been swept. A longer step between two entries
+	// that leaves keys behind must be a clock jump or an outage.
 	leapMillis = tokenMillis + halfDayMillis
 	// afterLeapMillis is how long the keys from before a leap still deduplicate retries.
 	afterLeapMillis = 60 * 60 * 1000
@@ -32,8 +32,9 @@ const (
 // Repairing reports whether rows may still have times from before the last rewind.
 func (j TimeJumps) Repairing() bool { return j.Cursor != "" }
 
-// hidesAges reports whether the stamp of an idempotency key says nothing about its age.
-func (j TimeJumps) hidesAges(now int64) bool {
+// agesUnreliable reports whether a time jump has made the timestamps of idempotency keys useless for computing their
+// age.
+func (j TimeJumps) agesUnreliable(now int64) bool {
 	return j.Repairing() || j.Leap != 0 && now < j.Leap+afterLeapMillis
 }
 
@@ -45,7 +46,8 @@ func (j TimeJumps) rewound(index uint64, from, to int64) TimeJumps {
 	return next
 }
 
-// inheritJumps returns the jumps of an heir, which starts an unfinished repair again.
+// inheritJumps returns the TimeJumps of the child of a split or merge. The child restarts an unfinished repair from the
+// beginning.
 func inheritJumps(parents []Record) (j TimeJumps) {
 	for i := range parents {
 		p := &parents[i].Jumps

@@ -11,34 +11,31 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// TimerKind says what is due. Its numbers are durable.
+// TimerKind identifies what a timer does. Its values are stored on disk and must not change.
 type TimerKind byte
 
-// The kernel's own kinds of timers; the others are the subjects'.
+// The kernel's own timer kinds. The subjects define the others.
 const (
-	timerTokenRing TimerKind = 6  // a client instance's native tokens: the key is the beginning of their rows; with sweepTokenRing
-	timerTokens    TimerKind = 8  // random tokens of half a day: the key is the beginning of their rows; with sweepTokens. 1 was one for each
-	timerKindEnd   TimerKind = 25 // is above all kinds, the subjects' too
+	timerTokenRing TimerKind = 6  // expires a client instance's native tokens; see sweepTokenRing
+	timerTokens    TimerKind = 8  // expires a half-day bucket of random tokens; replaces kind 1, which was per token
+	timerKindEnd   TimerKind = 25 // one above the highest kind, including those of the subjects
 )
 
 const timerRowVersion = 1
 
-// maxTimerKeyBytes bounds the key of the row that a timer is about: two names
-// and an id of 64 bytes each, with what is around them.
+// maxTimerKeyBytes limits the key of a timer's row. It fits two names and an ID of 64 bytes each, plus their framing.
 const maxTimerKeyBytes = 256
 
-// A Timer is something to be done when its time has come. It lies under the
-// slot of the row it is about, and a slot's timers in the order they are due:
+// A Timer schedules an action on a row. It is stored in that row's slot, where timers are sorted by due time:
 //
 //	| slot, 2 | table, 1 | due, 8 | kind, 1 | key of the row without its slot |
 //
 // Timers are rows because apply has no clock. The leader finds those that are due, and proposes a
 // [Sweep] that names them.
 //
-// Timers of retention and of idempotency keys are cleanups, and all others are deadlines. The leader
-// queues the two apart, and [Sweep.Budget] bounds the cleanups, so no deadline waits behind their
-// backlog. A sweep that only cleans up is a background command, unless it is part of a backlog or of a
-// deletion in several steps.
+// Timers for retention and for idempotency keys are cleanups, and all others are deadlines. The leader queues the two
+// separately, and [Sweep.Budget] bounds the cleanups, so no deadline waits behind a backlog of cleanups. A sweep with
+// only cleanups is a background command, unless it is part of a backlog or of a multistep deletion.
 type Timer struct {
 	Due  int64 // milliseconds
 	Kind TimerKind
@@ -56,12 +53,12 @@ func (w Timer) ForgetsIdempotencyKeys() bool {
 	return w.Kind == timerTokens || w.Kind == timerTokenRing
 }
 
-// These are where a timer's key has its time and its kind.
+// The offsets of the due time and the kind in a timer's key.
 const timerDueAt, timerKindAt = 3, 11
 
 func timerKeyDue(key []byte) int64 { return int64(binary.BigEndian.Uint64(key[timerDueAt:])) }
 
-// decodeTimerKey reads a timer from its own key. It shares nothing with it.
+// decodeTimerKey decodes a timer from its key. The result does not alias key.
 func decodeTimerKey(key []byte) (Timer, error) {
 	const head = 3 + 8 + 1
 	if len(key) <= head || KeyTable(key) != tableTimer {
@@ -112,22 +109,21 @@ func (t *Txn) ClearTimer(due int64, kind TimerKind, key []byte) {
 	t.Delete(Timer{Due: due, Kind: kind, Row: key}.key())
 }
 
-// Pass returns a command that changes nothing of a shard but its time, which is that
-// of the last entry: where nobody sends, it would stand still. The slot is any of the
-// shard's.
+// Pass returns a no-op command that only advances a shard's time. That time comes from the last entry, so it stands
+// still on an idle shard. slot may be any slot of the shard.
 func Pass(slot wire.Slot) Command {
 	return &Sweep{Timers: []Timer{{Due: 1, Kind: timerTokens, Row: AppendTable(nil, slot, TableRecord)}}} // there is no such timer
 }
 
-// Sweep does what is due: it names timers, and does nothing for one that is not
-// there or not due by the entry's stamp. Result.Count is how many it did.
+// Sweep runs the listed timers. It skips any timer that does not exist or is not due at the entry's timestamp.
+// Result.Count is the number of timers that ran.
 type Sweep struct {
 	Timers []Timer
 	// Trusted is a time in milliseconds that has certainly passed. It bounds what is deleted by age,
 	// whatever the entry's stamp says. It needs format level 16; with 0, the stamp alone counts.
 	Trusted int64 `json:",omitempty"`
-	// Budget bounds the work for cleanup timers: see [Txn.Spend]. Those beyond it stay due, and Result.More
-	// says that it was used up. It needs format level 20; 0 is no bound.
+	// Budget limits the work for cleanup timers: see [Txn.Spend]. Timers beyond the budget stay due, and Result.More
+	// reports that it was used up. It needs format level 20. 0 means no limit.
 	Budget time.Duration `json:",omitempty"`
 }
 
@@ -164,17 +160,17 @@ func (c *Sweep) Decode(in *bin.Reader) {
 	}
 }
 
-// CleanupWork is the least that a cleanup timer takes from [Sweep.Budget].
+// CleanupWork is the minimum that a cleanup timer is charged against [Sweep.Budget].
 const CleanupWork = 50 * time.Microsecond
 
-// Spend counts work of a cleanup timer, and reports whether its sweep may do more. Work is processor time
-// as estimated from rows and bytes. All replicas must count the same, so an estimate changes only with a format level.
+// Spend charges work to the sweep's budget, and reports whether any budget remains. Work is CPU time, estimated from
+// rows and bytes. All replicas must compute the same estimate, so it may change only with a new format level.
 func (t *Txn) Spend(work time.Duration) bool {
 	t.sweep.spent += work
 	return t.sweep.budget == 0 || t.sweep.spent < t.sweep.budget
 }
 
-// sweepState is what a [Txn] knows during a sweep.
+// sweepState holds the parameters and the spent budget of the current sweep.
 type sweepState struct {
 	trusted       int64
 	budget, spent time.Duration
@@ -208,8 +204,8 @@ func (c *Sweep) apply(t *Txn) Result {
 		refusal := w.sweep(t)
 		t.Delete(key)
 		if refusal != None {
-			// What cannot be done now must not stand before what can.
-			t.SetTimer(t.Stamp+sweepAgainMillis, w.Kind, w.Row)
+			// Reschedule it, so that it does not block the timers behind it.
+			t.SetTimer(t.Stamp+sweepRetryMillis, w.Kind, w.Row)
 			continue
 		}
 		result.Count++
@@ -218,10 +214,10 @@ func (c *Sweep) apply(t *Txn) Result {
 	return result
 }
 
-// sweepAgainMillis is when a sweep that was refused is tried again.
-const sweepAgainMillis = 10_000
+// sweepRetryMillis is the delay before a refused timer is retried.
+const sweepRetryMillis = 10_000
 
-// sweep does what one timer is for.
+// sweep runs the timer's action.
 func (w Timer) sweep(t *Txn) Refusal {
 	switch w.Kind {
 	case timerTokens:

@@ -8,8 +8,8 @@ func (c *Core) DueTimers(now int64, limit int) ([]Timer, error) {
 	return c.DueTimersExcept(now, limit, nil)
 }
 
-// DueTimersExcept is [Core.DueTimers] without the timers that hold selects. Those do not count
-// against the limit, and are set aside until the next call without a hold.
+// DueTimersExcept is like [Core.DueTimers], but omits the timers for which hold returns true. They do not count against
+// the limit, and are set aside until the next call with a nil hold.
 func (c *Core) DueTimersExcept(now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
 	deadlines, err := c.DueDeadlines(now, limit, hold)
 	if err != nil {
@@ -27,9 +27,9 @@ func (c *Core) DueDeadlines(now int64, limit int, hold func(Timer) bool) ([]Time
 	return c.dueIn(pendingTimers, now, limit, hold)
 }
 
-// DueCleanups returns at most limit due timers of [Options.Cleanups] and of idempotency keys, and whether
-// there may be more. Its work does not grow with their backlog. A large shard finds those from before
-// it was opened as [Core.LoadKeys] proceeds.
+// DueCleanups returns at most limit due timers of [Options.Cleanups] and of idempotency keys, and reports whether there
+// may be more. Its cost does not grow with the backlog. In a large shard, timers from before Open appear gradually as
+// [Core.LoadKeys] proceeds.
 func (c *Core) DueCleanups(now int64, limit int) (due []Timer, more bool, err error) {
 	if err := c.settleTimers(pendingCleanups, now); err != nil {
 		return nil, false, err
@@ -39,7 +39,7 @@ func (c *Core) DueCleanups(now int64, limit int) (due []Timer, more bool, err er
 	return due, len(due) == limit || len(s.slots) == limit, err
 }
 
-func (c *Core) dueIn(which int, now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
+func (c *Core) dueIn(queue int, now int64, limit int, hold func(Timer) bool) ([]Timer, error) {
 	wanted := func(key []byte) bool {
 		if w, err := decodeTimerKey(key); err != nil || hold == nil || !hold(w) { // the caller reports the error
 			return true
@@ -47,16 +47,16 @@ func (c *Core) dueIn(which int, now int64, limit int, hold func(Timer) bool) ([]
 		c.pending.hold(key)
 		return false
 	}
-	if err := c.settleTimers(which, now); err != nil {
+	if err := c.settleTimers(queue, now); err != nil {
 		return nil, err
 	}
-	return c.timersOf(c.pending.search(which, now, limit, wanted), now, limit, wanted)
+	return c.timersOf(c.pending.search(queue, now, limit, wanted), now, limit, wanted)
 }
 
-// settleTimers commits the batch if it may have set or deleted a due timer. A new client instance
-// sets a timer for the next day, and settling for each of those would make batches small.
-func (c *Core) settleTimers(which int, now int64) error {
-	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(which, now) {
+// settleTimers commits the batch only if it may have set or deleted a due timer. Each new client instance sets a timer
+// for the next day, and a commit for each of those would make batches small.
+func (c *Core) settleTimers(queue int, now int64) error {
+	if c.pending.firstUncommitted.Load() <= now || c.pending.hasMirrored(queue, now) {
 		return c.Settle()
 	}
 	return nil
@@ -77,22 +77,22 @@ func (c *Core) timersOf(s search, now int64, limit int, wanted func(key []byte) 
 	return due, nil
 }
 
-// storedTimers returns due timers of the slots of a search.
+// storedTimers reads the due timers of a search's slots from the store.
 func (c *Core) storedTimers(s search, now int64, limit int, wanted func(key []byte) bool) ([]Timer, error) {
 	if len(s.slots) == 0 {
 		return nil, nil
 	}
-	v, err := c.View() // after the slots were listed, so it has the rows of all their changes
+	v, err := c.View() // opened after the search, so it includes every write that the search saw
 	if err != nil {
 		return nil, err
 	}
-	scan := timerScan{queues: &c.pending, which: s.which, now: now, limit: limit, wanted: wanted}
+	scan := timerScan{queues: &c.pending, queue: s.queue, now: now, limit: limit, wanted: wanted}
 	for i, slot := range s.slots {
 		first := scan.slot(v, slot)
 		if v.Failed() != nil {
 			return nil, v.Close()
 		}
-		if c.pending.looked(s.which, slot, s.before[i], first); len(scan.due) >= limit {
+		if c.pending.recordScan(s.queue, slot, s.before[i], first); len(scan.due) >= limit {
 			break
 		}
 	}
@@ -102,7 +102,7 @@ func (c *Core) storedTimers(s search, now int64, limit int, wanted func(key []by
 // timerScan collects the wanted timers of one queue that are due.
 type timerScan struct {
 	queues *pending
-	which  int
+	queue  int
 	now    int64
 	limit  int
 	wanted func(key []byte) bool
@@ -110,10 +110,11 @@ type timerScan struct {
 	due []Timer
 }
 
-// maxPassedTimers is how many future timers of the other queue a scan passes in a slot.
+// maxPassedTimers limits how many future timers of the other queue a scan skips in one slot.
 const maxPassedTimers = 64
 
-// slot scans a slot, and returns a time before which the queue has no timer there; never, if it has none.
+// slot scans a slot. It returns a lower bound of the due times of the queue's timers in that slot, or never if there
+// are none.
 func (s *timerScan) slot(v *View, slot wire.Slot) (first int64) {
 	first = never
 	passed, prefix := 0, AppendTable(nil, slot, tableTimer)
@@ -123,11 +124,11 @@ func (s *timerScan) slot(v *View, slot wire.Slot) (first int64) {
 			v.Fail(err)
 			return false
 		}
-		which, _ := s.queues.queueOf(key)
-		if w.Due <= s.now && (which != s.which || !s.wanted(key)) {
+		queue, _ := s.queues.queueOf(key)
+		if w.Due <= s.now && (queue != s.queue || !s.wanted(key)) {
 			return true
 		}
-		if passed++; which != s.which && passed < maxPassedTimers {
+		if passed++; queue != s.queue && passed < maxPassedTimers {
 			return true
 		}
 		first = min(first, w.Due)

@@ -1,30 +1,30 @@
 package kernel
 
-// Txn is the writing side of apply: the rows of one or more entries, and what
-// belongs to the entry and the command that are being applied.
+// Txn is apply's read-write transaction. It holds the uncommitted rows of one or more entries, and the state of the
+// current entry and command.
 type Txn struct {
 	batch
 	core    *Core
 	dirty   []DirtyRow
 	bundles bundles
-	level   uint32 // the entry's mark, or 0
+	level   uint32 // the entry's format level, or 0 if it has none
 	sweep   sweepState
 
 	proposed   int64 // the leader's time in the entry, which Stamp may exceed
 	finalStamp int64 // the shard's time after the entry: Stamp, unless it has a [Rewind]
 
-	// Of the entry.
+	// State of the current entry.
 	Index  uint64
 	Stamp  int64 // its time, in milliseconds since 1970
 	Timers bool  // it has set timers
 	Outbox bool  // it has added rows to the outbox
 
-	// Of the command.
+	// State of the current command.
 	Header   *Header
-	Scope    Scope // whose rows it changes
+	Scope    Scope // the subject whose rows it changes
 	response responseState
 
-	// Scratch, for whoever writes a row.
+	// Scratch buffers for code that writes a row.
 	KeyBuf, ValBuf []byte
 }
 
@@ -43,7 +43,7 @@ func (t *Txn) beginEntry(index uint64, stamp int64) {
 	t.Timers, t.Outbox = false, false
 }
 
-// endEntry writes what is dirty and returns the chain's link.
+// endEntry writes the open bundles and dirty rows, and returns the new value of the hash chain.
 func (t *Txn) endEntry() uint64 {
 	t.writeBundles()
 	t.flushDirty()
@@ -53,8 +53,7 @@ func (t *Txn) endEntry() uint64 {
 	return t.chain.Sum64()
 }
 
-// Touch says that a decoded row has changed. The caller sees to it that a row
-// is touched once per entry.
+// Touch marks a decoded row as dirty. The caller must touch each row at most once per entry.
 func (t *Txn) Touch(r DirtyRow) { t.dirty = append(t.dirty, r) }
 
 func (t *Txn) flushDirty() {
@@ -65,9 +64,9 @@ func (t *Txn) flushDirty() {
 	t.dirty = t.dirty[:0]
 }
 
-// AtLevel reports whether the entry was written after every node reached a format level, which
-// must be 11 or more. Every change to what an existing command does depends on it, so that
-// replicas of an older release, and replays of an older log, reach the same rows.
+// AtLevel reports whether the entry was written after every node reached a format level, which must be 11 or more.
+// Every change to the behavior of an existing command must be guarded by it, so that replicas of an older release, and
+// replays of an older log, produce the same rows.
 //
 // A new leader may learn the level late. So an unmarked entry can follow marked ones, and can
 // hold a command of the new level.
@@ -85,13 +84,13 @@ func (t *Txn) commit(r Record) error {
 	return nil
 }
 
-// reset drops what the txn holds and makes it ready for another batch.
+// reset discards the uncommitted rows, and prepares the txn for another batch.
 func (t *Txn) reset() error {
 	t.clear()
 	return t.batch.reset()
 }
 
-// clear drops what belongs to the last entry.
+// clear drops the state of the last entry.
 func (t *Txn) clear() {
 	clear(t.dirty)
 	t.dirty = t.dirty[:0]
@@ -99,5 +98,5 @@ func (t *Txn) clear() {
 	t.Header = nil
 }
 
-// Refuse is the answer of a command that changes nothing.
+// Refuse returns the result of a refused command. Such a command must change nothing.
 func Refuse(r Refusal, text string) Result { return Result{Refusal: r, Text: text} }

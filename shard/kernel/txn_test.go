@@ -210,7 +210,7 @@ func TestBatchLargerThanKept(t *testing.T) {
 			t.Fatal(err)
 		}
 		check("after the commit")
-		if err := txn.pause(); err != nil { // as at the end of Apply
+		if err := txn.closeIterators(); err != nil { // as at the end of Apply
 			t.Fatal(err)
 		}
 	}

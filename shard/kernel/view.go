@@ -12,38 +12,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reader is what rows are read through: a [View] in queries, the [Txn] in
-// apply. Its error is remembered and reported once at the end, so that a reader
-// of rows does not branch after each one; after an error everything is absent.
+// Reader reads rows. Queries use a [View], and apply uses the [Txn]. Errors are sticky and reported once at the end, so
+// callers need not check each read. After an error, all rows appear absent.
 type Reader interface {
-	// Get returns the row's value, or nil when there is none. The value must
-	// not be changed, and in apply it is valid only until the batch is
-	// committed: what is decoded from it shares nothing with it.
+	// Get returns the row's value, or nil if there is none. The value must not be changed. In apply it is valid only
+	// until the batch is committed, so decoded values must not alias it.
 	Get(key []byte) []byte
-	// Scan calls f with the rows in [lo, hi) in order, until it returns false.
-	// Key and value are valid only during the call. f must not write: whether the
-	// scan then sees that would depend on where a replica's batch began.
+	// Scan calls f for the rows in [lo, hi) in order, until f returns false. Key and value are valid only during the
+	// call. f must not write. Whether the scan saw such a write would depend on batch boundaries, which differ between
+	// replicas.
 	Scan(lo, hi []byte, f func(key, value []byte) bool)
-	// ScanBack is Scan from the other end.
+	// ScanBack is like Scan, in descending order.
 	ScanBack(lo, hi []byte, f func(key, value []byte) bool)
-	// Fail remembers the first error.
+	// Fail records an error. Only the first one is kept.
 	Fail(err error)
 	// Failed returns the error.
 	Failed() error
-	// Now is the time that decides what is past its time.
+	// Now returns the shard's time, which decides what has expired.
 	Now() int64
 }
 
-// Source is where queries read. Each reads the rows of one applied index; any
-// goroutine may ask.
+// Source opens views for queries. Each view reads the rows of one applied index. A Source is safe for concurrent use.
 type Source struct {
 	store      store
 	slots      wire.SlotRange
 	start, end []byte
 	recordKey  []byte
-	settle     func() (applied uint64, err error) // hands the store what was applied
-	peek       func(func(Reader)) (bool, error)   // see [Core.peekGathered]; nil: the shard is not open
-	shared     atomic.Pointer[rowMemory]          // of the last commit; nil: the shard is not open
+	settle     func() (applied uint64, err error) // commits the buffered rows to the store
+	peek       func(func(Reader)) (bool, error)   // see [Core.peekBuffered]; nil if the shard is not open
+	shared     atomic.Pointer[rowMemory]          // describes the last commit; nil if the shard is not open
 
 	rowsRead, rowsWritten atomic.Uint64
 }
@@ -68,42 +65,39 @@ func (s *Source) RowCounts() (read, written uint64) { return s.rowsRead.Load(), 
 // End returns the first key after the shard's.
 func (s *Source) End() []byte { return s.end }
 
-// View reads the rows as they were when it was made. It is one Pebble iterator,
-// not a Pebble snapshot: an iterator keeps the files it began with, while an
-// excise empties open snapshots.
+// View is a consistent read of the rows as they were when it was opened. It uses one Pebble iterator rather than a
+// Pebble snapshot. An iterator pins its files, whereas an excise also removes data from open snapshots.
 type View struct {
 	source *Source
 	it     iterator
 	seeks  bool       // see [View.rows]
 	lo, hi []byte     // the iterator's bounds: the shard
-	memory *rowMemory // nil: there is none for this record
+	memory *rowMemory // nil if no rowMemory matches the view's record
 	record Record
-	scans  int    // under way: they narrow the bounds, so a point read may miss its row
-	reads  uint64 // of rows
+	scans  int    // active scans; they narrow the bounds, so a point read may miss its row
+	reads  uint64 // rows read
 	pace   func() error
 	err    error
 }
 
-// Pace has the view call wait before each seek, and fail with its error. It is for a pass over a
-// whole shard, so the view also stops caching what it reads.
+// Pace makes the view call wait before each seek, and fail if wait returns an error. It is meant for a pass over a
+// whole shard, so the view also stops caching the rows that it reads.
 func (v *View) Pace(wait func() error) { v.pace = wait }
 
-// View opens a view of the whole shard, which must be closed. Its record and its
-// rows belong together.
+// View opens a view of the whole shard. The caller must close it. The view's record matches its rows.
 //
-// A view may be older than what the store was handed: Pebble can flush a memtable
-// with a batch that is not yet visible, and drop the rows that this one replaces;
-// until it becomes visible, an iterator then sees neither. The record is in each
-// batch, so it tells, and the view is opened again.
+// A new iterator may be older than the last commit. Pebble can flush a memtable that contains a batch which is not yet
+// visible, and drop the rows that the batch replaces. Until the batch becomes visible, an iterator sees neither
+// version. Every batch writes the record, so View detects this case from an outdated record, and retries.
 func (s *Source) View() (*View, error) {
 	applied, err := s.settle()
-	for try := 0; err == nil && try < maxViews; try++ {
+	for try := 0; err == nil && try < maxViewAttempts; try++ {
 		var v *View
 		if v, err = s.open(); err != nil || v.record.Applied >= applied {
 			return v, err
 		}
 		err = v.it.Close()
-		time.Sleep(viewPause)
+		time.Sleep(viewRetryDelay)
 	}
 	if err == nil {
 		err = fmt.Errorf("the state is at entry %d, and its rows do not show it", applied)
@@ -111,16 +105,16 @@ func (s *Source) View() (*View, error) {
 	return nil, err
 }
 
-// A view that is too old is opened again, so often and after such a pause. What
-// it waits for takes another goroutine a few instructions, once it runs.
+// A stale view is reopened up to maxViewAttempts times, viewRetryDelay apart. The committing goroutine needs only a few
+// instructions to make its batch visible, once it is scheduled.
 const (
-	maxViews  = 1000
-	viewPause = time.Millisecond
+	maxViewAttempts = 1000
+	viewRetryDelay  = time.Millisecond
 )
 
-// open makes a view and finds its record. Every level of the store has a version of the record, and an
-// iterator would read them all, while a point read stops at the first. So if the record is the same before
-// and after the iterator is made, that is taken as the iterator's.
+// open creates a view and finds its record. Every level of the store has a version of the record. An iterator would
+// read them all, while a point read stops at the first. So open uses a point read, and accepts its result if the record
+// is the same before and after the iterator was created.
 func (s *Source) open() (*View, error) {
 	before := s.shared.Load()
 	it, err := dbOf(s.store).NewIter(&pebble.IterOptions{LowerBound: s.start, UpperBound: s.end, KeyTypes: pebble.IterKeyTypeRangesOnly})
@@ -146,8 +140,9 @@ func (s *Source) open() (*View, error) {
 	return v, nil
 }
 
-// rows returns the iterator, ready to seek. Until then it is one of range keys, of which the store has none.
-// That pins the same data, and saves a view that memory answers about 1 KiB for each level of the store.
+// rows returns the iterator, ready to seek. Until the first call, the iterator covers only range keys, of which the
+// store has none. That pins the same data, and saves about 1 KiB per store level if the view is served entirely from
+// memory.
 func (v *View) rows() iterator {
 	if v.pace != nil {
 		v.Fail(v.pace())
@@ -175,7 +170,7 @@ func (s *Source) storedRecord() (r Record, _ error) {
 	return r, nil
 }
 
-// Close returns the first error of all that was read.
+// Close releases the view, and returns the first error of any read.
 func (v *View) Close() error {
 	v.source.rowsRead.Add(v.reads)
 	if err := v.it.Close(); err != nil {
@@ -197,14 +192,14 @@ func (v *View) Failed() error { return v.err }
 // Now implements [Reader]: it is the time of the last entry.
 func (v *View) Now() int64 { return v.record.Stamp }
 
-// Record says at which entry the view is.
+// Record returns the record of the entry that the view reflects.
 func (v *View) Record() Record { return v.record }
 
-// ErrNotHere is the error of a view that was asked for rows of another shard: who has put the
-// question together knew the slots from before a split.
+// ErrNotHere is the error of a view that was used to read another shard's rows. It means that the query was routed with
+// a slot map from before a split.
 var ErrNotHere = errors.New("kernel: the slot is another shard's")
 
-// mayRead reports whether the view has not failed, and fails it if a key is another shard's.
+// mayRead fails the view if the key belongs to another shard. It reports whether the view is still usable.
 func (v *View) mayRead(key []byte) bool {
 	if bytes.Compare(key, v.lo) < 0 || bytes.Compare(key, v.hi) >= 0 {
 		v.Fail(ErrNotHere)
@@ -231,7 +226,7 @@ func (v *View) Get(key []byte) []byte {
 		}
 	}
 	var value []byte
-	if v.rows().SeekPrefixGE(key) { // asks the Bloom filters first; the prefix of a key is all of it
+	if v.rows().SeekPrefixGE(key) { // checks the Bloom filters first; a key's prefix is the whole key
 		value = bytes.Clone(v.value())
 	}
 	v.check()
@@ -239,16 +234,16 @@ func (v *View) Get(key []byte) []byte {
 	return value
 }
 
-// cache hands the memory a row that was read from the store.
+// cache caches a row that was read from the store.
 func (v *View) cache(key, value []byte) {
 	if v.err == nil && v.memory != nil && v.scans == 0 && v.pace == nil {
-		v.memory.read(key, value)
+		v.memory.cacheRead(key, value)
 	}
 }
 
-// getNewest reads a [TableHint.Recent] row past the iterator, which would search every level of the store
-// for a row that the memtable has. It reports false if the store has moved on from the view's commit,
-// and for a sealed shard, whose heirs write its rows under other records.
+// getNewest reads a [TableHint.Recent] row with a point read. The iterator would search every level of the store, even
+// for a row that is in the memtable. getNewest returns false if the store has advanced past the view's commit. It also
+// returns false for a sealed shard, because its children write its rows under their own records.
 func (v *View) getNewest(key []byte) (value []byte, ok bool) {
 	s := v.source
 	if !v.memory.hints[KeyTable(key)].Recent || v.record.Sealed > 0 || !s.shared.Load().describes(&v.record) {
@@ -266,8 +261,8 @@ func (v *View) getNewest(key []byte) (value []byte, ok bool) {
 	return value, err == nil && v.memory.describes(&after)
 }
 
-// From returns the first row of the shard from a key on; nil: there is none. Both are valid until
-// the view is used again. Who asks for one row after another in their order is answered fast.
+// From returns the shard's first row at or after lo, or nil if there is none. Key and value are valid until the view is
+// used again. Calls with ascending keys are fast.
 func (v *View) From(lo []byte) (key, value []byte) {
 	if v.err != nil || !v.rows().SeekGE(lo) {
 		v.check()
