@@ -10,22 +10,21 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// Asker is for whom something is done. The zero value is somebody who has not signed
-// in.
+// Asker is the caller on whose behalf an operation runs. The zero value is an anonymous caller.
 type Asker struct {
 	App   bool // the app itself: may do everything
 	User  wire.UserID
 	Roles []string
 }
 
-// maxRoles is how many roles of a user count.
+// maxRoles limits the number of a caller's roles.
 const maxRoles = 1000
 
 func (a *Asker) append(b []byte) []byte {
 	return kernel.AppendIDs(bin.AppendString(bin.AppendBool(b, a.App), a.User), a.Roles)
 }
 
-func readAsker(r *bin.Reader) Asker {
+func readCaller(r *bin.Reader) Asker {
 	return Asker{App: r.Bool(), User: kernel.ReadID[wire.UserID](r), Roles: kernel.ReadIDs[string](r, maxRoles)}
 }
 
@@ -33,37 +32,37 @@ func readAsker(r *bin.Reader) Asker {
 //
 //	{"*": {"read": true}, "ID OF A USER": {"read": true, "write": true}, "role:NAME": {"write": true}}
 //
-// Whoever is not in it may do neither. Without the column everybody may do both.
+// A caller who is not listed may neither read nor write. Without the column, everyone may do both.
 const ColumnACL = "ACL"
 
-// Allows tells whether an object lets somebody read it, or write it.
+// Allows reports whether the object's ACL lets the caller write it or, if write is false, read it.
 func (d *Document) Allows(by *Asker, write bool) bool {
 	text := d.Column(ColumnACL)
 	if by.App || text == nil {
 		return true
 	}
-	what := "read"
+	permission := "read"
 	if write {
-		what = "write"
+		permission = "write"
 	}
-	// A large ACL is scanned, not decoded. It is stored as jsonop encodes it, so no key is there twice.
-	for who, rights := range jsontext.Members(text) {
-		if by.is(who) && grants(rights, what) {
+	// The ACL may be large, so scan it instead of decoding it. jsonop has encoded it, so it has no duplicate keys.
+	for principal, rights := range jsontext.Members(text) {
+		if by.matches(principal) && grants(rights, permission) {
 			return true
 		}
 	}
 	return false
 }
 
-// is reports whether a key of an ACL stands for the asker.
-func (a *Asker) is(who []byte) bool {
-	role, isRole := bytes.CutPrefix(who, []byte("role:"))
-	return string(who) == "*" || a.User != "" && string(who) == string(a.User) || isRole && slices.Contains(a.Roles, string(role))
+// matches reports whether an ACL key applies to the caller.
+func (a *Asker) matches(principal []byte) bool {
+	role, isRole := bytes.CutPrefix(principal, []byte("role:"))
+	return string(principal) == "*" || a.User != "" && string(principal) == string(a.User) || isRole && slices.Contains(a.Roles, string(role))
 }
 
-func grants(rights []byte, what string) bool {
+func grants(rights []byte, permission string) bool {
 	for right, value := range jsontext.Members(rights) {
-		if string(right) == what {
+		if string(right) == permission {
 			return string(value) == "true"
 		}
 	}

@@ -7,12 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mostSamples is how many documents of a class are looked at.
-const mostSamples = 1000
+// maxSamples limits how many documents of one class are sampled.
+const maxSamples = 1000
 
-// Samples calls f with documents of each class that an app has in the shard, one from each slot and
-// a thousand at most, until it returns false. It comes by every class, and takes time for slots
-// and not for documents.
+// Samples calls f with sample documents from every class that an app has in the shard, until f returns false. For each
+// class it takes one document per slot, up to 1,000. Its cost grows with the number of slots, not of documents.
 func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool) error {
 	v, err := q.source.View()
 	if err != nil {
@@ -25,7 +24,7 @@ func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool)
 			break
 		}
 		if own := appPrefix(kernel.KeySlot(key), app); !bytes.HasPrefix(key, own) {
-			from = behind(key, own, app)
+			from = nextAppPrefix(key, own, app)
 			continue
 		}
 		s, id, err := kernel.SplitKey(key)
@@ -34,7 +33,7 @@ func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool)
 			break
 		}
 		from = kernel.PrefixEnd(classPrefix(s.Slot, app, s.Root))
-		if seen[s.Root]++; seen[s.Root] > mostSamples {
+		if seen[s.Root]++; seen[s.Root] > maxSamples {
 			continue
 		}
 		d, err := Decode(string(id), value)
@@ -49,14 +48,14 @@ func (q Queries) Samples(app wire.AppID, f func(class string, d *Document) bool)
 	return v.Close()
 }
 
-// appPrefix begins the keys of an app's documents in a slot.
+// appPrefix returns the key prefix of an app's documents in a slot.
 func appPrefix(slot wire.Slot, app wire.AppID) []byte {
 	return kernel.AppendShort(kernel.AppendTable(nil, slot, tableDocument), app)
 }
 
-// behind returns where an app's documents may go on behind a row that is none of them; nil: nowhere.
-// Own is their prefix in its slot.
-func behind(key, own []byte, app wire.AppID) []byte {
+// nextAppPrefix returns the next position at which the app may have documents, after a key that belongs to another app.
+// own is the app's prefix in that key's slot. It returns nil after the last slot.
+func nextAppPrefix(key, own []byte, app wire.AppID) []byte {
 	switch slot := kernel.KeySlot(key); {
 	case bytes.Compare(key, own) < 0:
 		return own

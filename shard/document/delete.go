@@ -9,7 +9,7 @@ import (
 type Delete struct {
 	Class, ID string
 	By        Asker
-	If        uint64 // the version that is to be deleted; 0: any
+	If        uint64 // delete only if the object has this version; 0 means any
 }
 
 // Kind implements kernel.Command.
@@ -25,23 +25,23 @@ func (c *Delete) Append(b []byte) []byte {
 
 // Decode implements kernel.Command.
 func (c *Delete) Decode(in *bin.Reader) {
-	*c = Delete{Class: kernel.ReadID[string](in), ID: kernel.ReadID[string](in), By: readAsker(in), If: in.Uvarint()}
+	*c = Delete{Class: kernel.ReadID[string](in), ID: kernel.ReadID[string](in), By: readCaller(in), If: in.Uvarint()}
 }
 
 func (c *Delete) apply(s *Subject, h *kernel.Header) kernel.Result {
 	key := Key{App: h.App, Class: c.Class, ID: c.ID}
 	old := load(s, key)
-	if r := old.guard(&c.By, c.If); r.Refusal != kernel.None {
+	if r := old.checkWrite(&c.By, c.If); r.Refusal != kernel.None {
 		return r
 	}
-	var lost []freed
+	var lost []freedClaim
 	for _, had := range old.claims {
-		lost = append(lost, freed{Value{Class: c.Class, Path: had.path, Text: old.text(had.path)}.Root(), had.number})
+		lost = append(lost, freedClaim{Value{Class: c.Class, Path: had.path, Text: old.text(had.path)}.Root(), had.number})
 	}
 	if s.outboxFull(key, lost) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told of values that are free")
 	}
-	s.void(key, lost)
+	s.voidClaims(key, lost)
 	s.Delete(key.row())
 	if s.tracksDeletion(old.Secrets) {
 		s.Put(key.tombstone(), Tombstone{}.encode())

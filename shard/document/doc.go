@@ -1,36 +1,31 @@
-// Package document keeps the objects of an app's own classes: documents of named JSON
-// values, each under its own slot. It stands on the kernel beside conversations and
-// users, and knows neither.
+// Package document stores the objects of an app's custom classes. Each object is a document of named JSON values, and
+// hashes to its own slot. The package builds on the kernel, and is independent of conversations and users.
 //
-//   - save.go, delete.go: what changes an object. Who may do so is decided here, by the
-//     object's column ACL, and so is which version of it a change was meant for;
-//   - unique_values.go: values that one object of a class has and no other;
-//   - tombstone.go: what keeps an import from restoring a deleted object;
-//   - size_limits.go: how large an object may be;
-//   - hook_event_queue.go, hook_event_settle.go: the queue of events that each object has for its app's after-hooks;
-//   - document.go, key.go: how all of it is stored;
-//   - query.go: what may be read, from any goroutine while commands are applied.
+//   - save.go, delete.go: the commands that change an object. They enforce its ACL column and any expected version.
+//   - unique_values.go: values that must be unique within a class.
+//   - tombstone.go: tombstones, which keep an import from restoring a deleted object.
+//   - size_limits.go: the size limits of an object.
+//   - hook_event_queue.go, hook_event_settle.go: each object's queue of events for its app's after-hooks.
+//   - document.go, key.go: the storage format.
+//   - query.go: reads, which may run on any goroutine while commands are applied.
 //
 // # Unique values
 //
-// A value has an entry under its own slot, which says whose it is. An object gets the
-// value in three steps, each a command of its own:
+// Each unique value has an entry in its own slot, which names the object that holds it. An object acquires a value with
+// three separate commands:
 //
-//  1. [Save] is refused, and names the values for which it lacks a claim.
-//  2. [Claim] writes a number, made at random for this, into the value's entry.
-//  3. [Save] again, with the numbers. The object's row lists them.
+//  1. [Save] is refused, and returns the values that need a claim.
+//  2. [Claim] writes a new random claim number into the value's entry.
+//  3. [Save] is repeated with the claim numbers, which the object's row then lists.
 //
-// Whoever finds the value taken asks the holder with [Renounce] whether it lists the
-// number. If it does not, the number is void for this object from then on, and the
-// value can be claimed in its place. An object that gives a value up, or is deleted,
-// voids the number too, and tells the entry through the outbox.
+// A caller that finds the value taken sends [Renounce] to the holder, to check whether the holder lists the claim
+// number. If it does not, the number becomes void for that object, and the caller can replace the claim. An object that
+// drops a value, or is deleted, also voids the number, and frees the entry through the outbox.
 //
-// No two objects have one value. An object lists a number only as long as the entry has
-// it: the entry gets another holder, or none, only when the object's own slot has said
-// that the number is void, and says so only if the row does not list it. A save with a
-// void number is refused, however late it comes: void numbers are remembered for as long
-// as tokens are.
+// No two objects have the same value, because an object lists a number only while the entry has it. The entry is
+// reassigned or freed only after the object's own slot has voided the number, and that happens only if the row does not
+// list it. A delayed save with a void number is refused: void numbers are kept for as long as idempotency keys.
 //
-// No value stays taken for ever. A node may die between any two steps, and leave a claim
-// that no object lists: the next who wants the value finds that out, and takes it.
+// No value stays taken forever. A node may crash between any two steps, and leave a claim that no object lists. The
+// next caller that needs the value detects this and takes it over.
 package document

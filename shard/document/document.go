@@ -12,11 +12,11 @@ import (
 
 // The limits of one object.
 const (
-	MaxBytes   = 128 << 10 // of its columns and secrets, with their names, for a [Save] without Large
+	MaxBytes   = 128 << 10 // columns and secrets, including their names, for a [Save] without Large
 	maxColumns = 1000
 	maxName    = 128 // bytes of a column's name
-	maxDepth   = 64  // of lists and objects in each other
-	maxUnique  = 64  // values that no other object has
+	maxDepth   = 64  // nesting depth of lists and objects
+	maxUnique  = 64  // unique values
 )
 
 // Column is a named JSON value.
@@ -30,15 +30,14 @@ type Document struct {
 	ID               string
 	Created, Updated int64    // milliseconds since 1970
 	Version          uint64   // grows with each change
-	Columns          []Column // by name
-	Secrets          []Column // by name; they are only for the app itself
+	Columns          []Column // sorted by name
+	Secrets          []Column // sorted by name; visible only to the app itself
 
-	claims []listed // by path
+	claims []heldClaim // sorted by path
 }
 
-// listed is a claim that an object has used: at the path it has a value whose entry
-// has the number.
-type listed struct {
+// heldClaim is a claim that an object lists. The unique value at path has an entry with this claim number.
+type heldClaim struct {
 	path   string
 	number uint64
 }
@@ -61,15 +60,14 @@ func (d *Document) append(b []byte) []byte {
 	return b
 }
 
-// Decode reads a document's row, and the data of a [Save]'s result. It shares nothing
-// with b.
+// Decode decodes a document's row, or the Data of a [Save]'s result. The document does not alias b.
 func Decode(id string, b []byte) (*Document, error) {
 	r := bin.NewReader(b)
 	kernel.CheckVersion(r, rowVersion)
 	d := &Document{ID: id, Created: int64(r.Uvarint()), Updated: int64(r.Uvarint()), Version: r.Uvarint()}
 	d.Columns, d.Secrets = readColumns(r), readColumns(r)
 	for range r.Count(maxUnique) {
-		d.claims = append(d.claims, listed{r.String(), r.Uint64()})
+		d.claims = append(d.claims, heldClaim{r.String(), r.Uint64()})
 	}
 	return d, kernel.CloseRow(r, "document")
 }
@@ -94,7 +92,7 @@ func find(columns []Column, name string) (int, bool) {
 	return slices.BinarySearchFunc(columns, name, func(c Column, name string) int { return strings.Compare(c.Name, name) })
 }
 
-// Column returns the value of a column; nil: there is none.
+// Column returns the value of a column, or nil if there is none.
 func (d *Document) Column(name string) []byte {
 	if i, ok := find(d.Columns, name); ok {
 		return d.Columns[i].Value
@@ -102,15 +100,15 @@ func (d *Document) Column(name string) []byte {
 	return nil
 }
 
-// IndexKeyPrefix begins the name of a secret that is a key of a unique index, since format level 15.
-// No column's name begins with it. The name can be a path in [Save.Unique], and its text is then the
-// secret's value. Nodes derive these secrets, so a save may have them whoever the caller is.
+// IndexKeyPrefix marks a secret as a key of a unique index, since format level 15. No column name begins with it. Such
+// a name can be used as a path in [Save.Unique], and the unique text is then the secret's value. Nodes derive these
+// secrets themselves, so a save may set them for any caller.
 const IndexKeyPrefix = "$"
 
 // IsIndexKey reports whether a path, or the name of a secret, is a key of a unique index.
 func IsIndexKey(name string) bool { return strings.HasPrefix(name, IndexKeyPrefix) }
 
-// text returns the text at a path; empty: there is none.
+// text returns the string at a path, or "" if there is none.
 func (d *Document) text(path string) string {
 	if i, ok := find(d.Secrets, path); ok && IsIndexKey(path) {
 		return string(d.Secrets[i].Value)
@@ -129,17 +127,17 @@ func (d *Document) text(path string) string {
 	return text
 }
 
-func (d *Document) claim(path string) *listed {
-	i, ok := slices.BinarySearchFunc(d.claims, path, func(c listed, path string) int { return strings.Compare(c.path, path) })
+func (d *Document) claim(path string) *heldClaim {
+	i, ok := slices.BinarySearchFunc(d.claims, path, func(c heldClaim, path string) int { return strings.Compare(c.path, path) })
 	if !ok {
 		return nil
 	}
 	return &d.claims[i]
 }
 
-// lists tells whether the document lists a claim.
+// lists reports whether the document lists a claim number.
 func (d *Document) lists(number uint64) bool {
-	return d != nil && slices.ContainsFunc(d.claims, func(c listed) bool { return c.number == number })
+	return d != nil && slices.ContainsFunc(d.claims, func(c heldClaim) bool { return c.number == number })
 }
 
 func load(r kernel.Reader, key Key) *Document {
@@ -155,12 +153,12 @@ func load(r kernel.Reader, key Key) *Document {
 	return d
 }
 
-// InRow returns the document that a row has, if it is one of these classes; else nil.
+// InRow decodes the document in a store row. It returns nil unless the row is a document of one of the given classes.
 func InRow(key, value []byte, classes ...string) (Key, *Document) {
 	k, ok := KeyOfRow(key)
 	if !ok || !slices.Contains(classes, k.Class) {
 		return Key{}, nil
 	}
-	d, _ := Decode(k.ID, value) // then it is none
+	d, _ := Decode(k.ID, value) // a malformed row yields a partly decoded document
 	return k, d
 }

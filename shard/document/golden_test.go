@@ -18,7 +18,7 @@ func fullDocument() *Document {
 		ID: "5a00", Created: 1e12, Updated: 1e12 + 1, Version: 300,
 		Columns: []Column{{"ACL", []byte(`{"*":{"read":true}}`)}, {"name", []byte(`"ann"`)}},
 		Secrets: []Column{{"hash", []byte(`"x"`)}},
-		claims:  []listed{{"name", 1 << 60}},
+		claims:  []heldClaim{{"name", 1 << 60}},
 	}
 }
 
@@ -68,7 +68,7 @@ func TestGolden(t *testing.T) {
 		{"key of a document", key.row()},
 		{"tombstone", Tombstone{Proven: 1e12}.encode()},
 		{"key of a tombstone", key.tombstone()},
-		{"key of a void claim", key.void(1 << 60)},
+		{"key of a void claim", key.voidRow(1 << 60)},
 		{"key of a unique value", valueRow("app", value.Root())},
 		{"values without a claim", appendClaimed(nil, []Claimed{{"name", "ann", 0}})},
 	} {

@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Events returns the oldest events that wait for an object: at most [MaxSettled], and no further one
-// once they have so many bytes.
-func (q Queries) Events(key Key, mostBytes int) ([]*Event, error) {
+// Events returns an object's oldest queued events. It stops after [MaxSettled] events, or once their total size reaches
+// maxBytes.
+func (q Queries) Events(key Key, maxBytes int) ([]*Event, error) {
 	v, err := q.source.View()
 	if err != nil {
 		return nil, err
@@ -22,13 +22,13 @@ func (q Queries) Events(key Key, mostBytes int) ([]*Event, error) {
 			v.Fail(err)
 			return false
 		}
-		all, mostBytes = append(all, e), mostBytes-len(value)
-		return len(all) < MaxSettled && mostBytes > 0
+		all, maxBytes = append(all, e), maxBytes-len(value)
+		return len(all) < MaxSettled && maxBytes > 0
 	})
 	return all, v.Close()
 }
 
-// Queues calls f with each object of an app for which events wait, until it returns false.
+// Queues calls f for each object of an app that has queued events, until f returns false.
 func (q Queries) Queues(app wire.AppID, f func(Key) bool) error {
 	return q.eachRow(app, tableQueue, nil, func(_, value []byte) (bool, error) {
 		head, err := decodeQueue(app, value)
@@ -36,18 +36,18 @@ func (q Queries) Queues(app wire.AppID, f func(Key) bool) error {
 	})
 }
 
-// Letters calls f with the dead letters of an app, without their objects' columns, until it returns
-// false. It begins behind a cursor that it has given f before; nil: with the first. The cursor is
-// valid until f returns.
+// Letters calls f for each dead letter of an app, until f returns false. The objects' columns are left out. To resume,
+// pass a cursor that f received as after. A nil cursor starts at the beginning. The cursor is valid only until f
+// returns.
 func (q Queries) Letters(app wire.AppID, after []byte, f func(cursor []byte, e *Event) bool) error {
-	return q.eachRow(app, tableLetter, after, func(row, value []byte) (bool, error) {
+	return q.eachRow(app, tableDeadLetter, after, func(row, value []byte) (bool, error) {
 		e, err := decodeEvent(row, value, false)
 		return err == nil && f(row, e), err
 	})
 }
 
-// eachRow goes through an app's rows of a table in all slots of the shard. It begins after a key of that
-// table, if one is given.
+// eachRow calls f for an app's rows of a table, in all slots of the shard. If after is set, it must be a key of that
+// table, and the scan starts after it.
 func (q Queries) eachRow(app wire.AppID, table byte, after []byte, f func(key, value []byte) (bool, error)) error {
 	if len(after) > 0 && (len(after) < len(kernel.AppendTable(nil, 0, table)) || kernel.KeyTable(after) != table) {
 		return wire.Errorf(wire.CodeInvalid, "", "the cursor %x is not from this list", after)

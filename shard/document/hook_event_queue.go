@@ -9,23 +9,23 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of events, since format level 10. The root is [Key.Root] of the object, so its
-// events lie under its slot and follow it through splits and merges.
+// The tables of hook events, since format level 10. Their root is the object's [Key.Root], so events share the object's
+// slot and follow it through splits and merges.
 const (
-	tableQueue  byte = 0x35 // -             the head of an object's queue; absent while nothing waits
-	tableEvent  byte = 0x36 // | number, 8 | an event that waits
-	tableLetter byte = 0x37 // | number, 8 | a dead letter
+	tableQueue      byte = 0x35 // the head of an object's queue; absent while the queue is empty
+	tableEvent      byte = 0x36 // | number, 8 | a queued event
+	tableDeadLetter byte = 0x37 // | number, 8 | a dead letter
 )
 
-// MaxQueueBytes bounds the events that wait for one object. A write that would add one more is
+// MaxQueueBytes limits the size of one object's queued events. Once it is reached, a write that would add an event is
 // refused with Backlogged.
 const MaxQueueBytes = 256 << 20
 
-// Notice is what the writer of an object adds to its event.
+// Notice describes the request that caused a hook event.
 type Notice struct {
-	Hook    string      // as the app's server names it, such as "afterSave"
-	User    wire.UserID // whose session the request had; empty: none
-	Address string      // of the client; empty: not known
+	Hook    string      // the hook's name on the app's server, such as "afterSave"
+	User    wire.UserID // the signed-in user of the request, if any
+	Address string      // the client's address, if known
 	Keys    []string    // the columns that the request has changed
 }
 
@@ -46,7 +46,7 @@ func readNotice(r *bin.Reader) Notice {
 	return n
 }
 
-// Event is a change of an object that the app's server is yet to be notified of.
+// Event is a change to an object that has not yet been delivered to the app's server.
 type Event struct {
 	Notice
 
@@ -55,8 +55,8 @@ type Event struct {
 	Since  int64     // when it was queued, in milliseconds since 1970
 	Object *Document // as it was after the change, or before its deletion; never with secrets
 
-	Tries  uint32 // of a dead letter
-	Reason string // of a dead letter
+	Tries  uint32 // for a dead letter: the number of delivery attempts
+	Reason string // for a dead letter: why delivery failed
 }
 
 const eventVersion = 1
@@ -70,8 +70,8 @@ func (e *Event) encode() []byte {
 	return e.Object.append(e.append(bin.AppendString(b, e.Reason)))
 }
 
-// decodeEvent reads a row. Without whole it leaves out the object's columns.
-func decodeEvent(key, value []byte, whole bool) (*Event, error) {
+// decodeEvent decodes an event's row. It decodes the object's columns only if withColumns is set.
+func decodeEvent(key, value []byte, withColumns bool) (*Event, error) {
 	r := bin.NewReader(value)
 	kernel.CheckVersion(r, eventVersion)
 	e := &Event{Number: kernel.LastNumber(key), Class: r.String(), Object: &Document{ID: r.String()}}
@@ -79,16 +79,16 @@ func decodeEvent(key, value []byte, whole bool) (*Event, error) {
 	e.Notice = readNotice(r)
 	row := r.Rest()
 	err := kernel.CloseRow(r, "event")
-	if err == nil && whole {
+	if err == nil && withColumns {
 		e.Object, err = Decode(e.Object.ID, row)
 	}
 	return e, err
 }
 
-// EventInRow returns the event or dead letter that a row has, without the object's columns; nil:
-// it is another row.
+// EventInRow decodes the event or dead letter in a store row, without the object's columns. It returns nil for any
+// other row.
 func EventInRow(key, value []byte) (Key, *Event) {
-	if len(key) < 3 || kernel.KeyTable(key) != tableEvent && kernel.KeyTable(key) != tableLetter {
+	if len(key) < 3 || kernel.KeyTable(key) != tableEvent && kernel.KeyTable(key) != tableDeadLetter {
 		return Key{}, nil
 	}
 	scope, number, err := kernel.SplitKey(key)
@@ -112,11 +112,11 @@ func ObjectInEventRow(key, value []byte) *Document {
 	return e.Object
 }
 
-// queue is the head of the events that wait for one object.
+// queue is the head row of one object's event queue.
 type queue struct {
 	key   Key
 	last  uint64 // the number of the newest event
-	bytes uint64 // of the events' rows
+	bytes uint64 // total size of the events' rows
 }
 
 // append appends the durable form.
@@ -156,12 +156,12 @@ func (s *Subject) putQueue(q *queue) {
 	}
 }
 
-// enqueue adds an event behind all others of its object. Numbers come from the entry's stamp, so a
-// late acknowledgement never names an event of a queue that has begun anew.
+// enqueue appends an event to its object's queue. Event numbers derive from the entry's timestamp, so a late
+// acknowledgement cannot match a new event after the queue was emptied and recreated.
 func (s *Subject) enqueue(q *queue, e *Event) {
 	scope := q.key.scope()
 	q.last = max(s.version(nil), q.last+1)
-	letters := scope.Key(nil, tableLetter)
+	letters := scope.Key(nil, tableDeadLetter)
 	s.ScanBack(letters, kernel.PrefixEnd(letters), func(key, _ []byte) bool {
 		q.last = max(q.last, kernel.LastNumber(key)+1)
 		return false
@@ -180,8 +180,8 @@ func (s *Subject) wake(key Key) {
 	}
 }
 
-// Notify saves or deletes an object and, unless that is refused, queues an event about it. It is
-// answered as its Write is. It needs format level 10.
+// Notify saves or deletes an object and, if that succeeds, queues a hook event for it. Its result is that of Write. It
+// needs format level 10.
 type Notify struct {
 	Notice
 
@@ -199,7 +199,7 @@ func (*Notify) Kind() kernel.Kind { return KindNotify }
 // Subject implements kernel.Command.
 func (c *Notify) Subject() kernel.Subject { return c.Write.Subject() }
 
-// Size is about how many bytes the command takes.
+// Size returns the approximate size of the command in bytes.
 func (c *Notify) Size() int {
 	if save, ok := c.Write.(*Save); ok {
 		return save.Size()
@@ -207,7 +207,7 @@ func (c *Notify) Size() int {
 	return 0
 }
 
-// Remembered is the answer that a retry gets: see [Save.Remembered].
+// Remembered returns the result to store for retries: see [Save.Remembered].
 func (*Notify) Remembered(r kernel.Result) kernel.Result { return new(Save).Remembered(r) }
 
 // Append implements kernel.Command.
@@ -247,14 +247,15 @@ func (c *Notify) apply(s *Subject, h *kernel.Header) kernel.Result {
 	if object == nil {
 		object = load(s, key)
 	}
-	if object != nil { // else the store has failed
+	if object != nil { // nil only if the store has failed
 		object.Secrets, object.claims = nil, nil
 		s.enqueue(&q, &Event{Notice: c.Notice, Class: key.Class, Object: object})
 	}
 	return result
 }
 
-// Changed returns the columns that an object would have after some changes, or why they are refused.
+// Changed returns the columns that an object would have after the changes. If they would be refused, the result gives
+// the reason.
 func Changed(columns []Column, changes []Change) ([]Column, kernel.Result) {
 	d := &Document{Columns: columns}
 	result := (&Save{Changes: changes, Large: true}).change(d)

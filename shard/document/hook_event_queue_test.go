@@ -39,7 +39,7 @@ func TestEventsGolden(t *testing.T) {
 	key := Key{"app", "Tea", "5a00"}
 	row, head := key.scope().Number(nil, tableEvent, 1<<50), queue{key, 1 << 50, 300}
 	golden.Check(t, "events", fmt.Sprintf("key of a queue: %x\nkey of an event: %x\nkey of a dead letter: %x\nqueue: %x\nevent: %x\n",
-		key.scope().Key(nil, tableQueue), row, key.scope().Number(nil, tableLetter, 1<<50), head.append(nil), fullEvent().encode()))
+		key.scope().Key(nil, tableQueue), row, key.scope().Number(nil, tableDeadLetter, 1<<50), head.append(nil), fullEvent().encode()))
 	if got, err := decodeEvent(row, fullEvent().encode(), true); err != nil || cmp.Diff(fullEvent(), got, exported) != "" {
 		t.Errorf("%+v, %v", got, err)
 	}

@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Outcome is what becomes of events. Its numbers are durable.
+// Outcome selects what [Settle] does with events. Its values are stored on disk and must not change.
 type Outcome uint8
 
 // The outcomes.
 const (
-	Delivered  Outcome = 0 // events that wait are deleted
-	Failed     Outcome = 1 // events that wait become dead letters
+	Delivered  Outcome = 0 // queued events are deleted
+	Failed     Outcome = 1 // queued events become dead letters
 	Requeued   Outcome = 2 // dead letters go to the end of the queue
 	Dropped    Outcome = 3 // events and dead letters are deleted
 	Anonymized Outcome = 4 // events and dead letters lose their user and address
@@ -23,18 +23,18 @@ const (
 	outcomeEnd Outcome = 6
 )
 
-// MaxSettled is how many events one [Settle] names.
+// MaxSettled limits the number of events in one [Settle].
 const MaxSettled = 100
 
-// Settle decides about events of one object. Numbers that name none are passed over, so it may be
-// repeated. Result.Count is how many there were. It needs format level 10.
+// Settle applies an [Outcome] to events of one object. Unknown numbers are skipped, so it is safe to repeat.
+// Result.Count is the number of events found. It needs format level 10.
 type Settle struct {
 	Class, ID string
 	Outcome   Outcome
 	Numbers   []uint64
 
-	Tries  uint32 // of Failed
-	Reason string // of Failed
+	Tries  uint32 // for Failed: the number of delivery attempts
+	Reason string // for Failed: why delivery failed
 }
 
 // Kind implements kernel.Command.
@@ -89,22 +89,22 @@ func (c *Settle) apply(s *Subject, h *kernel.Header) (result kernel.Result) {
 	return result
 }
 
-// tables returns where the outcome applies.
+// tables returns the tables that the outcome applies to.
 func (c *Settle) tables() []byte {
 	switch c.Outcome {
 	case Delivered, Failed:
 		return []byte{tableEvent}
 	case Requeued:
-		return []byte{tableLetter}
+		return []byte{tableDeadLetter}
 	default:
-		return []byte{tableEvent, tableLetter}
+		return []byte{tableEvent, tableDeadLetter}
 	}
 }
 
 // settle applies the outcome to one row.
 func (c *Settle) settle(s *Subject, q *queue, row, value []byte) {
-	waits := kernel.KeyTable(row) == tableEvent
-	if s.Delete(row); waits {
+	queued := kernel.KeyTable(row) == tableEvent
+	if s.Delete(row); queued {
 		q.bytes -= min(q.bytes, uint64(len(value)))
 	}
 	if c.Outcome == Delivered || c.Outcome == Dropped {
@@ -118,13 +118,13 @@ func (c *Settle) settle(s *Subject, q *queue, row, value []byte) {
 	switch c.Outcome {
 	case Failed:
 		e.Tries, e.Reason = c.Tries, c.Reason
-		s.Put(q.key.scope().Number(nil, tableLetter, e.Number), e.encode())
+		s.Put(q.key.scope().Number(nil, tableDeadLetter, e.Number), e.encode())
 	case Requeued:
 		s.enqueue(q, e)
 	default:
 		e.User, e.Address = "", ""
 		value = e.encode()
-		if s.Put(row, value); waits {
+		if s.Put(row, value); queued {
 			q.bytes += uint64(len(value))
 		}
 	}

@@ -14,46 +14,45 @@ const (
 	KindSaveLarge kernel.Kind = 71 // a [Save] with Large
 )
 
-// Subject changes documents, for a shard's state that calls it where a command, a timer
-// or a row of an outbox is about one.
+// Subject applies changes to documents. A shard's state calls it for the commands, timers and outbox rows that concern
+// documents.
 type Subject struct {
 	*kernel.Txn
 
-	// Queued is told of an object that has got an event, and Hurried of one whose app wants no event to
-	// wait for a retry. Either may be nil.
+	// Queued is called when an event is queued for an object. Hurried is called when the app requests an immediate
+	// retry of an object's events. Either may be nil.
 	Queued, Hurried func(Key)
 
 	changed func(Key)
 }
 
-// New returns the subject of a transaction. It tells which documents are others than
-// before, or gone.
+// New returns a Subject that writes through t. It calls changed for each document that is saved or deleted.
 func New(t *kernel.Txn, changed func(Key)) *Subject { return &Subject{Txn: t, changed: changed} }
 
 // Command is a command about a document.
 type Command interface {
 	kernel.Command
-	// apply refuses or changes, and answers.
+	// apply executes or refuses the command, and returns its result.
 	apply(s *Subject, h *kernel.Header) kernel.Result
 }
 
-// Apply refuses or changes, and answers.
+// Apply executes or refuses a command, and returns its result.
 func (s *Subject) Apply(c Command, h *kernel.Header) kernel.Result { return c.apply(s, h) }
 
-// Sweep does what a timer is for, if it is about documents.
+// Sweep runs a document timer. It ignores timers of other kinds.
 func (s *Subject) Sweep(w kernel.Timer) {
 	if w.Kind == timerVoid {
 		s.Delete(w.Row)
 	}
 }
 
-// Take is the effect of a row of another slot's outbox.
+// Take applies a row from another slot's outbox, and reports whether it changed anything.
 func (s *Subject) Take(o *kernel.OutboxRow) bool { return takeFreed(s, o) }
 
-// version returns the version of a document that is changed now: no other one had it,
-// not even one with the same id that was deleted since.
+// version returns the next version of a document. Versions derive from the entry's time and index, so they are not
+// reused even if the document is deleted and created again.
 func (s *Subject) version(old *Document) uint64 {
-	const perMilli = 1 << 10 // entries
+	const perMilli = 1 << 10 // distinct versions per millisecond
 	now := s.Monotonic()*perMilli + s.Index%perMilli
 	if old != nil {
 		return max(now, old.Version+1)

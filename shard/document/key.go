@@ -11,31 +11,31 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of documents; package kernel draws the keys. The root is the class in the
-// first, and what [Key.Root] and [Value.Root] return in the others.
+// The tables of documents. Package kernel describes the key layout. The root is the class in tableDocument, and
+// [Key.Root] or [Value.Root] in the other tables.
 const (
 	tableDocument    byte = 0x30 // | id |                        the document
-	tableValue       byte = 0x31 // -                             whose a unique value is
-	tableVoid        byte = 0x32 // | number, 8 |                 a claim that the document must not list any more
-	tableToken       byte = 0x33 // | instance, 16 | n mod 256, 1 |  native token's answer
-	tableRandomToken byte = 0x34 // | half of a day, 4 | token |  random token's answer
+	tableValue       byte = 0x31 // the holder of a unique value
+	tableVoid        byte = 0x32 // | number, 8 | a void claim, which the document must never list
+	tableToken       byte = 0x33 // | instance, 16 | n mod 256, 1 | result for a native idempotency key
+	tableRandomToken byte = 0x34 // | half day, 4 | token | result for a random idempotency key
 )
 
-// timerVoid is due when a void claim can be forgotten. The key is its row's.
+// timerVoid deletes the row of a void claim once it is no longer needed.
 const timerVoid kernel.TimerKind = 9
 
-// OutboxFreed tells a value's entry that a claim is void: the document's root stands in
-// the place of a conversation, the value's in that of a user, and the number is the version.
+// OutboxFreed notifies a value's entry that a claim is void. In the outbox row, Conversation holds the document's root,
+// User holds the value's root, and Version holds the claim number.
 const OutboxFreed kernel.OutboxKind = 6
 
-// Answers are the tables with the answers to commands.
+// Answers returns the tables that store command results for retries.
 func Answers() kernel.Answers {
 	return kernel.Answers{Native: tableToken, Random: tableRandomToken}
 }
 
 // SetTableHints sets the hints of this package's tables.
 func SetTableHints(hints *kernel.TableHints) {
-	for _, table := range []byte{tableDocument, tableQueue, tableLetter} {
+	for _, table := range []byte{tableDocument, tableQueue, tableDeadLetter} {
 		hints[table] = kernel.TableHint{Listed: true}
 	}
 }
@@ -46,7 +46,7 @@ type Key struct {
 	Class, ID string
 }
 
-// Root returns what the document's slot follows from: it is as long for each.
+// Root returns the fixed-length hash that determines the document's slot.
 func (k Key) Root() string { return digest('d', k.Class, k.ID) }
 
 func (k Key) slot() wire.Slot { return wire.SlotOf(k.App, k.Root()) }
@@ -55,17 +55,17 @@ func (k Key) row() []byte {
 	return kernel.Scope{Slot: k.slot(), App: k.App, Root: k.Class}.Name(nil, tableDocument, k.ID)
 }
 
-func (k Key) void(number uint64) []byte {
+func (k Key) voidRow(number uint64) []byte {
 	return kernel.ScopeOf(k.App, k.Root()).Number(nil, tableVoid, number)
 }
 
-// Value names a text that no two documents of a class have at one path.
+// Value identifies a unique value: a string that at most one document of a class has at a path.
 type Value struct {
 	App               wire.AppID
 	Class, Path, Text string
 }
 
-// Root returns what the slot of the value's entry follows from.
+// Root returns the hash that determines the slot of the value's entry.
 func (v Value) Root() string { return digest('v', v.Class, v.Path, v.Text) }
 
 func valueRow(app wire.AppID, root string) []byte {
@@ -82,7 +82,7 @@ func digest(kind byte, texts ...string) string {
 	return string(sum[:])
 }
 
-// classPrefix begins the keys of a class in a slot.
+// classPrefix returns the key prefix of a class in a slot.
 func classPrefix(slot wire.Slot, app wire.AppID, class string) []byte {
 	return kernel.Scope{Slot: slot, App: app, Root: class}.Key(nil, tableDocument)
 }
@@ -90,7 +90,7 @@ func classPrefix(slot wire.Slot, app wire.AppID, class string) []byte {
 // idOf reads the id in the key of a document.
 func idOf(key, prefix []byte) string { return string(bytes.TrimPrefix(key, prefix)) }
 
-// KeyOfRow returns the key of the document that a row of the store has; false: it has none.
+// KeyOfRow returns the Key of the document stored under a row key. It returns false if the row is not a document.
 func KeyOfRow(row []byte) (Key, bool) {
 	if len(row) < 3 || kernel.KeyTable(row) != tableDocument {
 		return Key{}, false

@@ -5,15 +5,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Queries is the reading side. Each query reads the rows of one applied index; any
-// goroutine may ask.
+// Queries reads documents. Each query sees the rows of one applied index. It is safe for concurrent use.
 type Queries struct{ source *kernel.Source }
 
 // NewQueries returns the queries of a shard.
 func NewQueries(source *kernel.Source) Queries { return Queries{source} }
 
-// Get returns documents of a class by their ids; nil in the place of one that is not
-// there.
+// Get returns the documents of a class with the given IDs. The element for a missing document is nil.
 func (q Queries) Get(app wire.AppID, class string, ids []string) ([]*Document, error) {
 	v, err := q.source.View()
 	if err != nil {
@@ -26,8 +24,8 @@ func (q Queries) Get(app wire.AppID, class string, ids []string) ([]*Document, e
 	return all, v.Close()
 }
 
-// EachOf calls f with documents of a class, of those named that are there, until it returns
-// false.
+// EachOf calls f for each document of a class with one of the given IDs, until f returns false. Missing documents are
+// skipped.
 func (q Queries) EachOf(app wire.AppID, class string, ids []string, f func(*Document) bool) error {
 	v, err := q.source.View()
 	if err != nil {
@@ -41,8 +39,8 @@ func (q Queries) EachOf(app wire.AppID, class string, ids []string, f func(*Docu
 	return v.Close()
 }
 
-// Holder returns the id of the object that has claimed a value, by the value's
-// [Value.Root]; empty: none has. Whether it has the value, only the object can tell.
+// Holder returns the ID of the object that has claimed a value, or "" if there is none. value is the [Value.Root]. The
+// claim may be abandoned: only the object's row shows whether it has the value.
 func (q Queries) Holder(app wire.AppID, value string) (string, error) {
 	v, err := q.source.View()
 	if err != nil {
@@ -51,8 +49,8 @@ func (q Queries) Holder(app wire.AppID, value string) (string, error) {
 	return loadEntry(v, valueRow(app, value)).id, v.Close()
 }
 
-// Each calls f with the documents of a class in this shard, until it returns false. They
-// come in the order of their slots and, in a slot, by id.
+// Each calls f for each document of a class in this shard, until f returns false. Documents are ordered by slot, and
+// then by ID.
 func (q Queries) Each(app wire.AppID, class string, f func(*Document) bool) error {
 	v, err := q.source.View()
 	if err != nil {

@@ -11,37 +11,38 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Mode says what may be there before a [Save]. Its numbers are durable.
+// Mode says whether the object must exist before a [Save]. Its values are stored on disk and must not change.
 type Mode uint8
 
 // The modes.
 const (
-	Update Mode = 0 // the object must be there
-	Create Mode = 1 // it must not
-	Upsert Mode = 2 // either
+	Update Mode = 0 // the object must exist
+	Create Mode = 1 // the object must not exist
+	Upsert Mode = 2 // the object may or may not exist
 
 	modeEnd Mode = 3
 )
 
-// Save changes an object, whole or not at all. Result.Data is the object as it is then,
-// for [Decode]; the answer to a retry is without it. It is refused with Conflict if the
-// object is of another version, and also if it would have values that no other object may
-// have, without a claim: then Result.Data names them, for [DecodeUnclaimed].
+// Save creates or changes an object atomically. Result.Data is the saved object, for [Decode]. The result of a retry
+// has no Data.
+//
+// Save is refused with Conflict if the object's version differs from If. It is also refused with Conflict if the object
+// would have unique values without a claim. Result.Data then lists those values, for [DecodeUnclaimed].
 type Save struct {
 	Class, ID string
 	By        Asker
 	Mode      Mode
-	Changes   []Change // done in their order
-	Secrets   []Column // set whole; null removes one. Only the app may, except for index keys
-	Unique    []string // paths: no other object of the class may have the same text there
+	Changes   []Change // applied in order
+	Secrets   []Column // each replaces a whole secret, or removes it if null; app only, except for index keys
+	Unique    []string // paths whose strings must be unique within the class
 	Claims    []Claimed
-	If        uint64 // the version that is to be changed; 0: any
+	If        uint64 // save only if the object has this version; 0 means any
 
-	Created, Updated int64 // milliseconds since 1970, of what was elsewhere before; 0: now. Only the app may
+	Created, Updated int64 // original times of an imported object, in ms since 1970; 0 means now; app only
 
-	// Large is for clusters whose nodes all read format level 10. The object may have [MaxObjectBytes],
-	// Result.Count says how many [Parts] of stored columns were decoded, and the node may set the
-	// times of a new object for any caller.
+	// Large requires format level 10 on all nodes. With it, the object may have up to [MaxObjectBytes], and the node
+	// may set the times of a new object for any caller. Result.Count then reports how many [Parts] of stored columns
+	// were decoded.
 	Large bool
 }
 
@@ -52,18 +53,18 @@ var (
 
 // Change is one operation.
 type Change struct {
-	Path  string // a column, or a place in one whose value is an object: "column.key.key"
+	Path  string // a column, or a nested key in it: "column.key.key"
 	Op    jsonop.Op
-	Value []byte // JSON; of Add, AddUnique and Remove an array of elements; of Delete none
+	Value []byte // JSON; an array of elements for Add, AddUnique and Remove; empty for Delete
 }
 
-// Claimed is a text at a path for which its entry has given out a number.
+// Claimed is a unique value at a path, with the number that a [Claim] returned for it.
 type Claimed struct {
 	Path, Text string
 	Number     uint64 // 0: none yet
 }
 
-// maxChanges is how many operations one save has.
+// maxChanges limits the operations in one save.
 const maxChanges = 2000
 
 // Kind implements kernel.Command.
@@ -81,8 +82,8 @@ func subjectOf(class, id string) kernel.Subject {
 	return kernel.Subject{Root: Key{Class: class, ID: id}.Root(), Answers: Answers()}
 }
 
-// Remembered is the answer that a retry gets: an object is too large to be kept with
-// each change of it.
+// Remembered returns the result to store for retries. It omits the object, which is too large to store with every
+// change.
 func (*Save) Remembered(r kernel.Result) kernel.Result {
 	r.Data, r.Count = nil, 0
 	return r
@@ -112,7 +113,7 @@ func (c *Save) Append(b []byte) []byte {
 // Decode implements kernel.Command.
 func (c *Save) Decode(in *bin.Reader) {
 	c.Class, c.ID = kernel.ReadID[string](in), kernel.ReadID[string](in)
-	c.By, c.Mode = readAsker(in), Mode(in.Byte())
+	c.By, c.Mode = readCaller(in), Mode(in.Byte())
 	for range in.Count(maxChanges) {
 		c.Changes = append(c.Changes, Change{Path: in.String(), Op: jsonop.Op(in.Byte()), Value: in.Bytes()})
 	}
@@ -140,7 +141,7 @@ func readClaimed(r *bin.Reader) []Claimed {
 	return all
 }
 
-// DecodeUnclaimed reads which values a [Save] has no claim for.
+// DecodeUnclaimed decodes the values for which a refused [Save] had no claim.
 func DecodeUnclaimed(data []byte) ([]Claimed, error) {
 	r := bin.NewReader(data)
 	all := readClaimed(r)
@@ -150,7 +151,7 @@ func DecodeUnclaimed(data []byte) ([]Claimed, error) {
 func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 	key := Key{App: h.App, Class: c.Class, ID: c.ID}
 	old := load(s, key)
-	if r := c.refuse(old); r.Refusal != kernel.None {
+	if r := c.checkPreconditions(old); r.Refusal != kernel.None {
 		return r
 	}
 	if s.revives(key, c) {
@@ -166,8 +167,8 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 	if changed.Refusal != kernel.None {
 		return changed
 	}
-	lost, unclaimed := s.claims(key, c, old, d)
-	if len(d.claims)+len(unclaimed) > maxUnique { // neither the row nor the answer could be read
+	lost, unclaimed := s.updateClaims(key, c, old, d)
+	if len(d.claims)+len(unclaimed) > maxUnique { // the decoders of the row and the result would reject more
 		return kernel.Refuse(kernel.Limit, "an object has at most 64 values that no other one may have")
 	}
 	if len(unclaimed) > 0 {
@@ -176,7 +177,7 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 	if s.outboxFull(key, lost) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told of values that are free")
 	}
-	s.void(key, lost)
+	s.voidClaims(key, lost)
 	if d.Updated = s.Stamp; c.Updated > 0 {
 		d.Updated = min(max(c.Updated, d.Created), s.Stamp)
 	}
@@ -187,8 +188,9 @@ func (c *Save) apply(s *Subject, h *kernel.Header) kernel.Result {
 	return kernel.Result{Existed: old != nil, Timestamp: d.Updated, Count: changed.Count, Data: slices.Clone(s.ValBuf)}
 }
 
-// refuse says why an object must not be changed as it is.
-func (c *Save) refuse(old *Document) kernel.Result {
+// checkPreconditions checks the mode, the caller's rights and the version against the existing object, which may be
+// nil.
+func (c *Save) checkPreconditions(old *Document) kernel.Result {
 	switch {
 	case c.Class == "" || c.ID == "" || c.Mode >= modeEnd:
 		return kernel.Refuse(kernel.Invalid, "the class or the id is missing, or there is no such mode")
@@ -199,22 +201,22 @@ func (c *Save) refuse(old *Document) kernel.Result {
 	case old == nil && c.Mode != Update && c.If == 0:
 		return kernel.Result{}
 	default:
-		return old.guard(&c.By, c.If)
+		return old.checkWrite(&c.By, c.If)
 	}
 }
 
-// privileged reports whether a save sets what only the app may set.
+// privileged reports whether the save sets fields that only the app may set.
 func (c *Save) privileged() bool {
 	timed := c.Created != 0 || c.Updated != 0
 	secret := slices.ContainsFunc(c.Secrets, func(one Column) bool { return !IsIndexKey(one.Name) })
 	return secret || timed && (!c.Large || c.Mode != Create)
 }
 
-// guard refuses a change of an object that is not there, that the asker may not change, or
-// that is of another version than he thinks; 0: any.
-func (d *Document) guard(by *Asker, version uint64) kernel.Result {
+// checkWrite refuses a change if the object does not exist, if the caller may not write it, or if its version differs
+// from the expected one. Version 0 matches any version.
+func (d *Document) checkWrite(by *Asker, version uint64) kernel.Result {
 	switch {
-	case d == nil, !d.Allows(by, true) && !d.Allows(by, false): // whoever may not read it does not hear of it
+	case d == nil, !d.Allows(by, true) && !d.Allows(by, false): // hide the object from a caller without any access
 		return kernel.Refuse(kernel.NotFound, "")
 	case !d.Allows(by, true):
 		return kernel.Refuse(kernel.Forbidden, "the object's ACL does not let you change it")
@@ -225,7 +227,7 @@ func (d *Document) guard(by *Asker, version uint64) kernel.Result {
 	}
 }
 
-// change does all operations, or refuses.
+// change applies all operations to d, or returns a refusal.
 func (c *Save) change(d *Document) (result kernel.Result) {
 	e := edit{columns: slices.Clone(d.Columns), docs: map[string]any{}}
 	if c.Large {

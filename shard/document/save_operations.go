@@ -22,12 +22,12 @@ func put(columns []Column, name string, value []byte) []Column {
 	return columns
 }
 
-// edit is the columns of an object while they are changed.
+// edit holds an object's columns while operations are applied to them.
 type edit struct {
 	columns []Column
-	docs    map[string]any // decoded values of columns that were changed; absent: there is none
-	order   []string       // their names, as they came
-	decoded uint64         // parts of stored columns
+	docs    map[string]any // decoded values of the changed columns; absent{} for a missing one
+	order   []string       // their names, in order of first change
+	decoded uint64         // number of [Parts] decoded from stored columns
 }
 
 type absent struct{}
@@ -50,23 +50,24 @@ func (e *edit) do(c *Change) kernel.Result {
 			return kernel.Refuse(kernel.Invalid, c.Path+": "+err.Error())
 		}
 	}
-	there := doc != absent{}
-	if !there {
+	exists := doc != absent{}
+	if !exists {
 		doc = nil
 	}
-	changed, there, err := jsonop.Apply(doc, there, keys[1:], c.Op, value)
+	changed, exists, err := jsonop.Apply(doc, exists, keys[1:], c.Op, value)
 	if err != nil {
 		return kernel.Refuse(kernel.Invalid, c.Path+": "+err.Error())
 	}
-	if !there {
+	if !exists {
 		changed = absent{}
 	}
 	e.docs[name] = changed
 	return kernel.Result{}
 }
 
-// stored returns the value of a column. Unless the operation looks inside it, a list or an object is
-// returned as an empty list: it is replaced, or refused for being no number, whatever it holds.
+// stored returns the decoded value of a column. If inside is false, the operation does not need the contents of a list
+// or an object: it either replaces the value or refuses it as not a number. An empty list is then returned in its
+// place, to save decoding.
 func (e *edit) stored(name string, inside bool) any {
 	i, ok := find(e.columns, name)
 	if !ok {
@@ -79,11 +80,11 @@ func (e *edit) stored(name string, inside bool) any {
 		}
 		e.decoded += Parts(text)
 	}
-	value, _ := jsonop.Decode(text) // it is valid
+	value, _ := jsonop.Decode(text) // stored values are valid JSON
 	return value
 }
 
-// reserved tells whether a name is none that a column can have.
+// reserved reports whether a name is not allowed for a column.
 func reserved(name string) bool {
 	switch name {
 	case "objectId", "createdAt", "updatedAt", "className", "__type":
@@ -93,7 +94,7 @@ func reserved(name string) bool {
 	}
 }
 
-// finish writes what was changed.
+// finish validates the changed values, and encodes them into e.columns.
 func (e *edit) finish() kernel.Result {
 	for _, name := range e.order {
 		doc := e.docs[name]
@@ -104,7 +105,7 @@ func (e *edit) finish() kernel.Result {
 		if _, ok := doc.(map[string]any); !ok && name == ColumnACL {
 			return kernel.Refuse(kernel.Invalid, "the column ACL wants an object")
 		}
-		if deep(doc, maxDepth) {
+		if tooDeep(doc, maxDepth) {
 			return kernel.Refuse(kernel.Invalid, name+" has too many lists and objects in each other")
 		}
 		text, err := jsonop.Encode(doc)
@@ -116,17 +117,17 @@ func (e *edit) finish() kernel.Result {
 	return kernel.Result{}
 }
 
-// deep tells whether lists and objects are more than so many deep in each other.
-func deep(v any, most int) bool {
+// tooDeep reports whether lists and objects in v are nested more than limit levels deep.
+func tooDeep(v any, limit int) bool {
 	switch v := v.(type) {
 	case map[string]any:
 		for _, one := range v {
-			if most == 0 || deep(one, most-1) {
+			if limit == 0 || tooDeep(one, limit-1) {
 				return true
 			}
 		}
 	case []any:
-		return slices.ContainsFunc(v, func(one any) bool { return most == 0 || deep(one, most-1) })
+		return slices.ContainsFunc(v, func(one any) bool { return limit == 0 || tooDeep(one, limit-1) })
 	}
 	return false
 }

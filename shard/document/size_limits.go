@@ -16,11 +16,11 @@ const (
 	// MaxSaveBytes bounds [Save.Size]: the largest object, and the framing of its changes.
 	MaxSaveBytes = MaxObjectBytes + MaxSecretBytes + 32<<10
 
-	// maxSmallSave bounds the size of a save without Large. Earlier releases take commands of 192 KiB.
+	// maxSmallSave bounds the size of a save without Large. Earlier releases accept commands of up to 192 KiB.
 	maxSmallSave = 176 << 10
 )
 
-// Size is about how many bytes the command takes.
+// Size returns the approximate size of the command in bytes.
 func (c *Save) Size() int {
 	size := sizeOf(c.Secrets)
 	for i := range c.Changes {
@@ -49,8 +49,8 @@ func (c *Save) Preview(columns, secrets []Column) kernel.Result {
 	return c.change(&Document{Columns: columns, Secrets: secrets})
 }
 
-// checkObject refuses an object that is too large. Without Large the limits and the text are
-// those of format level 4, so that old logs replay as they did.
+// checkObject refuses an object that is too large. Without Large, it uses the limits and the message of format level 4,
+// so that old logs replay identically.
 func (c *Save) checkObject(d *Document) kernel.Result {
 	columns, secrets := sizeOf(d.Columns), sizeOf(d.Secrets)
 	tooMany := len(d.Columns) > maxColumns || len(d.Secrets) > maxColumns

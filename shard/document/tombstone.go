@@ -13,11 +13,11 @@ const SecretProvenance = "provenance"
 const KindSetTombstone kernel.Kind = 180
 
 const (
-	tableTombstone byte   = 0x3d // - | version, 1 | proven |
+	tableTombstone byte   = 0x3d // value: | version, 1 | proven |
 	tombstoneLevel uint32 = 15
 )
 
-// Tombstone records that an imported object was deleted. Its key is a hash, so it names nobody.
+// Tombstone records that an imported object was deleted. Its key is a hash, so it does not reveal the object's ID.
 type Tombstone struct {
 	// Proven is the time of the fetch that showed the deletion in the source, in milliseconds since
 	// 1970. It is 0 if the object was deleted here.
@@ -28,7 +28,7 @@ func (k Key) tombstone() []byte { return kernel.ScopeOf(k.App, k.Root()).Key(nil
 
 func (t Tombstone) encode() []byte { return bin.AppendUvarint([]byte{rowVersion}, uint64(t.Proven)) }
 
-// Tombstone returns nil if the object has none.
+// Tombstone returns an object's tombstone, or nil if it has none.
 func (q Queries) Tombstone(key Key) (*Tombstone, error) {
 	v, err := q.source.View()
 	if err != nil {
@@ -55,10 +55,10 @@ func (s *Subject) revives(key Key, c *Save) bool {
 	return c.Mode == Create && s.tracksDeletion(c.Secrets) && s.Get(key.tombstone()) != nil
 }
 
-// SetTombstone writes or removes the tombstone of an object. Only the app may.
+// SetTombstone writes or removes the tombstone of an object. Only the app may send it.
 type SetTombstone struct {
 	Class, ID string
-	If        uint64     // the version of the object that is deleted first; 0: there must be no object
+	If        uint64     // if nonzero, first delete the object with this version; if 0, no object may exist
 	To        *Tombstone // nil removes it
 }
 

@@ -10,16 +10,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Claim takes a value for an object, if nobody has it. Result.ClaimNumber is the number that a
-// [Save] has to list: that of the command, or the one under which the object has the
-// value already. It is refused with Exists if the value is another object's: then
-// Result.Data is its id, Result.ClaimNumber its number, and Result.Count for how many
-// milliseconds it has had that.
+// Claim reserves a unique value for an object, if the value is free. Result.ClaimNumber is the number that the [Save]
+// must list. It is Number, or the existing number if the object already holds the value.
+//
+// If another object holds the value, Claim is refused with Exists. Result.Data is then the holder's ID,
+// Result.ClaimNumber is its claim number, and Result.Count is the age of its claim in milliseconds.
 type Claim struct {
 	Value   string // its [Value.Root]
-	ID      string // the object
-	Number  uint64 // made at random, not 0
-	Instead uint64 // a number that its object has said is void
+	ID      string // the claiming object
+	Number  uint64 // random, and not 0
+	Instead uint64 // a claim to replace, whose number its object has voided
 }
 
 // Kind implements kernel.Command.
@@ -60,12 +60,12 @@ func (c *Claim) apply(s *Subject, h *kernel.Header) kernel.Result {
 	}
 }
 
-// entry says whose a value is.
+// entry records which object holds a unique value.
 //
 //	| version, 1 | id | number, 8 | since |
 type entry struct {
 	id     string
-	number uint64 // 0: it is nobody's
+	number uint64 // claim number; 0 if the value is free
 	since  int64  // milliseconds since 1970
 }
 
@@ -94,8 +94,8 @@ func loadEntry(r kernel.Reader, key []byte) entry {
 	return e
 }
 
-// Renounce asks an object whether it lists a claim, and makes sure that it never will if
-// it does not. Result.Existed says that it does.
+// Renounce checks whether an object lists a claim. If so, Result.Existed is set. If not, Renounce voids the claim, so
+// that the object can never list it.
 type Renounce struct {
 	Class, ID string
 	Value     string // its [Value.Root]
@@ -124,23 +124,23 @@ func (c *Renounce) apply(s *Subject, h *kernel.Header) kernel.Result {
 	if load(s, key).lists(c.Number) || mutant.On(mutant.ClaimForEver) { // a planted bug, see package mutant
 		return kernel.Result{Existed: true}
 	}
-	free := []freed{{c.Value, c.Number}}
+	free := []freedClaim{{c.Value, c.Number}}
 	if s.outboxFull(key, free) {
 		return kernel.Refuse(kernel.Backlogged, "too much waits to be told of values that are free")
 	}
-	s.void(key, free)
+	s.voidClaims(key, free)
 	return kernel.Result{}
 }
 
-// freed is a value that an object does not have any more under a number.
-type freed struct {
-	value  string // its root
+// freedClaim is a claim that an object has given up.
+type freedClaim struct {
+	value  string // the [Value.Root]
 	number uint64
 }
 
-// claims lists in a changed document the claims of its unique values, and returns those
-// that it gives up, and the values for which it has none.
-func (s *Subject) claims(key Key, c *Save, old, d *Document) (lost []freed, unclaimed []Claimed) {
+// updateClaims sets d.claims to the claims for the unique values of the changed document. It returns the claims that
+// the document gives up, and the values that still need a claim.
+func (s *Subject) updateClaims(key Key, c *Save, old, d *Document) (lost []freedClaim, unclaimed []Claimed) {
 	paths := slices.Clone(c.Unique)
 	if old != nil {
 		for _, had := range old.claims {
@@ -151,7 +151,7 @@ func (s *Subject) claims(key Key, c *Save, old, d *Document) (lost []freed, uncl
 	d.claims = nil
 	for _, path := range slices.Compact(paths) {
 		text, before := d.text(path), ""
-		var had *listed
+		var had *heldClaim
 		if old != nil {
 			before, had = old.text(path), old.claim(path)
 		}
@@ -160,22 +160,22 @@ func (s *Subject) claims(key Key, c *Save, old, d *Document) (lost []freed, uncl
 			continue
 		}
 		if had != nil {
-			lost = append(lost, freed{Value{Class: key.Class, Path: path, Text: before}.Root(), had.number})
+			lost = append(lost, freedClaim{Value{Class: key.Class, Path: path, Text: before}.Root(), had.number})
 		}
 		if text == "" {
 			continue
 		}
 		number := c.claimed(path, text)
-		if number == 0 || s.Get(key.void(number)) != nil && !mutant.On(mutant.VoidForgotten) { // a planted bug, see package mutant
+		if number == 0 || s.Get(key.voidRow(number)) != nil && !mutant.On(mutant.VoidForgotten) { // a planted bug, see package mutant
 			unclaimed = append(unclaimed, Claimed{Path: path, Text: text})
 			continue
 		}
-		d.claims = append(d.claims, listed{path, number})
+		d.claims = append(d.claims, heldClaim{path, number})
 	}
 	return lost, unclaimed
 }
 
-// claimed returns the number of a value's claim; 0: there is none.
+// claimed returns the number of the save's claim for a value, or 0 if it has none.
 func (c *Save) claimed(path, text string) uint64 {
 	for _, one := range c.Claims {
 		if one.Path == path && one.Text == text {
@@ -185,14 +185,14 @@ func (c *Save) claimed(path, text string) uint64 {
 	return 0
 }
 
-// voidMillis is how long a void number is remembered: as long as the token of the save
-// that it could come with.
+// voidMillis is how long a void claim number is kept. It equals the lifetime of an idempotency key, and so covers every
+// retry of a save that uses the number.
 const voidMillis = 24 * 60 * 60 * 1000
 
-// void makes sure that an object never lists some numbers, and tells their values' entries.
-func (s *Subject) void(key Key, free []freed) {
+// voidClaims ensures that the object can never list the given claims, and frees their entries through the outbox.
+func (s *Subject) voidClaims(key Key, free []freedClaim) {
 	for _, f := range free {
-		row := key.void(f.number)
+		row := key.voidRow(f.number)
 		if s.Get(row) == nil {
 			s.Put(row, []byte{rowVersion})
 			s.SetTimer(s.Stamp+voidMillis, timerVoid, row)
@@ -202,14 +202,14 @@ func (s *Subject) void(key Key, free []freed) {
 	}
 }
 
-func (f freed) ref(key Key) kernel.OutboxRef {
+func (f freedClaim) ref(key Key) kernel.OutboxRef {
 	return kernel.OutboxRef{
 		Kind: OutboxFreed, App: key.App, Conversation: wire.ConversationID(key.Root()), User: wire.UserID(f.value), Version: f.number,
 	}
 }
 
-func (s *Subject) outboxFull(key Key, free []freed) bool {
-	return slices.ContainsFunc(free, func(f freed) bool {
+func (s *Subject) outboxFull(key Key, free []freedClaim) bool {
+	return slices.ContainsFunc(free, func(f freedClaim) bool {
 		ref := f.ref(key)
 		return s.OutboxFullFor(&ref)
 	})

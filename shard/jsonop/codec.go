@@ -11,8 +11,8 @@ import (
 	"strconv"
 )
 
-// Decode reads one JSON value: nil, a bool, a string, a json.Number, a []any or a
-// map[string]any. Numbers keep their digits; of two equal keys the last counts.
+// Decode decodes one JSON value as nil, a bool, a string, a json.Number, a []any or a map[string]any. Numbers keep
+// their exact digits. If a key is repeated, the last value wins.
 func Decode(b []byte) (any, error) {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.UseNumber()
@@ -26,8 +26,8 @@ func Decode(b []byte) (any, error) {
 	return v, nil
 }
 
-// Encode writes a value as Decode returns it: keys in order, no spaces, and no
-// escapes but those that JSON wants.
+// Encode encodes a value of the types that Decode returns. The output has sorted keys, no whitespace and no HTML
+// escaping.
 func Encode(v any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -38,8 +38,8 @@ func Encode(v any) ([]byte, error) {
 	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), nil
 }
 
-// AppendKey appends bytes that two values have in common exactly when they are
-// equal. Numbers are equal by their value, however they are written.
+// AppendKey appends a comparison key for v. Two values have the same key exactly when they are equal. Numbers are
+// compared by value, however they are written.
 func AppendKey(b []byte, v any) []byte {
 	switch v := v.(type) {
 	case nil:
@@ -76,7 +76,7 @@ func appendTextKey(b []byte, text string) []byte {
 	return append(append(strconv.AppendInt(append(b, '"'), int64(len(text)), 10), ':'), text...)
 }
 
-// maxExact is up to where a float is exactly the integer that it looks like.
+// maxExact is the magnitude up to which a float64 represents every integer exactly.
 const maxExact = 1 << 53
 
 func numberKey(text string) string {

@@ -1,8 +1,6 @@
-// Package jsonop changes values inside JSON documents: it sets and deletes,
-// counts, and adds to and removes from lists, at a path of keys.
+// Package jsonop applies update operations at a path of keys inside a JSON value: set, delete, increment, bitwise
+// operations, and adding to or removing from a list.
 //
-// It is pure, and its answers depend on nothing but what it is given: replicas
-// that apply the same operation to the same bytes get the same bytes. Objects are
-// written with their keys in order, without spaces; numbers that no operation has
-// touched keep their digits.
+// The package is deterministic: replicas that apply the same operation to the same bytes get the same bytes. Objects
+// are encoded with sorted keys and no whitespace. Numbers that no operation has changed keep their exact digits.
 package jsonop

@@ -9,34 +9,33 @@ import (
 	"unicode/utf8"
 )
 
-// Op is what is done. Its numbers are durable: add at the end, never renumber.
+// Op is an update operation. Its values are stored on disk: add new ones at the end, and never renumber.
 type Op uint8
 
 // The operations. The zero value is none.
 const (
-	Set       Op = 1 // the value is what stands there
-	Delete    Op = 2 // nothing does
-	Add       Op = 3 // the value's elements are added to the list's end
-	AddUnique Op = 4 // and so are those that are not in it yet
-	Remove    Op = 5 // all elements equal to one of the value's are taken out
-	Increment Op = 6 // the value is added to the number
-	BitAnd    Op = 7 // of two integers
+	Set       Op = 1 // replaces the target with the value
+	Delete    Op = 2 // removes the target
+	Add       Op = 3 // appends the value's elements to the list
+	AddUnique Op = 4 // appends only those elements that are not in the list yet
+	Remove    Op = 5 // removes all elements that equal one of the value's elements
+	Increment Op = 6 // adds the value to the number
+	BitAnd    Op = 7 // the bitwise operations need two integers
 	BitOr     Op = 8
 	BitXor    Op = 9
 )
 
-// Errors of operations that cannot be done.
+// Errors for operations that cannot be applied.
 var (
 	ErrPath  = errors.New("jsonop: something on the path is not an object, or a key is not UTF-8")
 	ErrValue = errors.New("jsonop: the value is not what the operation needs, or what stands there is not")
 	ErrOp    = errors.New("jsonop: no such operation")
 )
 
-// Apply does an operation at a path of keys below a value, and returns what the
-// value is then; false: nothing is there. Objects on the path that are missing are
-// made, unless there is nothing to put into them. The values are as [Decode]
-// returns them; the old one may be changed in place.
-func Apply(old any, present bool, path []string, op Op, value any) (changed any, there bool, err error) {
+// Apply applies an operation at a path of keys inside old, and returns the new value. present says whether old exists,
+// and exists says whether the new value does. Missing objects on the path are created, unless they would stay empty.
+// Values have the types that [Decode] returns. old may be changed in place.
+func Apply(old any, present bool, path []string, op Op, value any) (changed any, exists bool, err error) {
 	if len(path) == 0 {
 		return applyHere(old, present, op, value)
 	}
@@ -61,8 +60,8 @@ func Apply(old any, present bool, path []string, op Op, value any) (changed any,
 	return object, true, nil
 }
 
-// applyHere does an operation on a value itself.
-func applyHere(old any, present bool, op Op, value any) (changed any, there bool, err error) {
+// applyHere applies an operation to the value at the end of the path.
+func applyHere(old any, present bool, op Op, value any) (changed any, exists bool, err error) {
 	switch op {
 	case Set:
 		return value, true, nil
@@ -78,9 +77,8 @@ func applyHere(old any, present bool, op Op, value any) (changed any, there bool
 	}
 }
 
-// applyList adds to a list or takes from it. What is not there is an empty one; to
-// take from that leaves it so.
-func applyList(old any, present bool, op Op, value any) (changed any, there bool, err error) {
+// applyList adds elements to a list or removes them. A missing list counts as empty, and stays missing after Remove.
+func applyList(old any, present bool, op Op, value any) (changed any, exists bool, err error) {
 	list, ok := old.([]any)
 	elements, valid := value.([]any)
 	if !ok && present || !valid {
@@ -111,7 +109,7 @@ func applyList(old any, present bool, op Op, value any) (changed any, there bool
 	}
 }
 
-// notNil makes an empty list of none: JSON tells them apart.
+// notNil replaces a nil slice with an empty one, which encodes as [] instead of null.
 func notNil(list []any) []any {
 	if list == nil {
 		return []any{}
@@ -130,8 +128,8 @@ func keysOf(list []any) map[string]bool {
 	return keys
 }
 
-// applyNumber counts. What is not there is 0. Integers stay so as long as they fit
-// 64 bits; what does not is counted as a float, as is what has a fraction.
+// applyNumber applies Increment or a bitwise operation. A missing number counts as 0. Increment uses integer arithmetic
+// if both operands and the sum fit in an int64, and floating point otherwise.
 func applyNumber(old any, present bool, op Op, value any) (any, error) {
 	number, ok := old.(json.Number)
 	if !present {
@@ -143,13 +141,13 @@ func applyNumber(old any, present bool, op Op, value any) (any, error) {
 	}
 	a, errA := strconv.ParseInt(string(number), 10, 64)
 	b, errB := strconv.ParseInt(string(by), 10, 64)
-	whole := errA == nil && errB == nil
+	integers := errA == nil && errB == nil
 	switch sum := a + b; {
-	case op == Increment && whole && (sum > a) == (b > 0): // else it has overflown
+	case op == Increment && integers && (sum > a) == (b > 0): // the sum has not overflowed
 		return integer(sum), nil
 	case op == Increment:
 		return addFloats(number, by)
-	case !whole:
+	case !integers:
 		return nil, ErrValue
 	case op == BitAnd:
 		return integer(a & b), nil
@@ -175,7 +173,7 @@ func addFloats(number, by json.Number) (any, error) {
 	return json.Number(text), nil
 }
 
-// Get returns what stands at a path of keys; false: nothing does.
+// Get returns the value at a path of keys, and whether it exists.
 func Get(value any, path []string) (any, bool) {
 	for _, key := range path {
 		object, ok := value.(map[string]any)

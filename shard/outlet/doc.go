@@ -8,10 +8,10 @@
 // delivery. Entries that fail for too long become a dead letter ([Letter]), which waits for an
 // operator while delivery continues after it.
 //
-// What always holds:
+// Invariants:
 //
 //   - A cursor never moves back.
-//   - A move names how often the cursor has moved before, so a former leader cannot move it.
+//   - A [Move] carries the cursor's previous move count, so a former leader's stale move is refused.
 //
 // The rows are stored under the shard's first slot. [Inherit] creates those of the shards that
 // a split or merge makes.

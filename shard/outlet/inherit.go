@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Bounds is the range of keys with all that a shard knows of outlets.
+// Bounds returns the key range that holds a shard's delivery state for all sinks.
 func Bounds(slots wire.SlotRange) (start, end []byte) {
-	return kernel.AppendTable(nil, slots.First, tablePlace), kernel.AppendTable(nil, slots.First, tableLetter+1)
+	return kernel.AppendTable(nil, slots.First, tableCursor), kernel.AppendTable(nil, slots.First, tableDeadLetter+1)
 }
 
 // Parent is a sealed shard.
@@ -20,57 +20,59 @@ type Parent struct {
 	Rows  kernel.Reader
 }
 
-// Inherit makes the rows of a shard that has some or all slots of its parents: their places, and
-// what is late or given up in these slots. Errors are the readers'.
-func Inherit(heir wire.SlotRange, parents []Parent, put func(key, value []byte)) {
-	places := map[string]*Place{}
+// Inherit creates the delivery rows of the child of a split or merge. The child gets its parents' cursors, and the
+// retry queue entries and dead letters for its own slots. Errors are reported through the parents' readers.
+func Inherit(child wire.SlotRange, parents []Parent, put func(key, value []byte)) {
+	cursors := map[string]*Place{}
 	for _, parent := range parents {
 		start, end := Bounds(parent.Slots)
-		parent.Rows.Scan(start, end, func(key, value []byte) bool { // places come first
-			moved := append(kernel.AppendTable(nil, heir.First, kernel.KeyTable(key)), key[3:]...)
-			if kernel.KeyTable(key) == tablePlace {
-				p, err := decodePlace(value)
+		parent.Rows.Scan(start, end, func(key, value []byte) bool { // cursors sort first
+			moved := append(kernel.AppendTable(nil, child.First, kernel.KeyTable(key)), key[3:]...)
+			if kernel.KeyTable(key) == tableCursor {
+				p, err := decodeCursor(value)
 				parent.Rows.Fail(err)
-				places[string(moved)] = places[string(moved)].with(&p, parent.Slots, heir)
+				cursors[string(moved)] = cursors[string(moved)].mergeParent(&p, parent.Slots, child)
 				return true
 			}
-			scope, id, err := kernel.SplitKey(key) // its root is the outlet
+			scope, id, err := kernel.SplitKey(key) // the root is the sink's name
 			parent.Rows.Fail(err)
-			if p := places[string(placeKey(heir.First, scope.App, scope.Root))]; p != nil && p.counts(kernel.KeyTable(key), scope, id, heir) {
+			if p := cursors[string(cursorKey(child.First, scope.App, scope.Root))]; p != nil && p.countIfOwned(kernel.KeyTable(key), scope, id, child) {
 				put(moved, value)
 			}
 			return true
 		})
 	}
-	for _, key := range slices.Sorted(maps.Keys(places)) {
-		p := places[key]
-		// A parent that did not know the outlet yet is as far as its neighbour.
-		p.Parts[0].Slots.First, p.Parts[len(p.Parts)-1].Slots.Last = heir.First, heir.Last
+	for _, key := range slices.Sorted(maps.Keys(cursors)) {
+		p := cursors[key]
+		// The slots of a parent that had no cursor for the sink take the time of the adjacent parent.
+		p.Parts[0].Slots.First, p.Parts[len(p.Parts)-1].Slots.Last = child.First, child.Last
 		put([]byte(key), p.encode())
 	}
 }
 
-// with returns the place of an heir, which may have none yet, with that of one more parent.
-func (p *Place) with(parent *Place, slots, heir wire.SlotRange) *Place {
+// mergeParent merges one parent's cursor into the child's cursor p, and returns the result. p is nil for the first
+// parent.
+func (p *Place) mergeParent(parent *Place, slots, child wire.SlotRange) *Place {
 	if p == nil {
 		p = &Place{Upto: parent.Upto, Time: parent.Time}
 	}
 	p.Upto, p.Time = min(p.Upto, parent.Upto), min(p.Time, parent.Time)
-	p.Moves = max(p.Moves, parent.Moves+1) // so that a parent's teller moves nothing any more
+	p.Moves = max(p.Moves, parent.Moves+1) // so that moves still in flight for a parent are refused
 	p.Types |= parent.Types
 	p.Edge = append(p.Edge, parent.Edge[:min(len(parent.Edge), MaxEdge-len(p.Edge))]...)
 	for _, part := range parent.Told(slots) {
-		if part.Slots.First <= heir.Last && part.Slots.Last >= heir.First {
+		if part.Slots.First <= child.Last && part.Slots.Last >= child.First {
 			p.Parts = append(p.Parts, part)
 		}
 	}
 	return p
 }
 
-// counts counts a late conversation or a letter, if it is in the slots.
-func (p *Place) counts(table byte, sink kernel.Scope, id []byte, slots wire.SlotRange) bool {
+// countIfOwned counts a retry queue entry or a dead letter if it belongs to the given slots, and reports whether it
+// does.
+func (p *Place) countIfOwned(table byte, sink kernel.Scope, id []byte, slots wire.SlotRange) bool {
 	count := &p.Late
-	if table == tableLetter {
+	if table == tableDeadLetter {
 		count, id = &p.Letters, id[1:len(id)-8]
 	}
 	if !slots.Contains(peopleevent.SlotOf(sink.App, sink.Root, wire.ConversationID(id))) {

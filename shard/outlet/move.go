@@ -17,30 +17,31 @@ const (
 	KindDecide kernel.Kind = 73
 )
 
-// Command is a command about an outlet.
+// Command is a command that changes a sink's delivery state.
 type Command interface {
 	kernel.Command
-	// Apply refuses or changes, and answers.
+	// Apply executes or refuses the command, and returns its result.
 	Apply(t *kernel.Txn, h *kernel.Header) kernel.Result
-	// Of returns the outlet's name.
+	// Of returns the sink's name.
 	Of() string
 }
 
-// Move says what an outlet of the app was told since the last move.
+// Move records the deliveries to one of an app's sinks since the last move. It advances the cursor, and updates the
+// retry queue and the dead letters.
 type Move struct {
-	Shard wire.Slot // its first one
-	Name  string    // of the outlet
-	After uint64    // the moves so far; another number than the place's is refused with Conflict
+	Shard wire.Slot // the shard's first slot
+	Name  string    // the sink's name
+	After uint64    // expected [Place.Moves]; a mismatch is refused with Conflict
 
-	Upto    uint64 // 0: as before
+	Upto    uint64 // new cursor position; 0 leaves it unchanged
 	Time    int64
 	Edge    []Reached
-	Late    []Late                // conversations that are late, or still are
-	Told    []wire.ConversationID // conversations that are not late any more
-	Letters []Letter              // what was given up, or tried again in vain
-	Arrived []LetterID            // letters that were told after all
+	Late    []Late                // conversations to add to the retry queue, or to update there
+	Told    []wire.ConversationID // conversations to remove from the retry queue
+	Letters []Letter              // new dead letters, and those whose redelivery failed
+	Arrived []LetterID            // dead letters that were redelivered
 
-	End bool // forgets the outlet; Result.More: there is more to forget
+	End bool // deletes the sink's state; repeat while Result.More is set
 
 	Types peopleevent.Set `json:",omitempty"` // replaces [Place.Types] unless it is 0. It needs format level 22
 }
@@ -100,14 +101,14 @@ func (c *Move) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 	if r := check(t, c.Shard, c.Name); r.Refusal != kernel.None {
 		return r
 	}
-	key := placeKey(c.Shard, h.App, c.Name)
-	p := loadPlace(t, key)
+	key := cursorKey(c.Shard, h.App, c.Name)
+	p := loadCursor(t, key)
 	if p.Moves != c.After {
 		return kernel.Refuse(kernel.Conflict, "somebody else has moved the place")
 	}
-	late, letters := of(c.Shard, tableLate, h.App, c.Name), of(c.Shard, tableLetter, h.App, c.Name)
+	late, letters := sinkPrefix(c.Shard, tableRetry, h.App, c.Name), sinkPrefix(c.Shard, tableDeadLetter, h.App, c.Name)
 	if c.End {
-		return end(t, key, late, letters)
+		return deleteSink(t, key, late, letters)
 	}
 	for _, id := range c.Told {
 		remove(t, append(slices.Clip(late), id...), &p.Late)
@@ -148,7 +149,7 @@ func put(t *kernel.Txn, key, value []byte, count *uint32) {
 	t.Put(key, value)
 }
 
-// remove deletes a row, if it is there.
+// remove deletes a row if it exists, and decrements the count.
 func remove(t *kernel.Txn, key []byte, count *uint32) {
 	if t.Get(key) != nil {
 		t.Delete(key)
@@ -156,8 +157,8 @@ func remove(t *kernel.Txn, key []byte, count *uint32) {
 	}
 }
 
-// end forgets some of the rows behind the prefixes, and the place with the last of them.
-func end(t *kernel.Txn, place []byte, prefixes ...[]byte) kernel.Result {
+// deleteSink deletes a bounded number of the rows under the prefixes. Once none remain, it deletes the cursor too.
+func deleteSink(t *kernel.Txn, cursor []byte, prefixes ...[]byte) kernel.Result {
 	var rows [][]byte
 	for _, prefix := range prefixes {
 		t.Scan(prefix, kernel.PrefixEnd(prefix), func(key, _ []byte) bool {
@@ -171,17 +172,17 @@ func end(t *kernel.Txn, place []byte, prefixes ...[]byte) kernel.Result {
 	if len(rows) >= maxMoved {
 		return kernel.Result{More: true}
 	}
-	t.Delete(place)
+	t.Delete(cursor)
 	return kernel.Result{}
 }
 
-// Decide says what an operator wants to become of letters. Also without any, it has the
-// conversations that are late tried at once.
+// Decide applies an operator's decision to dead letters: drop them or redeliver them. It also triggers an immediate
+// retry of the retry queue, even if Letters is empty.
 type Decide struct {
-	Shard   wire.Slot // its first one
-	Name    string    // of the outlet
+	Shard   wire.Slot // the shard's first slot
+	Name    string    // the sink's name
 	Letters []LetterID
-	Drop    bool // else they are told again
+	Drop    bool // delete the dead letters instead of redelivering them
 }
 
 // Kind implements kernel.Command.
@@ -207,13 +208,13 @@ func (c *Decide) Decode(in *bin.Reader) {
 	}
 }
 
-// Apply implements Command. Result.Count is how many of the letters were there.
+// Apply implements Command. Result.Count is the number of dead letters found.
 func (c *Decide) Apply(t *kernel.Txn, h *kernel.Header) kernel.Result {
 	if r := check(t, c.Shard, c.Name); r.Refusal != kernel.None {
 		return r
 	}
-	key, letters := placeKey(c.Shard, h.App, c.Name), of(c.Shard, tableLetter, h.App, c.Name)
-	p := loadPlace(t, key)
+	key, letters := cursorKey(c.Shard, h.App, c.Name), sinkPrefix(c.Shard, tableDeadLetter, h.App, c.Name)
+	p := loadCursor(t, key)
 	var result kernel.Result
 	for _, id := range c.Letters {
 		row := id.key(letters)

@@ -53,9 +53,9 @@ func TestGolden(t *testing.T) {
 		{"place with types", Place{Moves: 1, Types: 300}.encode()},
 		{"late", late.append([]byte{1})},
 		{"letter", letter.append([]byte{1})},
-		{"key of a place", placeKey(515, "app", "hooks")},
-		{"key of what is late", append(of(515, tableLate, "app", "hooks"), "tea"...)},
-		{"key of a letter", letter.key(of(515, tableLetter, "app", "hooks"))},
+		{"key of a place", cursorKey(515, "app", "hooks")},
+		{"key of what is late", append(sinkPrefix(515, tableRetry, "app", "hooks"), "tea"...)},
+		{"key of a letter", letter.key(sinkPrefix(515, tableDeadLetter, "app", "hooks"))},
 	} {
 		fmt.Fprintf(&b, "%s: %x\n", row.name, row.row)
 	}
@@ -68,7 +68,7 @@ func TestGolden(t *testing.T) {
 		}
 	}
 	golden.Check(t, "forms", b.String())
-	if got, err := decodePlace(place.encode()); err != nil || cmp.Diff(place, got) != "" {
+	if got, err := decodeCursor(place.encode()); err != nil || cmp.Diff(place, got) != "" {
 		t.Errorf("%+v, %v", got, err)
 	}
 	if got, err := decodeLate("tea", late.append([]byte{1})); err != nil || got != late {

@@ -5,34 +5,33 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Queries is the reading side. Each query reads the rows of one applied index; any
-// goroutine may ask.
+// Queries reads delivery state. Each query sees the rows of one applied index. It is safe for concurrent use.
 type Queries struct{ source *kernel.Source }
 
 // NewQueries returns the queries of a shard.
 func NewQueries(source *kernel.Source) Queries { return Queries{source} }
 
-// Place returns how far an outlet was told.
+// Place returns a sink's delivery cursor.
 func (q Queries) Place(app wire.AppID, name string) (Place, error) {
 	v, err := q.source.View()
 	if err != nil {
 		return Place{}, err
 	}
-	p := loadPlace(v, placeKey(q.source.Slots().First, app, name))
+	p := loadCursor(v, cursorKey(q.source.Slots().First, app, name))
 	return p, v.Close()
 }
 
-// Late returns the conversations that are late, by id.
+// Late returns a sink's retry queue, sorted by conversation ID.
 func (q Queries) Late(app wire.AppID, name string) ([]Late, error) {
-	prefix := of(q.source.Slots().First, tableLate, app, name)
+	prefix := sinkPrefix(q.source.Slots().First, tableRetry, app, name)
 	return list(q, prefix, prefix, MaxLate, func(key, value []byte) (Late, error) {
 		return decodeLate(wire.ConversationID(key), value)
 	})
 }
 
-// Letters returns letters after one, by conversation and place.
+// Letters returns up to limit dead letters that follow after, ordered by conversation and offset.
 func (q Queries) Letters(app wire.AppID, name string, after LetterID, limit int) ([]Letter, error) {
-	prefix := of(q.source.Slots().First, tableLetter, app, name)
+	prefix := sinkPrefix(q.source.Slots().First, tableDeadLetter, app, name)
 	from := prefix
 	if after.Conversation != "" {
 		from = append(after.key(prefix), 0)
@@ -46,7 +45,7 @@ func (q Queries) Letters(app wire.AppID, name string, after LetterID, limit int)
 	})
 }
 
-// list reads rows from one on, up to the end of those with a prefix.
+// list decodes up to limit rows with a prefix, starting at from.
 func list[T any](q Queries, prefix, from []byte, limit int, read func(key, value []byte) (T, error)) ([]T, error) {
 	v, err := q.source.View()
 	if err != nil {
@@ -65,14 +64,14 @@ func list[T any](q Queries, prefix, from []byte, limit int, read func(key, value
 	return all, v.Close()
 }
 
-// Names returns the outlets that the shard knows, by app.
+// Names returns the names of the sinks that have a cursor in this shard, by app.
 func (q Queries) Names() (map[wire.AppID][]string, error) {
 	v, err := q.source.View()
 	if err != nil {
 		return nil, err
 	}
 	names := map[wire.AppID][]string{}
-	prefix := kernel.AppendTable(nil, q.source.Slots().First, tablePlace)
+	prefix := kernel.AppendTable(nil, q.source.Slots().First, tableCursor)
 	v.Scan(prefix, kernel.PrefixEnd(prefix), func(key, _ []byte) bool {
 		key = key[len(prefix):]
 		n := 1 + int(key[0])

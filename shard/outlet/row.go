@@ -10,38 +10,39 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The tables of outlets; package kernel draws the keys.
+// The tables of event delivery. Package kernel describes the key layout.
 const (
-	tablePlace  byte = 0x50 // | n, 1 | app, n | outlet |                         the place
-	tableLate   byte = 0x51 // | n, 1 | app, n | m, 1 | outlet, m | conversation |  a conversation that is late
-	tableLetter byte = 0x52 // | n, 1 | app, n | m, 1 | outlet, m | l, 1 | conversation, l | upto, 8 |  what was given up
+	tableCursor     byte = 0x50 // | n, 1 | app, n | sink | the cursor
+	tableRetry      byte = 0x51 // | n, 1 | app, n | m, 1 | sink, m | conversation | a retry queue entry
+	tableDeadLetter byte = 0x52 // | n, 1 | app, n | m, 1 | sink, m | l, 1 | conversation, l | upto, 8 | a dead letter
 )
 
-// Place is how far a shard has told one outlet of an app.
+// Place is a shard's delivery cursor for one of an app's sinks.
 type Place struct {
-	Upto    uint64 // the last entry of the raft log of which it was told
-	Time    int64  // of that entry, in milliseconds since 1970
-	Moves   uint64 // how often it was moved; 0: never, the outlet is new here
-	Late    uint32 // how many conversations are behind it
-	Letters uint32 // how many letters there are
+	Upto    uint64 // Raft index of the last delivered entry
+	Time    int64  // timestamp of that entry, in milliseconds since 1970
+	Moves   uint64 // number of moves so far; 0 if the sink is new to this shard
+	Late    uint32 // number of conversations in the retry queue
+	Letters uint32 // number of dead letters
 
-	// Edge is how far conversations were told that had something at Time, if they are not
-	// too many: a millisecond may have more than what was told.
+	// Edge lists the delivered offsets of up to MaxEdge conversations that have events at exactly Time. It is needed
+	// because that millisecond may also contain undelivered events.
 	Edge []Reached
-	// Parts has a Time for each parent of a merged shard, until the place has moved.
+	// Parts holds a separate Time for each parent of a merged shard, until the cursor next advances.
 	Parts []Part
 
-	// Types is what the shard records for the sink [peopleevent.SinkName]; 0 for other sinks.
+	// Types is the set of event types that the shard records for the sink [peopleevent.SinkName]. It is 0 for other
+	// sinks.
 	Types peopleevent.Set `json:",omitempty"`
 }
 
-// Part is up to when the conversations of some slots were told.
+// Part is the time up to which the events of a slot range have been delivered.
 type Part struct {
 	Slots wire.SlotRange
 	Time  int64
 }
 
-// Told returns up to when a shard's conversations were told.
+// Told returns the time up to which events have been delivered, for each part of a shard with the given slots.
 func (p *Place) Told(slots wire.SlotRange) []Part {
 	if len(p.Parts) > 0 {
 		return p.Parts
@@ -49,64 +50,64 @@ func (p *Place) Told(slots wire.SlotRange) []Part {
 	return []Part{{slots, p.Time}}
 }
 
-// Reached is how far a conversation was told.
+// Reached is the offset up to which a conversation's events have been delivered.
 type Reached struct {
 	Conversation wire.ConversationID
 	Offset       wire.Offset
 }
 
-// Late is a conversation that is behind the place: what it has after an offset was not
-// told.
+// Late is a retry queue entry: a conversation that lags behind the cursor. Its events after the offset After have not
+// been delivered.
 type Late struct {
 	Conversation wire.ConversationID
 	After        wire.Offset
 	Trouble
 }
 
-// Letter is a part of a conversation's log that was given up.
+// Letter is a dead letter: a range of a conversation's log whose delivery was abandoned.
 type Letter struct {
 	LetterID
-	After wire.Offset // the part is (After, Upto]
-	Again bool        // somebody wants it to be told again
+	After wire.Offset // the range is (After, Upto]
+	Again bool        // an operator has requested redelivery
 	Trouble
 }
 
-// LetterID names a letter of an outlet.
+// LetterID identifies one of a sink's dead letters.
 type LetterID struct {
 	Conversation wire.ConversationID
 	Upto         wire.Offset
 }
 
-// Trouble is why something was not told.
+// Trouble describes the failed attempts of a delivery.
 type Trouble struct {
-	Since  int64  // the first try, in milliseconds since 1970
-	Tries  uint32 // so far
-	Reason string // of the last one, for people
+	Since  int64  // time of the first attempt, in milliseconds since 1970
+	Tries  uint32 // number of attempts so far
+	Reason string // human-readable error of the last attempt
 }
 
-// Limits of an outlet in one shard.
+// Limits for one sink in one shard.
 const (
 	MaxLate    = 10_000
 	MaxLetters = 10_000
 
-	maxMoved = 1000 // conversations and letters, each, in one command
+	maxMoved = 1000 // limits each list of conversations or dead letters in one command
 	maxName  = 64
 	// MaxEdge bounds Place.Edge.
 	MaxEdge   = 100
 	maxReason = 500
 )
 
-func placeKey(slot wire.Slot, app wire.AppID, name string) []byte {
-	return append(kernel.AppendShort(kernel.AppendTable(nil, slot, tablePlace), app), name...)
+func cursorKey(slot wire.Slot, app wire.AppID, name string) []byte {
+	return append(kernel.AppendShort(kernel.AppendTable(nil, slot, tableCursor), app), name...)
 }
 
-// of begins the keys of what an outlet has in a table.
-func of(slot wire.Slot, table byte, app wire.AppID, name string) []byte {
+// sinkPrefix returns the key prefix of a sink's rows in a table.
+func sinkPrefix(slot wire.Slot, table byte, app wire.AppID, name string) []byte {
 	return kernel.AppendShort(kernel.AppendShort(kernel.AppendTable(nil, slot, table), app), name)
 }
 
-// encode returns | version, 1 | upto | time | moves | late | letters | edge |. Version 2
-// goes on with | count | first slot | last slot | time | first slot | ..., and version 3 then with | types |.
+// encode returns | version, 1 | upto | time | moves | late | letters | edge |. Version 2 adds | count | first slot |
+// last slot | time | first slot | ..., and version 3 adds | types | after that.
 func (p Place) encode() []byte {
 	b := bin.AppendUvarint(bin.AppendUvarint([]byte{1}, p.Upto), uint64(p.Time))
 	b = bin.AppendUvarint(bin.AppendUvarint(bin.AppendUvarint(b, p.Moves), uint64(p.Late)), uint64(p.Letters))
@@ -147,7 +148,7 @@ func readEdge(in *bin.Reader) []Reached {
 	return edge
 }
 
-func decodePlace(b []byte) (Place, error) {
+func decodeCursor(b []byte) (Place, error) {
 	in := bin.NewReader(b)
 	version := kernel.ReadVersion(in, 3)
 	p := Place{
@@ -165,12 +166,12 @@ func decodePlace(b []byte) (Place, error) {
 	return p, kernel.CloseRow(in, "place of an outlet")
 }
 
-func loadPlace(r kernel.Reader, key []byte) Place {
+func loadCursor(r kernel.Reader, key []byte) Place {
 	b := r.Get(key)
 	if b == nil {
 		return Place{}
 	}
-	p, err := decodePlace(b)
+	p, err := decodeCursor(b)
 	if err != nil {
 		r.Fail(err)
 	}
@@ -220,7 +221,7 @@ func decodeLetter(id LetterID, b []byte) (Letter, error) {
 	return l, kernel.CloseRow(in, "letter")
 }
 
-// key appends what names the letter in the key of its row.
+// key appends the dead letter's ID to the key prefix of its sink.
 func (l LetterID) key(prefix []byte) []byte {
 	return binary.BigEndian.AppendUint64(kernel.AppendShort(slices.Clip(prefix), l.Conversation), uint64(l.Upto))
 }

@@ -1,5 +1,5 @@
-// Package statetest gives tests a real state in memory, which is changed without
-// raft: what a test does is applied at once, as the only replica would apply it.
+// Package statetest gives tests a real shard state in memory, without Raft. Each command is applied at once, as on a
+// single replica.
 package statetest
 
 import (
@@ -14,24 +14,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// State is the state of a shard that owns all slots. One goroutine at a time
-// changes it; any number may ask it.
+// State is the state of a shard that owns all slots. Only one goroutine at a time may change it. Queries may run
+// concurrently.
 type State struct {
 	*state.State
 
 	// Level is the format level that entries are marked with. Open sets it to the newest.
 	Level uint32
 
-	index uint64 // of the last entry
+	index uint64 // index of the last entry
 }
 
-// Open makes an empty state. It is closed after everything for whose end the test
-// asks from here on.
+// Open returns an empty state. It is closed when the test ends, after any cleanup functions that are registered later.
 func Open(t testing.TB, opts state.Options) *State {
 	t.Helper()
-	// The table writer of Pebble's default format pools channels. One that was made in a synctest
-	// bubble would end the process when a later test flushes.
-	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: quiet{}, FormatMajorVersion: pebble.FormatNewest})
+	// The table writer of Pebble's default format pools channels. A pooled channel from a synctest bubble would crash
+	// the process when a later test flushes, so use the newest format.
+	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: silentLogger{}, FormatMajorVersion: pebble.FormatNewest})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,8 +58,7 @@ func (s *State) DoEncoded(stamp int64, command []byte) (kernel.Result, error) {
 	return results[0][0], nil
 }
 
-// MustDo applies a command as the next entry, and ends the test if that fails or is
-// refused.
+// MustDo applies a command as the next entry, and fails the test on an error or a refusal.
 func (s *State) MustDo(t testing.TB, stamp int64, h kernel.Header, c kernel.Command) kernel.Result {
 	t.Helper()
 	r, err := s.Do(stamp, h, c)
@@ -73,9 +71,9 @@ func (s *State) MustDo(t testing.TB, stamp int64, h kernel.Header, c kernel.Comm
 	return r
 }
 
-// quiet is a Pebble logger that says nothing unless it is the end.
-type quiet struct{}
+// silentLogger is a Pebble logger that discards messages, and panics on fatal errors.
+type silentLogger struct{}
 
-func (quiet) Infof(string, ...any)           {}
-func (quiet) Errorf(string, ...any)          {}
-func (quiet) Fatalf(format string, a ...any) { panic(fmt.Sprintf(format, a...)) }
+func (silentLogger) Infof(string, ...any)           {}
+func (silentLogger) Errorf(string, ...any)          {}
+func (silentLogger) Fatalf(format string, a ...any) { panic(fmt.Sprintf(format, a...)) }
