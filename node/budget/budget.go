@@ -10,11 +10,11 @@ import (
 const (
 	// MaxWork is the work limit of a request, unless its app has set another.
 	MaxWork = int64(time.Second)
-	// MaxAnswer is how many bytes of objects one answer may have.
+	// MaxAnswer limits the bytes of objects in one response.
 	MaxAnswer = 25 << 20
 )
 
-// The causes of a refusal. Their texts are for the caller.
+// Errors for a refused request. Their texts are shown to the caller.
 var (
 	ErrWork = errors.New("the request exceeds the work limit (leanmessage.limit.work): " +
 		"ask for fewer objects, filter by the value of a column, or split it into several requests")
@@ -22,11 +22,11 @@ var (
 	ErrBusy   = errors.New("the node has no memory for another large request or answer now: retry shortly")
 )
 
-// Budget is what one request has used. Its methods may be called from any goroutine.
+// Budget tracks the resources that one request has used. It is safe for concurrent use.
 type Budget struct {
 	*totals
 
-	credit atomic.Int64 // work that is left of what was granted
+	credit atomic.Int64 // unspent work from Grant
 	memory reservation
 }
 
@@ -45,8 +45,8 @@ func Begin(ctx context.Context, pool *Pool) (context.Context, *Budget) {
 	return begin(ctx, all, pool)
 }
 
-// Part gives one request of a batch its budget. It shares the batch's limits on work and on the
-// answer, and has its own credit and memory. The caller must call [Budget.End].
+// Part gives one request of a batch its budget. It shares the batch's limits on work and response size, and has its own
+// credit and memory. The caller must call [Budget.End].
 func Part(ctx context.Context) (context.Context, *Budget) {
 	whole := Of(ctx)
 	if whole == nil {
@@ -60,8 +60,8 @@ func begin(ctx context.Context, all *totals, pool *Pool) (context.Context, *Budg
 	return context.WithValue(ctx, budgetKey{}, b), b
 }
 
-// Grant adds credit: so much of the next work does not count against the limit. The credit of a
-// [Part] ends with it, so cheap requests cannot save up for an expensive one.
+// Grant adds credit, which pays for later work before the limit does. The credit of a [Part] ends with it, so cheap
+// requests cannot save up for an expensive one.
 func (b *Budget) Grant(work int64) {
 	if b != nil {
 		b.credit.Add(work)
@@ -81,7 +81,7 @@ func (b *Budget) Scale(percent int) {
 	}
 }
 
-// Charge counts work that is done or cannot be refused any more, such as a step of a write.
+// Charge counts work that is already done or can no longer be refused, such as a step of a write.
 func (b *Budget) Charge(work int64) {
 	for b != nil {
 		credit := b.credit.Load()
@@ -92,7 +92,8 @@ func (b *Budget) Charge(work int64) {
 	}
 }
 
-// Spend counts work that is about to be done, and returns [ErrWork] if it must not be.
+// Spend counts work that is about to be done. It returns [ErrWork] if the limit is reached, and the caller must then
+// skip the work.
 func (b *Budget) Spend(work int64) error {
 	b.Charge(work)
 	return b.Check()
@@ -106,8 +107,8 @@ func (b *Budget) Check() error {
 	return nil
 }
 
-// Answer counts bytes that are about to be added to the answer, and returns [ErrAnswer] if they
-// do not fit. Refused bytes are not counted, so a smaller item of a batch may still fit.
+// Answer counts bytes that are about to be added to the response, and returns [ErrAnswer] if they do not fit. Refused
+// bytes are not counted, so a smaller item of a batch may still fit.
 func (b *Budget) Answer(bytes int64) error {
 	if b == nil {
 		return nil
@@ -133,7 +134,7 @@ func Share(ctx context.Context, n int) context.Context {
 
 func (b *Budget) left() int64 { return b.limit.Load() - b.work.Load() + b.credit.Load() }
 
-// Allowance returns how much work a shard may do for a query; 0: any.
+// Allowance returns how much work a shard may do for a query; 0: unlimited.
 func Allowance(ctx context.Context) int64 {
 	b := Of(ctx)
 	if b == nil {

@@ -106,8 +106,8 @@ func TestAdmission(t *testing.T) {
 			b.End()
 			b.Hold(1) // by work that outlives its request
 		}
-		if pool.held.Load() != 0 || len(pool.turn) != 0 {
-			t.Errorf("%d bytes and %d turns are not given back", pool.held.Load(), len(pool.turn))
+		if pool.held.Load() != 0 || len(pool.permit) != 0 {
+			t.Errorf("%d bytes and %d turns are not given back", pool.held.Load(), len(pool.permit))
 		}
 	})
 }

@@ -1,10 +1,10 @@
-// Package budget bounds what one request may cost, whatever is nested in it.
+// Package budget limits the total cost of one request, including everything nested in it.
 //
-// A [Budget] travels in the request's context and counts work and the size of the answer.
-// A [Meter] is the part of it that one shard may use for one query. A [Pool] bounds the
-// memory that all requests of a node hold together. docs/leancloud/limits.md has the limits.
+// A [Budget] is carried in the request's context, and counts work and response size. A [Meter] is the part of it that
+// one shard may use for one query. A [Pool] bounds the memory that all requests of a node hold together.
+// docs/leancloud/limits.md lists the limits.
 //
-// What always holds:
+// Invariants:
 //
 //   - Work is counted, not timed: a request costs the same on a slow or loaded machine.
 //     One unit is about a nanosecond of one processor.

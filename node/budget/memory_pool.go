@@ -12,25 +12,25 @@ import (
 const (
 	// smallRequest is how many bytes a request may hold without admission.
 	smallRequest = 256 << 10
-	// minMemory is the smallest node that a pool is sized for.
+	// minMemory is the smallest memory size that a pool is sized for.
 	minMemory = 1 << 30
 )
 
-// Pool admits large requests by the bytes that all requests of a node hold. A byte that is held
-// takes about five of the process while it is decoded, encoded and collected.
+// Pool admits large requests based on the bytes that all requests of a node hold. Each counted byte takes about five
+// bytes of process memory for decoding, encoding and garbage collection.
 //
-// Up to the soft limit all requests run. Above it large ones run one at a time: each already
-// holds memory, so waiting for free bytes could deadlock. Above the hard limit they are refused.
+// Up to the soft limit, all requests run. Above it, large requests run one at a time. They cannot simply wait for free
+// memory: each already holds some, so that could deadlock. Above the hard limit they are refused.
 type Pool struct {
 	soft, hard int64
 	held       atomic.Int64
-	turn       chan struct{} // full while a request runs above the soft limit
+	permit     chan struct{} // semaphore of size 1, held by the request that runs above the soft limit
 }
 
-// NewPool returns the pool of a node that may use so many bytes of memory.
+// NewPool returns the pool for a node that may use the given bytes of memory.
 func NewPool(memory uint64) *Pool {
 	bytes := int64(min(max(memory, minMemory), 1<<50))
-	return &Pool{soft: bytes / 32, hard: bytes / 8, turn: make(chan struct{}, 1)}
+	return &Pool{soft: bytes / 32, hard: bytes / 8, permit: make(chan struct{}, 1)}
 }
 
 // PoolOf returns the pool of a host, or nil if it has none.
@@ -41,15 +41,15 @@ func PoolOf(host any) *Pool {
 	return nil
 }
 
-// reservation is what one request holds of a pool.
+// reservation is the memory that one request holds in a pool.
 type reservation struct {
 	pool    *Pool
-	waiting chan struct{} // full while one of the request's goroutines waits for the turn
+	waiting chan struct{} // held by the one goroutine of the request that waits for the pool's permit
 
-	mu      sync.Mutex
-	held    int64
-	hasTurn bool
-	ended   bool // work that outlives the request holds nothing
+	mu        sync.Mutex
+	held      int64
+	hasPermit bool
+	ended     bool // set by End; work that outlives the request is not counted
 }
 
 // Hold counts bytes that the request has in memory.
@@ -66,14 +66,14 @@ func (b *Budget) Hold(bytes int64) {
 	}
 }
 
-// Admit waits until the request may take more memory, or returns [ErrBusy]. The caller must not
-// hold anything that another request waits for.
+// Admit waits until the request may take more memory, or returns [ErrBusy]. The caller must not hold a lock or resource
+// that another request may wait for.
 func (b *Budget) Admit(ctx context.Context) error {
 	if b == nil || b.memory.pool == nil || b.memory.admitted() {
 		return nil
 	}
 	r := &b.memory
-	r.waiting <- struct{}{} // the goroutine that waits gives up with the request
+	r.waiting <- struct{}{} // needs no select: the holder returns when the request is canceled
 	defer func() { <-r.waiting }()
 	if r.admitted() {
 		return nil
@@ -82,24 +82,24 @@ func (b *Budget) Admit(ctx context.Context) error {
 		return ErrBusy
 	}
 	select {
-	case r.pool.turn <- struct{}{}:
+	case r.pool.permit <- struct{}{}:
 	case <-ctx.Done():
 		return fmt.Errorf("%w: %w", ErrBusy, ctx.Err())
 	}
-	if b.Crowded() { // answers that were finished meanwhile can be much larger than what they were made of
-		<-r.pool.turn
+	if b.Crowded() { // check again: responses finished meanwhile can be much larger than their inputs
+		<-r.pool.permit
 		return ErrBusy
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.hasTurn = !r.ended; r.ended {
-		<-r.pool.turn
+	if r.hasPermit = !r.ended; r.ended {
+		<-r.pool.permit
 	}
 	return nil
 }
 
-// Crowded reports whether the pool is above its hard limit. It is for a request that must not take
-// the turn, because it waits for its client or runs long.
+// Crowded reports whether the pool is above its hard limit. Use it instead of Admit for a request that waits for its
+// client or runs long, and so must not block other large requests.
 func (b *Budget) Crowded() bool {
 	return b != nil && b.memory.pool != nil && b.memory.pool.held.Load() > b.memory.pool.hard
 }
@@ -107,14 +107,14 @@ func (b *Budget) Crowded() bool {
 func (r *reservation) admitted() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.hasTurn || r.held <= smallRequest || r.pool.held.Load() <= r.pool.soft
+	return r.hasPermit || r.held <= smallRequest || r.pool.held.Load() <= r.pool.soft
 }
 
-// Keep gives back all memory but so many bytes of finished answers, and lets the next request
-// run. So a client that reads slowly holds up nobody.
+// Keep releases all of the request's memory except the given bytes of finished responses, and lets the next large
+// request run. A client that reads slowly therefore blocks nobody.
 func (b *Budget) Keep(bytes int64) { b.release(bytes, false) }
 
-// End gives back all memory.
+// End releases all of the request's memory.
 func (b *Budget) End() { b.release(0, true) }
 
 func (b *Budget) release(keep int64, end bool) {
@@ -128,8 +128,8 @@ func (b *Budget) release(keep int64, end bool) {
 		return
 	}
 	r.pool.held.Add(keep - r.held)
-	if r.hasTurn {
-		<-r.pool.turn // never blocks: the turn is this request's
+	if r.hasPermit {
+		<-r.pool.permit // never blocks: this request holds the permit
 	}
-	r.held, r.hasTurn, r.ended = keep, false, end
+	r.held, r.hasPermit, r.ended = keep, false, end
 }

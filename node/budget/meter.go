@@ -1,6 +1,6 @@
 package budget
 
-// Meter counts the work of one query against an allowance. It is for one goroutine.
+// Meter counts the work of one query against an allowance. It is not safe for concurrent use.
 type Meter struct{ allowance, used int64 }
 
 // NewMeter returns a meter for an [Allowance]; for 0 it returns nil, which has no limit.
@@ -11,7 +11,7 @@ func NewMeter(allowance int64) *Meter {
 	return &Meter{allowance: allowance}
 }
 
-// Spend counts work that is about to be done, and returns false if it must not be.
+// Spend counts work that is about to be done. It returns false if that exceeds the allowance.
 func (m *Meter) Spend(work int64) bool {
 	if m == nil {
 		return true
@@ -20,7 +20,7 @@ func (m *Meter) Spend(work int64) bool {
 	return !m.Exceeded()
 }
 
-// Exceeded tells whether any work was refused. The query's result is then incomplete.
+// Exceeded reports whether any work was refused. The query's result is then incomplete.
 func (m *Meter) Exceeded() bool { return m != nil && m.used > m.allowance }
 
 // Used returns the work that was counted, up to the allowance.

@@ -10,58 +10,58 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Line is the gates of an app, one after the other. Its methods may be called from any
-// goroutine.
+// Line is an app's chain of interceptors. It is safe for concurrent use.
 type Line struct {
 	gates []Gate
 	waits bool
 	run   func(task func(context.Context))
 
-	order  *tasks.Order[place] // of acts that wait
+	order  *tasks.Order[orderKey] // orders the actions when an interceptor may block
 	logger *slog.Logger
 }
 
-// place is where acts keep their order.
-type place struct {
+// orderKey identifies the actions that must stay in order: one user's in one conversation.
+type orderKey struct {
 	by           wire.UserID
 	conversation wire.ConversationID
 }
 
-// New makes the line of an app; nil: it has no gates. run runs a task in a goroutine, with
-// a context that ends with the node.
+// New returns a chain of interceptors, or nil if there are none. The function run must start a task in a goroutine,
+// with a context that is canceled when the node stops.
 func New(run func(task func(context.Context)), gates ...Gate) *Line {
 	if len(gates) == 0 {
 		return nil
 	}
-	return &Line{gates: gates, waits: slices.ContainsFunc(gates, Gate.Waits), run: run, order: new(tasks.Order[place]), logger: slog.New(slog.DiscardHandler)}
+	return &Line{gates: gates, waits: slices.ContainsFunc(gates, Gate.Waits), run: run, order: new(tasks.Order[orderKey]), logger: slog.New(slog.DiscardHandler)}
 }
 
-// LogTo has the line say what is wrong with its gates. It may be nil.
+// LogTo sets the logger for panics in interceptors. It does nothing on a nil Line.
 func (l *Line) LogTo(logger *slog.Logger) {
 	if l != nil {
 		l.logger = logger
 	}
 }
 
-// Follow has those who come to this line wait for who is still in the one before it, which had other
-// gates. Either may be nil.
+// Follow makes this chain share the ordering of the chain that it replaces, so that new actions wait for those still in
+// the old one. Either chain may be nil.
 func (l *Line) Follow(before *Line) {
 	if l != nil && before != nil {
 		l.order = before.order
 	}
 }
 
-// Pass has an act pass the gates, and then calls next, once: before it returns, if no gate
-// waits for somebody, or else in a goroutine. What is done in next is done in order.
+// Pass runs an action through the interceptors, and then calls next once with the refusal or nil. If no interceptor can
+// block, next is called before Pass returns. Otherwise it is called in a goroutine. For one user and conversation, the
+// calls of next keep the order of the calls of Pass.
 func (l *Line) Pass(a *Act, next func(*Refusal)) {
 	if !l.waits {
-		next(l.ask(context.Background(), a))
+		next(l.intercept(context.Background(), a))
 		return
 	}
-	before, leave := l.order.Enter(place{a.By, a.Conversation})
+	before, leave := l.order.Enter(orderKey{a.By, a.Conversation})
 	l.run(func(ctx context.Context) {
 		defer leave()
-		refusal := l.ask(ctx, a)
+		refusal := l.intercept(ctx, a)
 		if before != nil {
 			<-before
 		}
@@ -69,23 +69,23 @@ func (l *Line) Pass(a *Act, next func(*Refusal)) {
 	})
 }
 
-// Wait is Pass for who waits. It keeps no order.
-func (l *Line) Wait(ctx context.Context, a *Act) *Refusal { return l.ask(ctx, a) }
+// Wait is a synchronous Pass. It does not order actions.
+func (l *Line) Wait(ctx context.Context, a *Act) *Refusal { return l.intercept(ctx, a) }
 
-func (l *Line) ask(ctx context.Context, a *Act) *Refusal {
+func (l *Line) intercept(ctx context.Context, a *Act) *Refusal {
 	for _, g := range l.gates {
 		if _, filters := g.(NameFilter); a.Kind == Name && !filters {
 			continue
 		}
-		if r := l.guarded(ctx, g, a); r != nil {
+		if r := l.callRecovering(ctx, g, a); r != nil {
 			return r
 		}
 	}
 	return nil
 }
 
-// guarded refuses what a gate panics about, and nothing else: a message must not end the node.
-func (l *Line) guarded(ctx context.Context, g Gate, a *Act) (r *Refusal) {
+// callRecovering calls an interceptor and turns a panic into a refusal, so that one message cannot crash the node.
+func (l *Line) callRecovering(ctx context.Context, g Gate, a *Act) (r *Refusal) {
 	defer func() {
 		if fault := recover(); fault != nil {
 			l.logger.Error("a gate has failed", "app", a.App, "panic", fault, "stack", string(debug.Stack()))

@@ -2,7 +2,7 @@
 // refuse or change a user's action before it takes effect. A [Gate] is an interceptor, and a
 // [Line] is an app's chain of them.
 //
-// What always holds:
+// Invariants:
 //
 //   - An app without interceptors has no chain, and its messages cost nothing extra.
 //   - Interceptors run one after another. The first refusal ends the chain.

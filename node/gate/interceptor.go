@@ -7,94 +7,94 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Gate has a say in what is done. Its methods may be called from any goroutine.
+// Gate is an interceptor, which may refuse or modify an action. It must be safe for concurrent use.
 type Gate interface {
-	// Pass lets an act through, with nil, or refuses it. It may change what the act's
-	// fields say that it may.
+	// Pass returns nil to allow an action, or a refusal. It may modify only the fields of [Act] that are documented as
+	// replaceable.
 	Pass(ctx context.Context, a *Act) *Refusal
-	// Waits tells whether Pass may wait for somebody. One that does not is asked where
-	// requests are read, and must be quick.
+	// Waits reports whether Pass may block. A non-blocking Pass may run on the goroutine that reads requests, and must
+	// be fast.
 	Waits() bool
 }
 
-// NameFilter is a gate that also gets acts of kind [Name].
+// NameFilter is an interceptor that also receives actions of kind [Name].
 type NameFilter interface {
 	Gate
 	FiltersNames()
 }
 
-// Kind is what is done.
+// Kind is the type of an action.
 type Kind uint8
 
-// The kinds of acts.
+// The kinds of actions.
 const (
 	Send Kind = iota + 1
 	Edit
 	Recall
-	Start  // a conversation, with users and attributes
-	Add    // users to a conversation; who joins adds himself
-	Remove // users from a conversation; who leaves removes himself
-	Update // a conversation's attributes, or whether the user's devices are quiet about it
-	SignIn // as the user whose account the attributes are
-	Name   // sets names and nothing else that gates see; only a [NameFilter] gets it
+	Start  // creates a conversation, with users and attributes
+	Add    // adds users to a conversation; joining is adding oneself
+	Remove // removes users from a conversation; leaving is removing oneself
+	Update // changes a conversation's attributes, or mutes or unmutes its notifications for the user
+	SignIn // signs a user in; the attributes hold their account
+	Name   // sets only names; only a [NameFilter] receives it
 )
 
 func (k Kind) String() string {
 	return [...]string{"", "message.send", "message.edit", "message.recall", "conversation.create", "member.add", "member.remove", "conversation.update", "session.open", "name.set"}[k]
 }
 
-// Act is something that somebody wants to do.
+// Act is an action that a caller has requested, and that has not taken effect yet.
 type Act struct {
 	Kind         Kind
 	App          wire.AppID
 	By           wire.UserID // empty: the app itself, with its master key
-	Address      string      // IP address that it comes from; empty: not known
+	Address      string      // the caller's IP address; empty: unknown
 	Conversation wire.ConversationID
-	Message      Message       // of Send, Edit and Recall
-	Users        []wire.UserID // of Start, Add and Remove
-	Attributes   []byte        // of Start, Update and SignIn: a JSON object. With Update a gate may replace it
-	Quiet        *bool         // of Update: in place of attributes
+	Message      Message       // for Send, Edit and Recall
+	Users        []wire.UserID // for Start, Add and Remove
+	Attributes   []byte        // for Start, Update and SignIn: a JSON object; an interceptor may replace it in an Update
+	Quiet        *bool         // for Update, instead of Attributes: whether notifications are muted
 
-	// Names are the short texts, beside a message's body, that other users will see: a name, a
-	// nickname, a status, a quote. A gate may replace them.
+	// Names holds the short texts other than a message's body that other users will see, such as a name, a nickname, a
+	// status or a quote. An interceptor may replace them.
 	Names []string
 
-	// Change is why a gate has changed the message; nil: none has. See [Act.Replace].
+	// Change is the reason why an interceptor changed the message; nil: it is unchanged. See [Act.Replace].
 	Change *Change
 }
 
-// Message is what is sent, or what a message is to become.
+// Message is the message being sent, or the new content of an edited one.
 type Message struct {
-	ID          wire.MessageID // of Edit and Recall
-	From        wire.UserID    // By, or whom the app speaks as
-	Body        []byte         // may be replaced, but not written into; empty with Recall
-	ContentType string         // as [state.Message] has it
+	ID          wire.MessageID // for Edit and Recall
+	From        wire.UserID    // By, or the user that the app sends as
+	Body        []byte         // may be replaced, but not modified in place; empty for Recall
+	ContentType string         // as in [state.Message]
 	Mentions    []wire.UserID
 	MentionAll  bool
-	Targets     []wire.UserID // the only members whom it is for; none: for all. With Send a gate may change it
-	Receipt     bool          // the sender wants to know when it is delivered and read
-	Transient   bool          // told to who is there, never stored
-	Will        bool          // sent when the user is lost
-	Stream      *Stream       // of a streaming send, and of an append, which is an Edit
+	Targets     []wire.UserID // recipients of a targeted message; empty: all members; an interceptor may change it in a Send
+	Receipt     bool          // the sender requests delivery and read receipts
+	Transient   bool          // delivered only to online members, and never stored
+	Will        bool          // sent when the user's last session is lost
+	Stream      *Stream       // set for a streaming send, and for an append, which is an Edit
 }
 
-// Change tells a sender why something else was stored than what he has sent. SDKs of
-// LeanMessage know codes above 0 as the app's, and below as the system's.
+// Change explains to the sender why the stored message differs from the one they sent. LeanMessage SDKs treat positive
+// codes as the app's, and negative codes as the system's.
 type Change struct {
 	Code   int32
-	Reason string // for people
+	Reason string // human-readable
 }
 
-// Replace gives the message another body.
+// Replace replaces the message's body and records the reason.
 func (a *Act) Replace(body []byte, why Change) {
 	a.Message.Body, a.Change = body, &why
 }
 
-// Refusal is why something is not done, for who wanted it.
-type Refusal struct { //nolint:errname // most who have one do not take it for an error
-	Code   int32  // the app's own; 0: none
-	Detail string // for people; empty: none
-	Later  bool   // who tries again soon may be let through
+// Refusal is the reason for refusing an action, as reported to the caller.
+type Refusal struct { //nolint:errname // most callers do not use it as an error
+	Code   int32  // defined by the app; 0: none
+	Detail string // human-readable; may be empty
+	Later  bool   // the refusal is temporary, and a retry may succeed
 }
 
 func (r *Refusal) Error() string {

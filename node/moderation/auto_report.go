@@ -9,22 +9,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Watch reports stored messages that have words of an app's list. It is told of them as those outside are,
-// so nobody waits for it, and it misses none when a node dies.
+// Watch reports stored messages that contain words from an app's report list. It is an event sink, so it does not delay
+// senders and misses no message when a node fails.
 type Watch struct {
-	held
+	listCache
 
 	reports func() Reports
 }
 
-// NewWatch returns the watch of an app, which reports nothing until [Watch.Want] is called. Neither function
-// is called before [Watch.Tell] is.
+// NewWatch returns the Watch of an app. It reports nothing until [Watch.Want] is called. Neither function is called
+// before the first [Watch.Tell].
 func NewWatch(lists func() Lists, reports func() Reports, app wire.AppID) *Watch {
-	return &Watch{newHeld(lists, app), reports}
+	return &Watch{newListCache(lists, app), reports}
 }
 
-// Want says which list is in force from now on.
-func (w *Watch) Want(s door.WordSettings) { w.want(door.WordSettings{Report: s.Report}) }
+// Want selects the list to use from now on.
+func (w *Watch) Want(s door.WordSettings) { w.setWanted(door.WordSettings{Report: s.Report}) }
 
 // Name implements [telling.Outlet].
 func (*Watch) Name() string { return "words" }

@@ -1,17 +1,15 @@
-// Package moderation is about what users should not write: the word lists of apps, and messages
-// that somebody has reported.
+// Package moderation applies an app's word lists to messages and names, and manages reports about messages and users.
 //
-//   - lists.go: where word lists live, and which one is in force;
-//   - filter.go: the lists on a node, as a gate that messages pass before they are stored;
-//   - auto_report.go: words that are only reported, found once a message is stored;
-//   - reports.go: reports, and what was decided about them;
-//   - evidence.go: the files of reported messages, which are kept until the decision.
+//   - lists.go: stores word lists;
+//   - filter.go: the interceptor that checks messages before they are stored;
+//   - auto_report.go: reports stored messages that contain report-only words;
+//   - reports.go: reports and the decisions on them;
+//   - evidence.go: keeps the files of reported messages until the decision.
 //
-// What always holds:
+// Invariants:
 //
-//   - A message that was sent after a list was changed is filtered by the new list, at every node that
-//     knows of the change.
-//   - A message is reported by one user once, and by the word list once for each of its versions,
-//     however often that is done.
-//   - A report is decided about once, and keeps who has done it.
+//   - Once a node has seen a change of a list, it filters every later message with the new list.
+//   - Reporting is idempotent. A message gets one report per reporting user, and one from the word list for each of its
+//     versions.
+//   - A report is decided only once, and records who decided it.
 package moderation

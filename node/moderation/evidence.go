@@ -12,15 +12,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A report and its files are in different shards. The report is written first, so a hold
-// without a pending report is always one to release.
+// A report and its files are in different shards. The report is written first, so a hold without a pending report can
+// always be released.
 
 // FileHolder places and releases holds on files.
 type FileHolder interface {
 	HoldFiles(ctx context.Context, app wire.AppID, c *state.HoldFiles) error
 }
 
-// filesOf returns the ids of a message's files. One that an SDK or an import has stored may name anything.
+// filesOf returns the ids of a message's files. It drops invalid ids, because a message from an SDK or an import can
+// contain anything.
 func filesOf(m *state.Message) []string {
 	ids := slices.DeleteFunc(protocol.FileIDs(state.ShownType(m.ContentType), m.Body), func(id string) bool { return wire.ValidID(id) != nil })
 	return ids[:min(len(ids), state.MaxFilesPerMessage)]

@@ -16,30 +16,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// CodeHidden tells SDKs of LeanMessage that words of a message were replaced, or that they are why it was
-// not sent.
+// CodeHidden is the LeanMessage code for a message that had words replaced, or was refused because of them.
 const CodeHidden = -4408
 
 const (
-	// listTimeout is how long a message waits for a list that the node has not read yet.
+	// listTimeout is how long a message waits for a list that the node has not loaded yet.
 	listTimeout = 5 * time.Second
-	// listPause is between two tries to read one.
-	listPause = 200 * time.Millisecond
+	// listRetryDelay is the delay between attempts to load a list.
+	listRetryDelay = 200 * time.Millisecond
 )
 
-// Filter is the gate of an app that has word lists. Its methods may be called from any goroutine.
-type Filter struct{ held }
+// Filter is the interceptor that applies an app's word lists. It is safe for concurrent use.
+type Filter struct{ listCache }
 
 var _ gate.NameFilter = (*Filter)(nil)
 
-// NewFilter returns the filter of an app, which lets all pass until [Filter.Want] is called. lists is not
-// called before [Filter.Pass] is.
-func NewFilter(lists func() Lists, app wire.AppID) *Filter { return &Filter{newHeld(lists, app)} }
+// NewFilter returns the filter of an app. It allows everything until [Filter.Want] is called. The function lists is not
+// called until the filter is first used.
+func NewFilter(lists func() Lists, app wire.AppID) *Filter { return &Filter{newListCache(lists, app)} }
 
-// Want says which lists are in force from now on.
+// Want selects the lists to use from now on.
 func (f *Filter) Want(s door.WordSettings) {
-	s.Report = "" // those are told by [Watch]
-	f.want(s)
+	s.Report = "" // [Watch] handles the report list
+	f.setWanted(s)
 }
 
 // Waits implements [gate.Gate].
@@ -72,17 +71,17 @@ func (f *Filter) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	return nil
 }
 
-// Allows tells whether JSON has no word that would be replaced or refused, in any of its texts.
+// Allows reports whether a JSON document is free of words to replace or refuse, in all of its strings.
 func (f *Filter) Allows(ctx context.Context, document []byte) (bool, error) {
 	list, err := f.list(ctx)
 	if err != nil {
 		return false, err
 	}
-	whole := slices.Concat([]byte(`{"all":`), bytes.ToValidUTF8(document, []byte("\ufffd")), []byte("}")) // of a typed message only one text would count
+	whole := slices.Concat([]byte(`{"all":`), bytes.ToValidUTF8(document, []byte("\ufffd")), []byte("}")) // wrapped, or only the text field of a typed message would be checked
 	return list.CheckBody("", whole).Action == 0, nil
 }
 
-// check looks at a message as it is stored.
+// check checks a message body in its stored form.
 func check(list *words.List, contentType string, body []byte, mayBeStreamed bool) words.Checked {
 	if mayBeStreamed {
 		return list.CheckMarkdown(state.ShownType(contentType), body)
@@ -90,81 +89,81 @@ func check(list *words.List, contentType string, body []byte, mayBeStreamed bool
 	return list.CheckBody(state.ShownType(contentType), body)
 }
 
-// held is a list that a node has read, and reads anew when another one is in force.
-type held struct {
-	lists func() Lists
-	app   wire.AppID
-	turn  chan struct{} // of one who reads
+// listCache holds an app's compiled word list, and reloads it when the settings select another.
+type listCache struct {
+	lists   func() Lists
+	app     wire.AppID
+	loading chan struct{} // semaphore of size 1, held while loading
 
-	mu     sync.Mutex
-	wanted door.WordSettings
-	have   door.WordSettings // what now was made of
-	now    *words.List       // nil: nothing was read yet
+	mu      sync.Mutex
+	wanted  door.WordSettings
+	loaded  door.WordSettings // the settings that current was built from
+	current *words.List       // nil: not loaded yet
 }
 
-func newHeld(lists func() Lists, app wire.AppID) held {
-	return held{lists: lists, app: app, turn: make(chan struct{}, 1)}
+func newListCache(lists func() Lists, app wire.AppID) listCache {
+	return listCache{lists: lists, app: app, loading: make(chan struct{}, 1)}
 }
 
-func (h *held) want(s door.WordSettings) {
+func (h *listCache) setWanted(s door.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.wanted = s
 }
 
-// ready returns the list that is in force; nil: it was not read yet.
-func (h *held) ready() (*words.List, door.WordSettings) {
+// cached returns the list for the wanted settings, or nil if it is not loaded yet. It also returns those settings.
+func (h *listCache) cached() (*words.List, door.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.have != h.wanted {
+	if h.loaded != h.wanted {
 		return nil, h.wanted
 	}
-	return h.now, h.wanted
+	return h.current, h.wanted
 }
 
-func (h *held) take(l *words.List, of door.WordSettings) {
+func (h *listCache) store(l *words.List, of door.WordSettings) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.now, h.have = l, of
+	h.current, h.loaded = l, of
 }
 
-// list returns the list that is in force. The first who wants it reads it.
-func (h *held) list(ctx context.Context) (*words.List, error) {
-	if l, _ := h.ready(); l != nil {
+// list returns the current list. The first caller loads it while the others wait.
+func (h *listCache) list(ctx context.Context) (*words.List, error) {
+	if l, _ := h.cached(); l != nil {
 		return l, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	select {
-	case h.turn <- struct{}{}:
-		defer func() { <-h.turn }()
+	case h.loading <- struct{}{}:
+		defer func() { <-h.loading }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
 	for {
-		l, wanted := h.ready()
+		l, wanted := h.cached()
 		if l != nil {
 			return l, nil
 		}
 		l, err := h.lists().read(ctx, h.app, wanted)
 		if err == nil {
-			h.take(l, wanted)
-			continue // it may have changed meanwhile
+			h.store(l, wanted)
+			continue // the settings may have changed meanwhile
 		}
-		if clock.Sleep(ctx, listPause) != nil {
+		if clock.Sleep(ctx, listRetryDelay) != nil {
 			return nil, err
 		}
 	}
 }
 
-// ListsOf returns what the settings of an app name: the list of each action for which there is one.
+// ListsOf returns the setting that names each action's list, for the actions that have one.
 func ListsOf(s door.WordSettings) map[words.Action]string {
 	all := map[words.Action]string{words.Replace: s.Replace, words.Refuse: s.Refuse, words.Report: s.Report}
 	maps.DeleteFunc(all, func(_ words.Action, setting string) bool { return setting == "" })
 	return all
 }
 
-// read makes one list of those that settings name.
+// read loads the lists that the settings name, and compiles them into one.
 func (l Lists) read(ctx context.Context, app wire.AppID, s door.WordSettings) (*words.List, error) {
 	var all []words.Entry
 	for action, setting := range ListsOf(s) {

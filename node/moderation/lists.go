@@ -20,38 +20,38 @@ const MaxListBytes = 2 << 20
 
 const (
 	listClass = "_WordList"
-	listText  = "text"   // the secret with a part of a list
-	partBytes = 90 << 10 // of a part: in base64 it fits into an object
+	listText  = "text"   // name of the secret that holds one part of a list
+	partBytes = 90 << 10 // size of a part, which must fit in an object as base64
 	maxParts  = MaxListBytes/partBytes + 2
 )
 
-// ErrTooLarge is the cause when a list is larger than [MaxListBytes].
+// ErrTooLarge is returned for a list that is larger than [MaxListBytes].
 var ErrTooLarge = errors.New("the word list is too large")
 
-// Lists keeps the word lists of apps. A list is stored in parts, which are secrets of objects, and never
-// changed. A setting of the app says which one is in force, and every node sees when that changes.
+// Lists stores the word lists of apps. A list is immutable. It is compressed and split into parts, each stored as a
+// secret of an object. An app setting selects the active list, so every node notices a change.
 type Lists struct{ Store data.Store }
 
-// stored is a list as a setting names it.
-type stored struct {
+// listRef identifies a stored list. Its string form is the value of the setting.
+type listRef struct {
 	id    string
 	parts int
 }
 
-func (s stored) String() string { return fmt.Sprintf("%s %d", s.id, s.parts) }
+func (s listRef) String() string { return fmt.Sprintf("%s %d", s.id, s.parts) }
 
-func parseStored(setting string) (s stored, err error) {
+func parseListRef(setting string) (s listRef, err error) {
 	if _, err := fmt.Sscanf(setting, "%s %d", &s.id, &s.parts); err != nil || s.parts < 1 || s.parts > maxParts {
 		return s, fmt.Errorf("%q names no word list", setting)
 	}
 	return s, nil
 }
 
-func (s stored) place(app wire.AppID, part int) data.Place {
+func (s listRef) place(app wire.AppID, part int) data.Place {
 	return data.Place{App: app, Class: listClass, ID: fmt.Sprintf("%s-%d", s.id, part)}
 }
 
-// Put stores a list, and returns what the setting is to be.
+// Put stores a list, and returns the setting value that selects it.
 func (l Lists) Put(ctx context.Context, app wire.AppID, list []string) (setting string, err error) {
 	text := strings.Join(list, "\n")
 	if len(text) > MaxListBytes {
@@ -59,9 +59,9 @@ func (l Lists) Put(ctx context.Context, app wire.AppID, list []string) (setting 
 	}
 	var packed bytes.Buffer
 	w := gzip.NewWriter(&packed)
-	_, _ = io.WriteString(w, text) // into memory
+	_, _ = io.WriteString(w, text) // writing to memory cannot fail
 	_ = w.Close()
-	s := stored{id: rand.Text()}
+	s := listRef{id: rand.Text()}
 	for ; packed.Len() > 0; s.parts++ {
 		part, err := json.Marshal(packed.Next(partBytes))
 		if err != nil {
@@ -79,7 +79,7 @@ func (l Lists) Put(ctx context.Context, app wire.AppID, list []string) (setting 
 
 // Get returns the list that a setting names.
 func (l Lists) Get(ctx context.Context, app wire.AppID, setting string) ([]string, error) {
-	s, err := parseStored(setting)
+	s, err := parseListRef(setting)
 	if err != nil {
 		return nil, err
 	}
@@ -106,9 +106,9 @@ func (l Lists) Get(ctx context.Context, app wire.AppID, setting string) ([]strin
 	return strings.Split(string(text), "\n"), nil
 }
 
-// Drop removes the list that a setting has named. Who reads it meanwhile tries again with the next one.
+// Drop deletes the list that an old setting named. A concurrent reader fails, and retries with the new setting.
 func (l Lists) Drop(ctx context.Context, app wire.AppID, setting string) error {
-	s, err := parseStored(setting)
+	s, err := parseListRef(setting)
 	if err != nil {
 		return err
 	}

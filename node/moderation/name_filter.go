@@ -22,8 +22,8 @@ func filterNames(list *words.List, names []string) bool {
 	return true
 }
 
-// filterConversationName is filterNames for the name among an act's attributes. The other
-// attributes are the app's data.
+// filterConversationName is filterNames for the name among an action's attributes. The other attributes are the app's
+// data, and are not filtered.
 func filterConversationName(list *words.List, a *gate.Act) bool {
 	var attributes map[string]json.RawMessage
 	var name string
@@ -33,7 +33,7 @@ func filterConversationName(list *words.List, a *gate.Act) bool {
 	v := list.Check(name)
 	if v.Action == words.Replace {
 		attributes["name"], _ = json.Marshal(v.Text) // a string always encodes
-		a.Attributes, _ = json.Marshal(attributes)   // and so does what was decoded
+		a.Attributes, _ = json.Marshal(attributes)   // decoded JSON always encodes
 	}
 	return v.Action != words.Refuse
 }

@@ -18,67 +18,68 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ReportClass is the class of objects that reports are.
+// ReportClass is the object class that stores reports.
 const ReportClass = peopleevent.ReportClass
 
-// MaxReasonBytes bounds what somebody says of a report.
+// MaxReasonBytes limits the free text of a report.
 const MaxReasonBytes = 1 << 10
 
 // Report asks the moderators to review a message or a user.
 type Report struct {
 	ID     string      `json:"id"`
-	By     wire.UserID `json:"by,omitempty"` // none: the word list, or the app
+	By     wire.UserID `json:"by,omitempty"` // empty: the word list, or the app
 	Reason string      `json:"reason,omitempty"`
-	Words  []string    `json:"words,omitempty"` // of the word list
+	Words  []string    `json:"words,omitempty"` // the listed words that were found
 	At     int64       `json:"at"`              // milliseconds since 1970
 
-	// The report of a user has no conversation, and its message has only From.
+	// A report about a user has no conversation, and its message has only From.
 	Conversation wire.ConversationID `json:"conversation"`
 	Message      Reported            `json:"message"`
 	User         *ReportedUser       `json:"user,omitempty"` // nil: a message is reported
 
-	Decision *Decision `json:"decision,omitempty"` // none: it waits for one
+	Decision *Decision `json:"decision,omitempty"` // nil: pending
 }
 
-// Reported is the message as it was then.
+// Reported is a copy of the message at the time of the report.
 type Reported struct {
 	ID          wire.MessageID  `json:"id"`
 	From        wire.UserID     `json:"from"`
 	Timestamp   int64           `json:"timestamp"` // milliseconds since 1970
 	Text        string          `json:"text"`
 	ContentType string          `json:"content_type,omitempty"`
-	Typed       json.RawMessage `json:"typed,omitempty"` // of an SDK of LeanMessage
-	Bytes       []byte          `json:"bytes,omitempty"` // of a message that is no text
+	Typed       json.RawMessage `json:"typed,omitempty"` // the body of a LeanMessage typed message
+	Bytes       []byte          `json:"bytes,omitempty"` // the body of a binary message
 
-	Editor wire.UserID `json:"editor,omitempty"` // who had edited it last, if not its sender
+	Editor wire.UserID `json:"editor,omitempty"` // the last editor, if not the sender
 	Files  []string    `json:"files,omitempty"`  // the ids of its uploaded and merged files
 }
 
-// Verdict is what was decided about a report. For a user, Keep dismisses it, and Remove upholds it and changes nothing else.
+// Verdict is the outcome of a report. For a reported user, Keep dismisses the report, and Remove upholds it without any
+// other effect.
 type Verdict string
 
 // The verdicts.
 const (
-	Keep   Verdict = "keep"   // it stays
-	Remove Verdict = "remove" // it is recalled
+	Keep   Verdict = "keep"   // the message stays
+	Remove Verdict = "remove" // the message is recalled
 )
 
-// Decision says who has decided what.
+// Decision is a moderator's decision on a report.
 type Decision struct {
 	Verdict Verdict `json:"verdict"`
-	By      string  `json:"by"` // as the operator or the app's back end says it
+	By      string  `json:"by"` // the moderator's name, as given by the operator or the app's back end
 	At      int64   `json:"at"` // milliseconds since 1970
 	Note    string  `json:"note,omitempty"`
 }
 
-// DecidedError says that somebody has decided about a report before.
+// DecidedError is returned for a report that was already decided.
 type DecidedError struct{ Decision }
 
 func (e *DecidedError) Error() string {
 	return fmt.Sprintf("%s has decided about it already: %s", e.By, e.Verdict)
 }
 
-// Reports keeps the reports of apps.
+// Reports stores the reports of all apps.
 type Reports struct {
 	Store  data.Store
 	Millis func() int64 // the wall clock
@@ -86,13 +87,14 @@ type Reports struct {
 }
 
 const (
-	// ColumnReport has the report itself.
+	// ColumnReport is the column that holds the report as JSON.
 	ColumnReport   = "report"
 	columnDecision = peopleevent.DecisionColumn
 	columnOpen     = "open"
 )
 
-// Make keeps a report about a message, with its files, and returns it. Who reports it again changes nothing.
+// Make stores a report about a message, places a hold on its files, and returns the report. A repeated report returns
+// the existing one.
 func (r Reports) Make(ctx context.Context, app wire.AppID, report *Report, m *state.Message) (*Report, error) {
 	full := *report
 	full.Message = Reported{ID: m.ID, From: m.From, Timestamp: m.Sent(), ContentType: m.ContentType}
@@ -134,7 +136,8 @@ func (r Reports) create(ctx context.Context, app wire.AppID, report *Report) (*R
 	return reportOf(o)
 }
 
-// idOf is the same for whatever one user says of a message, or the word list of one version of it.
+// idOf derives the report's id, so that repeats are deduplicated: there is one id per message and reporting user, or
+// per message version for the word list.
 func (r *Report) idOf(edited int64) string {
 	if r.By != "" {
 		edited = 0
@@ -165,14 +168,14 @@ func (r Reports) Get(ctx context.Context, app wire.AppID, id string) (*Report, e
 	return reportOf(o)
 }
 
-// Wanted says which reports somebody wants to see.
+// Wanted selects the reports to list.
 type Wanted struct {
-	Decided     bool // those about which something was decided, newest first, in place of those that wait, oldest first
+	Decided     bool // list decided reports, newest first, instead of pending ones, oldest first
 	Skip, Limit int
 	User        wire.UserID // only those about this user, or about messages that they sent or edited
 }
 
-// List returns reports, and how many there are.
+// List returns a page of reports, and the total number of matches.
 func (r Reports) List(ctx context.Context, app wire.AppID, w Wanted) ([]*Report, int, error) {
 	s, where := &data.Search{App: app, Skip: w.Skip, Limit: w.Limit, Count: true}, condition{columnOpen: !w.Decided}
 	if w.Decided {
@@ -205,7 +208,7 @@ func (r Reports) find(ctx context.Context, s *data.Search, where condition) (_ [
 	return all, found.Count, nil
 }
 
-// Decide notes a decision about a report, which is the only one.
+// Decide records the decision on a report. A second decision fails with a [DecidedError].
 func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decision) (*Report, error) {
 	d.At = r.Millis()
 	document, err := json.Marshal(d)
@@ -236,18 +239,18 @@ func (r Reports) Decide(ctx context.Context, app wire.AppID, id string, d Decisi
 	return report, err
 }
 
-// decidedAtOnce bounds the concurrent decisions of [Reports.DecideOthers].
-const decidedAtOnce = 50
+// decideBatchSize bounds the concurrent decisions of [Reports.DecideOthers].
+const decideBatchSize = 50
 
-// DecideOthers gives a decided report's decision to the pending reports of the same message or user.
-// [Keep] leaves out those with another version of the message or profile, which the moderator has not
-// judged. The reports are in different shards, so repeat it after an error.
+// DecideOthers applies a report's decision to the pending reports about the same message or user. [Keep] skips reports
+// of another version of the message or profile, which the moderator has not seen. The reports are in different shards,
+// so this is not atomic: repeat it after an error.
 func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Report) error {
 	where := condition{
 		columnOpen: true, "report.conversation": decided.Conversation, "report.message.id": decided.Message.ID, "report.message.from": decided.Message.From,
 	}
 	for after := ""; ; {
-		page, _, err := r.find(ctx, &data.Search{App: app, Order: "objectId", After: after, Limit: decidedAtOnce}, where)
+		page, _, err := r.find(ctx, &data.Search{App: app, Order: "objectId", After: after, Limit: decideBatchSize}, where)
 		if err != nil {
 			return err
 		}
@@ -261,7 +264,7 @@ func (r Reports) DecideOthers(ctx context.Context, app wire.AppID, decided *Repo
 			}
 			return err
 		})
-		if err != nil || len(page) < decidedAtOnce {
+		if err != nil || len(page) < decideBatchSize {
 			return err
 		}
 		after = page[len(page)-1].ID

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// checkMessage checks a body. Of a stream it checks only the new text, after cutting off the end that cannot be
-// judged yet: "ass" may become "assistant", and "cof" may become "coffee".
+// checkMessage checks a body. For a stream it checks only the new text, and withholds an ending that cannot be judged
+// yet: "ass" may become "assistant", and "cof" may become "coffee".
 func checkMessage(list *words.List, a *gate.Act) words.Checked {
 	m, s := &a.Message, a.Message.Stream
 	if s == nil {
@@ -21,7 +21,7 @@ func checkMessage(list *words.List, a *gate.Act) words.Checked {
 	}
 	v := list.CheckAppend(state.ShownType(m.ContentType), string(m.Body), s.Shown)
 	c := words.Checked{Action: v.Action, Body: []byte(v.Text)}
-	// Clients decode a text that has become JSON, and its escapes can spell a word.
+	// If the text has become valid JSON, clients decode it, and its escapes can spell a word.
 	if json.Valid(c.Body) && check(list, m.ContentType, c.Body, true).Action >= words.Replace {
 		c.Action = words.Refuse
 	}

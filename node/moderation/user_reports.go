@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	// maxUserReports is how often one reporter can report one user. Each time takes a moderator's decision.
+	// maxUserReports is how often one reporter can report one user. Each further report requires a decision on the
+	// previous one.
 	maxUserReports = 20
 	// retryWindow is how long a report with the same reason counts as a retry, even after a decision.
 	retryWindow = 24 * time.Hour
@@ -24,8 +25,8 @@ type ReportedUser struct {
 	Avatar string      `json:"avatar,omitempty"`
 }
 
-// ReportUser stores the report of a user, and returns it. It returns the reporter's earlier report
-// instead if that is still pending, or if this is a retry of it.
+// ReportUser stores a report about a user, and returns it. It returns the reporter's earlier report instead if that is
+// still pending, or if this is a retry of it.
 func (r Reports) ReportUser(ctx context.Context, app wire.AppID, by wire.UserID, user ReportedUser, reason string) (*Report, error) {
 	// Erasure and the moderators' tools find the reported user in Message.From.
 	report := &Report{By: by, Reason: reason, At: r.Millis(), Message: Reported{From: user.ID}, User: &user}

@@ -2,20 +2,20 @@ package ratelimit
 
 import "time"
 
-// Class is a kind of use that has its own budget for each user. Nodes exchange these numbers:
-// add at the end.
+// Class is a category of requests with its own budget for each user. Nodes exchange these numbers, so add new classes
+// at the end.
 type Class uint8
 
 // The classes.
 const (
 	Sends          Class = iota // stored messages, edits, reactions and pins
 	Transients                  // messages that are not stored, so that typing does not use up Sends
-	Conversations               // new ones
-	FriendRequests              // sent ones
-	UploadBytes                 // of files
+	Conversations               // conversations created
+	FriendRequests              // friend requests sent
+	UploadBytes                 // bytes of uploaded files
 	Writes                      // all other changes
 	Reads                       // queries
-	Background                  // what clients send by themselves, such as cursors and receipts
+	Background                  // requests that clients send automatically, such as cursors and receipts
 	Refusals                    // requests that a limit has refused
 	SignIns                     // new sessions, also reconnects
 	Searches                    // of messages, friends, groups and members

@@ -1,10 +1,8 @@
-// Package ratelimit enforces rate limits: by client address and by app in a [Table], and by
-// user in [Users]. A limit of n allows n at once, and recovers evenly over its period.
+// Package ratelimit enforces rate limits: by client address and by app in a [Table], and by user in [Users]. A limit of
+// n allows a burst of n, and recovers evenly over its period.
 //
-// A Table's period is an hour. It counts a request
-// against both limits or against neither, so a client that is over its address limit cannot
-// use up the app's. Memory is bounded for each app, and no count is forgotten before it
-// has drained.
+// A Table's period is an hour. It counts a request against both limits or against neither, so a client that is over its
+// address limit cannot use up the app's. Memory is bounded for each app, and no count is dropped before it has drained.
 package ratelimit
 
 import (
@@ -17,11 +15,11 @@ import (
 )
 
 const (
-	// maxAddresses is how many addresses are tracked for one limit of one app. While that many
-	// have a count, all further addresses share one.
+	// maxAddresses is how many addresses are tracked for one limit of one app. While the table is full, all further
+	// addresses share one bucket.
 	maxAddresses = 1 << 14
 
-	tolerance = 1e-3 // of floating-point error
+	tolerance = 1e-3 // absorbs floating-point error
 
 	// Times, in milliseconds.
 	period     = float64(time.Hour / time.Millisecond)
@@ -51,7 +49,7 @@ type Request struct {
 type ExceededError struct {
 	Setting string        `json:"setting"`
 	Limit   int64         `json:"limit"`
-	After   time.Duration `json:"after"` // when the request will fit; 0: never, it is larger than the limit
+	After   time.Duration `json:"after"` // time until the request fits; 0: never, because it is larger than the limit
 	// Refused is the number of refusals since the last one that was logged. It is set at most
 	// once a minute for each limit of an app.
 	Refused int64 `json:"refused,omitempty"`
@@ -64,7 +62,7 @@ func (e *ExceededError) Error() string {
 	return fmt.Sprintf("the rate limit of %d per hour is reached (the app's setting %s): try again in %v", e.Limit, e.Setting, e.After)
 }
 
-// Log tells the operator about the refusal of r, unless one was logged within the last minute.
+// Log logs the refusal of r, unless one was logged within the last minute.
 func (e *ExceededError) Log(logger *slog.Logger, r Request) {
 	if e.Refused > 0 {
 		logger.Warn("rate limit reached", "app", r.App, "setting", e.Setting, "limit", e.Limit, "address", r.Address, "refused", e.Refused)
@@ -81,17 +79,17 @@ type Table struct {
 
 type countsKey struct{ app, limit string }
 
-// counts belong to one limit of one app.
+// counts holds the buckets of one limit of one app.
 type counts struct {
 	app       bucket
 	addresses map[string]bucket
 	overflow  bucket // shared by the addresses that do not fit
 	swept     int64
 
-	ofAddress, ofApp refusals
+	addressRefusals, appRefusals refusals
 }
 
-// NewTable returns an empty table. Millis is the time in milliseconds since 1970.
+// NewTable returns an empty table. Millis returns the Unix time in milliseconds.
 func NewTable(millis func() int64) *Table {
 	return &Table{millis: millis, counts: map[countsKey]*counts{}}
 }
@@ -102,8 +100,8 @@ func (t *Table) Take(r Request) *ExceededError { return t.admit(r, true) }
 // Check returns the refusal that Take would return, and counts nothing.
 func (t *Table) Check(r Request) *ExceededError { return t.admit(r, false) }
 
-// Refund gives back to the app what a failed request has taken. The address keeps its count,
-// which bounds how often one client can fail.
+// Refund returns a failed request's amount to the app's limit. The address keeps its count, which bounds how often one
+// client can fail.
 func (t *Table) Refund(r Request) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -128,15 +126,15 @@ func (t *Table) admit(r Request, take bool) *ExceededError {
 		c = &counts{addresses: map[string]bucket{}}
 		t.counts[key] = c
 	}
-	before, tracked := c.of(r.Address, now, r.Limit.Address)
+	before, tracked := c.bucketFor(r.Address, now, r.Limit.Address)
 	address, refusal := before.add(now, r.Amount, limit.Address)
 	if refusal != nil {
-		refusal.Setting, refusal.Refused = limit.Name+".address", c.ofAddress.note(now)
+		refusal.Setting, refusal.Refused = limit.Name+".address", c.addressRefusals.record(now)
 		return refusal
 	}
 	app, refusal := c.app.add(now, r.Amount, limit.App)
 	if refusal != nil {
-		refusal.Setting, refusal.Refused = limit.Name+".app", c.ofApp.note(now)
+		refusal.Setting, refusal.Refused = limit.Name+".app", c.appRefusals.record(now)
 		return refusal
 	}
 	if !take {
@@ -153,8 +151,8 @@ func (t *Table) admit(r Request, take bool) *ExceededError {
 	return nil
 }
 
-// of returns the bucket of an address, and whether the address has or can get its own.
-func (c *counts) of(address string, now, limit int64) (b bucket, tracked bool) {
+// bucketFor returns the bucket of an address. Tracked is false if that is the shared overflow bucket.
+func (c *counts) bucketFor(address string, now, limit int64) (b bucket, tracked bool) {
 	if now-c.swept >= sweepEvery || now < c.swept {
 		c.swept = now
 		maps.DeleteFunc(c.addresses, func(_ string, b bucket) bool { return b.drained(now, limit) == 0 })
@@ -165,20 +163,20 @@ func (c *counts) of(address string, now, limit int64) (b bucket, tracked bool) {
 	return c.overflow, false
 }
 
-// bucket is a leaky bucket. Unlike a rate.Limiter it does not store its limit, so an operator
-// who raises one frees the difference at once, and it allows refunds.
+// bucket is a leaky bucket. Unlike a rate.Limiter it allows refunds and does not store its limit, so raising a limit
+// takes effect at once.
 type bucket struct {
 	level float64
 	at    int64
 }
 
-// drained returns the level at a time.
+// drained returns the level at time now, for an hourly limit.
 func (b bucket) drained(now, limit int64) float64 {
 	b.level = min(b.level, float64(limit))
 	return b.leak(now, float64(limit)/period)
 }
 
-// leak returns the level at a time, if the bucket loses so much in a millisecond.
+// leak returns the level at time now, for a bucket that drains by perMilli each millisecond.
 func (b bucket) leak(now int64, perMilli float64) float64 {
 	return max(b.level-float64(max(now-b.at, 0))*perMilli, 0)
 }
@@ -202,8 +200,8 @@ func (b bucket) add(now, amount, limit int64) (bucket, *ExceededError) {
 // refusals counts the refusals that are not logged yet.
 type refusals struct{ count, logged int64 }
 
-// note counts one, and returns the number to log, or 0 if it is too early.
-func (r *refusals) note(now int64) int64 {
+// record counts one refusal. It returns the number to log, or 0 if it is too early to log again.
+func (r *refusals) record(now int64) int64 {
 	r.count++
 	if now >= r.logged && now-r.logged < logEvery {
 		return 0

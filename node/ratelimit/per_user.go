@@ -11,14 +11,14 @@ import (
 const (
 	// ShareInterval is how often a node must pass [Users.Outgoing] to the other nodes.
 	ShareInterval = 40 * time.Millisecond
-	// shareMillis is how long it may take until the other nodes know of a use.
+	// shareMillis is the assumed upper bound on the time for a use to reach the other nodes.
 	shareMillis = 100
 
-	// maxBudgets bounds the budgets in memory. A new one then replaces the least used of
-	// evictionSample others, so that the users who are at their limit stay known.
+	// maxBudgets bounds the budgets in memory. At the bound, a new budget evicts the least used of evictionSample
+	// others, so that users who are at their limit stay tracked.
 	maxBudgets, evictionSample = 1 << 18, 8
-	// maxDebt is how many times its limit a budget can be charged by other nodes and by
-	// [Users.Charge]. The user repays the excess by waiting longer.
+	// maxDebt caps a budget's level, as a multiple of its limit. Other nodes and [Users.Charge] can push the level
+	// above the limit. The user repays the excess by waiting longer.
 	maxDebt = 2
 
 	// A budget remembers its last maxKeys idempotency keys, for at least keyMillis. Each can be
@@ -27,14 +27,14 @@ const (
 	keyMillis           = int64(time.Minute / time.Millisecond)
 )
 
-// Budget names what one user may use of one class.
+// Budget identifies one user's allowance for one class.
 type Budget struct {
 	App   string `json:"a"`
 	User  string `json:"u"`
 	Class Class  `json:"c,omitempty"`
 }
 
-// Use is an amount of a budget. It is also what nodes tell each other.
+// Use is an amount charged to a budget. Nodes also exchange usage in this form.
 type Use struct {
 	Budget
 
@@ -45,18 +45,18 @@ type Use struct {
 
 // Verdict is the outcome of [Users.Take]. The zero value accepts.
 type Verdict struct {
-	// Wait is how long it takes until the use fits.
+	// Wait is the time until the use fits.
 	Wait time.Duration
-	// Undecided means that the use fits unless the user is active on other nodes too. That is
-	// known after Wait, so the caller should ask again and not refuse.
+	// Undecided means that the use fits unless the user is also active on other nodes. That is known after Wait, so the
+	// caller should retry then instead of refusing.
 	Undecided bool
 }
 
-// Users counts what users use in the whole cluster. It is safe for concurrent use.
+// Users tracks per-user usage across the cluster. It is safe for concurrent use.
 //
-// Each node decides alone, and reports its uses to the others. Until they can know, a node
-// hands out only its share of what is left of a budget, and at least one use. So several nodes
-// exceed a limit by about one use each, which the user repays.
+// Each node decides locally, and reports its uses to the others. Until a report has had time to arrive, a node grants
+// only its share of the remaining budget, but at least one use. So a limit can be exceeded by about one use per node,
+// which the user repays.
 type Users struct {
 	millis func() int64
 
@@ -83,7 +83,7 @@ type acceptedKey struct {
 	repeats uint8
 }
 
-// NewUsers returns empty counts. Millis is a monotonic time in milliseconds.
+// NewUsers returns an empty Users. Millis returns a monotonic time in milliseconds.
 func NewUsers(millis func() int64) *Users {
 	return &Users{millis: millis, budgets: map[Budget]*usage{}, outgoing: map[Budget]Use{}}
 }
@@ -110,7 +110,7 @@ func (t *Users) Take(use Use, nodes int) Verdict {
 	return Verdict{}
 }
 
-// Check returns how long it takes until a use fits, and counts nothing.
+// Check returns the time until a use fits, and counts nothing.
 func (t *Users) Check(use Use) time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -136,8 +136,8 @@ func (t *Users) Charge(use Use) time.Duration {
 	return u.wait(use.Class, 0)
 }
 
-// Join notes that nodes need to know of a budget, until it has drained. It returns the nodes that
-// had joined before, those that are new, and the budget's level, rounded up.
+// Join subscribes nodes to a budget's usage until the budget has drained. It returns the earlier subscribers, the new
+// ones, and the budget's level, rounded up.
 func (t *Users) Join(use Use, nodes ...string) (before, added []string, level int64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -151,7 +151,7 @@ func (t *Users) Join(use Use, nodes ...string) (before, added []string, level in
 	return before, added, int64(math.Ceil(u.level))
 }
 
-// Raise counts a budget as used by at least use.Amount, on this node only.
+// Raise raises a budget's level to at least use.Amount, on this node only.
 func (t *Users) Raise(use Use) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -244,7 +244,7 @@ func (u *usage) perMilli(c Class) float64 {
 	return float64(u.limit) / float64(c.Period().Milliseconds())
 }
 
-// wait returns how long it takes until an amount fits.
+// wait returns the time until an amount fits.
 func (u *usage) wait(c Class, amount int64) time.Duration {
 	excess := u.level + float64(amount-u.limit)
 	return time.Duration(max(math.Ceil(excess/u.perMilli(c)-tolerance), 0)) * time.Millisecond

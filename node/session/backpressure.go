@@ -2,17 +2,16 @@ package session
 
 import "context"
 
-// awaitRoom waits while too much is unsent: who does not take the answers to what
-// he asked is not listened to. It returns false when the session is closing.
-func (s *Session) awaitRoom() bool { return s.q.AwaitRoom(s.opts.MaxQueueBytes) }
+// awaitQueueSpace blocks while the send queue is over its limit, so that a client that does not read its responses
+// cannot send more requests. It returns false when the session is closing.
+func (s *Session) awaitQueueSpace() bool { return s.q.AwaitRoom(s.opts.MaxQueueBytes) }
 
-// maxPages is how many answers with a page of history or of a log a session may
-// have that are being made or are not written yet.
+// maxPages limits a session's history and log pages that are being built or not yet written.
 const maxPages = 4
 
-// BeginPage waits until the session may have one more page made for it: pages
-// are large, and who does not take them gets no more. It returns false when the
-// session is closing or ctx is done. EndPage must follow.
+// BeginPage blocks until another page may be built for the session. Pages are large, so a client that does not read
+// them gets no more. It returns false when the session is closing or ctx is done. After true, the caller must call
+// EndPage.
 func (s *Session) BeginPage(ctx context.Context) bool {
 	s.q.Lock()
 	if s.pages == nil {
@@ -24,15 +23,15 @@ func (s *Session) BeginPage(ctx context.Context) bool {
 	case <-ctx.Done():
 		return false
 	}
-	if !s.awaitRoom() {
+	if !s.awaitQueueSpace() {
 		<-s.pages
 		return false
 	}
 	return true
 }
 
-// EndPage waits until what the page has added is written, or the session closes.
+// EndPage releases the page's slot once the send queue is within its limit again, or the session closes.
 func (s *Session) EndPage() {
-	s.awaitRoom()
+	s.awaitQueueSpace()
 	<-s.pages
 }

@@ -1,19 +1,14 @@
-// Package session holds one client's stay on a node: it signs in, asks and is
-// told.
+// Package session serves one client connection on a node: sign-in, requests and pushed events.
 //
-// A [Session] owns a connection. Its reading goroutine is [Session.Serve]: it
-// decodes frames and hands requests to the [Backend], which answers later from
-// any goroutine. Writing has no goroutine of its own while there is nothing to
-// write: the first frame queued starts one, which drains the queue into as few
-// writes as possible and ends. So an idle session costs one goroutine.
+// A [Session] owns a connection. [Session.Serve] is its read loop: it decodes frames and passes requests to the
+// [Backend], which responds later from any goroutine. There is no permanent writer goroutine. The first queued frame
+// starts one, which drains the queue in as few writes as possible and exits. So an idle session costs one goroutine.
 //
-// What always holds:
+// Invariants:
 //
-//   - Before the sign-in a client can make the node hold one small frame for
-//     ten seconds, and nothing else.
-//   - The queue of a session is bounded. An answer always fits, since the
-//     requests in flight are bounded and nothing more is read from a client that
-//     does not take his answers; a push that does not fit is refused to its
-//     sender and the session says "behind" once the queue is empty.
-//   - The user of a request is the session's, never a field of the request.
+//   - Before sign-in, a client can make the node hold only one small frame, for ten seconds.
+//   - The send queue is bounded. A response always fits, because requests in flight are limited and the node stops
+//     reading from a client that does not read its responses. A push that does not fit is refused, and the session
+//     catches up once the queue has drained.
+//   - A request always runs as the session's user, never as a user named in the request.
 package session

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// EncodeError turns an error into what a client gets to know of it. What is not
-// a *wire.Error is "internal", without its text.
+// EncodeError converts an error to its form for clients. Anything but a *wire.Error becomes "internal", without its
+// text.
 func EncodeError(err error) *pb.Error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {
@@ -38,9 +38,8 @@ const (
 	tagNonce = 1 << 3 // a varint
 )
 
-// pingOf reads a ping without the protobuf runtime, as clients write it. Pings
-// are all that most sessions say, and so their goroutines need only small
-// stacks. What it does not recognise is decoded as anything else.
+// pingOf parses a ping in the usual encoding without the protobuf runtime. Most sessions send only pings, so this keeps
+// their goroutine stacks small. A frame that it does not recognise takes the normal decoding path.
 func pingOf(frame []byte) (nonce uint64, ok bool) {
 	if len(frame) < 2 || frame[0] != tagPing || int(frame[1]) != len(frame)-2 {
 		return 0, false
@@ -64,8 +63,8 @@ func pongFrame(nonce uint64) []byte {
 	return append([]byte{tagPong, byte(n)}, pong[:n]...)
 }
 
-// encode never fails: the node makes the frames, and every string in them was
-// checked to be UTF-8 when it came in.
+// encode marshals a frame. That is not expected to fail: the node builds the frames, and every string in them was
+// validated as UTF-8 on input.
 func encode(f *pb.ServerFrame) []byte {
 	b, err := proto.Marshal(f)
 	if err != nil {

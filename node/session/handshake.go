@@ -24,7 +24,7 @@ func (s *Session) start(ctx context.Context) error {
 		s.unbind()
 		return err
 	}
-	s.started, s.grown = true, true
+	s.started, s.stackGrown = true, true
 	s.backend.Started(s)
 	return nil
 }

@@ -10,28 +10,25 @@ import (
 type Options struct {
 	// HelloTimeout is how long a connection may take to sign in. Default 10s.
 	HelloTimeout time.Duration
-	// Heartbeat is how often a client must send something; after three of them
-	// without a byte the session ends. Default 30s.
+	// Heartbeat is how often a client must send something. After three silent intervals the session ends. Default 30s.
 	Heartbeat time.Duration
 	// WriteTimeout is how long one write may wait for a client that does not
 	// read; beyond it the session ends with "slow". Default 10s.
 	WriteTimeout time.Duration
-	// MaxInFlight is how many requests may be without an answer. One more is
-	// refused with "limit". Default 64.
+	// MaxInFlight limits the requests that await a response. Further ones are refused with "limit". Default 64.
 	MaxInFlight int
-	// MaxQueueBytes bounds the pushes that wait to be written. One that does
-	// not fit is dropped, and the client is told that it is behind. Default
-	// 256 KiB. While more than that is unsent, answers included, nothing more is
-	// read from the client.
+	// MaxQueueBytes bounds the pushes that wait to be written. A push that does not fit is dropped, and the session
+	// catches up later. While more than this is unsent, including responses, nothing is read from the client. Default
+	// 256 KiB.
 	MaxQueueBytes int
-	// Renew is how long, at least, Serve goes on in one goroutine after work that
-	// makes its stack grow; then it returns ErrRenew. Default 0: for ever.
+	// Renew is the minimum time between two returns of ErrRenew. Serve returns it only after work that grows the
+	// goroutine's stack. Default 0: never.
 	Renew time.Duration
-	// Scheduler is what all sessions of a node yield to. Default: Go's own.
+	// Scheduler is shared by all sessions of a node, which yield to it. Default: the Go scheduler.
 	Scheduler *admission.Scheduler
 }
 
-// WithDefaults fills what is zero.
+// WithDefaults returns the options with zero fields set to their defaults.
 func (o Options) WithDefaults() Options {
 	if o.HelloTimeout == 0 {
 		o.HelloTimeout = 10 * time.Second

@@ -8,9 +8,9 @@ import (
 // maxHolds bounds the holds of a session. Beyond it, commands can overtake a refused one.
 const maxHolds = 256
 
-// Holds keeps a client's commands in order when a rate limit or overload refuses one of them. Clients send
-// commands without waiting, so a later one could fit the limit before the refused one is
-// retried. A lane is what the client numbers its commands in: a conversation, or "" for the user.
+// Holds keeps a client's commands in order when a rate limit or overload refuses one of them. Clients send commands
+// without waiting, so a later one could fit the limit before the refused one is retried. A lane is the scope of the
+// client's command numbers: a conversation, or "" for the user.
 //
 // Only the goroutine that calls Backend.Do may use it. The zero value holds nothing.
 type Holds struct{ lanes map[string]hold }
@@ -32,7 +32,7 @@ func (h *Holds) HasRoom() bool {
 	return len(h.lanes) < maxHolds
 }
 
-// Hold notes that command n of a lane was refused for some time.
+// Hold records that command n of a lane was refused, and holds later commands for wait.
 func (h *Holds) Hold(lane string, n uint64, wait time.Duration) {
 	if h.lanes == nil {
 		h.lanes = map[string]hold{}
@@ -56,7 +56,7 @@ func (h *Holds) Behind(lane string, n uint64) time.Duration {
 	return wait
 }
 
-// Extend prolongs all holds by a time in which nothing was read from the client.
+// Extend prolongs all holds by pause, a period in which the node did not read from the client.
 func (h *Holds) Extend(pause time.Duration) {
 	for lane, held := range h.lanes {
 		h.lanes[lane] = hold{held.highest, held.until.Add(pause)}

@@ -24,7 +24,7 @@ func (s *Session) request(req *pb.Request) {
 	s.backend.Do(s, req)
 }
 
-// Idle reports whether every request is answered, and the answers are written.
+// Idle reports whether every request has a response, and all of them are written.
 func (s *Session) Idle() bool {
 	s.q.Lock()
 	answered := s.inFlight == 0
@@ -32,10 +32,10 @@ func (s *Session) Idle() bool {
 	return answered && s.q.Unsent() == 0
 }
 
-// Answer sends the answer to a request.
+// Answer sends the response to a request.
 func (s *Session) Answer(r *pb.Response) { s.AnswerFrame(encodeResponse(r)) }
 
-// AnswerFrame sends an answer that is encoded already, by the shard.
+// AnswerFrame sends a response that the shard has already encoded.
 func (s *Session) AnswerFrame(frame []byte) {
 	if s.Audit != nil {
 		s.Audit.Answered(frame)
@@ -46,7 +46,7 @@ func (s *Session) AnswerFrame(frame []byte) {
 	s.q.Unlock()
 }
 
-// Fail answers a request with an error.
+// Fail responds to a request with an error.
 func (s *Session) Fail(id uint64, err error) {
 	s.Answer(&pb.Response{Id: id, Result: errorResult(err)})
 }

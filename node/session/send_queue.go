@@ -27,7 +27,7 @@ func (s *Session) Deliver(b *tail.Batch) bool {
 // DeliverCursor implements tail.Sink.
 func (s *Session) DeliverCursor(c tail.Cursor) bool {
 	frame, err := protocol.EncodeCursor(c)
-	return err != nil || s.Push(frame, false) // what has no form is taken
+	return err != nil || s.Push(frame, false) // a cursor that cannot be encoded counts as delivered
 }
 
 // DeliverTransient implements tail.Sink.
@@ -35,7 +35,7 @@ func (s *Session) DeliverTransient(t *tail.Transient) {
 	if t.Frame == nil {
 		frame, err := protocol.EncodeTransient(t)
 		if err != nil {
-			return // text of another door that is not UTF-8
+			return // another protocol frontend accepted text that is not UTF-8
 		}
 		t.Frame = frame
 	}
@@ -47,7 +47,7 @@ func (s *Session) DeliverPiece(p *tail.Piece) {
 	if p.Frame == nil {
 		frame, err := protocol.EncodePiece(&p.Piece)
 		if err != nil {
-			return // the reader sees the gap, and reads the message
+			return // the client notices the gap and fetches the message
 		}
 		p.Frame = frame
 	}
@@ -61,9 +61,9 @@ func (s *Session) DeliverTally(t state.Tally) {
 	}
 }
 
-// Push queues an encoded event, or returns false when there is no room: then
-// the session catches up once the queue has been written. A closed session
-// takes and drops everything. The frame is shared, and never changed.
+// Push queues an encoded event. If the queue is full and always is not set, it returns false, and the session catches
+// up once the queue has drained. A closed session accepts and discards everything. The frame is shared and must not be
+// modified.
 func (s *Session) Push(frame []byte, always bool) bool {
 	s.q.Lock()
 	defer s.q.Unlock()

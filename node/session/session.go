@@ -23,18 +23,17 @@ import (
 // Version is the version of the native protocol that this node speaks.
 const Version = 1
 
-// ErrRenew is returned by Serve when it is to be called once more, in a fresh
-// goroutine: a stack that has grown does not shrink while its goroutine waits in
-// a read, and most sessions only wait.
+// ErrRenew tells the caller to call Serve again, in a new goroutine. This frees memory: a grown stack does not shrink
+// while its goroutine blocks in a read, and most sessions are idle.
 var ErrRenew = errors.New("session: go on in a fresh goroutine")
 
-// Face is what a user's messages show of them, as of one version of their profile.
+// Face is the part of a user's profile that their messages show, as of one profile version.
 type Face struct {
 	state.Face
 	Updated int64
 }
 
-// Grant is what a sign-in gave.
+// Grant is the result of a successful sign-in.
 type Grant struct {
 	Face     *Face
 	Identity auth.Identity
@@ -44,56 +43,55 @@ type Grant struct {
 	NextEntry wire.Offset
 }
 
-// Backend is what sessions need of their node. Nothing in it may block but
-// SignIn, and Do while it slows down a user for a rate limit or an overload.
+// Backend is the node as its sessions use it. Only SignIn may block, and Do while it throttles a user for a rate limit
+// or an overload.
 type Backend interface {
-	// SignIn checks who the client is. The error is a *wire.Error.
+	// SignIn authenticates the client. The error is a *wire.Error.
 	SignIn(ctx context.Context, hello *pb.Hello) (Grant, error)
 	// Started is called once, after the welcome is queued and before the first
 	// request.
 	Started(s *Session)
-	// Do starts a request. It calls s.Answer exactly once, now or later, from
-	// any goroutine. The request belongs to it.
+	// Do starts a request, and takes ownership of req. It calls s.Answer exactly once, now or later, from any
+	// goroutine.
 	Do(s *Session, req *pb.Request)
-	// Ended is called once for every session that was started. Clean tells
-	// that the client signed out.
+	// Ended is called once for every session that was started. Clean reports that the client signed out.
 	Ended(s *Session, clean bool)
 }
 
-// Session is one authenticated device's stay on a node.
+// Session is one signed-in device's connection to a node.
 type Session struct {
 	ID       uint64
-	Name     string // names the session in the cluster
+	Name     string // identifies the session across the cluster
 	Identity auth.Identity
-	Instance [16]byte             // the space of the client's tokens
-	Tag      string               // the tag it took when it signed in; empty: none
-	Logs     tail.Set             // what it follows
-	HasWill  bool                 // it left a will
-	InRoom   atomic.Bool          // it is in a chat room
+	Instance [16]byte             // the namespace of the client's idempotency keys
+	Tag      string               // the tag given at sign-in; empty: none
+	Logs     tail.Set             // the logs that it subscribes to
+	HasWill  bool                 // the client registered a will
+	InRoom   atomic.Bool          // the session is in a chat room
 	Face     atomic.Pointer[Face] // nil: the user has no profile
-	Holds    Holds                // of commands behind one that a rate limit has refused
-	Shed     Holds                // of commands behind one that was refused for overload
-	Hooks    HookOrder            // of commands behind one that a hook has refused for now
+	Holds    Holds                // holds commands behind one that a rate limit refused
+	Shed     Holds                // holds commands behind one that was refused for overload
+	Hooks    HookOrder            // holds commands behind one that a hook refused temporarily
 
 	Audit     *audit.Session // nil: its requests are not recorded
 	NextEntry wire.Offset    // see [Grant]
 
-	Waits admission.WaitBudget // of requests that an overload only delays
+	Waits admission.WaitBudget // for requests that an overload delays instead of refusing
 
 	Background atomic.Bool // the user is not looking at the app
 
-	identified atomic.Bool                   // Identity is set; a writer can start earlier, to close the socket
-	refreshed  atomic.Pointer[auth.Identity] // nil: the token is that of Identity
-	expiry     *time.Timer                   // guarded by q
-	pages      chan struct{}                 // one for each page that is made or not written yet; nil before the first
-	reading                                  // the reading goroutine's own
-	onEnd      func()
-	conn       transport.ClientConn
-	backend    Backend
-	opts       *Options
+	identified  atomic.Bool                   // Identity is set; a writer can start earlier, to close the socket
+	refreshed   atomic.Pointer[auth.Identity] // identity from the latest refreshed token; nil: not refreshed
+	expiry      *time.Timer                   // guarded by q
+	pages       chan struct{}                 // semaphore for pages in progress; nil before the first
+	readerState                               // owned by the reading goroutine
+	onEnd       func()
+	conn        transport.ClientConn
+	backend     Backend
+	opts        *Options
 
 	q        sendqueue.Queue[[]byte]
-	inFlight int32 // requests without an answer; guarded by q
+	inFlight int32 // requests without a response; guarded by q
 	clean    bool  // the client signed out; guarded by q
 }
 
@@ -102,26 +100,26 @@ var (
 	_ tail.TallySink = (*Session)(nil)
 )
 
-// reading is what only the reading goroutine knows.
-type reading struct {
-	started bool      // it is signed in
-	grown   bool      // it has done work that makes a stack grow
-	fresh   time.Time // when the goroutine began
-	unbind  func() bool
+// readerState is the state that only the reading goroutine accesses.
+type readerState struct {
+	started    bool      // the client has signed in
+	stackGrown bool      // the goroutine has done work that grows its stack
+	renewedAt  time.Time // when the current goroutine started
+	unbind     func() bool
 }
 
-// New makes the session of a connection. Serve runs it.
+// New creates the session of a connection. Serve runs it.
 func New(id uint64, conn transport.ClientConn, backend Backend, opts *Options) *Session {
 	s := &Session{ID: id, conn: conn, backend: backend, opts: opts}
 	s.q.Init(queueSocket{s})
 	return s
 }
 
-// OnEnd has a function called when the session has ended. It is for
-// Backend.Started, and for one function.
+// OnEnd registers a function to call when the session has ended. Call it only from Backend.Started. A second call
+// replaces the first function.
 func (s *Session) OnEnd(f func()) { s.onEnd = f }
 
-// Open tells whether the session has not been closed.
+// Open reports whether the session has not been closed.
 func (s *Session) Open() bool {
 	s.q.Lock()
 	defer s.q.Unlock()
@@ -129,7 +127,7 @@ func (s *Session) Open() bool {
 	return !closed
 }
 
-// Replaced tells whether the session was closed for another one of the user.
+// Replaced reports whether the session was closed because another session of the user replaced it.
 func (s *Session) Replaced() bool {
 	s.q.Lock()
 	defer s.q.Unlock()
@@ -169,12 +167,12 @@ func (s *Session) Serve(ctx context.Context) error {
 func (s *Session) read() error {
 	idle := 3 * s.opts.Heartbeat
 	for {
-		if !s.awaitRoom() {
+		if !s.awaitQueueSpace() {
 			return transport.ErrClosed
 		}
 		now := time.Now()
-		if s.grown && s.opts.Renew > 0 && now.Sub(s.fresh) >= s.opts.Renew {
-			s.grown, s.fresh = false, now
+		if s.stackGrown && s.opts.Renew > 0 && now.Sub(s.renewedAt) >= s.opts.Renew {
+			s.stackGrown, s.renewedAt = false, now
 			return ErrRenew
 		}
 		if err := s.conn.SetReadDeadline(now.Add(idle)); err != nil {
@@ -189,7 +187,7 @@ func (s *Session) read() error {
 			continue
 		}
 		s.opts.Scheduler.YieldIfFull(s.Identity.App)
-		s.grown = true
+		s.stackGrown = true
 		f := &pb.ClientFrame{}
 		if err := proto.Unmarshal(frame, f); err != nil {
 			return fmt.Errorf("%w: %w", transport.ErrMalformed, err)
@@ -215,7 +213,7 @@ func (s *Session) SignOut(req *pb.Request) {
 // Goaway asks the client to move to another node after the given time.
 func (s *Session) Goaway(wait time.Duration) { s.GoawayTo(wait, nil) }
 
-// Advertise replaces the nodes that the client has learned from its welcome.
+// Advertise sends a node list that replaces the one in the client's welcome.
 func (s *Session) Advertise(nodes []*pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Nodes{Nodes: &pb.NodeList{Nodes: nodes}}}))
 }
@@ -225,8 +223,7 @@ func (s *Session) GoawayTo(wait time.Duration, to *pb.NodeInfo) {
 	s.queue(encode(&pb.ServerFrame{Body: &pb.ServerFrame_Goaway{Goaway: &pb.Goaway{WaitMillis: uint32(wait.Milliseconds()), To: to}}}))
 }
 
-// signedOut ends the session because the client wished it: its will is not
-// sent.
+// signedOut closes the session at the client's request. Its will is not sent.
 func (s *Session) signedOut() {
 	s.q.Lock()
 	s.clean = true
@@ -234,8 +231,8 @@ func (s *Session) signedOut() {
 	s.Close(transport.CloseNormal, nil)
 }
 
-// Close ends the session after what is queued has been written. The client is
-// told the cause if it is a *wire.Error. Only the first call does anything.
+// Close ends the session after the queue has been written. The cause is sent to the client if it is a *wire.Error. Only
+// the first call has an effect.
 func (s *Session) Close(code transport.CloseCode, cause error) {
 	reason := ""
 	var last []byte

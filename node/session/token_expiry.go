@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// Token returns what the session's latest token proves. It must not be changed.
+// Token returns the identity from the session's latest token. The caller must not modify it.
 func (s *Session) Token() *auth.Identity {
 	if id := s.refreshed.Load(); id != nil {
 		return id
@@ -15,7 +15,7 @@ func (s *Session) Token() *auth.Identity {
 	return &s.Identity
 }
 
-// SetToken records a refreshed token, which is of the same user, device and login.
+// SetToken records a refreshed token, which must be for the same user, device and login.
 func (s *Session) SetToken(id *auth.Identity) { s.refreshed.Store(id) }
 
 // CloseAfter closes the session after a delay. It replaces an earlier call.

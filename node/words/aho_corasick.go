@@ -2,38 +2,39 @@ package words
 
 import "slices"
 
-// automaton finds all words of a list in one pass over a text. Its states are the beginnings of
-// words, shorter ones first, so that the children of a state stand in a row, sorted by their last
-// letter: state i has those from states[i].first to states[i+1].first.
+// automaton is an Aho-Corasick automaton, which finds all words of a list in one pass over a text. Each state is a
+// prefix of a word. States are stored in breadth-first order, so the children of a state are contiguous, and are sorted
+// by their last letter. The children of state i are the states from states[i].first up to, but excluding,
+// states[i+1].first.
 type automaton struct {
-	letters []rune // the last letter of each state; the first state is the empty beginning
+	letters []rune // the last letter of each state; state 0 is the empty prefix
 	states  []state
 	words   []word // sorted by their letters
 }
 
 type state struct {
-	first  int32 // of its children
-	fail   int32 // the longest state that is an end of this one
-	word   int32 // the first word that is this state, plus 1; 0: none is
-	second int32 // the longest state that is an end of this one, and a word; 0: there is none
+	first  int32 // index of the first child
+	fail   int32 // failure link: the longest proper suffix that is also a state
+	word   int32 // 1 + the index of the first word that equals this prefix; 0: none
+	output int32 // output link: the longest proper suffix that is a word; 0: none
 }
 
 // word is a word of the list.
 type word struct {
 	letters []rune
 	action  Action
-	text    string // as the list has it
+	text    string // as written in the list
 
-	before, after bool // it may stand in a longer word, which begins before it or goes on after it
+	before, after bool // wildcards: the word also matches when letters precede it, or follow it
 }
 
-// size is how many letters the word has.
+// size returns the number of letters in the word.
 func (w *word) size() int { return len(w.letters) }
 
-// span is the words that begin as a state does.
+// span is the index range of the words that have a state's prefix.
 type span struct{ from, to int32 }
 
-// build makes an automaton of words. It sorts them.
+// build builds an automaton. It sorts words in place.
 func build(words []word) *automaton {
 	slices.SortStableFunc(words, func(a, b word) int { return slices.Compare(a.letters, b.letters) })
 	a := &automaton{letters: []rune{0}, states: []state{{}}, words: words}
@@ -70,7 +71,7 @@ func (a *automaton) grow(spans []span, s, depth int) []span {
 	return spans
 }
 
-// link says where to go on from each state when no word does.
+// link computes the failure and output links.
 func (a *automaton) link() {
 	for s := range len(a.states) - 1 {
 		for child := a.states[s].first; child < a.states[s+1].first; child++ {
@@ -79,15 +80,15 @@ func (a *automaton) link() {
 				fail = a.next(a.states[s].fail, a.letters[child])
 			}
 			a.states[child].fail = fail
-			a.states[child].second = fail
+			a.states[child].output = fail
 			if a.states[fail].word == 0 {
-				a.states[child].second = a.states[fail].second
+				a.states[child].output = a.states[fail].output
 			}
 		}
 	}
 }
 
-// next is where a letter leads to.
+// next returns the state that follows s on a letter.
 func (a *automaton) next(s int32, r rune) int32 {
 	for {
 		from, to := a.states[s].first, a.states[s+1].first
@@ -101,22 +102,21 @@ func (a *automaton) next(s int32, r rune) int32 {
 	}
 }
 
-// find calls found for each word in a text that may stand there, with its place: from a letter to
-// before another one.
+// find calls found for each match that respects the word's boundary rules. The match is text[from:to].
 func (a *automaton) find(text []letter, found func(w *word, from, to int)) {
 	a.findAnywhere(text, func(w *word, from, to int) {
-		if w.mayStand(text, from, to) {
+		if w.atBoundaries(text, from, to) {
 			found(w, from, to)
 		}
 	})
 }
 
-// findAnywhere is find, also within longer words.
+// findAnywhere is like find, but ignores word boundaries.
 func (a *automaton) findAnywhere(text []letter, found func(w *word, from, to int)) {
 	s := int32(0)
 	for i, l := range text {
 		s = a.next(s, l.r)
-		for at := s; at != 0; at = a.states[at].second {
+		for at := s; at != 0; at = a.states[at].output {
 			if a.states[at].word == 0 {
 				continue
 			}
@@ -131,13 +131,13 @@ func (a *automaton) findAnywhere(text []letter, found func(w *word, from, to int
 	}
 }
 
-// repeats tells whether the word after this one has the same letters.
+// repeats reports whether word k+1 has the same letters as word k.
 func (a *automaton) repeats(k int32) bool {
 	return int(k)+1 < len(a.words) && slices.Equal(a.words[k].letters, a.words[k+1].letters)
 }
 
-// begun returns the length of the longest suffix of a text that is a prefix of a word.
-func (a *automaton) begun(text []letter) (depth int) {
+// partialMatchLen returns the length of the longest suffix of a text that is a prefix of a word.
+func (a *automaton) partialMatchLen(text []letter) (depth int) {
 	s := int32(0)
 	for _, l := range text {
 		s = a.next(s, l.r)

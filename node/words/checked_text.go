@@ -12,15 +12,15 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// Checked is what a list says of a message's body.
+// Checked is the result of checking a message's body.
 type Checked struct {
-	Action Action   // the strongest one of its words; 0: it has none
-	Words  []string // some of them, as the list has them
-	Body   []byte   // what is to be sent
+	Action Action   // the strictest action among the matches; 0: no match
+	Words  []string // some of the matched words, as written in the list
+	Body   []byte   // the body to send
 }
 
-// CheckBody says what becomes of a message. It checks what readers can see as text: the _lctext and file
-// names of a message with elements, all strings of other JSON, and otherwise the whole body.
+// CheckBody checks the parts of a body that readers see as text. For a typed message with elements, those are _lctext
+// and the file names. For other JSON they are all strings, and otherwise the whole body.
 func (l *List) CheckBody(contentType string, body []byte) Checked {
 	return l.checkBody(contentType, body, isMarkdown(contentType))
 }
@@ -31,7 +31,7 @@ func (l *List) CheckMarkdown(contentType string, body []byte) Checked {
 	return l.checkBody(contentType, body, contentType == "" || isMarkdown(contentType))
 }
 
-// CheckAppend says what becomes of a stream's text, of which readers have some bytes already. Those stay.
+// CheckAppend checks a stream's text. Readers already have its first shown bytes, so those are never changed.
 func (l *List) CheckAppend(contentType, text string, shown int) Verdict {
 	return l.check(text, shown, contentType == "" || isMarkdown(contentType))
 }
@@ -46,7 +46,8 @@ func (l *List) checkBody(contentType string, body []byte, markdown bool) Checked
 			c.checkText(l, true)
 		}
 	case text || !bytes.ContainsFunc(body, isUnprinted):
-		// Stars can replace what kept the body from being JSON. Clients would then decode escapes and elements that nobody has checked.
+		// Replacing a word can turn the body into valid JSON. Clients would then decode escapes and elements that were
+		// never checked.
 		if c.checkText(l, markdown); c.Action == Replace && isJSON(contentType, c.Body) {
 			c.Action = Refuse
 		}
@@ -74,7 +75,8 @@ func isText(contentType string) bool {
 	return kind == "" || kind == "application/json" || strings.HasPrefix(kind, "text/")
 }
 
-// isJSON reports whether clients may decode a body: an object of any type, and other values if the type says so.
+// isJSON reports whether clients may decode a body as JSON. They may for an object with any content type, and for other
+// values with a JSON content type.
 func isJSON(contentType string, body []byte) bool {
 	return (bytes.HasPrefix(bytes.TrimSpace(body), []byte("{")) || strings.HasSuffix(mediaType(contentType), "json")) && json.Valid(body) && utf8.Valid(body)
 }
@@ -86,8 +88,8 @@ func (c *Checked) checkText(l *List, markdown bool) {
 	}
 }
 
-// checkBinary checks UTF-8 with control characters, which LeanCloud's SDKs show as text whatever its type. It may
-// be an encoding with lengths in it, so each byte of a word becomes one star.
+// checkBinary checks UTF-8 with control characters, which LeanCloud's SDKs show as text whatever its type. It may be a
+// length-prefixed encoding, so each byte of a word becomes one star and the size stays the same.
 func (c *Checked) checkBinary(l *List) {
 	v, hidden := l.search(string(c.Body), 0, false)
 	if c.add(&v); v.Action != Replace {
@@ -112,15 +114,15 @@ func (c *Checked) add(v *Verdict) {
 	}
 }
 
-// checkJSON checks some strings of the body, and returns what becomes of it.
-func (c *Checked) checkJSON(l *List, texts []place, markdown bool) []byte {
+// checkJSON checks the given strings of the body, and returns the body with their words replaced.
+func (c *Checked) checkJSON(l *List, texts []byteRange, markdown bool) []byte {
 	body := c.Body
 	var out []byte
 	done := 0
 	for _, t := range texts {
 		v := l.check(t.text(body), 0, markdown)
 		if v.Action == Replace && isKey(body[t.to:]) {
-			v.Action = Refuse // another key would be other data
+			v.Action = Refuse // changing a key would change the data's meaning
 		}
 		c.add(&v)
 		if v.Action == Replace {
@@ -134,8 +136,8 @@ func (c *Checked) checkJSON(l *List, texts []place, markdown bool) []byte {
 	return append(out, body[done:]...)
 }
 
-// text is what stands between the quotes of a place.
-func (p place) text(body []byte) string {
+// text decodes the JSON string at this range of body.
+func (p byteRange) text(body []byte) string {
 	text, _ := jsontext.Text(body[p.from:p.to]) // the whole body is valid
 	return text
 }
@@ -144,13 +146,13 @@ func quoted(text string) []byte {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(text) // a text can be encoded
+	_ = e.Encode(text) // encoding a string cannot fail
 	return bytes.TrimRight(b.Bytes(), "\n")
 }
 
 // textsOf finds the strings to check in valid JSON, with their quotes. Keys match in any
 // case, as they do for the decoders that show the message.
-func textsOf(contentType string, body []byte) (texts []place) {
+func textsOf(contentType string, body []byte) (texts []byteRange) {
 	typed := showsElements(contentType, body)
 	var key string
 	var path []string // the key of each enclosing object or array
@@ -161,7 +163,7 @@ func textsOf(contentType string, body []byte) (texts []place) {
 		case '}', ']':
 			path, key = path[:len(path)-1], ""
 		case '"':
-			t := place{i, i + jsontext.StringLength(body[i:])}
+			t := byteRange{i, i + jsontext.StringLength(body[i:])}
 			i = t.to - 1
 			if isKey(body[t.to:]) {
 				if key = t.text(body); !typed && strings.ContainsFunc(key, isProse) {
@@ -175,10 +177,10 @@ func textsOf(contentType string, body []byte) (texts []place) {
 	return texts
 }
 
-// isProse reports whether a key with this character is more than a name in a program.
+// isProse reports whether a character marks a JSON key as human-readable text, as opposed to an identifier.
 func isProse(r rune) bool { return r >= utf8.RuneSelf || unicode.IsSpace(r) }
 
-// attachment is what tells whether a part of a typed message is an element.
+// attachment holds the fields that show whether a part of a typed message is an element.
 type attachment struct {
 	Type     int64     `json:"_lctype"`
 	Location *struct{} `json:"_lcloc"`
@@ -191,8 +193,8 @@ func (a attachment) exists() bool {
 		a.Type == wire.TypeLocation && a.Location != nil || a.Custom != nil || a.Merged != nil
 }
 
-// showsElements reports whether a body is a typed message of which no client shows the JSON itself.
-// Native clients do that with a text that has no elements.
+// showsElements reports whether all clients render a body as a typed message, and none shows its raw JSON. Native
+// clients show the raw JSON of a text message that has no elements.
 func showsElements(contentType string, body []byte) bool {
 	t, typed := wire.ParseTyped(body)
 	if !typed || !wire.IsPlain(contentType) {
@@ -205,11 +207,11 @@ func showsElements(contentType string, body []byte) bool {
 		attachment
 		More []attachment `json:"_more"`
 	}
-	_ = json.Unmarshal(body, &parts) // an app may use the fields for what it likes
+	_ = json.Unmarshal(body, &parts) // apps may put other types in these fields
 	return parts.exists() || slices.ContainsFunc(parts.More, attachment.exists)
 }
 
-// isShown reports whether a value of a typed message is its text, or the name of its file.
+// isShown reports whether a value in a typed message is its text or a file name.
 func isShown(path []string, key string) bool {
 	if strings.EqualFold(key, "_lctext") {
 		return len(path) == 1
@@ -218,7 +220,7 @@ func isShown(path []string, key string) bool {
 	return strings.EqualFold(key, "name") && slices.ContainsFunc(path[max(len(path)-2, 0):], func(k string) bool { return strings.EqualFold(k, "_lcfile") })
 }
 
-// isKey tells whether a text is one, by what comes after it.
+// isKey reports whether a JSON string is an object key, given the bytes that follow it.
 func isKey(rest []byte) bool {
 	return bytes.HasPrefix(bytes.TrimLeft(rest, " \t\r\n"), []byte(":"))
 }

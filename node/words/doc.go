@@ -1,22 +1,21 @@
-// Package words finds the words of an app's list in what its users write.
+// Package words finds the words of an app's list in user-written text.
 //
-// A [List] is made once of all words, and then read by any number of goroutines. It goes
-// through a text once, however many words it has:
+// A [List] is built once, and is then safe for concurrent use. It scans a text in one pass, however many words it has:
 //
-//   - unicode_folding.go: a text as the letters that count, so that ＢＡＤ is bad;
-//   - aho_corasick.go: which words are in a row of letters, and whole_words.go: which must stand alone;
-//   - list.go: what becomes of a text for that;
-//   - rendered_text.go and markdown.go: a text as clients show it;
-//   - checked_text.go: the text within a message's body;
-//   - file.go: a list as people save it, and formats.go: the formats that lists are published in.
+//   - unicode_folding.go: normalizes text for comparison, so that ＢＡＤ matches bad;
+//   - aho_corasick.go: finds the matches, and whole_words.go checks their word boundaries;
+//   - list.go: decides on the action, and replaces words;
+//   - rendered_text.go and markdown.go: approximate how clients display a text;
+//   - checked_text.go: finds the text within a message's body;
+//   - file.go and formats.go: read list files in the formats that they are published in.
 //
-// What always holds:
+// Invariants:
 //
-//   - A text that is valid UTF-8 stays so, and JSON stays JSON: of a message with elements
-//     only the value of _lctext and the names of files change.
-//   - What has no word of the list stays as it is, byte by byte.
+//   - Valid UTF-8 stays valid, and JSON stays JSON. In a message with elements, only the value of _lctext and the file
+//     names change.
+//   - A text without a listed word is returned byte for byte.
 //
-// The automaton is Aho and Corasick's, and our own: of the libraries that tell where overlapping words
-// are, the two that somebody looks after took 10 and 40 s to take in 50,000 words, Chinese ones among them, on
-// the machine where this one takes a moment; and they know bytes, not letters.
+// The Aho-Corasick automaton is our own. The two maintained libraries that report overlapping matches took 10 and 40 s
+// to build a list of 50,000 words, some of them Chinese, which this one builds almost at once. They also match bytes,
+// not letters.
 package words

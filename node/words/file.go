@@ -11,20 +11,20 @@ import (
 	"github.com/quorate/quorate/textfile"
 )
 
-// ErrEncoding is the cause when a file is in an encoding that cannot be told from others.
+// ErrEncoding is returned for a file whose encoding cannot be detected.
 var ErrEncoding = errors.New("the file is neither UTF-8 nor UTF-16: it may be GBK or Latin-1, so save it as UTF-8")
 
 // File is a word list that was read from a file.
 type File struct {
 	Words []string // without duplicates
-	// Notes says how the file was read, unless it plainly has one word or phrase per line.
+	// Notes explains how the file was interpreted. It is empty for a plain file with one word or phrase per line.
 	Notes []string
 	// Invalid has an error for each entry that cannot be a word. These are not in Words.
 	Invalid []error
 }
 
 // Err sums up the invalid entries. It is nil if there are none.
-func (f *File) Err() error { return faults(f.Invalid).join() }
+func (f *File) Err() error { return wordErrors(f.Invalid).join() }
 
 // Read reads a word list in one of the formats that such lists are published in: one word or phrase
 // per line; words separated by commas, semicolons, bars or tabs; a table with a column of words; or JSON.
@@ -57,7 +57,7 @@ func Read(file []byte) (*File, error) {
 	return f, nil
 }
 
-// Parse is [Read] without the notes. Invalid entries are an error, beside the valid words.
+// Parse is [Read] without the notes. It returns the valid words, together with an error for any invalid entries.
 func Parse(file []byte) ([]string, error) {
 	f, err := Read(file)
 	if err != nil {
@@ -66,12 +66,12 @@ func Parse(file []byte) ([]string, error) {
 	return f.Words, f.Err()
 }
 
-// Check says what is wrong with the words of a list.
+// Check validates the words of a list.
 func Check(list []string) error {
 	if len(list) > MaxWords {
 		return errTooMany(len(list))
 	}
-	var wrong faults
+	var wrong wordErrors
 	for i, text := range list {
 		if _, err := newWord(Entry{Text: text}); err != nil {
 			wrong = append(wrong, fmt.Errorf("word %d: %w", i+1, err))
@@ -84,13 +84,13 @@ func errTooMany(n int) error {
 	return fmt.Errorf("the list has %d words, want at most %d", n, MaxWords)
 }
 
-// faults are what is wrong with words.
-type faults []error
+// wordErrors collects the errors of invalid words.
+type wordErrors []error
 
-// maxShown is how many of them an error names.
+// maxShown is how many of those errors a joined error includes.
 const maxShown = 5
 
-func (f faults) join() error {
+func (f wordErrors) join() error {
 	if len(f) > maxShown {
 		return errors.Join(append(slices.Clone(f[:maxShown]), fmt.Errorf("in all, %d are wrong", len(f)))...)
 	}

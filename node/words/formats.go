@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 )
 
-// separators can stand between the words of a line.
+// separators are the characters that may separate the words on a line.
 const separators = ",;|\t，；、"
 
 // wordColumns are the usual names of the column, or JSON key, that has the words.
@@ -23,11 +23,11 @@ func isWordColumn(name string) bool {
 	return slices.Contains(wordColumns, strings.ToLower(strings.TrimSpace(name)))
 }
 
-// entry is a word as a file has it.
+// entry is a word as read from a file, with its position.
 type entry struct {
 	text string
 	at   int
-	unit string // of at; lines if empty
+	unit string // what at counts; empty: lines
 }
 
 func (f *File) note(format string, args ...any) {
@@ -56,7 +56,7 @@ func (f *File) entries(file string) ([]entry, error) {
 			return column, nil
 		}
 	}
-	// In a list of lines, a few phrases can have commas.
+	// A list with one entry per line may have commas in a few phrases, so split only if most lines have a separator.
 	if separated*2 > len(lines) || separated > 0 && separated*2 == len(lines) && endsInSeparator(lines[0].text) {
 		f.note("read as words separated by commas, semicolons, bars or tabs: put a phrase that contains one in double quotes")
 		return splitAll(lines, separators), nil
@@ -121,7 +121,7 @@ func split(line, delimiters string) (fields []string) {
 	}
 }
 
-// cutQuoted cuts a field in double quotes off the start of a text. Two quotes within it are one.
+// cutQuoted cuts a field in double quotes off the start of a text. Inside it, "" stands for one quote.
 func cutQuoted(text string) (field, rest string, ok bool) {
 	for i := 1; strings.HasPrefix(text, `"`) && i < len(text); i++ {
 		if strings.HasPrefix(text[i:], `""`) {
@@ -133,8 +133,8 @@ func cutQuoted(text string) (field, rest string, ok bool) {
 	return "", "", false
 }
 
-// fromTable returns the column of words, if the lines are a table: one whose header names that
-// column, or whose other columns plainly hold no words.
+// fromTable returns the column of words if the lines form a table. That is the case if a header names the column, or if
+// another column clearly holds no words.
 func (f *File) fromTable(lines []entry, delimiter string) ([]entry, bool) {
 	var rows [][]string
 	for _, line := range lines {

@@ -9,14 +9,14 @@ import (
 	"unicode/utf8"
 )
 
-// Action is what becomes of a message with a word.
+// Action is what to do with a message that contains a listed word.
 type Action uint8
 
-// The actions, from the mildest on.
+// The actions, from mildest to strictest.
 const (
-	Report  Action = iota + 1 // it is sent as it is, and reported
-	Replace                   // the word becomes Stars
-	Refuse                    // it is not sent
+	Report  Action = iota + 1 // send the message unchanged, and report it
+	Replace                   // replace the word with Stars
+	Refuse                    // refuse the message
 )
 
 //nolint:gochecknoglobals // a table
@@ -24,7 +24,7 @@ var actionNames = map[Action]string{Report: "report", Replace: "replace", Refuse
 
 func (a Action) String() string { return actionNames[a] }
 
-// ParseAction returns the action of a name; 0: there is none.
+// ParseAction returns the action with a name, or 0 if there is none.
 func ParseAction(name string) Action {
 	for a, n := range actionNames {
 		if n == name {
@@ -34,33 +34,34 @@ func ParseAction(name string) Action {
 	return 0
 }
 
-// Stars stand in the place of a word, however long it was.
+// Stars replaces a word, whatever its length.
 const Stars = "***"
 
-// Bounds of a list of one action.
+// Limits of one action's list.
 const (
 	MaxWords     = 100_000
 	MaxWordRunes = 50
 
-	maxNamed = 20 // words that a verdict names
-	// maxLookBack is how many bytes before an append are rendered with it. It bounds the cost of a long stream.
+	maxNamed = 20 // matched words listed in a verdict
+	// maxLookBack is how many bytes of earlier text are rendered together with an append. It bounds the cost of a long
+	// stream.
 	maxLookBack = 5 << 10
 )
 
-// Entry is a word or phrase of a list. It is found as whole words, where its alphabet has spaces
-// between words; with * at an end, longer words have it too.
+// Entry is a word or phrase of a list. In scripts that separate words with spaces, it matches only whole words. A
+// leading or trailing * lets it match inside a longer word.
 type Entry struct {
 	Text   string
 	Action Action
 }
 
-// List is the words of an app. Its methods may be called from any goroutine.
+// List is an app's compiled word list. It is safe for concurrent use.
 type List struct{ *automaton }
 
-// New makes a list, or says everything that is wrong with its words.
+// New compiles a list, or returns an error that describes its invalid words.
 func New(entries []Entry) (*List, error) {
 	words := make([]word, 0, len(entries))
-	var wrong faults
+	var wrong wordErrors
 	for _, e := range entries {
 		w, err := newWord(e)
 		if err != nil {
@@ -96,26 +97,27 @@ func newWord(e Entry) (word, error) {
 	return w, nil
 }
 
-// Verdict is what a list says of a text.
+// Verdict is the result of checking a text.
 type Verdict struct {
-	Action Action   // the strongest one of its words; 0: it has none
-	Words  []string // some of them, as the list has them
-	Text   string   // what is to be sent
+	Action Action   // the strictest action among the matches; 0: no match
+	Words  []string // some of the matched words, as written in the list
+	Text   string   // the text to send
 }
 
-// place is a part of a text.
-type place struct{ from, to int }
+// byteRange is the part text[from:to] of a text.
+type byteRange struct{ from, to int }
 
-// Check says what becomes of a text.
+// Check checks a plain text.
 func (l *List) Check(text string) Verdict { return l.check(text, 0, false) }
 
-// check leaves the text before an offset as it is. Of a word that markup joins across that offset, it replaces the rest.
+// check checks text[from:], and never changes the text before it. If markup joins a word across that offset, only the
+// part after the offset is replaced.
 func (l *List) check(text string, from int, markdown bool) Verdict {
 	v, hidden := l.search(text, from, markdown)
 	if v.Action != Replace {
 		return v
 	}
-	if v.Text = hide(text, hidden); markdown { // where the stars are emphasis, they can join another word
+	if v.Text = hide(text, hidden); markdown { // Markdown may render the stars as emphasis, joining the text around them into another word
 		if again, _ := l.search(v.Text, from, true); again.Action >= Replace {
 			v.Action, v.Text = Refuse, text
 		}
@@ -123,10 +125,10 @@ func (l *List) check(text string, from int, markdown bool) Verdict {
 	return v
 }
 
-// search returns the verdict on a text from an offset on, and the places to hide.
-func (l *List) search(text string, from int, markdown bool) (v Verdict, hidden []place) {
+// search returns the verdict on text[from:], and the ranges to replace.
+func (l *List) search(text string, from int, markdown bool) (v Verdict, hidden []byteRange) {
 	v.Text = text
-	found := func(w *word, p place, offset int) {
+	found := func(w *word, p byteRange, offset int) {
 		if offset+p.to <= from {
 			return
 		}
@@ -135,22 +137,22 @@ func (l *List) search(text string, from int, markdown bool) (v Verdict, hidden [
 			v.Words = append(v.Words, w.text)
 		}
 		if w.action == Replace {
-			hidden = append(hidden, place{max(offset+p.from, from), offset + p.to})
+			hidden = append(hidden, byteRange{max(offset+p.from, from), offset + p.to})
 		}
 	}
-	var room [256]letter // most texts are shorter
-	letters := appendLetters(room[:0], text[from:])
-	l.find(letters, func(w *word, first, end int) { found(w, placeOf(letters, first, end, len(text)-from), from) })
+	var buffer [256]letter // most texts are shorter
+	letters := appendLetters(buffer[:0], text[from:])
+	l.find(letters, func(w *word, first, end int) { found(w, rangeOf(letters, first, end, len(text)-from), from) })
 	start := max(0, from-maxLookBack)
 	for _, glyphs := range renderings(text[start:], markdown) {
-		l.findRendered(glyphs, func(w *word, p place) { found(w, p, start) })
+		l.findRendered(glyphs, func(w *word, p byteRange) { found(w, p, start) })
 	}
 	return v, hidden
 }
 
-// placeOf is where a text of some bytes has the letters from one to before another.
-func placeOf(letters []letter, from, to, bytes int) place {
-	p := place{int(letters[from].at), bytes}
+// rangeOf returns the byte range of letters[from:to] in the source text, whose length is bytes.
+func rangeOf(letters []letter, from, to, bytes int) byteRange {
+	p := byteRange{int(letters[from].at), bytes}
 	for ; to < len(letters); to++ { // several letters may come from one character
 		if letters[to].at > letters[to-1].at {
 			p.to = int(letters[to].at)
@@ -160,15 +162,15 @@ func placeOf(letters []letter, from, to, bytes int) place {
 	return p
 }
 
-// hide puts stars in the place of words. Words that overlap are one.
-func hide(text string, places []place) string {
-	slices.SortFunc(places, func(a, b place) int { return cmp.Or(a.from-b.from, a.to-b.to) })
+// hide replaces ranges of a text with stars. Overlapping ranges are merged.
+func hide(text string, ranges []byteRange) string {
+	slices.SortFunc(ranges, func(a, b byteRange) int { return cmp.Or(a.from-b.from, a.to-b.to) })
 	var b strings.Builder
 	done := 0
-	for i := 0; i < len(places); {
-		p := places[i]
-		for i++; i < len(places) && places[i].from < p.to; i++ {
-			p.to = max(p.to, places[i].to)
+	for i := 0; i < len(ranges); {
+		p := ranges[i]
+		for i++; i < len(ranges) && ranges[i].from < p.to; i++ {
+			p.to = max(p.to, ranges[i].to)
 		}
 		b.WriteString(text[done:p.from])
 		b.WriteString(Stars)

@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// Markdown is not parsed: renderers differ, and a stream is checked before its markup is closed.
-// Whatever may be markup is left out, in linear time.
+// Markdown is not parsed: renderers differ, and a stream is checked before its markup is closed. Instead, anything that
+// may be markup is dropped, in linear time.
 
 const escapable = "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"
 
@@ -19,7 +19,7 @@ var entityPattern = regexp.MustCompile(`^&(#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|[A-
 type markdown struct {
 	rendering
 	text string
-	// ends has the end of each pair of parentheses, by its start. It is nil unless spans are left out.
+	// ends maps the offset of each opening parenthesis to the end of its pair. It is nil unless spans are dropped.
 	ends map[int]int
 }
 
@@ -38,7 +38,7 @@ func renderMarkdown(text string, spans bool) []glyph {
 		shown, size := m.literal(text[at:])
 		for _, r := range shown {
 			if n := len(m.glyphs); r != ' ' || n == 0 || m.glyphs[n-1].r != ' ' {
-				m.add(r, place{at, at + size})
+				m.add(r, byteRange{at, at + size})
 			}
 		}
 		at += size
@@ -46,7 +46,7 @@ func renderMarkdown(text string, spans bool) []glyph {
 	return m.glyphs
 }
 
-// literal returns what the start of a text shows, and how many bytes that takes.
+// literal returns the displayed form of the first token of a text, and the token's size in bytes.
 func (*markdown) literal(text string) (shown string, size int) {
 	switch text[0] {
 	case '\\':
@@ -89,15 +89,15 @@ func (m *markdown) markupEnd(at int) int {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// spanEnd is markupEnd for what [renderMarkdown] leaves out only with spans.
+// spanEnd is markupEnd for the markup that [renderMarkdown] drops only if spans is set.
 func (m *markdown) spanEnd(at int) int {
 	switch rest := m.text[at:]; {
 	case strings.HasPrefix(rest, "]("):
 		return max(at, m.ends[at+1])
 	case strings.HasPrefix(rest, "]["):
-		return max(at, m.closed(at+1, "[]"))
+		return max(at, m.closingEnd(at+1, "[]"))
 	case rest[0] == '<':
-		return max(at, m.closed(at, "<>"))
+		return max(at, m.closingEnd(at, "<>"))
 	case rest[0] == ' ' && (strings.HasPrefix(rest, " `") || strings.HasSuffix(m.text[:at], "`")):
 		return at + 1
 	default:
@@ -105,8 +105,9 @@ func (m *markdown) spanEnd(at int) int {
 	}
 }
 
-// closed returns the end of the brackets that open at an offset. It is 0 if others open first.
-func (m *markdown) closed(at int, brackets string) int {
+// closingEnd returns the offset after the bracket that closes the one at an offset. It returns 0 if there is none, or
+// if another bracket opens first.
+func (m *markdown) closingEnd(at int, brackets string) int {
 	if n := strings.IndexAny(m.text[at+1:], brackets); n >= 0 && m.text[at+1+n] == brackets[1] {
 		return at + n + 2
 	}

@@ -9,24 +9,24 @@ import (
 
 const rightToLeftOverride, popDirection = '\u202e', '\u202c'
 
-// glyph is a character that a reader sees, and where the source has it.
+// glyph is a displayed character, with its range in the source.
 type glyph struct {
-	place
+	byteRange
 	r    rune
-	edge bool // something before it is left out. A client might show that, so a word may begin or end here
+	edge bool // something was dropped before it; a client might display that, so it counts as a word boundary
 }
 
 // rendering is a text as a client shows it.
 type rendering struct {
 	glyphs []glyph
-	edge   bool // of the next glyph
+	edge   bool // the edge flag for the next glyph
 }
 
-func (v *rendering) add(r rune, p place) {
+func (v *rendering) add(r rune, p byteRange) {
 	v.glyphs, v.edge = append(v.glyphs, glyph{p, r, v.edge}), false
 }
 
-// renderings returns the ways in which clients may show a text, beside character by character.
+// renderings returns the ways in which clients may display a text, other than literally.
 func renderings(text string, markdown bool) (all [][]glyph) {
 	if markdown && (strings.ContainsAny(text, "\\&*_~`[]<\t") || strings.Contains(text, "  ")) {
 		all = append(all, displayed(renderMarkdown(text, false)))
@@ -37,7 +37,7 @@ func renderings(text string, markdown bool) (all [][]glyph) {
 		var v rendering
 		for at := 0; at < len(text); {
 			r, size := utf8.DecodeRuneInString(text[at:])
-			v.add(r, place{at, at + size})
+			v.add(r, byteRange{at, at + size})
 			at += size
 		}
 		all = append(all, displayed(v.glyphs))
@@ -47,7 +47,7 @@ func renderings(text string, markdown bool) (all [][]glyph) {
 
 func isUnprinted(r rune) bool { return unicode.IsControl(r) && !unicode.IsSpace(r) }
 
-// displayed leaves out control characters, and reverses what follows an override of the direction.
+// displayed drops control characters, and reverses the text after a right-to-left override.
 func displayed(glyphs []glyph) []glyph {
 	v, reversed := rendering{glyphs: glyphs[:0]}, -1
 	for _, g := range glyphs {
@@ -61,7 +61,7 @@ func displayed(glyphs []glyph) []glyph {
 		case isUnprinted(g.r):
 			v.edge = true
 		default:
-			v.add(g.r, g.place)
+			v.add(g.r, g.byteRange)
 		}
 	}
 	if reversed >= 0 {
@@ -70,9 +70,9 @@ func displayed(glyphs []glyph) []glyph {
 	return v.glyphs
 }
 
-// findRendered calls found for each word in a rendering, with its place in the source.
-func (l *List) findRendered(glyphs []glyph, found func(*word, place)) {
-	text, index := make([]byte, 0, len(glyphs)), make([]int32, 0, len(glyphs)) // of each byte's glyph
+// findRendered calls found for each match in a rendering, with its range in the source.
+func (l *List) findRendered(glyphs []glyph, found func(*word, byteRange)) {
+	text, index := make([]byte, 0, len(glyphs)), make([]int32, 0, len(glyphs)) // index maps each byte to its glyph
 	for i, g := range glyphs {
 		for text = utf8.AppendRune(text, g.r); len(index) < len(text); {
 			index = append(index, int32(i))
@@ -80,14 +80,14 @@ func (l *List) findRendered(glyphs []glyph, found func(*word, place)) {
 	}
 	letters := appendLetters(nil, string(text))
 	isEdge := func(i int) bool {
-		return i == 0 || i == len(letters) || apartFrom(letters[i-1].r, letters[i].r) || glyphs[index[letters[i].at]].edge
+		return i == 0 || i == len(letters) || isBoundary(letters[i-1].r, letters[i].r) || glyphs[index[letters[i].at]].edge
 	}
 	l.findAnywhere(letters, func(w *word, from, to int) {
 		if (w.before || isEdge(from)) && (w.after || isEdge(to)) {
-			p := placeOf(letters, from, to, len(text))
-			source := glyphs[index[p.from]].place
+			p := rangeOf(letters, from, to, len(text))
+			source := glyphs[index[p.from]].byteRange
 			for _, g := range glyphs[index[p.from] : index[p.to-1]+1] {
-				source = place{min(source.from, g.from), max(source.to, g.to)}
+				source = byteRange{min(source.from, g.from), max(source.to, g.to)}
 			}
 			found(w, source)
 		}

@@ -2,15 +2,15 @@ package words
 
 import "unicode"
 
-// Settled returns how many bytes of an unfinished text can be checked now. Whatever follows, checking those and
-// the rest separately finds the same words as checking the whole.
+// Settled returns the length of the prefix of an unfinished text that can be checked now. Whatever follows, checking
+// that prefix and the rest separately finds the same words as checking the whole.
 func (l *List) Settled(text string) int {
 	letters := appendLetters(nil, text)
 	stable := len(letters)
 	if stable > 0 && !isFinal(letters[stable-1].r) {
 		stable--
 	}
-	open := stable - l.begun(letters[:stable]) // no word that begins earlier can still grow
+	open := stable - l.partialMatchLen(letters[:stable]) // no word that begins earlier can still grow
 	if open == len(letters) {
 		return len(text)
 	}
@@ -21,17 +21,17 @@ func (l *List) Settled(text string) int {
 		}
 	})
 	for i := open; i > 0; i-- {
-		if a, b := letters[i-1], letters[i]; !inWord[i] && a.at < b.at && apartFrom(a.r, b.r) {
+		if a, b := letters[i-1], letters[i]; !inWord[i] && a.at < b.at && isBoundary(a.r, b.r) {
 			return int(b.at)
 		}
 	}
 	return 0
 }
 
-// isFinal reports whether a letter neither changes by an accent nor forms a longer word with the next one.
+// isFinal reports whether a following character can neither add an accent to a letter nor extend its word.
 func isFinal(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) || isIdeograph(r) }
 
-// RefusesPrefix reports whether an unfinished text has a refused word, whatever kind of letter follows.
+// RefusesPrefix reports whether an unfinished text is certain to be refused, whatever character follows.
 func (l *List) RefusesPrefix(text string) bool {
 	return l.Check(text+" ").Action == Refuse && l.Check(text+"a").Action == Refuse && l.Check(text+"0").Action == Refuse
 }

@@ -15,10 +15,11 @@ import (
 // which folds case and compatibility forms and drops invisible characters. [dropCapitalAccents] adds two rules.
 type letter struct {
 	r  rune
-	at int32 // the offset in the text of what it was made from
+	at int32 // byte offset of its source character in the text
 }
 
-// Folder converts texts to the form in which words are compared. The zero value is ready for one goroutine.
+// Folder converts texts to the form in which words are compared. The zero value is ready to use. It is not safe for
+// concurrent use.
 type Folder struct{ letters []letter }
 
 // Append appends a folded text, in which each run of white space is one space.
@@ -39,7 +40,7 @@ func appendLetters(all []letter, text string) []letter {
 	if !strings.ContainsFunc(text, invisible) {
 		return appendVisible(all, text)
 	}
-	// They go first, since one may stand between a letter and its accent.
+	// Remove invisible characters first, since one may come between a letter and its accent.
 	visible, offsets := make([]byte, 0, len(text)), make([]int32, 0, len(text))
 	for at := 0; at < len(text); {
 		r, size := utf8.DecodeRuneInString(text[at:])
@@ -136,15 +137,15 @@ func dropCapitalAccents(text string) string {
 
 func isIdeograph(r rune) bool { return r >= firstIdeograph && r <= lastIdeograph }
 
-// The characters of Chinese and Japanese that most texts have. They have no cases.
+// The range of common Chinese and Japanese ideographs. They have no case.
 const firstIdeograph, lastIdeograph = 0x3400, 0x9fff
 
-// kind is what a letter goes together with: a word ends where the kind changes.
+// kind classifies letters for word boundaries: a word ends where the kind changes.
 type kind uint8
 
 const (
-	apart  kind = iota // a word may end on both sides of it
-	spaced             // of an alphabet whose words have spaces between them
+	standalone kind = iota // always has a word boundary on both sides
+	spaced                 // belongs to a script that separates words with spaces
 	digit
 )
 
@@ -155,10 +156,10 @@ func kindOf(r rune) kind {
 	case '0' <= r && r <= '9':
 		return digit
 	case r < utf8.RuneSelf, isIdeograph(r):
-		return apart
+		return standalone
 	case unicode.In(r, unicode.Latin, unicode.Cyrillic, unicode.Greek):
 		return spaced
 	default:
-		return apart
+		return standalone
 	}
 }
