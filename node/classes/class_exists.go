@@ -40,7 +40,7 @@ func (c *Classes) requireClass(ctx context.Context, v *Visit, class string) erro
 	if !v.NoNewClasses || v.By.Node || class[0] == '_' { // system classes always exist
 		return nil
 	}
-	if _, kept := c.cache.get(data.Place{App: v.App, Class: usedClass, ID: class}, c.millis()); kept {
+	if _, cached := c.cache.get(data.Place{App: v.App, Class: usedClass, ID: class}, c.millis()); cached {
 		return nil
 	}
 	exists, err := c.Exists(ctx, v, class)
@@ -68,7 +68,7 @@ func Declare(ctx context.Context, store data.Store, app wire.AppID, class string
 // marker, so errors are ignored and the next call retries.
 func (c *Classes) keepClass(ctx context.Context, v *Visit, class string) {
 	at := data.Place{App: v.App, Class: usedClass, ID: class}
-	if _, kept := c.cache.get(at, c.millis()); kept || class[0] == '_' {
+	if _, cached := c.cache.get(at, c.millis()); cached || class[0] == '_' {
 		return
 	}
 	if Declare(ctx, c.store, v.App, class) == nil {

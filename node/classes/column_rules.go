@@ -112,7 +112,7 @@ func (c *Classes) maySet(ctx context.Context, v *Visit, class string, changes []
 		if r.has(RuleReadOnly, column) && (!creating || !r.setOnce(class, column)) {
 			return fmt.Errorf("%w: writing %s in class %s needs the master key", ErrReadOnly, column, class)
 		}
-		if _, bound := r.rights[OpAddFields]; bound && !r.hasColumn(class, column) {
+		if _, restricted := r.rights[OpAddFields]; restricted && !r.hasColumn(class, column) {
 			added = append(added, column)
 		}
 	}

@@ -140,15 +140,15 @@ func (d Devices) prune(ctx context.Context, at data.Place, l *deviceList) error 
 	if err != nil {
 		return err
 	}
-	var left []string
+	var kept []string
 	for id, row := range rows {
 		if slices.Contains(channelsOf(row), at.ID) {
-			left = append(left, id)
+			kept = append(kept, id)
 		}
 	}
-	slices.Sort(left)
-	changes := []data.Change{{Path: columnDevices, Op: jsonop.Set, Value: jsonStrings(append([]string{}, left...))}}
-	if len(left) >= maxListedDevices {
+	slices.Sort(kept)
+	changes := []data.Change{{Path: columnDevices, Op: jsonop.Set, Value: jsonStrings(append([]string{}, kept...))}}
+	if len(kept) >= maxListedDevices {
 		changes = []data.Change{{Path: columnDevices, Op: jsonop.Delete}, {Path: columnOverflow, Op: jsonop.Set, Value: json.RawMessage("true")}}
 	}
 	_, err = d.store.Save(ctx, &data.Save{Place: at, By: asNode(), If: l.version, Changes: changes})
@@ -180,15 +180,15 @@ func (d Devices) Of(ctx context.Context, app wire.AppID, clients []string) (map[
 	if err != nil {
 		return nil, err
 	}
-	of := map[string][]*data.Object{}
+	byClient := map[string][]*data.Object{}
 	for client, l := range lists {
 		for _, id := range l.devices {
 			if row := rows[id]; row != nil && slices.Contains(channelsOf(row), client) {
-				of[client] = append(of[client], row)
+				byClient[client] = append(byClient[client], row)
 			}
 		}
 	}
-	return of, nil
+	return byClient, nil
 }
 
 // lists returns the complete device list of each client.

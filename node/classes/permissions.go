@@ -76,20 +76,20 @@ func (a *accessCache) forget(at data.Place) {
 // rulesOf returns the rules of a class, at most rulesTTLMillis old.
 func (c *Classes) rulesOf(ctx context.Context, v *Visit, class string) (*rules, error) {
 	at := data.Place{App: v.App, Class: PermissionClass, ID: class}
-	known, ok := c.cache.get(at, c.millis())
+	entry, ok := c.cache.get(at, c.millis())
 	if ok {
-		return known.rules, nil
+		return entry.rules, nil
 	}
-	known = cacheEntry{until: c.millis() + rulesTTLMillis, rules: &rules{}}
+	entry = cacheEntry{until: c.millis() + rulesTTLMillis, rules: &rules{}}
 	o, err := c.store.Get(ctx, at, asNode())
 	if err != nil && !errors.Is(err, data.ErrNotFound) {
 		return nil, err
 	}
 	if err == nil {
-		known.rules = storedRules(o.Columns)
+		entry.rules = storedRules(o.Columns)
 	}
-	c.cache.put(at, known)
-	return known.rules, nil
+	c.cache.put(at, entry)
+	return entry.rules, nil
 }
 
 // may returns an error if the caller may not perform an operation in a class.
@@ -116,13 +116,13 @@ func (c *Classes) Permit(ctx context.Context, v *Visit, class, op string) error 
 	if err != nil {
 		return err
 	}
-	who, bound := r.rights[op]
+	who, restricted := r.rights[op]
 	switch {
 	case r.unreadable != nil:
 		return forbidden("class %s is closed until %s/%[1]s is repaired with the master key: %[3]v", class, PermissionClass, r.unreadable)
-	case !bound && closedByDefault(v, class, op):
+	case !restricted && closedByDefault(v, class, op):
 		return denied(op, class, "%s in class %s needs the master key, unless %s/%[2]s grants it", op, class, PermissionClass)
-	case !bound, grants(who, &v.By):
+	case !restricted, grants(who, &v.By):
 		return nil
 	default:
 		return denied(op, class, "the permissions of class %s do not let you %s", class, op)

@@ -328,23 +328,23 @@ func (r Roster) migrateList(ctx context.Context, app wire.AppID, role *data.Obje
 			_, migrated[i] = directRoles(o)
 		}
 	})
-	var left []string
+	var remaining []string
 	for i, err := range errs {
 		switch {
 		case errors.Is(err, data.ErrNotFound):
-			left = append(left, all[i])
+			remaining = append(remaining, all[i])
 		case err != nil:
 			return err
 		case !migrated[i]:
-			left, list.Objects = append(left, all[i]), append(list.Objects, all[i])
+			remaining, list.Objects = append(remaining, all[i]), append(list.Objects, all[i])
 		}
 	}
-	if len(left) == len(all) {
+	if len(remaining) == len(all) {
 		return nil
 	}
 	_, err := r.store.Save(ctx, &data.Save{
 		Place: data.Place{App: app, Class: RoleClass, ID: role.ID}, By: asNode(), If: role.Version, Updated: role.Updated,
-		Changes: []data.Change{{Path: column + "." + relationIDsKey, Op: jsonop.Set, Value: jsonStrings(append([]string{}, left...))}},
+		Changes: []data.Change{{Path: column + "." + relationIDsKey, Op: jsonop.Set, Value: jsonStrings(append([]string{}, remaining...))}},
 	})
 	if errors.Is(err, data.ErrCondition) {
 		return nil // the next query retries

@@ -9,7 +9,7 @@
 // claims each of its index keys in the same way. One that already shares a key with another is
 // recorded as a duplicate instead: see [Indexer].
 //
-// What always holds:
+// Invariants:
 //
 //   - To a caller who may not read an object, it does not exist.
 //   - An object's secrets are returned only to the node itself.

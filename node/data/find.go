@@ -174,11 +174,11 @@ func (s *Shards) page(ctx context.Context, f *Search, p pageSearch) (*Found, err
 		}
 		found := &Found{Count: count}
 		page = page[min(p.skip, len(page)):]
-		whole, err := s.complete(ctx, f, p.q, page)
+		complete, err := s.complete(ctx, f, p.q, page)
 		if err != nil {
 			return nil, searchError(err)
 		}
-		if whole { // otherwise search again, because callers treat a short page as the last one
+		if complete { // otherwise search again, because callers treat a short page as the last one
 			page, found.More = f.truncatePage(page)
 			for i := range page {
 				found.Objects = append(found.Objects, *objectOf(f.Class, &page[i]))

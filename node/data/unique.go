@@ -217,16 +217,16 @@ func (u *claimer) isFree(ctx context.Context, v *document.Claimed, taken *kernel
 // renounce releases the claims that this save created for paths that sort after the given one. Errors are ignored,
 // because another object can take over an unused claim anyway.
 func (u *claimer) renounce(ctx context.Context, after string) {
-	var back []document.Claimed
+	var released []document.Claimed
 	u.claims = slices.DeleteFunc(u.claims, func(c document.Claimed) bool {
-		given := c.Path > after && u.own[c.Number]
-		if given {
-			back = append(back, c)
+		release := c.Path > after && u.own[c.Number]
+		if release {
+			released = append(released, c)
 		}
-		return given
+		return release
 	})
-	runParallel(len(back), func(i int) {
-		_, _ = u.command(ctx, &document.Renounce{Class: u.at.Class, ID: u.at.ID, Value: u.root(&back[i]), Number: back[i].Number})
+	runParallel(len(released), func(i int) {
+		_, _ = u.command(ctx, &document.Renounce{Class: u.at.Class, ID: u.at.ID, Value: u.root(&released[i]), Number: released[i].Number})
 	})
 }
 

@@ -82,8 +82,8 @@ func (p *People) releasePhone(ctx context.Context, v *Visit, o *data.Object) err
 //
 // There is one exception. A proven phone number stays on an account that is taken over by e-mail, because many users
 // sign up by phone and never verify their e-mail address. But an attacker may also register a victim's e-mail address
-// and wait for the victim to arrive. So the number becomes disputed: it gives access again only after somebody proves
-// it who also knows the new password.
+// and wait for the victim to arrive. So the number becomes disputed: it gives access again only after a caller
+// presents both a code for it and the new password.
 func (d *draft) takeOver(o *data.Object, column string, known bool) {
 	d.markProven(column)
 	if known || isProven(o, column) {

@@ -56,20 +56,20 @@ func (p *People) verifyPassword(ctx context.Context, v *Visit, o *data.Object, p
 	if password == "" {
 		return nil, ErrNoPassword
 	}
-	try, err := p.beginAttempt(ctx, v.App, v.passwordLimits(o))
+	attempt, err := p.beginAttempt(ctx, v.App, v.passwordLimits(o))
 	if err != nil {
 		return nil, err
 	}
 	right, old, err := p.hasher.verify(ctx, textOf(o.Secrets[secretPassword]), password)
 	switch {
 	case err != nil:
-		try.end(ctx, attemptAborted)
+		attempt.end(ctx, attemptAborted)
 		return nil, err
 	case !right:
-		try.end(ctx, attemptFailed)
+		attempt.end(ctx, attemptFailed)
 		return nil, ErrPassword
 	}
-	try.end(ctx, attemptPassed)
+	attempt.end(ctx, attemptPassed)
 	if old {
 		return p.rehash(ctx, v, o, password)
 	}

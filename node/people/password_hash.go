@@ -44,7 +44,7 @@ type hasher struct {
 	waiting atomic.Int64
 }
 
-func newHasher(most int) *hasher { return &hasher{slots: make(chan struct{}, most)} }
+func newHasher(concurrency int) *hasher { return &hasher{slots: make(chan struct{}, concurrency)} }
 
 // acquire waits for a hashing slot. It returns ErrBusy if the queue is full or ctx ends.
 func (h *hasher) acquire(ctx context.Context) (done func(), err error) {
@@ -121,8 +121,8 @@ func readArgon(stored string) (*argon, error) {
 	if err := errors.Join(noVersion, noCost, noSalt, noSum); err != nil {
 		return nil, fmt.Errorf("%w: %w", errHash, err)
 	}
-	const most = 4 // multiple of the standard cost; an imported hash must not exhaust the node
-	if version != argon2.Version || memory > most*passwordcost.StandardKiB || passes == 0 || passes > most*hashPasses || threads == 0 || threads > most || len(sum) == 0 || len(sum) > 2*hashBytes {
+	const maxFactor = 4 // multiple of the standard cost; an imported hash must not exhaust the node
+	if version != argon2.Version || memory > maxFactor*passwordcost.StandardKiB || passes == 0 || passes > maxFactor*hashPasses || threads == 0 || threads > maxFactor || len(sum) == 0 || len(sum) > 2*hashBytes {
 		return nil, errHash
 	}
 	return &argon{memory, passes, threads, salt, sum}, nil

@@ -137,7 +137,7 @@ func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, er
 	if v.From != "" && !v.Settings.Codes.AddressSet {
 		sending = append(sending, failureLimit{"sent from " + v.From, "", 100})
 	}
-	try, err := p.beginAttempt(ctx, v.App, sending)
+	attempt, err := p.beginAttempt(ctx, v.App, sending)
 	if _, locked := errors.AsType[*LockedError](err); locked {
 		return nil, fmt.Errorf("%w: %w", ErrTooManyCodes, err)
 	}
@@ -146,9 +146,9 @@ func (p *People) countCode(ctx context.Context, v *Visit, to string) (*usage, er
 	}
 	counted := newUsage(p, v, v.Settings.Codes)
 	if refusal := counted.count(ctx, limitTake); refusal != nil {
-		try.end(ctx, attemptAborted)
+		attempt.end(ctx, attemptAborted)
 		return nil, fmt.Errorf("%w: %w", ErrTooManyCodes, refusal)
 	}
-	try.end(ctx, attemptFailed) // every code counts: it costs the app money and disturbs the recipient
+	attempt.end(ctx, attemptFailed) // every code counts: it costs the app money and disturbs the recipient
 	return counted, nil
 }

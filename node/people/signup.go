@@ -60,20 +60,20 @@ func (p *People) create(ctx context.Context, v *Visit, d *draft) (*User, error) 
 	if err := p.hashPassword(ctx, d); err != nil {
 		return nil, err
 	}
-	made := *d
-	made.changes = slices.Concat(d.defaults, d.changes)
+	final := *d
+	final.changes = slices.Concat(d.defaults, d.changes)
 	if !d.named {
-		made.claim(columnName, randomString(tokenDigits))
+		final.claim(columnName, randomString(tokenDigits))
 	}
 	for _, column := range []string{columnEmailVerified, columnPhoneVerified} {
-		if made.textAt(column) == "" && !made.has(column) {
-			made.set(column, json.RawMessage("false"))
+		if final.textAt(column) == "" && !final.has(column) {
+			final.set(column, json.RawMessage("false"))
 		}
 	}
-	made.renew(randomString(tokenDigits))
-	made.secrets[data.SecretRoles] = json.RawMessage("true") // a new user has no roles
+	final.renew(randomString(tokenDigits))
+	final.secrets[data.SecretRoles] = json.RawMessage("true") // a new user has no roles
 	o, err := p.store.Save(ctx, &data.Save{
-		Place: v.at(d.id), By: asNode(), Mode: data.Create, Changes: made.changes, Secrets: made.secrets, Unique: made.unique, Token: newToken(),
+		Place: v.at(d.id), By: asNode(), Mode: data.Create, Changes: final.changes, Secrets: final.secrets, Unique: final.unique, Token: newToken(),
 	})
 	if err != nil {
 		return nil, err

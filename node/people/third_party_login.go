@@ -206,11 +206,11 @@ func (p *People) verifyLogin(ctx context.Context, v *Visit, l *login) error {
 	if status != http.StatusOK {
 		return ErrThirdParty
 	}
-	var better struct {
+	var response struct {
 		Data json.RawMessage `json:"authData"`
 	}
-	if json.Unmarshal(answer, &better) == nil && len(better.Data) > 0 && better.Data[0] == '{' {
-		l.data = better.Data
+	if json.Unmarshal(answer, &response) == nil && len(response.Data) > 0 && response.Data[0] == '{' {
+		l.data = response.Data
 		return nil
 	}
 	return l.keepVerifiedID()

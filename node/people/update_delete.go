@@ -55,7 +55,7 @@ func (d *draft) skipSameAddresses(o *data.Object) {
 	}
 }
 
-// relink changes the logins of an account as the draft says. A user with another way to sign
+// relink applies the draft's login changes to an account. A user with another way to sign
 // in is no longer anonymous, and the anonymous id no longer opens the account.
 func (p *People) relink(ctx context.Context, v *Visit, o *data.Object, d *draft) error {
 	changed := len(d.unlinked)+len(d.logins) > 0

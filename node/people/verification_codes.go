@@ -219,7 +219,7 @@ func (p *People) CheckCode(ctx context.Context, v *Visit, phone, code string) er
 	if phone == "" {
 		return ErrNoPhone
 	}
-	try, err := p.beginAttempt(ctx, v.App, v.loginLimits("code "+phone))
+	attempt, err := p.beginAttempt(ctx, v.App, v.loginLimits("code "+phone))
 	if err != nil {
 		return err
 	}
@@ -227,7 +227,7 @@ func (p *People) CheckCode(ctx context.Context, v *Visit, phone, code string) er
 	if err == nil {
 		err = p.takeCode(ctx, v, o, code)
 	}
-	return endCodeAttempt(ctx, try, err)
+	return endCodeAttempt(ctx, attempt, err)
 }
 
 // endCodeAttempt records the outcome of a code check, and returns the error for the caller.
@@ -264,11 +264,11 @@ func (p *People) takeCodeByValue(ctx context.Context, v *Visit, code string) (*s
 	if len(code) == mailCodeDigits {
 		return p.takeMailedCode(ctx, v, code)
 	}
-	most := 10
+	maxFailures := 10
 	if v.From == "" {
-		most = 100
+		maxFailures = 100
 	}
-	try, err := p.beginAttempt(ctx, v.App, []failureLimit{{"any code " + v.From, "", most}})
+	attempt, err := p.beginAttempt(ctx, v.App, []failureLimit{{"any code " + v.From, "", maxFailures}})
 	if err != nil {
 		return nil, err
 	}
@@ -283,5 +283,5 @@ func (p *People) takeCodeByValue(ctx context.Context, v *Visit, code string) (*s
 	if err == nil {
 		err = p.takeCode(ctx, v, o, code)
 	}
-	return &s, endCodeAttempt(ctx, try, err)
+	return &s, endCodeAttempt(ctx, attempt, err)
 }

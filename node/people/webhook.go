@@ -29,7 +29,7 @@ var ErrNoServer = errors.New("the app names no server that could do this (users.
 var ErrServer = errors.New("the app's server (users.webhook) does not answer")
 
 // callWebhook signs a request and posts it to the app's webhook.
-func (p *People) callWebhook(ctx context.Context, v *Visit, request map[string]any) (status int, answer []byte, err error) {
+func (p *People) callWebhook(ctx context.Context, v *Visit, request map[string]any) (status int, response []byte, err error) {
 	if v.Settings.Webhook == "" || p.opts.Ask == nil {
 		return 0, nil, ErrNoServer
 	}
@@ -39,7 +39,7 @@ func (p *People) callWebhook(ctx context.Context, v *Visit, request map[string]a
 		return 0, nil, fmt.Errorf("write a question to the app's server: %w", err)
 	}
 	now := p.opts.Millis()
-	status, answer, err = p.opts.Ask(ctx, v.Settings.Webhook, body, fmt.Sprintf("%d,%s", now, Sign(v.Secret, now, body)))
+	status, response, err = p.opts.Ask(ctx, v.Settings.Webhook, body, fmt.Sprintf("%d,%s", now, Sign(v.Secret, now, body)))
 	if err == nil && status >= http.StatusInternalServerError {
 		err = fmt.Errorf("it has answered with status %d", status)
 	}
@@ -47,7 +47,7 @@ func (p *People) callWebhook(ctx context.Context, v *Visit, request map[string]a
 		p.opts.Logger.Warn("the server of an app (users.webhook) is of no help to its users", "app", v.App, "event", request["event"], "error", err)
 		return 0, nil, fmt.Errorf("%w: %w", ErrServer, err)
 	}
-	return status, answer, nil
+	return status, response, nil
 }
 
 // Sign returns the signature of a webhook request body that is sent at the given time.
@@ -66,7 +66,7 @@ const (
 // Servers returns an [Asks] that connects through dialer. It does not follow redirects. A response may have up to 64
 // KiB and must arrive within 5 seconds.
 func Servers(dialer *outbound.Dialer) Asks {
-	asker := outbound.NewAsker(dialer, maxWebhookResponse, 4)
+	client := outbound.NewAsker(dialer, maxWebhookResponse, 4)
 	permits := keyedsem.New[string](maxWebhookRequests)
 	return func(ctx context.Context, server string, body []byte, signature string) (int, []byte, error) {
 		if !permits.TryAcquire(server) {
@@ -75,6 +75,6 @@ func Servers(dialer *outbound.Dialer) Asks {
 		defer permits.Release(server)
 		ctx, cancel := context.WithTimeout(ctx, webhookTimeout)
 		defer cancel()
-		return asker.Post(ctx, server, http.Header{HeaderSignature: {signature}}, body)
+		return client.Post(ctx, server, http.Header{HeaderSignature: {signature}}, body)
 	}
 }
