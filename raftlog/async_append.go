@@ -17,7 +17,7 @@ import (
 // nothing that depends on the assumption leaves Raft before the sync. Callers check with
 // [Eager.Synced], [Eager.Await] or [Eager.AfterSync]. Each rule has a mutant that breaks it:
 //
-//   - A follower answers an append, even a repeated one, only after its sync. Otherwise the leader
+//   - A follower acknowledges an append, even a repeated one, only after its sync. Otherwise the leader
 //     counts a disk that lacks the entry (M37).
 //   - No replica applies an entry before its own sync. Otherwise a leader acknowledges with one disk
 //     too few, and a state gets ahead of its log (M38).
@@ -27,7 +27,7 @@ import (
 //     internally (M40).
 //   - A sync covers only what was written before it began (M41).
 //   - Votes and truncations are synced in the same write-ahead log, after the entries. Otherwise a vote
-//     rests on a log that a crash can change (M1, M42).
+//     depends on a log that a crash can change (M1, M42).
 //   - Unsynced entries can be read, even after they have left the ring of recent entries (M43).
 //   - Heartbeats bypass Raft's main goroutine only while that is inside a write. Otherwise the term can
 //     go back (M44).

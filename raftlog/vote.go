@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// The names under which raft keeps a vote, and ours.
+// The keys under which raft stores a vote, and the single key that replaces them.
 const (
 	voteTermName      = "LastVoteTerm"
 	voteCandidateName = "LastVoteCand"
@@ -26,11 +26,10 @@ var errVote = errors.New("raftlog: malformed vote")
 
 // Votes is a raft.StableStore in which a vote is one write.
 //
-// Raft writes a vote as two values, the term first. A crash between them leaves
-// "in the new term, voted for the candidate of the old one", and when that
-// candidate asks, raft grants the vote again without a look at its log: a node
-// that lacks committed entries can win. So the term is held back until the
-// candidate comes, and both go under one key:
+// Raft writes a vote as two values, the term first. A crash between them records a vote in the new term for the
+// candidate of the old one. When that candidate requests a vote, raft grants it again without checking the candidate's
+// log, so a node that lacks committed entries can win. So the term is held back until the candidate is written, and
+// both are stored under one key:
 //
 //	+------+----------+-----------+
 //	| form | term u64 | candidate |
@@ -46,8 +45,7 @@ type Votes struct {
 
 var _ raft.StableStore = (*Votes)(nil)
 
-// GuardVotes returns a stable store that keeps its values in inner and writes
-// each vote at once.
+// GuardVotes returns a stable store that keeps its values in inner and writes each vote atomically.
 func GuardVotes(inner raft.StableStore) *Votes { return &Votes{inner: inner} }
 
 // Set implements raft.StableStore.
@@ -94,7 +92,7 @@ func (v *Votes) GetUint64(key []byte) (uint64, error) {
 	return term, err
 }
 
-// isVote tells whether a key is that part of a vote.
+// isVote reports whether key names the given part of a vote.
 func isVote(key []byte, part string) bool {
 	return string(key) == part && !mutant.On(mutant.TwoWriteVote) // a planted bug, see package mutant
 }
@@ -107,8 +105,8 @@ func (v *Votes) take() uint64 {
 	return term
 }
 
-// vote reads the last vote. A store without one answers with nothing, or with
-// the error "not found", which is the one that raft knows.
+// vote reads the last vote. A store without one returns an empty value, or the error "not found", which raft recognizes
+// by its text.
 func (v *Votes) vote() (uint64, []byte, error) {
 	b, err := v.inner.Get([]byte(voteName))
 	switch {
