@@ -23,9 +23,9 @@ type incomingSnapshots struct {
 	sync.Mutex
 	current *incomingSnapshot
 	last    struct { // the previous transfer, in case its sender has missed the response
-		from   wire.NodeID
-		id     uint64
-		answer []byte // the encoded frame
+		from     wire.NodeID
+		id       uint64
+		response []byte // the encoded frame
 	}
 }
 
@@ -94,7 +94,7 @@ func (s *server) beginInstall(from wire.NodeID, id uint64, m *raft.InstallSnapsh
 	case known:
 		current.report()
 	case finished:
-		_ = s.send(from, bytes.Clone(last.answer), Now)
+		_ = s.send(from, bytes.Clone(last.response), Now)
 	case accepted:
 		a.report()
 	case current != nil && m.Term >= current.req.Term:
@@ -111,7 +111,7 @@ func (s *server) chunkArrived(from wire.NodeID, id uint64, c chunk) {
 	case current != nil && current.id == id && current.from == from:
 		current.put(c)
 	case last.id == id && last.from == from:
-		_ = s.send(from, bytes.Clone(last.answer), Now)
+		_ = s.send(from, bytes.Clone(last.response), Now)
 	case c.state != chunkAbort:
 		s.respond(from, id, raft.RPCResponse{Error: errUnknown}, Now)
 	}
@@ -168,7 +168,7 @@ func (a *incomingSnapshot) finish(response raft.RPCResponse) {
 	s := a.s
 	s.snapshots.Lock()
 	s.snapshots.current = nil
-	s.snapshots.last.from, s.snapshots.last.id, s.snapshots.last.answer = a.from, a.id, frame
+	s.snapshots.last.from, s.snapshots.last.id, s.snapshots.last.response = a.from, a.id, frame
 	s.snapshots.Unlock()
 	s.opts.Installs.release()
 	_ = s.send(a.from, bytes.Clone(frame), Now)
