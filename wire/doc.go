@@ -1,15 +1,12 @@
-// Package wire holds the words that cross a connection: ids, codes, the one
-// error type, and the limits of what may be sent.
+// Package wire defines the basic types that cross a connection: IDs, error codes, the error type, and size limits.
 //
-// The frames themselves are protocol buffers, in wire/pb (the schema is
-// wire/quorate.proto). Both transports carry the same bytes: a frame is its
-// length as a uvarint, then the protobuf. What raft's log holds is another
-// schema with another owner, in shard/state: a frame may change with a
-// negotiated version, a log record must be readable for years.
+// The frames themselves are protocol buffers, in wire/pb (the schema is wire/quorate.proto). Both transports carry the
+// same bytes: a frame is its length as a uvarint, followed by the protobuf. Raft log records have a separate schema, in
+// shard/state. A frame may change with a negotiated version, but a log record must be readable for years.
 //
-// What always holds:
+// Invariants:
 //
-//   - An id is a type of its own, never a bare string.
+//   - Each kind of ID has its own type, and is never a bare string.
 //   - A number on the wire is never renumbered; new ones are added at the end.
 //   - Sizes are checked before anything is allocated or decoded.
 package wire

@@ -1,15 +1,15 @@
 package wire
 
-// EndReason says why a login or a session has ended. The numbers are stored, and are those of the
-// protocol: add at the end.
+// EndReason says why a login or a session has ended. The numbers are stored and are part of the protocol, so add new
+// ones at the end.
 type EndReason uint8
 
-// The reasons. Only after EndTokenExpired does a client sign in again by itself, with a new token.
+// The reasons. A client signs in again automatically only after EndTokenExpired, with a new access token.
 const (
 	NotEnded        EndReason = iota
-	EndKicked                 // by the app, also with a ban or an erasure
+	EndKicked                 // kicked, banned or erased by the app
 	EndSignedOut              // by the user, on this device or another
-	EndTagTaken               // another device signed in with its tag
+	EndTagTaken               // another device signed in with the same tag
 	EndDeviceLimit            // a newer device exceeded the app's limit
-	EndTokenExpired           // the app ends sessions with their tokens
+	EndTokenExpired           // the access token expired, and the app ends sessions when that happens
 )

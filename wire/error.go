@@ -13,28 +13,28 @@ import (
 // Codes are part of the protocol: add at the end, never renumber.
 type Code uint8
 
-// The codes, each with what a client should make of it.
+// The codes, and how a client should react to each.
 const (
-	CodeInternal        Code = iota // our bug or our disk; the zero Code, so that a forgotten one is loud
+	CodeInternal        Code = iota // a server bug or disk failure; the zero value, so that a missing code is noticed
 	CodeInvalid                     // this request can never succeed as it stands
 	CodeNotFound                    // no such conversation or message
 	CodeNotMember                   // the user is not in the conversation
-	CodeNotLeader                   // ask the node in Error.Leader instead
-	CodeUnavailable                 // no quorum, or too busy, or outcome unknown: ask again later with the same token
+	CodeNotLeader                   // retry on the node in Error.Leader
+	CodeUnavailable                 // no quorum, overload or unknown outcome: retry later with the same idempotency key
 	CodeUnauthenticated             // the sign-in is missing, wrong or expired: sign in again
 	CodeForbidden                   // the user's role or the conversation's policy does not allow it
-	CodeExists                      // there is one already
-	CodeGone                        // it was there and was destroyed or expired; its id is not used again
-	CodeLimit                       // a limit of size, count or rate; not before Error.RetryAfter, if that is set
-	CodeStorageFull                 // the disk is nearly full: reads go on, writes wait for an operator
-	CodeStaleRoute                  // the sender's slot map is old: fetch it and ask again
-	CodeStartOver                   // the position is not in the log any more: read from the present state
-	CodeTooOld                      // the retry is older than the token window: whether it was done is not known any more
+	CodeExists                      // it already exists
+	CodeGone                        // it was destroyed or has expired; its ID is never reused
+	CodeLimit                       // a size, count or rate limit; if Error.RetryAfter is set, retry after that time
+	CodeStorageFull                 // the disk is nearly full: reads work, but writes fail until space is freed
+	CodeStaleRoute                  // the sender's slot map is outdated: fetch it and retry
+	CodeStartOver                   // the offset is no longer in the log: reload the current state
+	CodeTooOld                      // the retry is older than TokenWindow, so the first attempt's outcome is unknown
 	CodeConflict                    // another device or session holds it
-	CodeMuted                       // the user or the conversation may not speak now
+	CodeMuted                       // the user or the whole conversation is muted
 	CodeClosed                      // the session or the node is closing: connect again, to another node
-	CodeRefused                     // the app's own server or rules do not want it
-	codeEnd                         // below it are all codes
+	CodeRefused                     // rejected by the app's own server or rules
+	codeEnd                         // one past the last code
 )
 
 //nolint:gochecknoglobals // a lookup table
@@ -50,8 +50,7 @@ func (c Code) String() string {
 	return fmt.Sprintf("code_%d", uint8(c))
 }
 
-// Retryable tells whether the same request, with the same token, may succeed
-// when asked again unchanged.
+// Retryable reports whether the request may succeed if it is retried unchanged, with the same idempotency key.
 func (c Code) Retryable() bool {
 	switch c {
 	case CodeNotLeader, CodeUnavailable, CodeStaleRoute, CodeClosed, CodeStorageFull:
@@ -64,10 +63,10 @@ func (c Code) Retryable() bool {
 // Error is the one error type that crosses a connection.
 type Error struct {
 	Code   Code
-	Op     string // what was asked for, as "message.send"
+	Op     string // the requested operation, such as "message.send"
 	Text   string // for people; never parsed
-	Leader NodeID // where to go, with CodeNotLeader; empty when unknown
-	Err    error  // the cause, kept on this side of the connection
+	Leader NodeID // the node to retry on, for CodeNotLeader; empty if unknown
+	Err    error  // the cause; it is not sent over the connection
 
 	// RetryAfter is set with CodeLimit if the same request may succeed after this time, and with
 	// CodeUnavailable if the cluster is overloaded.
@@ -78,10 +77,10 @@ type Error struct {
 	Ban *Ban
 }
 
-// Ban is what a user is told about their ban from an app.
+// Ban describes a user's ban from an app, as it is shown to that user.
 type Ban struct {
 	Reason      string // may be empty
-	UntilMillis int64  // when it ends, in Unix milliseconds; 0: when it is lifted
+	UntilMillis int64  // when it ends, in Unix milliseconds; 0 means that it lasts until it is lifted
 }
 
 func (e *Error) Error() string {
@@ -100,13 +99,12 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// Errorf makes an Error of the code with a text for people.
+// Errorf returns an Error with the given code and a formatted, human-readable text.
 func Errorf(code Code, op, format string, args ...any) *Error {
 	return &Error{Code: code, Op: op, Text: fmt.Sprintf(format, args...)}
 }
 
-// CodeOf returns the code of an error: of the [*Error] in its chain, or
-// CodeInternal.
+// CodeOf returns the code of the first [*Error] in err's chain, or CodeInternal if there is none.
 func CodeOf(err error) Code {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e.Code

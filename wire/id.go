@@ -27,15 +27,13 @@ type NodeID string
 // ShardID names a raft group. 0 is the meta group.
 type ShardID uint32
 
-// MetaShard is the raft group that holds what every node knows.
+// MetaShard is the raft group that holds the cluster's metadata.
 const MetaShard ShardID = 0
 
-// Offset is a place in a conversation log or a user log: 1, 2, 3 … without gaps.
-// 0 is before the first entry.
+// Offset is a position in a conversation log or a user log: 1, 2, 3 … without gaps. 0 is before the first entry.
 type Offset uint64
 
-// Seq is a message's place among its conversation's messages: 1, 2, 3 … without
-// gaps. 0 is before the first message.
+// Seq is a message's sequence number in its conversation: 1, 2, 3 … without gaps. 0 is before the first message.
 type Seq uint64
 
 // Limits of ids and of what a client may send.
@@ -44,17 +42,16 @@ const (
 	MaxBodyBytes    = 5 << 10  // of a message's body
 	MaxStreamBytes  = 64 << 10 // of the text of a streamed message
 	MaxFrameBytes   = 16 << 10 // of a frame from a client that has signed in
-	MaxHelloBytes   = 2 << 10  // of a frame from a client that has not
+	MaxHelloBytes   = 2 << 10  // of a frame from a client that has not signed in
 	MaxPageBytes    = 1 << 20  // of a frame from a node to a client
 	MaxMembersAdded = 500      // users named in one command
-	MaxTargets      = 100      // users one targeted message is for
+	MaxTargets      = 100      // recipients of one targeted message
 	MaxPageEntries  = 1000     // entries or messages in one page
-	MaxWatched      = 1000     // users that a session watches beside its friends
-	TokenWindow     = 256      // native tokens remembered for each (conversation or user, client instance)
+	MaxWatched      = 1000     // users that a session watches, in addition to its friends
+	TokenWindow     = 256      // native idempotency keys remembered per client instance, in each conversation or user
 )
 
-// ValidID says what is wrong with an id, or nil: 1 to 64 bytes of UTF-8
-// without control characters.
+// ValidID returns an error unless id is 1 to 64 bytes of UTF-8 without control characters.
 func ValidID(id string) error {
 	switch {
 	case id == "":
@@ -72,16 +69,15 @@ func ValidID(id string) error {
 	return nil
 }
 
-// Slot is one of 65,536 places that conversations and users hash to. It never
-// changes for an id; which shard owns it does.
+// Slot is one of 65,536 hash buckets for conversations and users. An ID's slot never changes, but the shard that owns
+// the slot can.
 type Slot uint16
 
 // Slots is how many slots there are.
 const Slots = 1 << 16
 
-// SlotOf returns the slot of a conversation's or a user's root id: the upper 16
-// bits of xxHash64 over app, a zero byte and root. The function is fixed for
-// ever: stored keys begin with its result.
+// SlotOf returns the slot of root, which is a conversation's or a user's ID: the upper 16 bits of xxHash64 over app, a
+// zero byte and root. The function must never change, because stored keys begin with its result.
 func SlotOf(app AppID, root string) Slot {
 	var d xxhash.Digest
 	d.Reset()
@@ -96,7 +92,7 @@ type SlotRange struct {
 	First, Last Slot
 }
 
-// Contains tells whether the slot lies in the interval.
+// Contains reports whether the slot is in the range.
 func (r SlotRange) Contains(s Slot) bool { return r.First <= s && s <= r.Last }
 
 // Len returns how many slots the interval has.
@@ -104,8 +100,8 @@ func (r SlotRange) Len() int { return int(r.Last) - int(r.First) + 1 }
 
 func (r SlotRange) String() string { return fmt.Sprintf("%d-%d", r.First, r.Last) }
 
-// NewConversationID makes an id of 24 hex digits: 4 bytes of seconds since
-// 1970, 2 of cell (0 for now), 6 of the given bits.
+// NewConversationID returns an ID of 24 hex digits: 4 bytes of Unix seconds, 2 bytes that are reserved for a cell
+// number and are always 0, and the low 6 bytes of bits.
 func NewConversationID(unixSeconds int64, bits uint64) ConversationID {
 	var b [12]byte
 	binary.BigEndian.PutUint32(b[:], uint32(unixSeconds))
@@ -120,8 +116,8 @@ func (id ConversationID) Generated() bool {
 	return len(id) == 24 && id[8:12] == "0000" && strings.Trim(string(id), "0123456789abcdef") == ""
 }
 
-// MessageID names a message: 22 characters of an alphabet whose order is the
-// order of its bytes, so that ids of one conversation sort as they were sent.
+// MessageID names a message. It is 22 characters of an order-preserving base64, so the IDs of one conversation sort in
+// the order of sending. It encodes these 16 bytes:
 //
 //	| milliseconds, 6 | fingerprint of the conversation, 4 | sequence, 6 |   big-endian
 type MessageID string
@@ -149,9 +145,8 @@ func NewMessageID(conversation ConversationID, timestampMillis int64, seq Seq) M
 	return MessageID(messageAlphabet.EncodeToString(b[:]))
 }
 
-// Seq returns the sequence written into the id, if the id was made for this
-// conversation. A caller trusts it only if the message stored there has the
-// same id.
+// Seq returns the sequence number in the ID, and whether the ID was made for this conversation. The caller must still
+// check that the message with that sequence number has the same ID.
 func (id MessageID) Seq(conversation ConversationID) (Seq, bool) {
 	if len(id) != messageIDChars {
 		return 0, false

@@ -1,6 +1,6 @@
 package wire
 
-import _ "embed" // of the schema
+import _ "embed" // for Schema
 
 // Schema is the text of quorate.proto, whose comments describe the server API too.
 //

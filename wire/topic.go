@@ -7,18 +7,18 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// The id of a topic is
+// The ID of a topic has this form:
 //
-//	| community | ~t~ | beginning of the SHA-256 of its key in hex, 10 | nonce in hex, 6 |
+//	| community | ~t~ | first 10 hex digits of the SHA-256 of the topic's key | nonce in hex, 6 |
 //
-// No client can give another conversation an id with a tilde.
+// Clients cannot choose IDs that contain a tilde, so no other conversation has such an ID.
 const (
 	topicMark       = "~t~"
 	topicKeyChars   = 10
 	topicNonceChars = 6
 	topicSuffix     = len(topicMark) + topicKeyChars + topicNonceChars
 
-	// MaxCommunityIDBytes is the length of the longest id that leaves room for the ids of topics.
+	// MaxCommunityIDBytes is the longest community ID for which topic IDs still fit in MaxIDBytes.
 	MaxCommunityIDBytes = MaxIDBytes - topicSuffix
 )
 

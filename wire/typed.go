@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// The types of message that SDKs of LeanMessage know.
+// The message types that the LeanMessage SDKs define.
 const (
 	TypeText     = -1
 	TypeImage    = -2
@@ -16,11 +16,10 @@ const (
 	TypeFile     = -6
 )
 
-// Typed is the body of a message as SDKs of LeanMessage send it: a JSON object
-// that says its type.
+// Typed is a message body in the format of the LeanMessage SDKs: a JSON object with a type field.
 type Typed struct {
 	Type int64  `json:"_lctype"`
-	Text string `json:"_lctext,omitempty"` // of a text message, or what stands beside a picture
+	Text string `json:"_lctext,omitempty"` // the text of a text message, or the caption of a picture
 	File struct {
 		URL  string `json:"url,omitempty"`
 		Name string `json:"name,omitempty"`
@@ -34,12 +33,12 @@ type Typed struct {
 	} `json:"_lcloc,omitzero"`
 }
 
-// MayBeTyped is a quick look whether a body can be such a one.
+// MayBeTyped is a cheap check of whether body may be a [Typed] message.
 func MayBeTyped(body []byte) bool {
 	return bytes.HasPrefix(body, []byte("{")) && bytes.Contains(body, []byte(`"_lctype"`))
 }
 
-// ParseTyped reads such a body; false: it is another one.
+// ParseTyped parses a [Typed] body. It returns false if body has another format.
 func ParseTyped(body []byte) (Typed, bool) {
 	var t Typed
 	var head struct {
@@ -48,13 +47,13 @@ func ParseTyped(body []byte) (Typed, bool) {
 	if !bytes.HasPrefix(body, []byte("{")) || json.Unmarshal(body, &head) != nil || head.Type == nil {
 		return t, false
 	}
-	_ = json.Unmarshal(body, &t) // an app may use the other fields for what it likes
+	_ = json.Unmarshal(body, &t) // ignore errors: an app may use the other fields with any type
 	t.Type = *head.Type
 	return t, true
 }
 
-// TypedText is the body of a text message for SDKs of LeanMessage. What is a JSON
-// object already stays as it is: somebody has made it for clients that know it.
+// TypedText wraps text as a text message for the LeanMessage SDKs. A JSON object is returned unchanged, because its
+// sender has already formatted it for the clients.
 func TypedText(text []byte) []byte {
 	if bytes.HasPrefix(text, []byte("{")) && json.Valid(text) {
 		return text
@@ -62,15 +61,15 @@ func TypedText(text []byte) []byte {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(struct { // it has nothing that cannot be encoded
+	_ = e.Encode(struct { // cannot fail for an int and a string
 		Type int    `json:"_lctype"`
 		Text string `json:"_lctext"`
 	}{TypeText, string(text)})
 	return bytes.TrimRight(b.Bytes(), "\n")
 }
 
-// TextOf returns what a message says, if it is a text: a plain one, or one that an
-// SDK of LeanMessage has sent. The content type is empty or text/plain for both.
+// TextOf returns the text of a text message, which is either plain or a [Typed] body of TypeText. In both cases the
+// content type must be empty or text/plain. It returns false for other messages.
 func TextOf(contentType string, body []byte) (string, bool) {
 	if !IsPlain(contentType) || !utf8.Valid(body) {
 		return "", false
@@ -81,8 +80,8 @@ func TextOf(contentType string, body []byte) (string, bool) {
 	return string(body), true
 }
 
-// ForPrograms returns a message's body as JSON for programs has it: the text as it was sent and, of one
-// that an SDK of LeanMessage has sent, the same as JSON; or the bytes of what is no text.
+// ForPrograms splits a message's body into the fields that JSON APIs expose. A UTF-8 body is returned as text, and also
+// as typed if it is a [Typed] message. Any other body is returned as binary.
 func ForPrograms(contentType string, body []byte) (text string, typed json.RawMessage, binary []byte) {
 	if !utf8.Valid(body) {
 		return "", nil, body
@@ -103,7 +102,7 @@ func ReadableText(contentType string, body []byte) string {
 	return text
 }
 
-// IsPlain tells whether a content type is that of plain text.
+// IsPlain reports whether a content type is empty or text/plain.
 func IsPlain(contentType string) bool {
 	kind, _, _ := bytes.Cut([]byte(contentType), []byte(";"))
 	return len(kind) == 0 || string(kind) == "text/plain"

@@ -1,6 +1,6 @@
 package jsontext
 
-// Depth returns how deep the lists and objects of a valid JSON text are nested.
+// Depth returns the maximum nesting depth of the arrays and objects in a valid JSON text.
 func Depth(text []byte) int {
 	depth, deepest := 0, 0
 	for i := 0; i < len(text); i++ {

@@ -1,7 +1,7 @@
-// Package jsontext looks at JSON that comes from outside before anybody decodes it.
+// Package jsontext inspects untrusted JSON before it is decoded.
 //
-// Decoders are lenient where it hurts: what is not UTF-8 becomes U+FFFD, so that two
-// people with two names each become one; and a number that no float holds is good
-// JSON, which most programs cannot read. [Clean] and [CheckNumbers] refuse such
-// texts by name. [Readable] mends what was stored before anybody looked.
+// JSON decoders are too lenient in two ways. They replace invalid UTF-8 with U+FFFD, so two different names can become
+// the same. They also accept numbers that overflow a float64, which most programs cannot read. [Clean] and
+// [CheckNumbers] reject such texts with a specific error. [Readable] repairs the numbers in texts that were stored
+// without that check.
 package jsontext

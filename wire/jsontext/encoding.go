@@ -13,10 +13,10 @@ var ErrEncoding = errors.New("the JSON is not UTF-8")
 // shownBytes is how many bytes an error quotes.
 const shownBytes = 4
 
-// Clean returns a text without a byte-order mark and the space around it, or says
-// in which other encoding it seems to be.
+// Clean strips a byte-order mark and the surrounding white space. If the text is not UTF-8, it returns an error that
+// names the likely encoding.
 func Clean(text []byte) ([]byte, error) {
-	if wide(text) {
+	if isWide(text) {
 		return nil, fmt.Errorf("%w but UTF-16: send it as UTF-8", ErrEncoding)
 	}
 	text = bytes.TrimSpace(bytes.TrimPrefix(text, []byte("\ufeff")))
@@ -28,9 +28,9 @@ func Clean(text []byte) ([]byte, error) {
 		ErrEncoding, at+1, text[at:min(at+shownBytes, len(text))])
 }
 
-// wide tells whether a text is in UTF-16, or UTF-32: it begins with their mark, or
-// one of its first two bytes is zero, as JSON begins with a character of ASCII.
-func wide(text []byte) bool {
+// isWide reports whether a text is UTF-16 or UTF-32. Such a text begins with a byte-order mark, or has a zero in its
+// first two bytes, because JSON begins with an ASCII character.
+func isWide(text []byte) bool {
 	if len(text) < 2 {
 		return false
 	}

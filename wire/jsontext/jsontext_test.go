@@ -42,10 +42,10 @@ func TestNumbers(t *testing.T) {
 	for _, c := range []struct{ text, readable string }{
 		{`{"a":9e999}`, `{"a":1.7976931348623157e308}`},
 		{`[-1E400,1,"9e999\"9e999",5e-999]`, `[-1.7976931348623157e308,1,"9e999\"9e999",5e-999]`},
-		{`1` + strings.Repeat("0", 400), greatest},
+		{`1` + strings.Repeat("0", 400), maxFloat},
 		{`{"a":[1e3,-2.5e+10,123456789012345678901234567890]}`, ""},
 		{`"\\"`, ""},
-		{greatest, ""},
+		{maxFloat, ""},
 	} {
 		good := c.readable == ""
 		if good {

@@ -7,17 +7,17 @@ import (
 	"unicode/utf8"
 )
 
-// Members goes through the members of a JSON object, without decoding them: names are without
-// their quotes, and values as they stand in the text, which must be valid. It is for those who want little of
-// an object; a text that is none has no members.
+// Members iterates over the members of a JSON object without decoding the values, for callers that need only a few of
+// them. It yields unquoted names and raw values. The text must be valid JSON. If it is not an object, Members yields
+// nothing.
 func Members(object []byte) iter.Seq2[[]byte, json.RawMessage] {
 	return func(yield func([]byte, json.RawMessage) bool) {
-		rest, ok := bytes.CutPrefix(space(object), []byte("{"))
+		rest, ok := bytes.CutPrefix(skipSpace(object), []byte("{"))
 		for ok {
-			if rest = space(rest); len(rest) == 0 || rest[0] != '"' {
+			if rest = skipSpace(rest); len(rest) == 0 || rest[0] != '"' {
 				return
 			}
-			n := length(rest)
+			n := valueLength(rest)
 			name := rest[1:max(n-1, 1)]
 			if bytes.IndexByte(name, '\\') >= 0 {
 				var plain string
@@ -26,23 +26,23 @@ func Members(object []byte) iter.Seq2[[]byte, json.RawMessage] {
 				}
 				name = []byte(plain)
 			}
-			if rest, ok = bytes.CutPrefix(space(rest[n:]), []byte(":")); !ok {
+			if rest, ok = bytes.CutPrefix(skipSpace(rest[n:]), []byte(":")); !ok {
 				return
 			}
-			rest = space(rest)
-			n = length(rest)
+			rest = skipSpace(rest)
+			n = valueLength(rest)
 			if !yield(name, json.RawMessage(rest[:n:n])) {
 				return
 			}
-			rest, ok = bytes.CutPrefix(space(rest[n:]), []byte(","))
+			rest, ok = bytes.CutPrefix(skipSpace(rest[n:]), []byte(","))
 		}
 	}
 }
 
-func space(text []byte) []byte { return bytes.TrimLeft(text, " \t\r\n") }
+func skipSpace(text []byte) []byte { return bytes.TrimLeft(text, " \t\r\n") }
 
-// length returns how long the value is with which a text begins.
-func length(text []byte) int {
+// valueLength returns the length of the JSON value at the start of text.
+func valueLength(text []byte) int {
 	depth := 0
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
@@ -71,7 +71,7 @@ func length(text []byte) int {
 	return len(text)
 }
 
-// Text reads a string of valid JSON; false: the value is none.
+// Text decodes a valid JSON string. It returns false if the value is not a string.
 func Text(value []byte) (text string, ok bool) {
 	if len(value) < len(`""`) || value[0] != '"' {
 		return "", false
@@ -83,7 +83,7 @@ func Text(value []byte) (text string, ok bool) {
 	return text, err == nil
 }
 
-// StringLength returns how long the string is with which a text begins, with its quotes.
+// StringLength returns the length of the JSON string at the start of text, including its quotes.
 func StringLength(text []byte) int {
 	for i := 1; ; i++ {
 		end := bytes.IndexByte(text[i:], '"')

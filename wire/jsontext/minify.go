@@ -23,10 +23,10 @@ func Minify(text []byte) []byte {
 		}
 		end := start + StringLength(rest[start:])
 		if quoted := rest[start:end]; bytes.IndexByte(quoted, '\\') >= 0 {
-			plain, _ := Text(quoted) // it is valid
+			plain, _ := Text(quoted) // json.Compact has validated it
 			out.Write(rest[:start])
-			_ = e.Encode(plain)         // a buffer takes every string
-			out.Truncate(out.Len() - 1) // the newline
+			_ = e.Encode(plain)         // encoding a string into a buffer cannot fail
+			out.Truncate(out.Len() - 1) // drop the newline that Encode appends
 		} else {
 			out.Write(rest[:end])
 		}
@@ -34,17 +34,17 @@ func Minify(text []byte) []byte {
 	}
 }
 
-// Elements goes through the elements of a JSON array as [Members] does through an object.
+// Elements iterates over the raw elements of a JSON array, as [Members] does for an object.
 func Elements(array []byte) iter.Seq[json.RawMessage] {
 	return func(yield func(json.RawMessage) bool) {
-		rest, ok := bytes.CutPrefix(space(array), []byte("["))
+		rest, ok := bytes.CutPrefix(skipSpace(array), []byte("["))
 		for ok {
-			rest = space(rest)
-			n := length(rest)
+			rest = skipSpace(rest)
+			n := valueLength(rest)
 			if n == 0 || !yield(json.RawMessage(rest[:n:n])) {
 				return
 			}
-			rest, ok = bytes.CutPrefix(space(rest[n:]), []byte(","))
+			rest, ok = bytes.CutPrefix(skipSpace(rest[n:]), []byte(","))
 		}
 	}
 }

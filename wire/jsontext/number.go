@@ -6,18 +6,18 @@ import (
 	"strconv"
 )
 
-// ErrNumber is the cause when a number is larger than programs can read.
+// ErrNumber reports a number that overflows a float64.
 var ErrNumber = errors.New("a number is too large")
 
 const (
-	// mostDigits is how long a number can be that is never too large.
-	mostDigits = 300
-	// greatest is the greatest number that all programs read.
-	greatest = "1.7976931348623157e308"
+	// maxSafeDigits is a length up to which a number without an exponent cannot overflow.
+	maxSafeDigits = 300
+	// maxFloat is the largest float64.
+	maxFloat = "1.7976931348623157e308"
 )
 
-// CheckNumbers refuses a valid JSON text with a number that a float of 64 bits
-// cannot come near: most clients fail to read a whole list that contains it.
+// CheckNumbers returns an error if a valid JSON text has a number that overflows a float64. Most clients would fail to
+// read any list that contains such a number.
 func CheckNumbers(text []byte) error {
 	var err error
 	eachNumber(text, func(from, upto int) {
@@ -28,30 +28,30 @@ func CheckNumbers(text []byte) error {
 	return err
 }
 
-// Readable returns a valid JSON text in which each number that is too large is the
-// greatest one: the text itself, if there is none.
+// Readable replaces each overflowing number in a valid JSON text with the largest float64 of the same sign. If there is
+// none, it returns text itself.
 func Readable(text []byte) []byte {
-	var mended []byte
+	var repaired []byte
 	done := 0
 	eachNumber(text, func(from, upto int) {
 		if !tooLarge(text[from:upto]) {
 			return
 		}
-		mended = append(mended, text[done:from]...)
+		repaired = append(repaired, text[done:from]...)
 		if text[from] == '-' {
-			mended = append(mended, '-')
+			repaired = append(repaired, '-')
 		}
-		mended = append(mended, greatest...)
+		repaired = append(repaired, maxFloat...)
 		done = upto
 	})
 	if done == 0 {
 		return text
 	}
-	return append(mended, text[done:]...)
+	return append(repaired, text[done:]...)
 }
 
-// eachNumber calls f with where each number of a valid text begins and ends, if it
-// is long or has an exponent: no other one is too large.
+// eachNumber calls f with the byte range of each number in a valid text that could overflow: one that is long or has an
+// exponent.
 func eachNumber(text []byte, f func(from, upto int)) {
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
@@ -62,7 +62,7 @@ func eachNumber(text []byte, f func(from, upto int)) {
 			for ; i < len(text) && inNumber(text[i]); i++ {
 				exponent = exponent || text[i]|0x20 == 'e'
 			}
-			if exponent || i-from > mostDigits {
+			if exponent || i-from > maxSafeDigits {
 				f(from, i)
 			}
 			i--
