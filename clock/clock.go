@@ -1,9 +1,8 @@
 // Package clock is the one place where the wall clock is read.
 //
-// Timeouts, tickers and deadlines use package time as it is: they are
-// monotonic, and a synctest bubble makes them virtual. What a user sees or a
-// log stores, the wall time, comes from a [Wall], so that a test can make it
-// jump on one node without moving the timers.
+// Timeouts, tickers and deadlines use package time directly. They are monotonic, and a synctest bubble makes them
+// virtual. Times that a user sees or a log stores come from a [Wall], so that a test can make one node's clock jump
+// without moving its timers.
 package clock
 
 import "time"
@@ -11,8 +10,8 @@ import "time"
 // Wall returns the wall time. It may jump in either direction.
 type Wall func() time.Time
 
-// Trusted returns the wall time, and whether it is certain enough to delete data by. Whatever
-// deletes by age reads both in one call, and waits while the time is in doubt.
+// Trusted returns the wall time, and whether that time is reliable enough for deleting data by age. Code that deletes
+// by age gets both from one call, and waits while ok is false.
 type Trusted func() (now time.Time, ok bool)
 
 // System is the machine's clock.

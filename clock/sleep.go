@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Sleep waits, or returns the cause if ctx ends before.
+// Sleep waits for d. If ctx ends first, it returns the context's cause.
 func Sleep(ctx context.Context, d time.Duration) error {
 	timer := time.NewTimer(d)
 	defer timer.Stop()

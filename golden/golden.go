@@ -1,11 +1,8 @@
-// Package golden compares what a test made with a file that is kept: with a form
-// that is on disks out there, or that nodes and clients of different versions
-// say to each other.
+// Package golden compares a test's output with a checked-in file. It guards the formats that are stored on users'
+// disks, or are exchanged between nodes and clients of different versions.
 //
-// The files are testdata/NAME.golden. With the flag -rewrite, the one that
-// transcripts have too, they are written instead. A changed file is a changed
-// form: it wants a new version, a way to read the old one, and a word in the
-// commit.
+// The files are testdata/NAME.golden. The flag -rewrite, which transcript tests use too, updates them. A changed file
+// means a changed format. That needs a new version, a way to read the old one, and a note in the commit message.
 package golden
 
 import (
@@ -24,7 +21,7 @@ func Check(t testing.TB, name, got string) string {
 	return File(t, filepath.Join("testdata", name+".golden"), got)
 }
 
-// File is Check for a file anywhere, such as a page of the documents that a test writes.
+// File is like Check for a file at any path, such as a documentation page that a test generates.
 func File(t testing.TB, path, got string) string {
 	t.Helper()
 	if flag.Lookup("rewrite").Value.String() == "true" {

@@ -9,10 +9,9 @@ import (
 	"testing"
 )
 
-// Promise checks that all that programs, scripts and configurations out there
-// may use is still there: each line of testdata/NAME.promised, as a release had
-// it, is one of has. What is new is fine, and with the flag -rewrite it is added to
-// the file: run that for each release. No line ever leaves it.
+// Promise checks backward compatibility. testdata/NAME.promised lists what earlier releases offered to programs,
+// scripts and configurations, and each of its lines must still be in has. New items are allowed. The flag -rewrite adds
+// them to the file: use it for each release. Lines are never removed.
 func Promise(t testing.TB, name string, has []string) {
 	t.Helper()
 	path := filepath.Join("testdata", name+".promised")

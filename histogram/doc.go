@@ -1,11 +1,9 @@
-// Package histogram counts durations, so that percentiles can be told of many
-// millions of them.
+// Package histogram counts durations in buckets, so that percentiles of many millions of them can be computed.
 //
-// A [Histogram] is written by any number of goroutines at once, at the price of
-// one atomic addition. What it has counted is taken as [Counts], which add up,
-// are subtracted (what came between two looks), and travel as JSON: so the nodes
-// of a cluster count, and whoever measures them asks before and after.
+// Any number of goroutines may record into a [Histogram] at once, at the cost of one atomic addition. [Counts] is a
+// snapshot of it. Snapshots can be added, subtracted and encoded as JSON. So a benchmark can fetch each node's counts
+// before and after a run, and combine them.
 //
-// Buckets are as wide as 1/64 of what they hold, from a nanosecond to twenty
-// minutes, so a percentile is at most 1.6 % above the truth, and never below it.
+// A bucket's width is at most 1/64 of its values, from a nanosecond to 18 minutes. So a percentile is at most 1.6 %
+// above the true value, and never below it.
 package histogram

@@ -8,17 +8,16 @@ import (
 	"time"
 )
 
-// Buckets are numbered by their width, a power of two, and then by their place
-// among the 64 of that width:
+// Buckets are numbered by their width, a power of two, and then by their position among the 64 buckets of that width:
 //
 //	bucket   0 … 127   128 … 191        192 … 255        …
 //	width    1 ns      2 ns             4 ns
 //	holds    0 … 127   128 … 255        256 … 511        …
 const (
-	placeBits = 6
-	places    = 1 << placeBits
-	maxBits   = 40 // of what is told apart: 2^40 ns are 18 minutes
-	buckets   = (maxBits - placeBits + 1) * places
+	subBucketBits = 6
+	subBuckets    = 1 << subBucketBits
+	maxBits       = 40 // the range is 2^40 ns, about 18 minutes
+	buckets       = (maxBits - subBucketBits + 1) * subBuckets
 )
 
 // Histogram counts durations. Its zero value is empty.
@@ -26,13 +25,12 @@ type Histogram struct {
 	counts [buckets]atomic.Uint64
 }
 
-// Record counts a duration. What is negative counts as nothing, and what is
-// longer than the longest that is told apart as that.
+// Record counts a duration. A negative one counts as 0, and one beyond the range counts in the last bucket.
 func (h *Histogram) Record(d time.Duration) {
 	h.counts[bucketOf(d)].Add(1)
 }
 
-// Counts returns what has been counted so far.
+// Counts returns a snapshot of the histogram.
 func (h *Histogram) Counts() Counts {
 	c := Counts{}
 	for i := range h.counts {
@@ -45,20 +43,20 @@ func (h *Histogram) Counts() Counts {
 
 func bucketOf(d time.Duration) int {
 	v := uint64(min(max(d, 0), 1<<maxBits-1))
-	shift := max(bits.Len64(v)-placeBits-1, 0)
-	return shift<<placeBits + int(v>>shift)
+	shift := max(bits.Len64(v)-subBucketBits-1, 0)
+	return shift<<subBucketBits + int(v>>shift)
 }
 
-// longest is the longest duration that a bucket holds.
-func longest(bucket int) time.Duration {
-	if bucket < 2*places {
+// upperBound returns the longest duration that a bucket holds.
+func upperBound(bucket int) time.Duration {
+	if bucket < 2*subBuckets {
 		return time.Duration(bucket)
 	}
-	shift := bucket>>placeBits - 1
-	return time.Duration(bucket-shift<<placeBits+1)<<shift - 1
+	shift := bucket>>subBucketBits - 1
+	return time.Duration(bucket-shift<<subBucketBits+1)<<shift - 1
 }
 
-// Counts is how many durations are in each bucket; nil is none.
+// Counts maps each bucket to its number of durations. A nil map is empty.
 type Counts map[int]uint64
 
 // Total returns how many durations there are.
@@ -70,7 +68,7 @@ func (c Counts) Total() uint64 {
 	return n
 }
 
-// Add returns the durations of both.
+// Add returns the sum of c and other, and changes neither.
 func (c Counts) Add(other Counts) Counts {
 	sum := maps.Clone(c)
 	if sum == nil {
@@ -82,7 +80,7 @@ func (c Counts) Add(other Counts) Counts {
 	return sum
 }
 
-// Since returns what has come after an earlier look at the same histogram.
+// Since returns the counts that were added after an earlier snapshot of the same histogram.
 func (c Counts) Since(earlier Counts) Counts {
 	rest := Counts{}
 	for i, n := range c {
@@ -97,24 +95,23 @@ func (c Counts) Since(earlier Counts) Counts {
 func (c Counts) Within(bound time.Duration) uint64 {
 	var n uint64
 	for i, k := range c {
-		if longest(clamp(i)) <= bound {
+		if upperBound(clamp(i)) <= bound {
 			n += k
 		}
 	}
 	return n
 }
 
-// Sum returns about how long all of them are together.
+// Sum returns the approximate total of all durations.
 func (c Counts) Sum() time.Duration {
 	var sum time.Duration
 	for i, k := range c {
-		sum += longest(clamp(i)) * time.Duration(k) // less than 2^63 for 5,000 years of nanoseconds
+		sum += upperBound(clamp(i)) * time.Duration(k) // overflows only beyond a total of 292 years
 	}
 	return sum
 }
 
-// At returns the duration that a share of all do not exceed: 0.5 is the median,
-// 1 the longest. Of none it is 0.
+// At returns a quantile: 0.5 gives the median, and 1 the maximum. It returns 0 if c is empty.
 func (c Counts) At(share float64) time.Duration {
 	sorted := slices.Sorted(maps.Keys(c))
 	if len(sorted) == 0 {
@@ -125,12 +122,11 @@ func (c Counts) At(share float64) time.Duration {
 	for _, i := range sorted {
 		seen += float64(c[i])
 		if seen >= want {
-			return longest(clamp(i))
+			return upperBound(clamp(i))
 		}
 	}
-	return longest(clamp(sorted[len(sorted)-1]))
+	return upperBound(clamp(sorted[len(sorted)-1]))
 }
 
-// clamp takes the number of a bucket that came from outside for the nearest one
-// that there is.
+// clamp limits a bucket number to the valid range. Counts that were decoded from JSON may have any key.
 func clamp(bucket int) int { return min(max(bucket, 0), buckets-1) }

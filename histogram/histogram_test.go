@@ -14,11 +14,11 @@ import (
 // 1/64 of what it holds.
 func TestBuckets(t *testing.T) {
 	for i := range buckets - 1 {
-		last := longest(i)
+		last := upperBound(i)
 		if bucketOf(last) != i || bucketOf(last+1) != i+1 {
 			t.Fatalf("bucket %d ends at %d ns, and that is in %d, the next one in %d", i, last, bucketOf(last), bucketOf(last+1))
 		}
-		if width := longest(i+1) - last; width > 1 && width*places > last+1 {
+		if width := upperBound(i+1) - last; width > 1 && width*subBuckets > last+1 {
 			t.Fatalf("bucket %d begins at %d ns and is %d wide", i+1, last+1, width)
 		}
 	}
@@ -43,7 +43,7 @@ func TestAt(t *testing.T) {
 	c := h.Counts()
 	for _, share := range []float64{0.01, 0.5, 0.99, 0.999, 1} {
 		want := all[max(int(share*float64(len(all)))-1, 0)]
-		if got := c.At(share); got < want || got > want+want/places {
+		if got := c.At(share); got < want || got > want+want/subBuckets {
 			t.Errorf("at %v: %v, want %v", share, got, want)
 		}
 	}

@@ -1,29 +1,26 @@
-// Package mutant plants bugs, to prove that the tests and the simulator can
-// find them.
+// Package mutant plants bugs, to prove that the tests and the simulator can find them.
 //
-// A mutant is one bug that a change could bring in one day: a guard left out, a
-// sync forgotten, two writes where one must be. Each stands where the real bug
-// would stand, as one condition in the code of the program:
+// A mutant is one bug that a future change could plausibly introduce, such as a missing guard, a forgotten sync, or an
+// atomic write that is split in two. Each is a single condition in the production code, at the place where the real bug
+// would be:
 //
 //	if mutant.On(mutant.NoLogSync) { // a planted bug, see package mutant
 //		write = pebble.NoSync
 //	}
 //
-// Without the build tag mutants, which no released program has, On is a
-// function that returns false: the compiler removes it, the condition and what
-// is behind it. With the tag the environment variable QUORATE_MUTANT chooses
-// one mutant, by number or by name, when the process starts:
+// Releases are built without the build tag mutants. On then always returns false, and the compiler removes the
+// condition and its branch. With the tag, the environment variable QUORATE_MUTANT selects one mutant for the process,
+// by number or by name:
 //
 //	QUORATE_MUTANT=M1 go test -tags mutants ./raftlog
 //
-// e2e/sim/mutants runs all of them ("make mutants") and fails if one is not
-// found. e2e/sim/mutants/proof.go says what finds each.
+// e2e/sim/mutants runs all of them ("make mutants"), and fails if one goes undetected. e2e/sim/mutants/proof.go lists
+// what detects each.
 //
-// What always holds:
+// Invariants:
 //
-//   - A program without the tag behaves, and costs, as if this package did not
-//     exist. A test looks for what is left of a mutant in its own binary.
-//   - A program with the tag and without the variable is correct.
-//   - Numbers are never used again: the issue that asked for a mutant, and the
-//     documents, know it by its number.
+//   - Without the tag, this package changes neither a program's behavior nor its cost. A test checks its own binary for
+//     remains of a mutant.
+//   - With the tag but without the variable, the program is correct.
+//   - Numbers are never reused, because issues and documents refer to mutants by number.
 package mutant

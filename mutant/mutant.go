@@ -10,63 +10,63 @@ const (
 	None Mutant = 0
 
 	NoLogSync             Mutant = 1  // appends and votes are not synced to the disk
-	AckBeforeCommit       Mutant = 2  // the leader takes an append that was sent for one that is stored
-	EarlySequence         Mutant = 3  // a sequence is given out before it is known whether the command takes effect
-	SnapshotWithoutTokens Mutant = 4  // the rows that make retries harmless are left out of snapshots that are sent
-	TokensExpireEarly     Mutant = 5  // they are removed after a second, not a day
-	UnverifiedRead        Mutant = 6  // a strong read does not ask whether the leader still leads
-	NoBarrier             Mutant = 7  // a new leader answers before it has applied what its predecessors committed
+	AckBeforeCommit       Mutant = 2  // the leader counts an append as stored as soon as it is sent
+	EarlySequence         Mutant = 3  // a sequence number is assigned before the command is known to take effect
+	SnapshotWithoutTokens Mutant = 4  // outgoing snapshots omit the rows of idempotency keys
+	TokensExpireEarly     Mutant = 5  // idempotency keys expire after a second instead of a day
+	UnverifiedRead        Mutant = 6  // a strong read does not confirm that the leader still leads
+	NoBarrier             Mutant = 7  // a new leader responds before it has applied the entries of earlier terms
 	TwoWriteVote          Mutant = 8  // a vote's term and candidate are written one after the other, as raft does
 	AcceptOldSnapshot     Mutant = 9  // a snapshot older than the state is installed
 	SeparateIndex         Mutant = 10 // the applied index is written in a batch of its own, with the next rows
-	CursorGoesBack        Mutant = 11 // a cursor is stored as it comes, also below what it was
-	CheckAtEdgeOnly       Mutant = 12 // the edge asks whether the sender is a member, apply does not
-	RecallLeavesMessage   Mutant = 13 // a recall is told, but the copy that pages are read from is not replaced
-	DropWithoutResync     Mutant = 14 // what a slow session has no room for is dropped, and nobody is told
-	UnsealedParent        Mutant = 15 // a shard goes on taking commands after the entry at which its heirs begin
+	CursorGoesBack        Mutant = 11 // a cursor is stored even if it is below its current value
+	CheckAtEdgeOnly       Mutant = 12 // only the edge checks that the sender is a member; apply does not
+	RecallLeavesMessage   Mutant = 13 // a recall is announced, but the message's row in the history is not replaced
+	DropWithoutResync     Mutant = 14 // events that overflow a slow session's queue are dropped without a resync
+	UnsealedParent        Mutant = 15 // a shard keeps accepting commands after the entry at which its child shards begin
 	TwoVotersAtOnce       Mutant = 16 // the planner swaps voters in one step, without waiting for the group
-	StaleRoute            Mutant = 17 // a shard answers reads that were routed by an old slot map
-	TruncateBeforeFlush   Mutant = 18 // raft's log is cut before the state that replaces it is on the disk
-	OldSeat               Mutant = 20 // a replica that is made anew is the server that it was
+	StaleRoute            Mutant = 17 // a shard serves reads that were routed by an outdated slot map
+	TruncateBeforeFlush   Mutant = 18 // the raft log is truncated before the state is flushed
+	OldSeat               Mutant = 20 // a recreated replica reuses its old raft server ID
 	CommitUnmatched       Mutant = 21 // a follower commits entries that the append did not compare
 	StaleCaches           Mutant = 22 // an install leaves apply's caches as they were
-	LateInterest          Mutant = 23 // a hub asks the state first and registers the interest then
-	NoCatchUp             Mutant = 24 // an edge whose stream was lost does not look what it has missed
-	AckBeforeDelivery     Mutant = 25 // the outbox forgets a row before the other slot has taken it
-	EarlyFollower         Mutant = 26 // a follower answers a read for whose offset it is too far behind
-	FreshRetry            Mutant = 27 // a client that repeats a command gives it a new number
-	OwnUnique             Mutant = 28 // who creates a unique conversation does not ask whether there is one
-	LostDiskVotes         Mutant = 29 // a node that lost its disk votes at once, as the server that it was
-	OldCopyVotes          Mutant = 30 // a node goes on with an old copy of its disk
-	RobbedClaim           Mutant = 31 // a claimed value is taken over, and its holder is not asked
-	VoidForgotten         Mutant = 32 // an object lists a claim that it said is void
+	LateInterest          Mutant = 23 // a hub reads the state before it registers its subscription
+	NoCatchUp             Mutant = 24 // an edge does not catch up after it has lost its stream
+	AckBeforeDelivery     Mutant = 25 // the outbox deletes a row before the target slot has accepted it
+	EarlyFollower         Mutant = 26 // a follower serves a read although it has not reached the read's offset
+	FreshRetry            Mutant = 27 // a client retries a command with a new idempotency key
+	OwnUnique             Mutant = 28 // a unique conversation is created without a check for an existing one
+	LostDiskVotes         Mutant = 29 // a node that has lost its disk votes at once, under its old server ID
+	OldCopyVotes          Mutant = 30 // a node runs with an old copy of its disk
+	RobbedClaim           Mutant = 31 // a claimed unique value is taken over without a check with its holder
+	VoidForgotten         Mutant = 32 // an object accepts a claim that it has declared void
 	StaleCondition        Mutant = 33 // a save's condition is checked at the edge, and not when it is applied
-	ClaimForEver          Mutant = 34 // an object says that it has a value, though it only claimed it
-	NotedBeforeTold       Mutant = 35 // the place of an outlet moves on before anybody outside was told
+	ClaimForEver          Mutant = 34 // an object reports that it holds a unique value that it has only claimed
+	NotedBeforeTold       Mutant = 35 // a sink's cursor advances before the event is delivered
 	LonelyFile            Mutant = 36 // a file counts as stored when one node has it
-	AnswerBeforeSync      Mutant = 37 // a follower answers an append before its sync
+	AnswerBeforeSync      Mutant = 37 // a follower responds to an append before its sync
 	ApplyBeforeSync       Mutant = 38 // a replica applies entries that its own disk lacks
-	CommitBeforeSync      Mutant = 39 // a leader tells of a commit that counts its unsynced entries
-	EagerConfiguration    Mutant = 40 // raft's own entries are not waited for
+	CommitBeforeSync      Mutant = 39 // a leader announces a commit that counts its unsynced entries
+	EagerConfiguration    Mutant = 40 // configurations, barriers and no-ops do not wait for the sync
 	LateRider             Mutant = 41 // what is written during a sync counts as synced
 	LazyTruncation        Mutant = 42 // the end of a log is deleted without a sync
 	OnlyInRing            Mutant = 43 // unsynced entries are not found once they have left the ring
-	OpenGate              Mutant = 44 // heartbeats pass raft's main goroutine after a write has returned
-	UnseenBundle          Mutant = 45 // a command reads past rows that sends of its entry have bundled
-	BundleAtFirst         Mutant = 46 // bundled answers lie in the place of the first
-	UnstirredChat         Mutant = 47 // the members' lists are not told that a cold conversation is warm
-	OneSidedParting       Mutant = 48 // who is taken off a list of friends is not told
-	OnlineForEver         Mutant = 49 // a new leader does not look who of those that were online is gone
+	OpenGate              Mutant = 44 // heartbeats still bypass raft's main goroutine after a write has returned
+	UnseenBundle          Mutant = 45 // a command misses rows that earlier sends in its entry have bundled but not yet written
+	BundleAtFirst         Mutant = 46 // bundled results are stored under the first result's key instead of the last one's
+	UnstirredChat         Mutant = 47 // the members' chat lists are not updated when a cold conversation becomes warm
+	OneSidedParting       Mutant = 48 // removing a friend does not update the removed user's side
+	OnlineForEver         Mutant = 49 // a new leader does not check which online users have disconnected
 	EarlyHookAck          Mutant = 50 // an event is acknowledged before its after-hook was called
 	KickKeepsLogin        Mutant = 51 // the kick of one device closes its sessions, but does not end its login
 	NoRelay               Mutant = 52 // two nodes that cannot connect do not use a third
-	IsolatedKeepsClients  Mutant = 53 // an isolated node does not ask its clients to move
-	FullDiskAppends       Mutant = 54 // a follower appends commands whatever room its disk has
+	IsolatedKeepsClients  Mutant = 53 // an isolated node does not redirect its clients
+	FullDiskAppends       Mutant = 54 // a follower appends commands although its disk is full
 	FullDiskInstalls      Mutant = 55 // a full disk accepts a snapshot
 	ReserveUnused         Mutant = 56 // a full follower refuses deletions that cannot commit without it
 	ReserveUsedUp         Mutant = 57 // deletions may use more than half of the reserve
-	DeadVoterHasRoom      Mutant = 58 // a voter that is down counts as one with room
-	FullDiskUnreported    Mutant = 59 // a node does not tell the others that its disk is full
+	DeadVoterHasRoom      Mutant = 58 // a voter that is down counts as having free disk space
+	FullDiskUnreported    Mutant = 59 // a node does not report its full disk to its peers
 	NoEvacuation          Mutant = 60 // replicas stay on a filling disk until it is full
 	MoveWithoutRoom       Mutant = 61 // a replica moves to a disk that is about to fill
 	IsolatedIsReady       Mutant = 62 // an isolated node stays ready
@@ -81,7 +81,7 @@ const (
 	DeadEdgesListed       Mutant = 71 // clients are sent to edges although none is running
 	EdgeMayAdminister     Mutant = 72 // an edge may make every peer RPC
 	RemovedEdgeServed     Mutant = 73 // a removed edge is still served
-	OwnClock              Mutant = 74 // a node uses its own clock, whatever the others say
+	OwnClock              Mutant = 74 // a node uses its own clock, even if its peers disagree
 	ClockWithoutMajority  Mutant = 75 // a jump of the clock is followed without a majority
 	UncomparedClock       Mutant = 76 // a node stamps entries before it has compared its clock
 	JumpTrusted           Mutant = 77 // a jump of all clocks needs no confirmation
@@ -93,11 +93,11 @@ const (
 	RewindKeepsFilter Mutant = 102 // after a rewind, the filter hides idempotency keys that count again
 	JumpForgetsKeys   Mutant = 103 // a retry across a jump of the time runs again
 	VersionsRewind    Mutant = 104 // versions go back with the time
-	MessageStaysAhead Mutant = 105 // a message behind a future-dated one lacks its real time
+	MessageStaysAhead Mutant = 105 // a message after a future-dated one lacks its real time
 	RevokedForAYear   Mutant = 106 // a future-dated kick keeps revoking new tokens
 	CursorStaysAhead  Mutant = 107 // a future-dated delivery cursor hides later events
 
-	NodeHoldIgnored    Mutant = 120 // a node that is told to hold an upgrade does not
+	NodeHoldIgnored    Mutant = 120 // a node ignores the instruction to hold an upgrade
 	HeldLevelRises     Mutant = 121 // a late announcement raises a held format level
 	LevelGoesBack      Mutant = 122 // a late announcement lowers the format level
 	LateRollbackStarts Mutant = 123 // a node runs in a cluster whose format level it cannot read
@@ -116,10 +116,10 @@ const (
 	LostReplicaDropped Mutant = 151 // a lost node's replica is dropped although no node can replace it
 	ErasureOfTwo       Mutant = 152 // an erasure may name both a user and a conversation
 
-	ClustersShareBackups Mutant = 180 // a cluster takes another's backups for its own
+	ClustersShareBackups Mutant = 180 // a cluster mistakes another cluster's backups for its own
 	FutureBackupCounts   Mutant = 181 // a backup that is dated in the future counts as a recent one
 	PruneSkipsUnreadable Mutant = 182 // a prune deletes the chunks of a manifest that it cannot read
-	BackupOutlivesLease  Mutant = 183 // a backup succeeds although a prune took it for dead
+	BackupOutlivesLease  Mutant = 183 // a backup succeeds although a prune has treated its lease as expired
 	PruneByDoubtfulClock Mutant = 184 // backups are pruned while the time is in doubt
 	ShortScheduleAtOnce  Mutant = 185 // a shorter schedule prunes the earlier backups at once
 	OrphanChunksAtOnce   Mutant = 186 // a schedule deletes chunks whose manifest is still being copied
@@ -147,7 +147,7 @@ const (
 	StaleSearchFilter Mutant = 220 // a search filter is stored although its messages have changed since it was built
 )
 
-// catalog says what each mutant is, for those who run them.
+// catalog has the name and the description of each mutant.
 //
 //nolint:gochecknoglobals // a table
 var catalog = []struct {
@@ -302,7 +302,7 @@ func (m Mutant) Name() string {
 	return "None"
 }
 
-// Text says what the bug is.
+// Text returns a description of the bug.
 func (m Mutant) Text() string {
 	for i := range catalog {
 		if catalog[i].mutant == m {
@@ -322,8 +322,7 @@ func Parse(s string) (Mutant, bool) {
 	return None, false
 }
 
-// Env names the variable that chooses a mutant, and Tag the build tag without
-// which there is none to choose.
+// Env is the environment variable that selects a mutant. Tag is the build tag that enables mutants.
 const (
 	Env = "QUORATE_MUTANT"
 	Tag = "mutants"

@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// chosen never changes: a process has one bug, or none. It is read with the
-// first question, so that go test knows that its result depends on it.
+// chosen returns the selected mutant, which never changes. The variable is read on first use instead of at init, so
+// that go test records it as an input of its cached results.
 //
-//nolint:gochecknoglobals // of the process, like its environment
+//nolint:gochecknoglobals // process-wide, like the environment
 var chosen = sync.OnceValue(func() Mutant {
 	name := os.Getenv(Env)
 	m, ok := Parse(name)
@@ -21,13 +21,12 @@ var chosen = sync.OnceValue(func() Mutant {
 	return m
 })
 
-// On tells whether a bug is planted.
+// On reports whether m is the planted bug.
 func On(m Mutant) bool { return m == chosen() }
 
 // Chosen returns the planted bug, or None.
 func Chosen() Mutant { return chosen() }
 
-// Pause lets time pass between two writes that should have been one, as it does
-// in a real program: in a simulation, in which no goroutine is interrupted,
-// nothing else could come between them.
+// Pause lets time pass between two writes that should have been one. A simulation never preempts a goroutine, so
+// without the pause no crash could fall between them.
 func Pause() { time.Sleep(time.Millisecond) }

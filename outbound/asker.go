@@ -11,16 +11,16 @@ import (
 	"time"
 )
 
-// Asker asks servers questions. It follows no redirections, and reads no long answers.
+// Asker is an HTTP client for calls to external servers. It follows no redirects, and limits the size of responses.
 type Asker struct {
-	client http.Client
-	most   int64
+	client   http.Client
+	maxBytes int64
 }
 
-// NewAsker returns one for servers that the dialer reaches, for answers of at most so many
-// bytes. idle is how many connections to a server are kept for the next questions.
-func NewAsker(dialer *Dialer, most int64, idle int) *Asker {
-	return &Asker{most: most, client: http.Client{
+// NewAsker returns a client that connects through dialer, and accepts response bodies of at most maxBytes. idle is the
+// number of idle connections to keep per host.
+func NewAsker(dialer *Dialer, maxBytes int64, idle int) *Asker {
+	return &Asker{maxBytes: maxBytes, client: http.Client{
 		Transport: &http.Transport{
 			DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: idle, IdleConnTimeout: time.Minute, MaxResponseHeaderBytes: 64 << 10,
 		},
@@ -28,18 +28,18 @@ func NewAsker(dialer *Dialer, most int64, idle int) *Asker {
 	}}
 }
 
-// Post posts JSON and returns what is answered. ctx bounds it all. Its errors do not have
-// the URL, which may have a secret.
-func (a *Asker) Post(ctx context.Context, to string, header http.Header, body []byte) (status int, answer []byte, err error) {
+// Post sends a JSON body, and returns the response's status and body. ctx bounds the whole exchange. Errors omit the
+// URL, which may contain a secret.
+func (a *Asker) Post(ctx context.Context, to string, header http.Header, body []byte) (status int, response []byte, err error) {
 	return a.do(ctx, http.MethodPost, to, header, body)
 }
 
 // Get is [Asker.Post] for a GET.
-func (a *Asker) Get(ctx context.Context, to string, header http.Header) (status int, answer []byte, err error) {
+func (a *Asker) Get(ctx context.Context, to string, header http.Header) (status int, response []byte, err error) {
 	return a.do(ctx, http.MethodGet, to, header, nil)
 }
 
-func (a *Asker) do(ctx context.Context, method, to string, header http.Header, body []byte) (status int, answer []byte, err error) {
+func (a *Asker) do(ctx context.Context, method, to string, header http.Header, body []byte) (status int, response []byte, err error) {
 	r, err := http.NewRequestWithContext(ctx, method, to, bytes.NewReader(body))
 	if err != nil {
 		return 0, nil, errors.New("its address is no URL")
@@ -54,9 +54,9 @@ func (a *Asker) do(ctx context.Context, method, to string, header http.Header, b
 		return 0, nil, err
 	}
 	defer func() { _ = got.Body.Close() }()
-	answer, err = io.ReadAll(io.LimitReader(got.Body, a.most+1))
-	if err == nil && int64(len(answer)) > a.most {
-		err = fmt.Errorf("its answer has more than %d bytes", a.most)
+	response, err = io.ReadAll(io.LimitReader(got.Body, a.maxBytes+1))
+	if err == nil && int64(len(response)) > a.maxBytes {
+		err = fmt.Errorf("its answer has more than %d bytes", a.maxBytes)
 	}
-	return got.StatusCode, answer, err
+	return got.StatusCode, response, err
 }

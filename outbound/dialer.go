@@ -10,7 +10,7 @@ import (
 	"syscall"
 )
 
-// ErrPrivate keeps strangers away from the neighbours of this machine.
+// ErrPrivate is returned for a destination that is not public. It prevents server-side request forgery.
 var ErrPrivate = errors.New("its address is in a private network, and the nodes' configuration does not name it (webhooks)")
 
 // Dialer connects to public addresses, and to hosts that an operator has named.
@@ -20,8 +20,8 @@ type Dialer struct {
 	public net.Dialer
 }
 
-// New returns a dialer that may also connect to the named servers, wherever they are: base
-// URLs, or host:port, or a host with all its ports.
+// New returns a dialer that may also connect to the named servers, even in a private network. Each is a base URL, a
+// host:port, or a host, which allows all its ports.
 func New(named ...string) *Dialer {
 	d := &Dialer{named: map[string]bool{}, public: net.Dialer{Control: func(_, address string, _ syscall.RawConn) error {
 		at, err := netip.ParseAddrPort(address)
@@ -36,7 +36,7 @@ func New(named ...string) *Dialer {
 	return d
 }
 
-// HostPort returns where the server of a base URL is. What is no URL stays as it is.
+// HostPort returns the host:port of a base URL. A string that is not a URL is returned unchanged.
 func HostPort(server string) string {
 	u, err := url.Parse(server)
 	if err != nil || !strings.Contains(server, "://") {
@@ -49,17 +49,17 @@ func HostPort(server string) string {
 	return net.JoinHostPort(u.Hostname(), port)
 }
 
-// DialContext connects to host:port, as http.Transport wants it.
+// DialContext connects to host:port. It has the signature that http.Transport expects.
 func (d *Dialer) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
-	host, _, _ := net.SplitHostPort(address) // it is one
+	host, _, _ := net.SplitHostPort(address) // a malformed address fails in the dial below
 	if d.named[address] || host != "" && d.named[host] {
 		return d.direct.DialContext(ctx, network, address)
 	}
 	return d.public.DialContext(ctx, network, address)
 }
 
-// isPublic tells whether an address is of the internet. Addresses in which another one
-// is written, as those of NAT64, lead wherever that one does.
+// isPublic reports whether an address is on the public internet. It rejects IPv6 addresses that embed an IPv4 address
+// (NAT64, Teredo and 6to4), because the embedded address may be private.
 func isPublic(a netip.Addr) bool {
 	if !a.IsGlobalUnicast() || a.IsPrivate() {
 		return false

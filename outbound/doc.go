@@ -1,7 +1,5 @@
-// Package outbound connects to servers whose addresses strangers have written: URLs
-// of files, webhooks of apps.
+// Package outbound connects to servers at untrusted addresses, such as file URLs and the webhooks of apps.
 //
-// What always holds: a connection goes to a public address, or to a host that an
-// operator has named. Names are looked up once, and the address that came of it is the
-// one that is checked and used.
+// A connection always goes to a public address, or to a host that an operator has named. A host name is resolved only
+// once, and the check applies to the address that is actually dialed, so DNS rebinding cannot bypass it.
 package outbound

@@ -19,11 +19,11 @@ const (
 
 var errSecret = errors.New("a secret must be whsec_ and the base64 of 24 to 64 random bytes, such as: echo whsec_$(openssl rand -base64 32)")
 
-// Signer signs requests in the form of Standard Webhooks, with each of its keys: an old one
-// beside the new one while a server changes. Without keys it signs nothing.
+// Signer signs requests as the Standard Webhooks specification describes. It adds one signature for each key, so that
+// the old and the new key both work during a rotation. Without keys it adds no signature.
 type Signer [][]byte
 
-// NewSigner reads secrets; empty ones are passed over. Its error repeats none.
+// NewSigner parses secrets, and skips empty ones. Its error never contains a secret.
 func NewSigner(secrets ...string) (Signer, error) {
 	var s Signer
 	for _, secret := range secrets {
@@ -40,8 +40,8 @@ func NewSigner(secrets ...string) (Signer, error) {
 	return s, nil
 }
 
-// Sign sets the headers of a request: its id, the time in seconds since 1970, and the
-// signatures of both and the body.
+// Sign sets a request's headers: its ID, the time in Unix seconds, and the signatures over the ID, the time and the
+// body.
 func (s Signer) Sign(h http.Header, id string, now int64, body []byte) {
 	h.Set("Webhook-Id", id)
 	h.Set("Webhook-Timestamp", strconv.FormatInt(now, 10))

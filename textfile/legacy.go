@@ -10,14 +10,14 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// Encoding is a legacy character encoding, such as the GBK in which a Chinese spreadsheet
-// saves CSV. A text does not say which one it has, so a person must name it.
+// Encoding is a legacy character encoding, such as the GBK in which a Chinese spreadsheet saves CSV. It cannot be
+// detected from the text, so the user must name it.
 type Encoding struct {
 	name     string
 	encoding encoding.Encoding
 }
 
-// LookupEncoding finds an encoding by one of the labels that browsers know.
+// LookupEncoding finds an encoding by one of its WHATWG labels, which browsers use.
 func LookupEncoding(name string) (*Encoding, error) {
 	found, err := htmlindex.Get(name)
 	if err != nil {
@@ -29,13 +29,13 @@ func LookupEncoding(name string) (*Encoding, error) {
 // String returns the name under which the encoding was looked up.
 func (e *Encoding) String() string { return e.name }
 
-// NewReader converts a text to UTF-8. Bytes that the encoding does not have become U+FFFD.
+// NewReader converts a text to UTF-8. Bytes that are invalid in the encoding become U+FFFD.
 func (e *Encoding) NewReader(r io.Reader) io.Reader {
 	return transform.NewReader(r, e.encoding.NewDecoder())
 }
 
-// IsUTF8 reads a text up to its first byte that is not UTF-8, and reports whether there is none.
-// A text that cannot be read to its end is judged by the part that can.
+// IsUTF8 reports whether r is valid UTF-8. It stops at the first invalid byte. After a read error, only the part that
+// was read counts.
 func IsUTF8(r io.Reader) bool {
 	_, err := io.Copy(io.Discard, transform.NewReader(r, encoding.UTF8Validator))
 	return !errors.Is(err, encoding.ErrInvalidUTF8)

@@ -8,9 +8,9 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// NewReader reads a text of any length as [Decode] does.
+// NewReader is the streaming form of [Decode].
 func NewReader(r io.Reader) io.Reader {
 	b := bufio.NewReader(r)
-	first, _ := b.Peek(2) // what is shorter has no mark; an error comes again
-	return transform.NewReader(b, unicode.BOMOverride(unmarked(first)))
+	first, _ := b.Peek(2) // a shorter text has no byte-order mark; a read error recurs in Read
+	return transform.NewReader(b, unicode.BOMOverride(decoderWithoutBOM(first)))
 }

@@ -1,9 +1,8 @@
-// Package textfile reads text as people save it.
+// Package textfile decodes the text files that users save.
 //
-// Editors and shells of Windows write a byte-order mark before a text, or UTF-16.
-// Decoders of configurations, JSON and certificates expect neither: some refuse such
-// a text without saying why, and that of PEM passes over the first block. [Decode]
-// gives all of them the text that the person saw.
+// Windows editors and shells often write a byte-order mark, or UTF-16. The parsers for configurations, JSON and
+// certificates expect neither. Some reject such a text with an unclear error, and the PEM decoder silently skips the
+// first block. [Decode] converts the text to plain UTF-8 first.
 package textfile
 
 import (
@@ -15,14 +14,13 @@ import (
 	"github.com/quorate/quorate/internal/bom"
 )
 
-// Decode returns a text in UTF-8, without a byte-order mark. What is marked as
-// UTF-16, or can be nothing else, is converted; everything else stays as it is, also
-// what is no text.
+// Decode returns a text as UTF-8 without a byte-order mark. It converts UTF-16, which it recognizes by the mark or by a
+// zero in the first two bytes. Anything else, including binary data, is returned unchanged.
 func Decode(text []byte) []byte { return bytes.Clone(bom.Decode(text)) }
 
-// unmarked decodes a text without a mark. The first character of what the project
-// reads is one of ASCII, so a zero beside it tells of UTF-16.
-func unmarked(text []byte) transform.Transformer {
+// decoderWithoutBOM returns the decoder for a text without a byte-order mark. The files that Quorate reads begin with
+// an ASCII character, so a zero in the first two bytes indicates UTF-16.
+func decoderWithoutBOM(text []byte) transform.Transformer {
 	switch {
 	case len(text) > 1 && text[0] != 0 && text[1] == 0:
 		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()

@@ -2,5 +2,5 @@
 
 package virtual
 
-// raced says that the race detector is there.
-const raced = false
+// raceEnabled reports whether the race detector is compiled in.
+const raceEnabled = false

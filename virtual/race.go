@@ -2,5 +2,5 @@
 
 package virtual
 
-// raced says that the race detector is there.
-const raced = true
+// raceEnabled reports whether the race detector is compiled in.
+const raceEnabled = true

@@ -4,13 +4,12 @@
 // of the CPU time then goes into parking and waking threads. Set the GOMAXPROCS variable
 // to run bubbles on several processors anyway.
 //
-// A timer of a bubble that is due when it is set fires on the goroutine that sets
-// it, and under -race the runtime (Go 1.26) lets all such goroutines write to one
-// context of the detector: two at once, on two processors, and the process ends with
-// SIGSEGV or a failed CHECK inside ThreadSanitizer. So with -race there is always one
-// processor while any bubble is there. The detector finds races by what happens
-// before what, not by meeting them, and the scheduler takes goroutines in random
-// order under it.
+// With -race, bubbles always run on one processor, to avoid a crash in Go 1.26. A bubble's timer that is already due
+// when it is set fires on the goroutine that sets it. The runtime lets all such goroutines write to one context of the
+// race detector. If two do so at once, the process dies with SIGSEGV or a failed CHECK in ThreadSanitizer.
+//
+// One processor does not hide races. The detector uses happens-before relations instead of actual collisions, and with
+// -race the scheduler runs goroutines in random order.
 package virtual
 
 import (
@@ -21,17 +20,17 @@ import (
 	"testing/synctest"
 )
 
-// processors are taken away while there is a bubble.
-var processors struct { //nolint:gochecknoglobals // they are the process's
+// processors counts the running bubbles. GOMAXPROCS is 1 while there is any.
+var processors struct { //nolint:gochecknoglobals // GOMAXPROCS is process-wide
 	mu      sync.Mutex
 	bubbles int // guarded by mu
-	before  int // guarded by mu; how many there were
+	before  int // guarded by mu; the GOMAXPROCS value to restore
 }
 
 // Test is synctest.Test on one processor.
 func Test(t *testing.T, test func(t *testing.T)) {
 	t.Helper()
-	if raced || os.Getenv("GOMAXPROCS") == "" {
+	if raceEnabled || os.Getenv("GOMAXPROCS") == "" {
 		enter()
 		defer leave()
 	}
