@@ -13,8 +13,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Commit has the stores hold what a ledger says, and returns it as it is then. The replicas that end are
-// closed, and those with heirs flushed.
+// Commit applies a ledger to the stores, and returns the ledger without the completed work. The caller must have closed
+// the ended replicas, and flushed those that are parents of child shards.
 func Commit(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	if err := write(stores, l); err != nil {
 		return nil, err
@@ -22,7 +22,7 @@ func Commit(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	return finish(stores, l)
 }
 
-// Open reads the ledger, and finishes what a crash has interrupted.
+// Open reads the ledger, and completes a Commit that a crash has interrupted.
 func Open(stores *raftlog.Stores) (*Ledger, error) {
 	l, err := Read(stores)
 	if err != nil {
@@ -67,10 +67,10 @@ func finish(stores *raftlog.Stores, l *Ledger) (*Ledger, error) {
 	return done, write(stores, done)
 }
 
-// errInherited says that the rows were changed before a crash: the parents' records are gone.
+// errInherited means that changeRows already ran before a crash: the parents' records are gone.
 var errInherited = errors.New("holding: the heirs have their rows")
 
-// changeRows deletes what no heir gets, and writes what each heir has of its own.
+// changeRows deletes the rows that no child shard inherits, and writes each child's record and delivery rows.
 func changeRows(db *pebble.DB, l *Ledger) (err error) {
 	b := db.NewBatch()
 	defer func() { err = errors.Join(err, b.Close()) }()
@@ -91,7 +91,7 @@ func changeRows(db *pebble.DB, l *Ledger) (err error) {
 	return b.Commit(pebble.NoSync)
 }
 
-// unclaimed returns the slots of a range that none of the heirs has, which are in the order of theirs.
+// unclaimed returns the parts of a slot range that no child shard covers. heirs must be sorted by slot.
 func unclaimed(slots wire.SlotRange, heirs []Heir) (rest []wire.SlotRange) {
 	for _, h := range heirs {
 		if h.Last < slots.First || h.First > slots.Last {

@@ -14,13 +14,13 @@ import (
 
 const ledgerVersion = 1
 
-// Ledger is what a node's stores hold.
+// Ledger is the inventory of the replicas in a node's stores.
 type Ledger struct {
 	Version  int       `json:"v"`
-	Index    uint64    `json:"index"` // of the table that it follows
+	Index    uint64    `json:"index"` // the index of the cluster table that it reflects
 	Replicas []Replica `json:"replicas"`
 
-	// What is still to be done to the state store.
+	// Pending changes to the state store: replicas to remove, and child shards to initialize.
 	Ended []Replica `json:"ended,omitempty"`
 	Heirs []Heir    `json:"heirs,omitempty"`
 }
@@ -33,18 +33,18 @@ type Replica struct {
 	Generation uint32    `json:"generation"` // see [raftnet.Server]
 }
 
-// Slots returns the slots that it has.
+// Slots returns the replica's slot range.
 func (r Replica) Slots() wire.SlotRange { return wire.SlotRange{First: r.First, Last: r.Last} }
 
-// Heir is a replica that begins with the rows of others.
+// Heir is the replica of a child shard of a split or merge. It starts with the rows of its parents.
 type Heir struct {
 	Replica
 	Parents       []Replica `json:"parents"`
-	Configuration []byte    `json:"configuration"` // raft's
+	Configuration []byte    `json:"configuration"` // the encoded initial raft configuration
 }
 
-// Next returns what the stores of a node should hold by a table, and whether that is a change.
-// The store is the node and its generation; sealed tells whether one of its replicas is.
+// Next returns the ledger that a node should have according to a cluster table, and whether it differs from l. store
+// identifies the node and its generation. sealed reports whether a local replica is sealed for a split or merge.
 func (l *Ledger) Next(table *cluster.Table, store raftnet.Server, sealed func(Replica) bool) (*Ledger, bool) {
 	if table.Index() <= l.Index {
 		return l, false
@@ -79,8 +79,8 @@ func founding(o *cluster.Origin) []byte {
 	return raftnet.Founding(voters)
 }
 
-// Read returns the ledger of some stores. Those from before there were ledgers have an empty one:
-// they hold what the cluster began with, which any table of theirs says.
+// Read returns the ledger of the stores. Stores from before ledgers existed get an empty one. They hold the cluster's
+// initial shards, which every version of their cluster table lists.
 func Read(stores *raftlog.Stores) (*Ledger, error) {
 	l := &Ledger{Version: ledgerVersion}
 	text, err := stores.Ledger()

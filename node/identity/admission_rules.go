@@ -12,19 +12,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// View is all that a starting node knows.
+// View is the input of a starting node's admission decision.
 type View struct {
 	Dir       string
 	Cluster   string
 	Self      wire.NodeID
-	First     []wire.NodeID // the cluster's first nodes, this one too
+	First     []wire.NodeID // the cluster's initial nodes, including this one
 	Directory Directory
-	Answers   map[wire.NodeID]Answer // of one round; who is silent has none
-	Told      map[wire.NodeID]uint64 // the marks of the directory, as of after the answers; see [Marks]
+	Answers   map[wire.NodeID]Answer // the responses of one round; a node that did not respond has no entry
+	Told      map[wire.NodeID]uint64 // the sent marks on this disk, read after the responses arrived; see [Marks]
 
-	DiskLost bool // the operator says that what this node had is lost
-	Found    bool // the operator says that a majority may found the cluster
-	GivenUp  int  // how many of the first nodes the operator has given up
+	DiskLost bool // the operator has declared this node's data lost (--disk-lost)
+	Found    bool // the operator allows a majority to bootstrap the cluster (--found)
+	GivenUp  int  // how many initial nodes the operator has declared permanently lost (--accept-loss)
 }
 
 // Action is what a starting node does next.
@@ -32,126 +32,126 @@ type Action uint8
 
 // The actions.
 const (
-	Wait   Action = iota // ask again: nothing can be said yet
-	Refuse               // end the process
-	Name                 // write an identity, and ask again
-	Run                  // go on: the node has what it should have, as far as anybody says
-	Found                // write the founders' stores down, and found the cluster with them
-	Claim                // tell the cluster of this new store, and then go on without a past
+	Wait   Action = iota // undecided: query the peers again
+	Refuse               // exit the process
+	Name                 // write a new identity, and query the peers again
+	Run                  // start: no peer has reported a conflict with this store
+	Found                // record the founders' stores, and bootstrap the cluster with them
+	Claim                // register this new store with the cluster, and then start without data
 )
 
-// Verdict is a [View.Decide]'s answer.
+// Verdict is the result of [View.Decide].
 type Verdict struct {
 	Do    Action
-	Why   string                 // of Refuse and Wait, for people
-	First map[wire.NodeID]string // of Found and Run: the founders' stores, as far as somebody knows them
-	Sure  bool                   // of Run: nobody needs to be asked again
+	Why   string                 // for Refuse and Wait: the human-readable reason
+	First map[wire.NodeID]string // for Found and Run: the founders' stores, as far as they are known
+	Sure  bool                   // for Run: the decision is final, so no more queries are needed
 
-	Generation uint32 // of Claim: the new store's
-	Lost       uint32 // of Claim: the generation that is to be said lost before; 0: none
+	Generation uint32 // for Claim: the new store's generation
+	Lost       uint32 // for Claim: the generation to declare lost first, or 0
 }
 
-// WasRemoved begins the reason why a removed node is refused.
+// WasRemoved is the prefix of the reason that a removed node is refused with.
 const WasRemoved = "this node was removed"
 
-// Decide says what a starting node does next.
+// Decide returns what a starting node must do next.
 func (v *View) Decide() Verdict {
 	own := v.Directory.Identity
-	at := v.record()
+	best := v.bestAnswer()
 	switch {
 	case slices.ContainsFunc(slices.Collect(maps.Values(v.Answers)), func(a Answer) bool { return a.Removed }):
 		return v.refuse(WasRemoved+" from cluster %s: delete %s. The machine can join as a new node, with a join token", v.Cluster, v.Dir)
-	case at != nil && at.NoNode:
+	case best != nil && best.NoNode:
 		return v.refuse("cluster %s has no node %s: a new one joins with \"quorate serve --join\"", v.Cluster, v.Self)
 	case own.Store != "" && (own.Cluster != v.Cluster || own.Node != v.Self):
 		return v.refuse("%s belongs to node %s of cluster %s: mount the disk of node %s there, or name another dir",
 			v.Dir, own.Node, own.Cluster, v.Self)
-	case v.other() != "":
-		return v.refuseBeside()
+	case v.duplicateAddress() != "":
+		return v.refuseDuplicate()
 	case v.Directory.Second.Store != "" && !v.DiskLost:
 		return v.refuseMixed()
 	case v.Directory.Whole() && v.Directory.Second.Store == "":
 		if v.Outlived() {
-			return v.replace(at)
+			return v.decideOldCopy(best)
 		}
-		return v.goOn()
-	case v.torn() && !v.DiskLost:
+		return v.decideWithData()
+	case v.isIncomplete() && !v.DiskLost:
 		return v.refuse("in %s is no %s any more: mount the disk; %s", v.Dir, strings.Join(v.Directory.Missing, " and no "), orLost)
 	default:
-		return v.begin()
+		return v.decideWithoutData()
 	}
 }
 
-// other returns where another process is this node, or "".
-func (v *View) other() string {
+// duplicateAddress returns the address of another process that runs as this node, or "".
+func (v *View) duplicateAddress() string {
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
-		if at := v.Answers[id].Other; at != "" {
-			return at
+		if best := v.Answers[id].Other; best != "" {
+			return best
 		}
 	}
 	return ""
 }
 
-// refuseBeside is for a process that starts while another one is the node: its configuration
-// was copied, perhaps with the data. What the operator says of the disk is not about that one's.
-func (v *View) refuseBeside() Verdict {
-	return v.refuse("another process is node %s of cluster %s already, at %s: %s", v.Self, v.Cluster, v.other(), startup.CopyAdvice(v.Dir, false))
+// refuseDuplicate refuses to start while another process runs as this node. The configuration was copied, perhaps with
+// the data. --disk-lost does not override this, because the other process's disk is not lost.
+func (v *View) refuseDuplicate() Verdict {
+	return v.refuse("another process is node %s of cluster %s already, at %s: %s", v.Self, v.Cluster, v.duplicateAddress(), startup.CopyAdvice(v.Dir, false))
 }
 
-// refuseMixed is for data of one store under the name of another.
+// refuseMixed refuses a directory whose store.json and meta directory belong to different stores.
 func (v *View) refuseMixed() Verdict {
 	own, second := v.Directory.Identity, v.Directory.Second
 	return v.refuse("%s/meta is of node %s of cluster %s (store %s), and %s/store.json of node %s of cluster %s (store %s): put back what belongs together; %s",
 		v.Dir, second.Node, second.Cluster, second.Store, v.Dir, own.Node, own.Cluster, own.Store, orLost)
 }
 
-// orLost is what an operator does about missing data, if they are not elsewhere.
+// orLost is the advice to an operator whose missing data cannot be restored.
 const orLost = "or, if it is lost, start this node once with --disk-lost: it gets everything from the others"
 
-// torn tells whether a part of the node's memory is missing. What lies there
-// before raft has run for the first time is none.
-func (v *View) torn() bool {
+// isIncomplete reports whether a directory that is not whole has lost data. Files that were written before raft's first
+// run do not count as data.
+func (v *View) isIncomplete() bool {
 	own := v.Directory.Identity
 	return own.InUse || own.Store == "" && len(v.Directory.Data) > 0
 }
 
-// goOn is for a node that has its memory: it goes on, unless the cluster knows
-// another store, of this generation or a later one, or is another cluster.
-func (v *View) goOn() Verdict {
+// decideWithData decides for a node whose directory is whole. The node runs, unless the cluster has recorded a
+// different store of the same or a later generation, or was bootstrapped again without this store.
+func (v *View) decideWithData() Verdict {
 	own := v.Directory.Identity
-	at := v.record()
-	anew := v.foundedAnew(at)
+	best := v.bestAnswer()
+	rebootstrapped := v.wasRebootstrapped(best)
 	switch {
-	case anew && v.DiskLost:
-		return v.begin()
-	case anew:
+	case rebootstrapped && v.DiskLost:
+		return v.decideWithoutData()
+	case rebootstrapped:
 		return v.refuse("cluster %s was founded anew without what is in %s: if that was right, move it away, and this node gets everything from the others; if not, stop the others, move away what they have, and start this node with --accept-loss",
 			v.Cluster, v.Dir)
-	case own.Store == "" && !v.hasCompany():
+	case own.Store == "" && !v.hasQuorumWithData():
 		return Verdict{Why: fmt.Sprintf("what is in %s is from before disks had names, and goes on once a majority of the cluster's first nodes answers", v.Dir)}
-	case at == nil || at.You == nil || at.You.ID == own.Store || at.You.Generation < own.Generation:
-		return Verdict{Do: Run, Sure: at != nil && at.Sure}
-	case at.You.ID == "" && at.You.Generation == own.Generation:
-		return Verdict{Do: Run} // who says so has not applied the claim yet, or there is none yet
+	case best == nil || best.You == nil || best.You.ID == own.Store || best.You.Generation < own.Generation:
+		return Verdict{Do: Run, Sure: best != nil && best.Sure}
+	case best.You.ID == "" && best.You.Generation == own.Generation:
+		return Verdict{Do: Run} // the store is not claimed yet, or the responder has not applied the claim
 	case v.DiskLost:
-		return v.claim(at)
-	case at.You.ID == "":
+		return v.claim(best)
+	case best.You.ID == "":
 		return v.refuse("what is in %s was said to be lost, and cluster %s has gone on without it: move it away, and this node gets everything from the others",
 			v.Dir, v.Cluster)
 	default:
 		return v.refuse("%s is not the disk of node %s that cluster %s knows, but an old one (store %s, generation %d, is the right one): mount that; %s",
-			v.Dir, v.Self, v.Cluster, at.You.ID, at.You.Generation, orLost)
+			v.Dir, v.Self, v.Cluster, best.You.ID, best.You.Generation, orLost)
 	}
 }
 
-// Outlived tells whether the directory is an old copy: somebody has heard a later mark
-// of its store than it knows of.
+// Outlived reports whether the directory is an old copy: a peer has received a later mark from this store than the
+// directory records.
 func (v *View) Outlived() bool {
-	return v.heir() != "" && !mutant.On(mutant.OldCopyVotes) // a planted bug, see package mutant
+	return v.peerWithLaterMark() != "" && !mutant.On(mutant.OldCopyVotes) // a planted bug, see package mutant
 }
 
-// heir returns who has, or "".
-func (v *View) heir() wire.NodeID {
+// peerWithLaterMark returns a peer that has received a later mark than the directory records, or "".
+func (v *View) peerWithLaterMark() wire.NodeID {
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
 		if m := v.Answers[id].Mark; m != nil && m.Store != "" && m.Store == v.Directory.Identity.Store && m.Number > v.Told[id] {
 			return id
@@ -160,26 +160,28 @@ func (v *View) heir() wire.NodeID {
 	return ""
 }
 
-// replace is for an old copy of the right disk, which has forgotten votes and acknowledgements.
-func (v *View) replace(at *Answer) Verdict {
+// decideOldCopy decides for an old copy of the right disk, which lacks some votes and acknowledgements.
+func (v *View) decideOldCopy(best *Answer) Verdict {
 	switch {
 	case !v.DiskLost:
 		return v.refuse("%s is an old copy of the disk of node %s, which node %s has heard of later: put the newest one back; %s",
-			v.Dir, v.Self, v.heir(), orLost)
-	case at == nil:
+			v.Dir, v.Self, v.peerWithLaterMark(), orLost)
+	case best == nil:
 		return Verdict{Why: fmt.Sprintf("what is in %s is an old copy, and no node that answers reaches a majority of the cluster yet", v.Dir)}
 	default:
-		return v.claim(at)
+		return v.claim(best)
 	}
 }
 
-// foundedAnew tells whether those who answer are of another cluster, which was
-// founded without this node's store. Founders have written down which stores they
-// have, and who came later has copied that. Those of one cluster share some, and never differ in one: where a majority may
-// found it, one can have begun before it saw this one.
-func (v *View) foundedAnew(at *Answer) bool {
+// wasRebootstrapped reports whether the responders belong to a different cluster, which was bootstrapped without this
+// node's store.
+//
+// Each founder records the founders' stores, and later nodes copy that list. Within one cluster, the lists overlap and
+// never disagree about a node. They need not be equal: if a majority may bootstrap, one founder can begin before it has
+// seen another.
+func (v *View) wasRebootstrapped(best *Answer) bool {
 	own := v.Directory.Identity
-	same := own.Generation > 1 // a store that was claimed shows another founding only by founders that differ
+	same := own.Generation > 1 // for a claimed store, only conflicting founders prove a different bootstrap
 	for _, a := range v.Answers {
 		for node, store := range a.First {
 			switch {
@@ -189,39 +191,40 @@ func (v *View) foundedAnew(at *Answer) bool {
 				return true
 			}
 		}
-		// Who has written founders down says so before it knows the record.
+		// A peer reports its founders even before it has the meta group's record. This store has no ID, so it is not
+		// one of them.
 		if own.Store == "" && !a.Record && len(a.First) > 0 {
 			return true
 		}
 	}
-	return !same && at != nil && at.You != nil && at.You.ID == "" && at.You.Generation == 1
+	return !same && best != nil && best.You != nil && best.You.ID == "" && best.You.Generation == 1
 }
 
-// hasCompany tells whether a majority of the first nodes is there with data. Data from
-// before stores had names do not show to others of which founding they are, so raft does
-// not run on them before their node has heard of which the others are.
-func (v *View) hasCompany() bool {
-	there := 1 + v.GivenUp
+// hasQuorumWithData reports whether a majority of the initial nodes is present with data, or a peer is in contact with
+// the meta group's leader. Data from before stores had IDs does not show which bootstrap it belongs to. So raft must
+// not run on it until the node has checked the other nodes' founders.
+func (v *View) hasQuorumWithData() bool {
+	present := 1 + v.GivenUp
 	for _, a := range v.Answers {
 		if a.Sure {
 			return true
 		}
 		if a.Data {
-			there++
+			present++
 		}
 	}
-	return there > len(v.First)/2
+	return present > len(v.First)/2
 }
 
-// begin is for a node without a memory.
-func (v *View) begin() Verdict {
+// decideWithoutData decides for a node that has no usable data.
+func (v *View) decideWithoutData() Verdict {
 	own := v.Directory.Identity
-	if at := v.record(); at != nil {
+	if best := v.bestAnswer(); best != nil {
 		switch {
-		case at.You != nil && at.You.ID != "" && at.You.ID == own.Store && !own.InUse:
-			return Verdict{Do: Run, First: at.First, Sure: at.Sure}
-		case at.You != nil && at.You.ID == "", v.DiskLost:
-			return v.claim(at)
+		case best.You != nil && best.You.ID != "" && best.You.ID == own.Store && !own.InUse:
+			return Verdict{Do: Run, First: best.First, Sure: best.Sure}
+		case best.You != nil && best.You.ID == "", v.DiskLost:
+			return v.claim(best)
 		default:
 			return v.refuse("%s is empty, but node %s is a member of cluster %s: mount the disk; %s", v.Dir, v.Self, v.Cluster, orLost)
 		}
@@ -238,11 +241,11 @@ func (v *View) begin() Verdict {
 			return Verdict{Why: fmt.Sprintf("node %s has taken part in the cluster, but does not reach a majority of it yet", id)}
 		}
 	}
-	return v.found()
+	return v.decideBootstrap()
 }
 
-// found is for a node without a memory that has not heard of a cluster.
-func (v *View) found() Verdict {
+// decideBootstrap decides for a node that has no data and has found no existing cluster.
+func (v *View) decideBootstrap() Verdict {
 	own := v.Directory.Identity
 	if own.InUse || own.Generation > 1 || v.DiskLost {
 		return Verdict{Why: "no node that answers has data, and this one lost its own: a member of the cluster is needed"}
@@ -250,7 +253,7 @@ func (v *View) found() Verdict {
 	if own.Store == "" {
 		return Verdict{Do: Name}
 	}
-	if len(own.First) > 0 { // it has begun to
+	if len(own.First) > 0 { // this node has already begun to bootstrap
 		return Verdict{Do: Found, First: own.First}
 	}
 	stores := map[wire.NodeID]string{v.Self: own.Store}
@@ -269,50 +272,49 @@ func (v *View) found() Verdict {
 		strings.Join(missing, ", "))}
 }
 
-// claim is for a node that the cluster knows, and that comes back without a
-// memory.
-func (v *View) claim(at *Answer) Verdict {
-	if v.other() != "" {
-		return v.refuseBeside()
+// claim decides for a member of the cluster that returns without its data, and so needs a new store.
+func (v *View) claim(best *Answer) Verdict {
+	if v.duplicateAddress() != "" {
+		return v.refuseDuplicate()
 	}
-	if !at.Claims {
+	if !best.Claims {
 		return Verdict{Why: "another node runs an earlier version, which does not know of lost disks: upgrade it first"}
 	}
-	known := cluster.Store{Generation: 1, ID: "?"} // it had one before stores had identities
-	if at.You != nil {
-		known = *at.You
+	known := cluster.Store{Generation: 1, ID: "?"} // the default: its store was from before stores had IDs
+	if best.You != nil {
+		known = *best.You
 	}
 	if known.ID == "" && known.Generation > 1 {
 		return Verdict{Do: Claim, Generation: known.Generation}
 	}
-	// Generation 1 is for those who found the cluster. If the cluster does not know
-	// that this node was one, its store may have voted all the same.
+	// Generation 1 is reserved for founders. Even if the cluster has no record of this node as a founder, its old store
+	// may have voted.
 	return Verdict{Do: Claim, Generation: known.Generation + 1, Lost: known.Generation}
 }
 
-// HasLeader tells whether somebody who answers is in touch with the meta group's leader.
+// HasLeader reports whether a responder is in contact with the meta group's leader.
 func (v *View) HasLeader() bool {
-	at := v.record()
-	return at != nil && at.Sure
+	best := v.bestAnswer()
+	return best != nil && best.Sure
 }
 
-// record returns the answer of who knows best what the meta group knows, or nil.
-func (v *View) record() *Answer {
+// bestAnswer returns the response with the most reliable copy of the meta group's record, or nil.
+func (v *View) bestAnswer() *Answer {
 	var best *Answer
 	for _, id := range slices.Sorted(maps.Keys(v.Answers)) {
 		a := v.Answers[id]
 		if a.NoNode && v.Directory.Identity.Generation > 1 {
-			continue // it has not heard yet that this node has joined
+			continue // this peer has not yet learned that the node has joined
 		}
-		if a.Record && (best == nil || a.newer(best)) {
+		if a.Record && (best == nil || a.moreReliable(best)) {
 			best = &a
 		}
 	}
 	return best
 }
 
-// newer tells whether an answer is to be believed more than another one.
-func (a *Answer) newer(b *Answer) bool {
+// moreReliable reports whether a's record is more reliable than b's.
+func (a *Answer) moreReliable(b *Answer) bool {
 	if a.Sure != b.Sure {
 		return a.Sure
 	}

@@ -11,19 +11,19 @@ import (
 )
 
 // The directories that n3 may find.
-func nothing() Directory { return Directory{Missing: parts()} }
-func old() Directory     { return Directory{Data: parts()} }
+func nothing() Directory { return Directory{Missing: dataDirs()} }
+func old() Directory     { return Directory{Data: dataDirs()} }
 func stripped() Directory {
 	return Directory{Data: []string{"meta"}, Missing: []string{"log", "state"}}
 }
 
 func named(store string, generation uint32) Directory {
-	return Directory{Identity: Identity{Version: 1, Cluster: "tea", Node: "n3", Store: store, Generation: generation}, Missing: parts()}
+	return Directory{Identity: Identity{Version: 1, Cluster: "tea", Node: "n3", Store: store, Generation: generation}, Missing: dataDirs()}
 }
 
 func inUse(store string, generation uint32) Directory {
 	d := named(store, generation)
-	d.Identity.InUse, d.Data, d.Missing = true, parts(), nil
+	d.Identity.InUse, d.Data, d.Missing = true, dataDirs(), nil
 	return d
 }
 
@@ -45,7 +45,7 @@ func opening(n1, n2 string) Answer {
 }
 
 func emptied(d Directory) Directory {
-	d.Data, d.Missing = nil, parts()
+	d.Data, d.Missing = nil, dataDirs()
 	return d
 }
 

@@ -14,13 +14,13 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// sumsName is a file in each part of a directory whose node has stopped in order. It has hashes of the files
-// in which damage could pass for a torn write, or has no checksum to show it: lines of "hash name".
+// sumsName is a file that a graceful shutdown writes into each data subdirectory, with lines of "hash name". It covers
+// the files that have no checksum of their own, or in which corruption could be mistaken for a torn write.
 const sumsName = "stopped.sums"
 
-// WriteSums writes them, of those files that exist.
+// WriteSums writes the checksum files for the given paths. It skips paths that do not exist.
 func WriteSums(fs vfs.FS, dir string, paths []string) (err error) {
-	for _, part := range parts() {
+	for _, part := range dataDirs() {
 		var text []byte
 		for _, path := range paths {
 			if name, ok := strings.CutPrefix(path, fs.PathJoin(dir, part)+"/"); ok {
@@ -48,10 +48,10 @@ func sumOf(fs vfs.FS, path string) string {
 	return strconv.FormatUint(hash.Sum64(), 16)
 }
 
-// Changed returns a file that has changed since the node stopped, and how that shows. Where none has, it
-// deletes the sums: the files are about to be written to.
+// Changed returns a file that has changed since the node stopped, and an error that describes the evidence. It deletes
+// each checksum file that matches, because the node is about to write to the files that it covers.
 func Changed(fs vfs.FS, dir string) (path string, why error) {
-	for _, part := range parts() {
+	for _, part := range dataDirs() {
 		sums := fs.PathJoin(dir, part, sumsName)
 		text, err := readFile(fs, sums)
 		if err != nil || len(text) == 0 {
@@ -67,14 +67,15 @@ func Changed(fs vfs.FS, dir string) (path string, why error) {
 			return "", err
 		}
 	}
-	return changedName(fs, dir)
+	return compareIdentityFiles(fs, dir)
 }
 
-// changedName compares the two copies of the store's name. Those of two stores differ in many bytes.
-// Neither has a checksum: unless just one of them can be read, the path names both.
-func changedName(fs vfs.FS, dir string) (path string, why error) {
+// compareIdentityFiles detects corruption by comparing the two copies of store.json. A difference of exactly one byte
+// counts as corruption, because the files of two different stores differ in many bytes. Neither copy has a checksum, so
+// the returned path names both, unless exactly one of them fails to decode.
+func compareIdentityFiles(fs vfs.FS, dir string) (path string, why error) {
 	path, other := fs.PathJoin(dir, fileName), fs.PathJoin(dir, "meta", fileName)
-	a, _ := readFile(fs, path) // Look tells
+	a, _ := readFile(fs, path) // Look reports read errors
 	b, _ := readFile(fs, other)
 	differ := 0
 	for i := 0; len(a) == len(b) && i < len(a); i++ {

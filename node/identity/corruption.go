@@ -10,21 +10,21 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// DamageName is the file in which a node notes that its data are damaged, for its next start.
+// DamageName is the marker file in which a node records that its data is corrupt, for its next start.
 const DamageName = "damaged.txt"
 
-// NoteDamage writes that file.
+// NoteDamage writes the marker file, with a description of the corruption.
 func NoteDamage(fs vfs.FS, dir, what string) error {
 	return smallfile.Replace(fs, dir, DamageName, []byte(what+"\n"))
 }
 
-// Damage returns what it says; empty: there is none.
+// Damage returns the description in the marker file, or "" if there is none.
 func Damage(fs vfs.FS, dir string) string {
-	text, _ := readFile(fs, fs.PathJoin(dir, DamageName)) // then the damage is found again
+	text, _ := readFile(fs, fs.PathJoin(dir, DamageName)) // after a read error, the corruption will be detected again
 	return strings.TrimSpace(string(text))
 }
 
-// FileDamage moves it to the data that were put aside for it.
+// FileDamage moves the marker file into the last quarantine directory, or deletes it if there is none.
 func FileDamage(fs vfs.FS, dir string) error {
 	path, aside := fs.PathJoin(dir, DamageName), Aside(fs, dir)
 	if len(aside) == 0 {

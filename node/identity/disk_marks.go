@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// marksName is a file in meta, so that marks go wherever the data go.
+	// marksName is a file in the meta directory, so that any copy of the data includes the marks.
 	marksName    = "marks.json"
 	marksVersion = 1
 )
@@ -39,38 +39,38 @@ const (
 type Marks struct {
 	Version int `json:"v"`
 
-	// Told are the highest that other nodes may have heard of this store.
+	// Told has, for each peer, the highest mark that this store may have sent to it.
 	Told map[wire.NodeID]uint64 `json:"told,omitempty"`
-	// Heard are the highest that this node has heard of the others' stores.
+	// Heard has the highest mark that this node has received from each peer.
 	Heard map[wire.NodeID]Mark `json:"heard,omitempty"`
 }
 
-// Mark is one that was told. Number 0 is none.
+// Mark is a counter value that a store has sent to a peer. Number 0 means no mark.
 type Mark struct {
 	Store      string `json:"store"`
 	Generation uint32 `json:"generation"`
 	Number     uint64 `json:"mark"`
 }
 
-// Hear notes a mark that a node has told, and tells whether it is news.
-func (m *Marks) Hear(from wire.NodeID, said Mark) bool {
+// Hear records a mark from a peer, and reports whether it replaced an older one.
+func (m *Marks) Hear(from wire.NodeID, mark Mark) bool {
 	known := m.Heard[from]
-	if said.Number == 0 || said.Generation < known.Generation || said.Store == known.Store && said.Number <= known.Number {
+	if mark.Number == 0 || mark.Generation < known.Generation || mark.Store == known.Store && mark.Number <= known.Number {
 		return false
 	}
-	m.Heard[from] = said
+	m.Heard[from] = mark
 	return true
 }
 
-// Clone returns a copy that does not change.
+// Clone returns a deep copy.
 func (m *Marks) Clone() Marks {
 	return Marks{Version: m.Version, Told: maps.Clone(m.Told), Heard: maps.Clone(m.Heard)}
 }
 
-// ReadMarks reads the marks in a node's directory. There are none in one from before
-// there were marks, and none beside a [*raftlog.DamageError].
+// ReadMarks reads the marks in a node's directory. It returns empty marks if the file does not exist. If the file is
+// corrupt, it returns empty marks and a [*raftlog.DamageError].
 func ReadMarks(fs vfs.FS, dir string) (Marks, error) {
-	path := fs.PathJoin(dir, secondDir, marksName)
+	path := fs.PathJoin(dir, metaDir, marksName)
 	data, err := readFile(fs, path)
 	if errors.Is(err, os.ErrNotExist) {
 		return noMarks(), nil
@@ -94,23 +94,24 @@ func noMarks() Marks {
 
 var errMarksChanged = errors.New("it is not what was written")
 
-// storedMarks is the file. Earlier versions wrote no sum.
+// storedMarks is the format of the file. Earlier versions wrote no sum.
 type storedMarks struct {
 	*Marks
 
 	Sum uint32 `json:"sum"`
 }
 
-// marksSum is over all other fields of the file, also those of a later version, however they are laid out.
+// marksSum returns the checksum of all fields except "sum", including unknown ones. It ignores white space and the
+// order of the fields.
 func marksSum(data []byte) uint32 {
 	var fields map[string]json.RawMessage
-	_ = json.Unmarshal(data, &fields) // it is an object
+	_ = json.Unmarshal(data, &fields) // callers pass a valid JSON object
 	delete(fields, "sum")
 	data, _ = json.Marshal(fields)
 	return crc32.ChecksumIEEE(data)
 }
 
-// decodeMarks passes over fields that it does not know: a later version may add some.
+// decodeMarks decodes the file. It ignores unknown fields, because a later version may add some.
 func decodeMarks(data []byte) (Marks, error) {
 	var m Marks
 	if len(data) > maxFileBytes {
@@ -135,13 +136,12 @@ func decodeMarks(data []byte) (Marks, error) {
 	return m, nil
 }
 
-// Save writes the marks into a node's directory, whole or not at all, and returns when
-// they would survive a power cut.
+// Save writes the marks into a node's directory, atomically and durably.
 func (m *Marks) Save(fs vfs.FS, dir string) error {
-	plain, _ := json.Marshal(m) // it would fail again
+	plain, _ := json.Marshal(m) // an error would recur in MarshalIndent
 	data, err := json.MarshalIndent(storedMarks{m, marksSum(plain)}, "", "  ")
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", marksName, err)
 	}
-	return smallfile.Replace(fs, fs.PathJoin(dir, secondDir), marksName, append(data, '\n'))
+	return smallfile.Replace(fs, fs.PathJoin(dir, metaDir), marksName, append(data, '\n'))
 }

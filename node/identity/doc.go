@@ -5,7 +5,7 @@
 // The file store.json in the directory names the cluster, the node and the store. The meta
 // group also records each node's store ([cluster.Store]). [Look] reads the directory, peers
 // report what they know in an [Answer], and [View.Decide] combines the two. Decide is pure:
-// the node does the asking, waiting and writing.
+// the node does the querying, waiting and writing.
 //
 // What always holds:
 //
@@ -20,10 +20,10 @@
 //     the founders' stores before raft starts, so that a founder that starts later finds itself
 //     among them.
 //   - Data written before stores had ids do not show which founding they belong to. At their
-//     first start, raft runs on them only after a majority of the initial nodes has answered.
+//     first start, raft runs on them only after a majority of the initial nodes has responded.
 //   - Generation 1 is for founding stores and for those from before stores had ids. A node that
 //     comes later without data gets a later generation, so two stores are never the same raft server.
-//   - A store that answers is not lost, whatever the operator declares about its node.
+//   - A store that responds is not lost, whatever the operator declares about its node.
 //   - The contents of a directory are never deleted, only moved aside.
 //
 // # Replacing a lost disk

@@ -13,21 +13,21 @@ import (
 )
 
 const (
-	companyName    = "nodes.json"
-	companyVersion = 1
+	peerListName    = "nodes.json"
+	peerListVersion = 1
 )
 
-// Company are the cluster's nodes as one of them has last seen them. It asks them at its start,
-// before it can read the meta group: those in its configuration may all have been replaced.
+// Company is a node's cached list of the cluster's nodes. The node queries them at startup, before it can read the meta
+// group, because the nodes in its configuration may all have been replaced.
 type Company struct {
 	Version int            `json:"v"`
-	Index   uint64         `json:"index"` // of the table that they are from
+	Index   uint64         `json:"index"` // the index of the cluster table that the list was taken from
 	Nodes   []cluster.Node `json:"nodes"`
 }
 
-// ReadCompany reads the list in a node's directory; without one it is empty.
+// ReadCompany reads the list in a node's directory. It returns an empty list if the file does not exist.
 func ReadCompany(fs vfs.FS, dir string) (*Company, error) {
-	path := fs.PathJoin(dir, companyName)
+	path := fs.PathJoin(dir, peerListName)
 	c := new(Company)
 	data, err := readFile(fs, path)
 	if err == nil {
@@ -39,12 +39,12 @@ func ReadCompany(fs vfs.FS, dir string) (*Company, error) {
 	return c, nil
 }
 
-// Save writes the list into a node's directory, whole or not at all.
+// Save writes the list into a node's directory, atomically.
 func (c Company) Save(fs vfs.FS, dir string) error {
-	c.Version = companyVersion
+	c.Version = peerListVersion
 	data, err := json.MarshalIndent(c, "", "  ")
 	if err != nil {
-		return fmt.Errorf("encode %s: %w", companyName, err)
+		return fmt.Errorf("encode %s: %w", peerListName, err)
 	}
-	return smallfile.Replace(fs, dir, companyName, append(data, '\n'))
+	return smallfile.Replace(fs, dir, peerListName, append(data, '\n'))
 }

@@ -9,40 +9,39 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Answer is what a node tells another one that starts, or itself from its own
-// table. New fields may be added: unknown ones are ignored, and nothing of it is stored.
+// Answer is a node's response to the query of a starting node, the caller. A node also builds one for itself, from its
+// own table. It is never stored and unknown fields are ignored, so new fields may be added.
 type Answer struct {
-	Store  string `json:"store"`            // of the node that answers; empty while it has none
-	Member bool   `json:"member,omitempty"` // it takes part in a cluster, or has begun to found one
-	Data   bool   `json:"data,omitempty"`   // it has data, and goes on with them
+	Store  string `json:"store"`            // the responder's store ID; empty while it has none
+	Member bool   `json:"member,omitempty"` // the responder is part of a cluster, or has begun to bootstrap one
+	Data   bool   `json:"data,omitempty"`   // the responder has data, and will run with it
 
-	Generation uint32 `json:"generation,omitempty"` // of its store
-	Life       string `json:"life,omitempty"`       // of the process: a copied disk has the store of the first
+	Generation uint32 `json:"generation,omitempty"` // of the responder's store
+	Life       string `json:"life,omitempty"`       // identifies the process, because a copied disk has the same store ID
 
-	// First are the stores that the cluster was founded with, as far as the node
-	// has written them down.
+	// First has the founders' stores, as far as the responder has recorded them.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
-	// Mark is the highest that the node has heard of the store of the node that asks. In a
-	// question it is one that is told, and with Keep it is written down before the answer.
+	// Mark is the highest mark that the responder has received from the caller's store. In a request, it is the mark
+	// that the caller sends. If Keep is set, the responder saves that mark before it responds.
 	Mark *Mark `json:"mark,omitempty"`
 	Keep bool  `json:"keep,omitempty"`
 
-	// Other is where another process is the node that asks, as far as this one finds it.
+	// Other is the address of another process that runs as the calling node, if the responder has found one.
 	Other string `json:"other,omitempty"`
 
-	// Removed says that the node that asks was removed from the cluster. Nothing else is told to it.
+	// Removed means that the caller was removed from the cluster. It gets no other information.
 	Removed bool `json:"removed,omitempty"`
 
-	// The rest is of the meta group's record, if the node has it.
+	// Record means that the responder has the meta group's record. The remaining fields come from that record.
 	Record bool           `json:"record,omitempty"`
-	Sure   bool           `json:"sure,omitempty"`    // it is in touch with the group's leader: the record is not an old one
-	You    *cluster.Store `json:"you,omitempty"`     // the store of the node that asks; nil: it never had one with an identity
-	NoNode bool           `json:"no_node,omitempty"` // the cluster has no node of the name that asks
-	Claims bool           `json:"claims,omitempty"`  // all other nodes understand commands about stores
+	Sure   bool           `json:"sure,omitempty"`    // the responder is in contact with the meta group's leader, so the record is current
+	You    *cluster.Store `json:"you,omitempty"`     // the caller's store; nil if it never had one with an ID
+	NoNode bool           `json:"no_node,omitempty"` // the cluster has no node with the caller's name
+	Claims bool           `json:"claims,omitempty"`  // all other nodes support the commands for claiming stores
 }
 
-// Tell returns what a node with that identity and table tells another one.
+// Tell builds this node's response to the node to, from its identity and its copy of the cluster table.
 func (i Identity) Tell(table *cluster.Table, sure bool, to wire.NodeID) Answer {
 	a := Answer{Store: i.Store, Generation: max(i.Generation, 1), Member: i.Store != "" && (i.InUse || len(i.First) > 0 || i.Generation > 1), First: i.First}
 	if !table.Ready() {
@@ -60,8 +59,8 @@ func (i Identity) Tell(table *cluster.Table, sure bool, to wire.NodeID) Answer {
 	return a
 }
 
-// firstStores returns the stores of the first generation that are in use: for who
-// has not written the founders' down.
+// firstStores returns the current stores of generation 1. It is the fallback for a node that has not recorded the
+// founders' stores.
 func firstStores(table *cluster.Table) map[wire.NodeID]string {
 	first := map[wire.NodeID]string{}
 	for _, o := range table.Nodes() {
@@ -72,7 +71,7 @@ func firstStores(table *cluster.Table) map[wire.NodeID]string {
 	return first
 }
 
-// Encode writes an answer as it travels between nodes.
+// Encode encodes the response for the network.
 func (a Answer) Encode() ([]byte, error) { return json.Marshal(a) }
 
 // DecodeAnswer reads what Encode wrote.
@@ -84,16 +83,15 @@ func DecodeAnswer(data []byte) (Answer, error) {
 	return a, nil
 }
 
-// Lacking says why a node that runs raft does not hear what the cluster has
-// decided, by what the others answer.
+// Lacking explains, from its peers' responses, why a node that runs raft has not yet received the cluster's state.
 func Lacking(others []wire.NodeID, answers map[wire.NodeID]Answer) string {
 	var lacking []string
 	for _, id := range others {
-		a, there := answers[id]
+		a, responded := answers[id]
 		switch {
 		case a.Sure:
 			return fmt.Sprintf("node %s is in touch with the cluster, which has not sent this one its data yet", id)
-		case !there:
+		case !responded:
 			lacking = append(lacking, fmt.Sprintf("node %s does not answer", id))
 		case !a.Member:
 			lacking = append(lacking, fmt.Sprintf("node %s has no data", id))

@@ -20,30 +20,29 @@ import (
 
 const (
 	fileName     = "store.json" // in the node's directory
-	secondDir    = "meta"       // where in it there is another one
+	metaDir      = "meta"       // the subdirectory with a second copy of the file
 	fileVersion  = 1
 	maxFileBytes = 1 << 20
 	idBytes      = 8
 )
 
-// Identity names the store in a node's directory, as store.json has it.
+// Identity identifies the store in a node's directory. It is the content of store.json.
 type Identity struct {
 	Version    int         `json:"v"`
 	Cluster    string      `json:"cluster"`
 	Node       wire.NodeID `json:"node"`
-	Store      string      `json:"store"`      // made at random, once
-	Generation uint32      `json:"generation"` // 1 is the node's first store; each lost disk makes it one more
+	Store      string      `json:"store"`      // a random ID that never changes
+	Generation uint32      `json:"generation"` // 1 for the node's first store; incremented for each lost disk
 
-	// First are the stores of the cluster's first nodes, once founding has begun.
-	// A store that came later has them from the node that let it in.
+	// First has the stores of the cluster's initial nodes, once the bootstrap has begun. A later store copies them from
+	// the node that admitted it.
 	First map[wire.NodeID]string `json:"first,omitempty"`
 
-	// InUse is written before raft runs for the first time. From then on missing
-	// data are lost data.
+	// InUse is set before raft runs for the first time. From then on, missing data counts as lost.
 	InUse bool `json:"in_use,omitempty"`
 
-	// GaveUp are the nodes that the operator has given up for ever, as said at the
-	// last start. They may have come back since, so it is done once.
+	// GaveUp lists the nodes that the operator declared permanently lost at the last start. The same declaration is
+	// applied only once, because those nodes may have rejoined since.
 	GaveUp []wire.NodeID `json:"gave_up,omitempty"`
 }
 
@@ -54,27 +53,27 @@ func New(cluster string, node wire.NodeID, generation uint32) Identity {
 	return Identity{Version: fileVersion, Cluster: cluster, Node: node, Store: hex.EncodeToString(id), Generation: generation}
 }
 
-// Directory is what a node finds where it keeps its data.
+// Directory describes the contents of a node's data directory.
 type Directory struct {
-	Identity Identity // without a Store when there is none
-	Second   Identity // the copy of it in meta, if that is of another store: the data do not belong together
-	Data     []string // which of the parts are there
-	Missing  []string // and which are not
+	Identity Identity // its Store is empty if the directory has no identity
+	Second   Identity // the copy in meta, set only if it names a different store, which means mixed data
+	Data     []string // the data subdirectories that hold files
+	Missing  []string // the data subdirectories that are missing or empty
 }
 
-// Whole tells whether the node has its memory. A directory from before stores
-// had identities has data alone.
+// Whole reports whether the directory has all the data of a store that has been in use. A directory from before stores
+// had IDs has data but no identity, and counts as whole.
 func (d *Directory) Whole() bool {
 	return len(d.Missing) == 0 && (d.Identity.Store == "" || d.Identity.InUse)
 }
 
-// parts are the directories that a node keeps what it must not lose in.
-func parts() []string { return []string{"log", "state", "meta"} }
+// dataDirs returns the subdirectories that hold a node's durable state.
+func dataDirs() []string { return []string{"log", "state", "meta"} }
 
-// Look reads a node's directory. It need not be there.
+// Look inspects a node's directory, which need not exist.
 func Look(fs vfs.FS, dir string) (Directory, error) {
 	var d Directory
-	for _, part := range parts() {
+	for _, part := range dataDirs() {
 		names, err := fs.List(fs.PathJoin(dir, part))
 		if err != nil && !errors.Is(err, os.ErrNotExist) {
 			return d, fmt.Errorf("look for data: %w", err)
@@ -92,7 +91,7 @@ func Look(fs vfs.FS, dir string) (Directory, error) {
 	if d.Identity, err = read(fs, dir); err != nil {
 		return d, err
 	}
-	second, err := read(fs, fs.PathJoin(dir, secondDir))
+	second, err := read(fs, fs.PathJoin(dir, metaDir))
 	switch {
 	case err != nil:
 		return d, err
@@ -104,7 +103,7 @@ func Look(fs vfs.FS, dir string) (Directory, error) {
 	return d, nil
 }
 
-// read returns the identity in a directory. It has no Store when there is none.
+// read returns the identity in a directory. Its Store is empty if the file does not exist.
 func read(fs vfs.FS, dir string) (id Identity, err error) {
 	path := fs.PathJoin(dir, fileName)
 	data, err := readFile(fs, path)
@@ -150,9 +149,8 @@ func decode(data []byte) (Identity, error) {
 	return id, nil
 }
 
-// Save writes the identity into a directory, whole or not at all, and returns
-// when it would survive a power cut. Of a store in use there is a second one in meta,
-// so that data which are copied without store.json still say whose they are.
+// Save writes the identity into a directory, atomically and durably. A store that is in use gets a second copy in meta,
+// so that data which is copied without store.json can still be identified.
 func (i Identity) Save(fs vfs.FS, dir string) error {
 	data, err := json.MarshalIndent(i, "", "  ")
 	if err != nil {
@@ -162,21 +160,21 @@ func (i Identity) Save(fs vfs.FS, dir string) error {
 	if err := smallfile.Replace(fs, dir, fileName, data); err != nil || !i.InUse {
 		return err
 	}
-	second := fs.PathJoin(dir, secondDir)
+	second := fs.PathJoin(dir, metaDir)
 	if err := fs.MkdirAll(second, 0o700); err != nil {
 		return fmt.Errorf("make %s: %w", second, err)
 	}
-	if err := raftlog.SyncDir(fs, dir); err != nil { // who opens meta takes it for one that is there to stay
+	if err := raftlog.SyncDir(fs, dir); err != nil { // the code that opens meta assumes that an existing directory is durable
 		return err
 	}
 	return smallfile.Replace(fs, second, fileName, data)
 }
 
-// PutAside moves all that a node wrote into a directory beside it, whose name it
-// returns; empty when there was nothing.
+// PutAside quarantines a node's data by moving it to a new subdirectory, lost-N. It returns that directory's path, or
+// "" if there was no data.
 func PutAside(fs vfs.FS, dir string) (string, error) {
 	var found []string
-	for _, name := range append(parts(), "stage", fileName) {
+	for _, name := range append(dataDirs(), "stage", fileName) {
 		if _, err := fs.Stat(fs.PathJoin(dir, name)); err == nil {
 			found = append(found, name)
 		}
@@ -196,16 +194,16 @@ func PutAside(fs vfs.FS, dir string) (string, error) {
 	}
 	for _, name := range found {
 		if err := fs.Rename(fs.PathJoin(dir, name), fs.PathJoin(aside, name)); err != nil {
-			_ = fs.Remove(aside) // if nothing is in it
+			_ = fs.Remove(aside) // succeeds only if it is still empty
 			return "", fmt.Errorf("put %s aside: %w", fs.PathJoin(dir, name), err)
 		}
 	}
 	return aside, errors.Join(raftlog.SyncDir(fs, aside), raftlog.SyncDir(fs, dir))
 }
 
-// Aside returns the directories that PutAside has made.
+// Aside returns the quarantine directories that PutAside has created.
 func Aside(fs vfs.FS, dir string) (paths []string) {
-	names, _ := fs.List(dir) // then there are none
+	names, _ := fs.List(dir) // an unreadable directory counts as empty
 	for _, name := range slices.Sorted(slices.Values(names)) {
 		if strings.HasPrefix(name, "lost-") {
 			paths = append(paths, fs.PathJoin(dir, name))

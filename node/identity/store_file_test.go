@@ -104,7 +104,7 @@ func TestSecondName(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(Directory{Identity: testIdentity(), Missing: parts()}, found); diff != "" {
+	if diff := cmp.Diff(Directory{Identity: testIdentity(), Missing: dataDirs()}, found); diff != "" {
 		t.Errorf("without the first (-want +got):\n%s", diff)
 	}
 
@@ -116,7 +116,7 @@ func TestSecondName(t *testing.T) {
 	if found, err = Look(fs, "data"); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(Directory{Identity: other, Second: testIdentity(), Missing: parts()}, found); diff != "" {
+	if diff := cmp.Diff(Directory{Identity: other, Second: testIdentity(), Missing: dataDirs()}, found); diff != "" {
 		t.Errorf("of two stores (-want +got):\n%s", diff)
 	}
 }
