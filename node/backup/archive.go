@@ -21,32 +21,32 @@ import (
 
 var errNewer = errors.New("it was written by a later version: upgrade this program")
 
-// ErrNone is the cause when a place has no backups.
+// ErrNone reports that a location has no backups, or not the requested one.
 var ErrNone = errors.New("there is no backup")
 
-// Archive is the backups in one place.
+// Archive is the set of backups in one location.
 type Archive struct {
-	place  Place
-	opts   Options
-	cipher cipher.AEAD // nil: nothing is encrypted
-	naming []byte      // the key of the hash that names chunks
-	told   sync.Map    // the names of files whose damage was told: a restore reads each several times
+	location Place
+	opts     Options
+	cipher   cipher.AEAD // nil if the archive is not encrypted
+	nameKey  []byte      // the HMAC key for chunk names
+	warned   sync.Map    // the damaged files that were already reported; a restore reads each several times
 }
 
-// Options are what an Archive stands on.
+// Options configure an Archive.
 type Options struct {
 	Wall clock.Wall
 	// Passphrase encrypts a new archive, and opens an encrypted one.
 	Passphrase string
-	// Make makes the archive if the place has none.
+	// Make creates the archive if the location has none.
 	Make bool
 	// AllowMissingShards permits creating and restoring a backup that lacks shards.
 	AllowMissingShards bool
 	// KeepFor is recorded in new backups: see [Manifest].
 	KeepFor time.Duration
-	// Cache may be that of an earlier Archive of the same location.
+	// Cache may be shared with an earlier Archive of the same location.
 	Cache *Cache
-	// Say is told sentences about progress, and about damage that was mended in passing.
+	// Say receives progress messages and warnings, such as about damage that a read has corrected.
 	Say func(format string, args ...any)
 }
 
@@ -61,12 +61,12 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 		opts.Say = func(string, ...any) {}
 	}
 	opts.Cache = cmp.Or(opts.Cache, new(Cache))
-	a := &Archive{place: place, opts: opts}
+	a := &Archive{location: place, opts: opts}
 	text, _, err := a.load(ctx, keyName)
 	if errors.Is(err, fs.ErrNotExist) {
-		return a, a.make(ctx)
+		return a, a.initialize(ctx)
 	}
-	var l lock
+	var l keyFile
 	if err == nil {
 		err = json.Unmarshal(text, &l)
 	}
@@ -77,13 +77,13 @@ func Open(ctx context.Context, place Place, opts Options) (*Archive, error) {
 		return nil, errors.New("these backups are not encrypted: omit the passphrase, or use another location for encrypted backups")
 	case l.Salt != nil && opts.Passphrase == "":
 		return nil, ErrEncrypted
-	case l.Salt != nil && !hmac.Equal(a.unlock(l.Salt), l.Check):
+	case l.Salt != nil && !hmac.Equal(a.deriveKeys(l.Salt), l.Check):
 		return nil, errors.New("wrong passphrase for these backups")
 	}
 	return a, nil
 }
 
-func (a *Archive) make(ctx context.Context) error {
+func (a *Archive) initialize(ctx context.Context) error {
 	switch ids, err := a.IDs(ctx); {
 	case err != nil:
 		return err
@@ -92,21 +92,21 @@ func (a *Archive) make(ctx context.Context) error {
 	case !a.opts.Make:
 		return ErrNone
 	}
-	var l lock
+	var l keyFile
 	if a.opts.Passphrase != "" {
 		l.Salt = []byte(rand.Text())
-		l.Check = a.unlock(l.Salt)
+		l.Check = a.deriveKeys(l.Salt)
 	}
 	text, _ := json.Marshal(l) // never fails
-	return a.place.Put(ctx, keyName, protect(text))
+	return a.location.Put(ctx, keyName, encodeParity(text))
 }
 
-func (a *Archive) load(ctx context.Context, name string) (content []byte, mended bool, _ error) {
-	file, err := a.place.Get(ctx, name)
+func (a *Archive) load(ctx context.Context, name string) (content []byte, repaired bool, _ error) {
+	file, err := a.location.Get(ctx, name)
 	if err != nil {
 		return nil, false, err
 	}
-	return unprotect(file)
+	return decodeParity(file)
 }
 
 // Chunk is the hash of a chunk.
@@ -116,7 +116,7 @@ const chunksDir = "chunks"
 
 // storedChunks returns the names of the chunks in the location.
 func (a *Archive) storedChunks(ctx context.Context) (map[string]bool, error) {
-	names, err := a.place.List(ctx, chunksDir)
+	names, err := a.location.List(ctx, chunksDir)
 	if err != nil {
 		return nil, fmt.Errorf("list the chunks: %w", err)
 	}
@@ -128,7 +128,7 @@ func (a *Archive) storedChunks(ctx context.Context) (map[string]bool, error) {
 }
 
 func (a *Archive) chunkOf(data []byte) Chunk {
-	h := hmac.New(sha256.New, a.naming)
+	h := hmac.New(sha256.New, a.nameKey)
 	h.Write(data)
 	return Chunk(h.Sum(nil))
 }

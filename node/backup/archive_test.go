@@ -89,7 +89,7 @@ func TestIncremental(t *testing.T) {
 			if gone, err := a.Prune(t.Context(), 1); err != nil || !slices.Equal(gone, []string{first.ID}) {
 				t.Errorf("pruned: %v, %v", gone, err)
 			}
-			if _, err := a.place.Get(t.Context(), first.Shards[0].Rows[0].name()); !errors.Is(err, fs.ErrNotExist) {
+			if _, err := a.location.Get(t.Context(), first.Shards[0].Rows[0].name()); !errors.Is(err, fs.ErrNotExist) {
 				t.Errorf("the old chunk: %v", err)
 			}
 			wantRows(t, a, all)
@@ -134,18 +134,18 @@ func TestFlippedByte(t *testing.T) {
 	m := create(t, a, rows{"one", "two"})
 	chunk := m.Shards[0].Rows[0].name()
 	for _, name := range []string{keyName, manifestsDir + "/" + m.ID, chunk} {
-		whole, _ := a.place.Get(t.Context(), name)
+		whole, _ := a.location.Get(t.Context(), name)
 		for i := range whole {
 			bad := bytes.Clone(whole)
 			bad[i] ^= 0x10
-			_ = a.place.Put(t.Context(), name, bad)
-			v, err := open(t, a.place, "").Verify(t.Context(), true)
-			if now, _ := a.place.Get(t.Context(), name); err != nil || len(v.Damaged) != 1 || v.Damaged[0].File != name || !bytes.Equal(now, whole) {
+			_ = a.location.Put(t.Context(), name, bad)
+			v, err := open(t, a.location, "").Verify(t.Context(), true)
+			if now, _ := a.location.Get(t.Context(), name); err != nil || len(v.Damaged) != 1 || v.Damaged[0].File != name || !bytes.Equal(now, whole) {
 				t.Fatalf("byte %d of %s: %+v, %v", i, name, v, err)
 			}
 		}
 	}
-	_ = a.place.Put(t.Context(), chunk, []byte("cut off"))
+	_ = a.location.Put(t.Context(), chunk, []byte("cut off"))
 	if v, err := a.Verify(t.Context(), true); err != nil || len(v.Damaged) != 1 || v.Damaged[0].State != Lost || !strings.Contains(v.Damaged[0].Of, "shard 7") {
 		t.Fatalf("%+v, %v", v, err)
 	}
@@ -156,9 +156,9 @@ func TestFlippedByte(t *testing.T) {
 func TestDamageIsToldOnce(t *testing.T) {
 	a := open(t, inMemory(), "")
 	chunk := create(t, a, rows{"one"}).Shards[0].Rows[0].name()
-	file, _ := a.place.Get(t.Context(), chunk)
+	file, _ := a.location.Get(t.Context(), chunk)
 	file[len(file)/2] ^= 0x10
-	_ = a.place.Put(t.Context(), chunk, file)
+	_ = a.location.Put(t.Context(), chunk, file)
 	told := 0
 	a.opts.Say = func(string, ...any) { told++ }
 	for range 3 {
@@ -170,18 +170,18 @@ func TestDamageIsToldOnce(t *testing.T) {
 }
 
 func FuzzFile(f *testing.F) {
-	f.Add(protect([]byte("tea")))
+	f.Add(encodeParity([]byte("tea")))
 	f.Add([]byte(`{"shards":[{"rows":["00"]}]}`))
 	f.Add(AppendRow(nil, []byte("key"), []byte("value")))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		_, _, _ = unprotect(data)
+		_, _, _ = decodeParity(data)
 		_, _ = decodeManifest(data)
 		_, _, _ = readFrame(bytes.NewReader(data))
 		_ = EachRow(data, func(key, _ []byte) error {
 			state.OwnerOf(key)
 			return nil
 		})
-		if back, mended, err := unprotect(protect(data)); err != nil || mended || !bytes.Equal(back, data) {
+		if back, mended, err := decodeParity(encodeParity(data)); err != nil || mended || !bytes.Equal(back, data) {
 			t.Errorf("%x is read as %x: %v", data, back, err)
 		}
 	})

@@ -17,10 +17,11 @@ type Admin struct {
 	Schedule     string                `json:"schedule,omitempty"` // the value of [SettingSchedule]
 }
 
-// CatalogOf returns what a backup saves of the meta group's table. The caller adds the shards and the time.
-// The level is the cluster's, so the previous version reads the backups of an upgrade that is held.
+// CatalogOf returns the part of the meta group's table that a backup saves. The caller adds the shards and the time.
+// The catalog has the cluster's format level, not the program's, so the previous version can read backups that were
+// made while an upgrade is held.
 func CatalogOf(t *cluster.Table) Catalog {
-	// A restore must not bring back a link after its sign-out.
+	// Omit the keys of sign-in links, so that a restore cannot revive one after its sign-out.
 	keys := slices.DeleteFunc(slices.Clone(t.OperatorKeys()), func(k cluster.OperatorKey) bool { return k.Link })
 	c := Catalog{
 		Cluster: t.ClusterID(), Level: cluster.ReachedLevel(t), Apps: t.Apps(), Meta: cluster.AppStateOf(t),

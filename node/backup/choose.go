@@ -57,11 +57,13 @@ func (a *Archive) Choose(ctx context.Context, clusterName, id string) (*Manifest
 	return a.readManifest(ctx, id)
 }
 
-// newest returns the last backup of a series, if the dates and the Raft indexes agree with that.
+// newest returns the last backup of a series. It returns a [ChoiceError] if the dates or the Raft indexes contradict
+// that choice.
 func (a *Archive) newest(v *Inventory, s *Series) (string, error) {
 	now := a.opts.Wall()
 	backups := s.Backups
-	// A backup does not name a misdated one before it if it is from another location or an earlier version.
+	// Skip future-dated backups that are behind another one. [Manifest.After] usually orders them, but it is missing
+	// from a backup that was copied from another location or made by an earlier version.
 	for len(backups) > 1 && InFuture(backups[len(backups)-1].ID, now) && aheadOfLast(backups) != nil {
 		backups = backups[:len(backups)-1]
 	}
@@ -95,8 +97,9 @@ func aheadOfLast(backups []*Manifest) *Manifest {
 	return nil
 }
 
-// isAhead reports whether a backup has later writes than another. Those of stopped nodes have no
-// indexes to compare, and two that began at about the same time may have taken their snapshots in either order.
+// isAhead reports whether m has later writes than other. It returns false if either is an offline backup, which has no
+// indexes to compare. It also returns false if the two overlapped in time, because they may have taken their snapshots
+// in either order.
 func (m *Manifest) isAhead(other *Manifest) bool {
 	concurrent := TimeOf(m.ID).Before(other.Time) && TimeOf(other.ID).Before(m.Time)
 	return !m.Offline && !other.Offline && !concurrent && other.isBehind(&m.Catalog)

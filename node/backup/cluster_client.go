@@ -14,14 +14,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Remote is a cluster over HTTP: a [Source] and a [Target]. It asks some node with the operator's key,
-// and returns the body of a good answer. It may ask again, and so call body again.
+// Remote is a [Source] and a [Target] that reaches a cluster over HTTP. The function sends a request to any node with
+// the operator's key, and returns the body of a successful response. It may retry, so body may be called more than
+// once.
 type Remote func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error)
 
 // The paths, all for POST.
 const (
 	PathCopy  = "/v1/cluster/backup"
-	PathFile  = "/v1/cluster/backup/file" // answers | 1 | content |, or | 0 | if no node has it
+	PathFile  = "/v1/cluster/backup/file" // responds with | 1 | content |, or | 0 | if no node has the file
 	PathDone  = "/v1/cluster/backup/done"
 	PathStep  = "/v1/cluster/restore"
 	PathRows  = "/v1/cluster/restore/rows"
@@ -32,12 +33,12 @@ func asJSON(v any) func(io.Writer) error {
 	return func(w io.Writer) error { return json.NewEncoder(w).Encode(v) }
 }
 
-func done(answer io.ReadCloser, err error) error {
+func discardResponse(response io.ReadCloser, err error) error {
 	if err != nil {
 		return err
 	}
-	_, _ = io.Copy(io.Discard, answer) // so that the connection is used again
-	return answer.Close()
+	_, _ = io.Copy(io.Discard, response) // drain the body, so that the connection can be reused
+	return response.Close()
 }
 
 // Copy implements Source.
@@ -47,30 +48,32 @@ func (r Remote) Copy(ctx context.Context, after []Shard) (io.ReadCloser, error) 
 
 // File implements Source.
 func (r Remote) File(ctx context.Context, f File) (io.ReadCloser, error) {
-	answer, err := r(ctx, PathFile, asJSON(f))
+	response, err := r(ctx, PathFile, asJSON(f))
 	if err != nil {
 		return nil, err
 	}
-	var there bool
-	if err := binary.Read(answer, binary.BigEndian, &there); !there {
-		return nil, errors.Join(cmp.Or(err, files.ErrAbsent), answer.Close())
+	var found bool
+	if err := binary.Read(response, binary.BigEndian, &found); !found {
+		return nil, errors.Join(cmp.Or(err, files.ErrAbsent), response.Close())
 	}
-	return answer, nil
+	return response, nil
 }
 
 var _ Finisher = Remote(nil)
 
 // Finish implements Finisher. If it fails, as on an older node, the cluster only keeps its logs longer.
 func (r Remote) Finish(ctx context.Context, at, previous time.Time) {
-	_ = done(r(ctx, PathDone, asJSON(map[string]time.Time{"time": at, "previous": previous})))
+	_ = discardResponse(r(ctx, PathDone, asJSON(map[string]time.Time{"time": at, "previous": previous})))
 }
 
 // Step implements Target.
-func (r Remote) Step(ctx context.Context, s Step) error { return done(r(ctx, PathStep, asJSON(s))) }
+func (r Remote) Step(ctx context.Context, s Step) error {
+	return discardResponse(r(ctx, PathStep, asJSON(s)))
+}
 
 // Rows implements Target.
 func (r Remote) Rows(ctx context.Context, app wire.AppID, rows []byte) error {
-	return done(r(ctx, PathRows+"?app="+url.QueryEscape(string(app)), func(w io.Writer) error {
+	return discardResponse(r(ctx, PathRows+"?app="+url.QueryEscape(string(app)), func(w io.Writer) error {
 		_, err := w.Write(rows)
 		return err
 	}))
@@ -78,5 +81,5 @@ func (r Remote) Rows(ctx context.Context, app wire.AppID, rows []byte) error {
 
 // Store implements Target.
 func (r Remote) Store(ctx context.Context, f File, write func(io.Writer) error) error {
-	return done(r(ctx, PathStore+"?"+url.Values{"app": {string(f.App)}, "id": {f.ID}}.Encode(), write))
+	return discardResponse(r(ctx, PathStore+"?"+url.Values{"app": {string(f.App)}, "id": {f.ID}}.Encode(), write))
 }

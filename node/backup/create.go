@@ -18,34 +18,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Source is a cluster of which a backup is made.
+// Source is a cluster that can be backed up.
 type Source interface {
-	// Copy returns its frames, with the entries after the given ones where its logs have them.
-	// Shard 0 stands for the meta group.
+	// Copy returns the cluster's data as a stream of frames. For each shard in after, it includes the log entries after
+	// that index, if the log still has them. Shard 0 stands for the meta group.
 	Copy(ctx context.Context, after []Shard) (io.ReadCloser, error)
-	// File returns what is in a file. It fails with files.ErrAbsent if no node has it.
+	// File returns a file's content. It fails with files.ErrAbsent if no node has it.
 	File(ctx context.Context, f File) (io.ReadCloser, error)
 }
 
 // Finisher is a [Source] that keeps log entries until a backup has stored them.
 type Finisher interface {
-	// Finish reports the time of a complete backup, and that of the one before it in its location, if any.
+	// Finish passes the source the time of a completed backup, and the time of the previous one in the same location,
+	// if any.
 	Finish(ctx context.Context, at, previous time.Time)
 }
 
 const (
-	// chunkBytes is how large chunks of rows are on average, and partBytes those of files.
+	// chunkBytes is the average size of a chunk of rows. partBytes is the size of a chunk of a file.
 	chunkBytes, partBytes = 256 << 10, 2 << 20
-	// sayEvery is how often progress is told.
-	sayEvery = 5 * time.Second
+	// progressInterval is the time between progress messages.
+	progressInterval = 5 * time.Second
 )
 
-// creation is a backup in the making.
+// creation is a backup in progress.
 type creation struct {
 	*Archive
-	m    Manifest
-	have map[string]bool // names of the chunks that the place has
-	said time.Time
+	m            Manifest
+	have         map[string]bool // the names of the chunks that the location already has
+	lastProgress time.Time
 
 	chunks  *batch
 	hasData bool // see [Catalog.isData]
@@ -53,14 +54,14 @@ type creation struct {
 
 // Create makes a backup. It reads everything, and stores what the archive does not have yet.
 func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
-	c := &creation{Archive: a, m: Manifest{ID: a.opts.Wall().UTC().Format(idLayout), KeepFor: a.opts.KeepFor}, said: time.Now()}
-	lease, err := a.acquire(ctx, writing, deleting)
+	c := &creation{Archive: a, m: Manifest{ID: a.opts.Wall().UTC().Format(idLayout), KeepFor: a.opts.KeepFor}, lastProgress: time.Now()}
+	lease, err := a.acquire(ctx, createLeaseDir, pruneLeaseDir)
 	if err != nil {
 		return nil, err
 	}
 	defer lease.release()
-	c.chunks = batchFor(a.place)
-	defer func() { _ = c.chunks.flush() }() // after a failure, the next backup need not write them again
+	c.chunks = batchFor(a.location)
+	defer func() { _ = c.chunks.flush() }() // keep the chunks after a failure, so that the next backup can reuse them
 	if c.have, err = a.storedChunks(ctx); err != nil {
 		return nil, err
 	}
@@ -68,14 +69,14 @@ func (a *Archive) Create(ctx context.Context, from Source) (*Manifest, error) {
 	if err != nil {
 		return nil, err
 	}
-	before, err := c.shards(ctx, from, inventory)
+	before, err := c.copyShards(ctx, from, inventory)
 	if err != nil {
 		return nil, err
 	}
 	if err := c.checkRebuilt(ctx, inventory); err != nil {
 		return nil, err
 	}
-	if err := c.files(ctx, from, before); err != nil {
+	if err := c.copyFiles(ctx, from, before); err != nil {
 		return nil, err
 	}
 	for _, earlier := range inventory.Of(&c.m.Catalog).Backups {
@@ -105,13 +106,13 @@ func (c *creation) commit(ctx context.Context, lease *lease) error {
 		return err
 	}
 	if err = lease.check(ctx); errors.Is(err, errLeaseLost) {
-		return errors.Join(err, c.place.Delete(ctx, name))
+		return errors.Join(err, c.location.Delete(ctx, name))
 	}
 	return err
 }
 
-// lastOf reads the last backup of a series. If there is none, or it cannot be read, the result is empty:
-// that is all the more reason for a new one.
+// lastOf reads the last backup of a series. It returns an empty manifest if there is none or it is unreadable, because
+// a damaged backup must not prevent a new one.
 func (c *creation) lastOf(ctx context.Context, s *Series) *Manifest {
 	if len(s.Backups) > 0 {
 		if m, err := c.readManifest(ctx, s.last().ID); err == nil {
@@ -121,9 +122,10 @@ func (c *creation) lastOf(ctx context.Context, s *Series) *Manifest {
 	return new(Manifest)
 }
 
-// shards stores all shards, and returns the cluster's previous backup. Only the response says which
-// cluster the source is, so a wrong guess of that backup costs a second request.
-func (c *creation) shards(ctx context.Context, from Source, v *Inventory) (*Manifest, error) {
+// copyShards stores all shards, and returns the cluster's previous backup. The request depends on that backup, but only
+// the response identifies the cluster. So copyShards guesses the location's latest backup, and repeats the request if
+// that belongs to another cluster.
+func (c *creation) copyShards(ctx context.Context, from Source, v *Inventory) (*Manifest, error) {
 	guess := new(Series)
 	if len(v.ids) > 0 {
 		guess = v.Containing(v.ids[len(v.ids)-1])
@@ -147,7 +149,7 @@ func (c *creation) shards(ctx context.Context, from Source, v *Inventory) (*Mani
 	}
 	c.m.Base = before.ID
 	for i := range c.m.Shards {
-		if err := c.shard(ctx, r, &c.m.Shards[i]); err != nil {
+		if err := c.copyShard(ctx, r, &c.m.Shards[i]); err != nil {
 			return nil, fmt.Errorf("shard %d: %w", c.m.Shards[i].Shard, err)
 		}
 	}
@@ -178,7 +180,7 @@ func (c *creation) openCopy(ctx context.Context, from Source, before *Manifest) 
 	return r, nil
 }
 
-func (c *creation) shard(ctx context.Context, r io.Reader, s *Shard) error {
+func (c *creation) copyShard(ctx context.Context, r io.Reader, s *Shard) error {
 	var rows, entries []byte
 	for {
 		kind, content, err := readFrame(r)
@@ -198,7 +200,8 @@ func (c *creation) shard(ctx context.Context, r io.Reader, s *Shard) error {
 			err = EachRow(content, func(key, value []byte) (err error) {
 				c.noteFile(key, value)
 				c.hasData = c.hasData || c.m.isData(key, value)
-				// Where a chunk ends depends on that row alone, so a change makes no other chunk a new one.
+				// Chunk boundaries depend only on the row at the boundary, so a change to one row leaves the other
+				// chunks unchanged.
 				if rows = AppendRow(rows, key, value); xxhash.Sum64(key)%chunkBytes < uint64(len(key)+len(value)) || len(rows) > partBytes {
 					rows, err = rows[:0], c.store(ctx, rows, &s.Rows)
 				}
@@ -211,15 +214,15 @@ func (c *creation) shard(ctx context.Context, r io.Reader, s *Shard) error {
 	}
 }
 
-// store adds a chunk to a list, and to the archive if that lacks it.
+// store appends the hash of data to list, and writes the chunk unless the archive already has it.
 func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error {
 	if len(data) == 0 {
 		return nil
 	}
 	chunk := c.chunkOf(data)
 	*list = append(*list, chunk)
-	if c.m.Bytes += int64(len(data)); time.Since(c.said) > sayEvery {
-		c.said = time.Now()
+	if c.m.Bytes += int64(len(data)); time.Since(c.lastProgress) > progressInterval {
+		c.lastProgress = time.Now()
 		c.opts.Say("%d MiB read, %d MiB written", c.m.Bytes>>20, c.m.Added>>20)
 	}
 	if c.have[chunk.name()] {
@@ -232,7 +235,7 @@ func (c *creation) store(ctx context.Context, data []byte, list *[]Chunk) error 
 	return err
 }
 
-// noteFile notes the files that a row names, if they are on the nodes' disks.
+// noteFile adds the files that a row refers to, if they are on the nodes' disks, to the manifest.
 func (c *creation) noteFile(key, value []byte) {
 	for at, content := range files.InRow(key, value) {
 		if content.Bucket == "" {
@@ -241,8 +244,8 @@ func (c *creation) noteFile(key, value []byte) {
 	}
 }
 
-// files stores the files that the backup before does not have.
-func (c *creation) files(ctx context.Context, from Source, before *Manifest) error {
+// copyFiles stores the files that the previous backup does not have.
+func (c *creation) copyFiles(ctx context.Context, from Source, before *Manifest) error {
 	known := map[Chunk][]Chunk{}
 	for _, f := range before.Files {
 		if !f.Lost && !slices.ContainsFunc(f.Parts, func(part Chunk) bool { return !c.have[part.name()] }) {
@@ -255,7 +258,7 @@ func (c *creation) files(ctx context.Context, from Source, before *Manifest) err
 			c.m.Bytes += f.Size
 			continue
 		}
-		err := c.file(ctx, from, f)
+		err := c.copyFile(ctx, from, f)
 		if f.Lost = errors.Is(err, files.ErrAbsent); f.Lost {
 			c.opts.Say("file %s of app %s is not in the backup: no node has it", f.ID, f.App)
 		} else if err != nil {
@@ -265,7 +268,7 @@ func (c *creation) files(ctx context.Context, from Source, before *Manifest) err
 	return nil
 }
 
-func (c *creation) file(ctx context.Context, from Source, f *File) error {
+func (c *creation) copyFile(ctx context.Context, from Source, f *File) error {
 	r, err := from.File(ctx, *f)
 	if err != nil {
 		return err

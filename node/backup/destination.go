@@ -15,21 +15,22 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// Place is where backups are kept. Names have slashes.
+// Place is a backup location: a store of objects whose names are slash-separated paths.
 type Place interface {
-	// Put returns when the whole object would survive a power cut.
+	// Put stores an object atomically and durably.
 	Put(ctx context.Context, name string, data []byte) error
-	// Get fails with fs.ErrNotExist for an object that is not there.
+	// Get returns an object's content, or fs.ErrNotExist if the object does not exist.
 	Get(ctx context.Context, name string) ([]byte, error)
 	// List returns the names under a directory.
 	List(ctx context.Context, dir string) ([]string, error)
 	Delete(ctx context.Context, name string) error
 }
 
-// maxObjectBytes bounds what is read into memory; a manifest is the large one.
+// maxObjectBytes bounds the size of an object that is read into memory. Manifests are the largest.
 const maxObjectBytes = 1 << 30
 
-// At returns the place with a name: a directory, or s3://bucket/prefix with AWS's variables of the environment.
+// At returns the location for a directory path or an s3://bucket/prefix URL. S3 is configured by the AWS environment
+// variables.
 func At(name string, getenv func(string) string) (Place, error) {
 	if rest, ok := strings.CutPrefix(name, "s3://"); ok {
 		return newBucket(rest, getenv, nil)
@@ -40,14 +41,14 @@ func At(name string, getenv func(string) string) (Place, error) {
 	return Directory{vfs.Default, name}, nil
 }
 
-// Directory is a place on a file system.
+// Directory is a location on a file system.
 type Directory struct {
 	FS   vfs.FS
 	Path string
 }
 
-// unfinished ends the name of a file while it is written.
-const unfinished = ".new"
+// tempSuffix ends the name of a file while it is being written.
+const tempSuffix = ".new"
 
 // Put implements Place.
 func (d Directory) Put(ctx context.Context, name string, data []byte) error {

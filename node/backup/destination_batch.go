@@ -16,10 +16,11 @@ import (
 // system's journal hundreds of times a second, and delay the log of a node on the same disk.
 const batchFiles = 32
 
-// batch writes objects that must survive a power cut only after finish. Each has its name only once it is whole on the disk.
+// batch writes objects that become durable only when finish returns. Each file is renamed to its final name only after
+// it is synced.
 type batch struct {
-	place Place
-	dir   *Directory // nil: the place has no syncs to share
+	location Place
+	dir      *Directory // nil if the location is not a directory; each put is then durable by itself
 
 	open    []openFile
 	parents map[string]bool
@@ -31,14 +32,14 @@ type openFile struct {
 }
 
 func batchFor(place Place) *batch {
-	b := &batch{place: place, parents: map[string]bool{}}
+	b := &batch{location: place, parents: map[string]bool{}}
 	if d, ok := place.(Directory); ok {
 		b.dir = &d
 	}
 	return b
 }
 
-// keep has finish make an object durable that an interrupted batch may have left.
+// keep makes finish sync the directory of an object. An interrupted batch may have renamed the file without that sync.
 func (b *batch) keep(name string) {
 	if d := b.dir; d != nil {
 		b.parents[d.FS.PathDir(d.FS.PathJoin(d.Path, name))] = true
@@ -48,13 +49,13 @@ func (b *batch) keep(name string) {
 func (b *batch) put(ctx context.Context, name string, data []byte) error {
 	d := b.dir
 	if d == nil {
-		return b.place.Put(ctx, name, data)
+		return b.location.Put(ctx, name, data)
 	}
 	target := d.FS.PathJoin(d.Path, name)
 	if err := d.makeDir(d.FS.PathDir(target)); err != nil {
 		return err
 	}
-	path := target + "." + rand.Text()[:8] + unfinished
+	path := target + "." + rand.Text()[:8] + tempSuffix
 	f, err := d.FS.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return err
@@ -62,7 +63,7 @@ func (b *batch) put(ctx context.Context, name string, data []byte) error {
 	b.keep(name)
 	b.open = append(b.open, openFile{f, path, target})
 	if _, err = f.Write(data); err == nil {
-		_, err = f.SyncTo(int64(len(data))) // only starts the writing
+		_, err = f.SyncTo(int64(len(data))) // starts the writeback without waiting for it
 	}
 	if err = errors.Join(err, d.inherit(path)); err != nil {
 		return errors.Join(err, b.discard())
@@ -73,7 +74,7 @@ func (b *batch) put(ctx context.Context, name string, data []byte) error {
 	return b.flush()
 }
 
-// flush syncs the open files, and then gives them their names.
+// flush syncs the open files, and renames them to their final names.
 func (b *batch) flush() (err error) {
 	files := b.open
 	b.open = nil
@@ -101,7 +102,7 @@ func (b *batch) finish() error {
 	return err
 }
 
-// discard deletes the files that have no name yet.
+// discard deletes the temporary files.
 func (b *batch) discard() (err error) {
 	for _, f := range b.open {
 		err = errors.Join(err, f.Close(), b.dir.FS.Remove(f.path))

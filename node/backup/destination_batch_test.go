@@ -17,7 +17,7 @@ func TestBatchNamesOnlyWholeFiles(t *testing.T) {
 		left := Directory{fs.CrashClone(vfs.CrashCloneCfg{}), "/backups"}
 		names, _ := left.List(t.Context(), "chunks")
 		for _, name := range names {
-			if data, _ := left.Get(t.Context(), name); strings.HasSuffix(name, unfinished) {
+			if data, _ := left.Get(t.Context(), name); strings.HasSuffix(name, tempSuffix) {
 				continue
 			} else if string(data) != name {
 				t.Errorf("%s has %q", name, data)

@@ -12,13 +12,13 @@ import (
 	"github.com/quorate/quorate/node/internal/objectstore"
 )
 
-// bucket is a place in a store that speaks S3.
+// bucket is a location in an S3-compatible object store.
 type bucket struct {
 	store  *objectstore.Bucket
 	prefix string
 }
 
-// newBucket opens "bucket/prefix". A nil transport is the network.
+// newBucket opens "bucket/prefix". A nil transport selects the default one.
 func newBucket(where string, getenv func(string) string, transport http.RoundTripper) (Place, error) {
 	name, prefix, _ := strings.Cut(strings.TrimRight(where, "/")+"/", "/")
 	o := objectstore.Options{

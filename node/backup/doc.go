@@ -1,20 +1,21 @@
-// Package backup takes what a cluster holds into a directory or an S3 bucket, and puts it into
-// another cluster.
+// Package backup saves a cluster's data to a directory or an S3 bucket, and restores it into another cluster. A
+// location contains:
 //
-//	key              how the rest is encrypted, if it is
+//	key              the encryption parameters, if any
 //	backups/ID       a [Manifest]: the apps, and the chunks of each shard and file
-//	chunks/ab/ab…    rows, entries of raft logs or parts of files, named by their hash
-//	running/…        who is writing or deleting just now
+//	chunks/ab/ab…    rows, raft log entries or parts of files, named by their hash
+//	running/…        the leases of running backups and prunes
 //
-// What always holds:
+// Invariants:
 //
-//   - A backup is there when its manifest is, which is written last. Each one is whole: it
-//     shares chunks with others, and needs none of their manifests.
-//   - A location may hold the backups of several clusters. A prune deletes those of one, and no chunk
-//     that any other needs.
+//   - A backup exists once its manifest does, and the manifest is written last. Backups share chunks, but none depends
+//     on another's manifest.
+//   - A location may hold the backups of several clusters. A prune deletes those of one, and no chunk that any other
+//     needs.
 //   - A cluster's backups are ordered by when they were made, even if a wrong clock dated some.
-//   - Each shard is saved as it was at one entry, and no row is between two shards meanwhile.
-//   - What is read is checked against its hash. Damage within one sixteenth of a file is mended.
-//   - A restore goes through the raft logs, so the two clusters need not be alike. An app
-//     appears when all of it is there.
+//   - Each shard is saved as of one log entry, while no row is in transit between two shards.
+//   - Everything that is read is checked against its hash. Parity corrects damage that is confined to one of a file's
+//     17 stripes.
+//   - A restore goes through the raft logs, so the two clusters may have different nodes and shards. An app becomes
+//     visible only when it is completely restored.
 package backup

@@ -18,24 +18,25 @@ const keyRounds = 600_000 // of PBKDF2 with SHA-512
 // ErrEncrypted is the cause when encrypted backups are opened without a passphrase.
 var ErrEncrypted = errors.New("these backups are encrypted, and no passphrase was given")
 
-// lock is what the file "key" has.
-type lock struct {
-	Salt  []byte `json:"salt,omitempty"`  // none: nothing is encrypted
-	Check []byte `json:"check,omitempty"` // follows from the passphrase, beside the keys
+// keyFile is the content of the file "key".
+type keyFile struct {
+	Salt  []byte `json:"salt,omitempty"`  // empty if the archive is not encrypted
+	Check []byte `json:"check,omitempty"` // derived together with the keys; verifies the passphrase
 }
 
-// unlock makes the keys, and returns what shows that they are the right ones. Nothing here fails with these sizes.
-func (a *Archive) unlock(salt []byte) (check []byte) {
+// deriveKeys derives the archive's keys from the passphrase, and returns the check value. The ignored errors cannot
+// occur with these key sizes.
+func (a *Archive) deriveKeys(salt []byte) (check []byte) {
 	keys, _ := pbkdf2.Key(sha512.New, a.opts.Passphrase, salt, keyRounds, sha512.Size)
 	block, _ := aes.NewCipher(keys[:32])
 	a.cipher, _ = cipher.NewGCMWithRandomNonce(block)
-	a.naming = keys[32:56]
+	a.nameKey = keys[32:56]
 	return keys[56:]
 }
 
 // write compresses, encrypts and stores, and returns the size of the file.
 func (a *Archive) write(ctx context.Context, name string, data []byte) (int, error) {
-	return a.writeWith(ctx, a.place.Put, name, data)
+	return a.writeWith(ctx, a.location.Put, name, data)
 }
 
 func (a *Archive) writeWith(ctx context.Context, put func(context.Context, string, []byte) error, name string, data []byte) (int, error) {
@@ -43,26 +44,26 @@ func (a *Archive) writeWith(ctx context.Context, put func(context.Context, strin
 	if a.cipher != nil {
 		data = a.cipher.Seal(nil, nil, data, []byte(name))
 	}
-	file := protect(data)
+	file := encodeParity(data)
 	if err := put(ctx, name, file); err != nil {
 		return 0, fmt.Errorf("write %s: %w", name, err)
 	}
 	return len(file), nil
 }
 
-// read returns what write was given.
+// read is the inverse of write. It warns once about each file whose damage it has corrected.
 func (a *Archive) read(ctx context.Context, name string) ([]byte, error) {
-	data, mended, err := a.load(ctx, name)
+	data, repaired, err := a.load(ctx, name)
 	if err == nil {
 		data, err = a.unpack(name, data)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", name, err)
 	}
-	if !mended {
+	if !repaired {
 		return data, nil
 	}
-	if _, again := a.told.LoadOrStore(name, true); !again {
+	if _, again := a.warned.LoadOrStore(name, true); !again {
 		a.opts.Say("%s is damaged but was still readable: repair it with \"quorate backup verify --repair\"", name)
 	}
 	return data, nil

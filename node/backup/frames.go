@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// What a cluster hands over is frames, | length, 4 | kind, 1 | content |: the catalog, and then for each
-// of its shards rows, entries and an end.
+// A cluster sends a backup as frames: | length, 4 | kind, 1 | content |. The catalog comes first. Each shard in it
+// follows, as rows, log entries and an end frame.
 const (
 	FrameCatalog = 'C' // JSON
 	FrameRows    = 'R' // see AppendRow
-	FrameEntries = 'L' // as rows whose key is the index
-	FrameEnd     = 'E' // | 1 if the entries are all that were asked for |
-	FrameError   = 'X' // text, in place of any other
+	FrameEntries = 'L' // log entries, encoded as rows whose key is the index
+	FrameEnd     = 'E' // one byte: 1 if all requested entries were sent
+	FrameError   = 'X' // an error text; may replace any other frame
 )
 
 // MaxFrameBytes bounds a frame, and the rows of one request of a restore.
@@ -53,7 +53,7 @@ func readFrame(r io.Reader) (kind byte, content []byte, _ error) {
 // AppendRow appends | length | key | length | value |.
 func AppendRow(b, key, value []byte) []byte { return bin.AppendString(bin.AppendString(b, key), value) }
 
-// EachRow calls f with what AppendRow wrote.
+// EachRow calls f for each row that AppendRow has appended to b.
 func EachRow(b []byte, f func(key, value []byte) error) error {
 	for in := bin.NewReader(b); in.Len() > 0; {
 		key, value := in.Bytes(), in.Bytes()

@@ -57,7 +57,7 @@ func (s *Series) disks() (all []string) {
 	return all
 }
 
-// sort turns the order of ids into the order of creation.
+// sort reorders the backups from ID order into creation order, using [Manifest.After].
 func (s *Series) sort() {
 	var sorted []*Manifest
 	for _, m := range slices.Backward(s.Backups) {
@@ -89,7 +89,8 @@ func (v *Inventory) Containing(id string) *Series {
 	return v.find(func(s *Series) bool { return s.index(id) >= 0 })
 }
 
-// after returns the backups that a cluster made after one, followed by those of later clusters with its name.
+// after returns the backups that the same cluster made after the given one, followed by the backups of later clusters
+// with the same name.
 func (v *Inventory) after(id string) (later []*Manifest) {
 	var from *Manifest
 	for _, s := range v.Clusters {
@@ -121,7 +122,7 @@ func (a *Archive) Inventory(ctx context.Context) (*Inventory, error) {
 	for _, id := range ids {
 		if summaries[id] == nil {
 			switch m, err := a.readManifest(ctx, id); {
-			case errors.Is(err, fs.ErrNotExist) && !a.lists(ctx, id): // pruned meanwhile
+			case errors.Is(err, fs.ErrNotExist) && !a.mayExist(ctx, id): // pruned meanwhile
 				continue
 			case err != nil:
 				v.Unreadable[id] = err
@@ -142,8 +143,8 @@ func (a *Archive) Inventory(ctx context.Context) (*Inventory, error) {
 	return v, ctx.Err()
 }
 
-// lists reports whether the location still lists a backup, or may.
-func (a *Archive) lists(ctx context.Context, id string) bool {
+// mayExist reports whether the location still lists a backup. It returns true if the listing fails.
+func (a *Archive) mayExist(ctx context.Context, id string) bool {
 	ids, err := a.IDs(ctx)
 	return err != nil || slices.Contains(ids, id)
 }

@@ -14,35 +14,35 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// A backup in progress relies on chunks that no manifest names yet, so nobody may delete meanwhile. Each
-// side writes its lease first and then looks for the other's: two that begin at once both stop.
+// A backup in progress relies on chunks that no manifest names yet, so no prune may run meanwhile. Each side writes its
+// lease first, and then checks for the other's. If both begin at once, both stop.
 const (
-	writing  = "running/create"
-	deleting = "running/prune"
-	// renewEvery is how often a lease is written again.
-	renewEvery = time.Minute
-	// leaseLife is how far from now, in either direction, the time of a lease may be.
-	leaseLife = 5 * renewEvery
+	createLeaseDir = "running/create"
+	pruneLeaseDir  = "running/prune"
+	// renewInterval is how often a lease is rewritten.
+	renewInterval = time.Minute
+	// leaseTTL is how far a lease's timestamp may be from now, in either direction, before the lease is expired.
+	leaseTTL = 5 * renewInterval
 )
 
-// ErrBusy is the cause when somebody else is at work in the archive.
+// ErrBusy reports that another process holds a conflicting lease on the archive.
 var ErrBusy = errors.New("another process is writing or deleting backups there, or was in the last five minutes")
 
 var errLeaseLost = errors.New("another process took this one for dead, and may have changed the backups meanwhile: check the clocks of the machines that use this location, and try again")
 
-// lease is a file that says that this process is at work. A process with another clock may take it
-// for expired. It then deletes the file before anything else, which [lease.check] notices.
+// lease is a file that marks this process as active in the location. A process with a different clock may consider it
+// expired. That process deletes the file before it changes anything else, which [lease.check] detects.
 type lease struct {
-	place   Place
-	name    string
-	release func()
+	location Place
+	name     string
+	release  func()
 }
 
 func (l *lease) check(ctx context.Context) error {
 	if mutant.On(mutant.BackupOutlivesLease) {
 		return nil
 	}
-	_, err := l.place.Get(ctx, l.name)
+	_, err := l.location.Get(ctx, l.name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return errLeaseLost
 	}
@@ -51,28 +51,28 @@ func (l *lease) check(ctx context.Context) error {
 
 // acquire takes a lease of one kind, unless there is one of the other kind.
 func (a *Archive) acquire(ctx context.Context, own, other string) (*lease, error) {
-	l := &lease{place: a.place, name: own + "/" + rand.Text()}
-	write := func() error { return a.place.Put(ctx, l.name, []byte(a.opts.Wall().UTC().Format(idLayout))) }
+	l := &lease{location: a.location, name: own + "/" + rand.Text()}
+	write := func() error { return a.location.Put(ctx, l.name, []byte(a.opts.Wall().UTC().Format(idLayout))) }
 	if err := write(); err != nil {
 		return nil, fmt.Errorf("write %s: %w", l.name, err)
 	}
 	working, stop := context.WithCancel(ctx)
 	var renewing sync.WaitGroup
 	renewing.Go(func() {
-		for clock.Sleep(working, renewEvery) == nil {
+		for clock.Sleep(working, renewInterval) == nil {
 			if l.check(working) == nil {
-				_ = write() // the work itself fails then
+				_ = write() // if the location is unwritable, the backup or prune fails too
 			}
 		}
 	})
 	l.release = func() {
 		stop()
 		renewing.Wait()
-		_ = a.place.Delete(context.WithoutCancel(ctx), l.name) // otherwise it expires
+		_ = a.location.Delete(context.WithoutCancel(ctx), l.name) // otherwise it expires
 	}
 	expired, err := a.expiredLeases(ctx, other)
 	for _, name := range expired {
-		if failed := a.place.Delete(ctx, name); !errors.Is(failed, fs.ErrNotExist) {
+		if failed := a.location.Delete(ctx, name); !errors.Is(failed, fs.ErrNotExist) {
 			err = errors.Join(err, failed)
 		}
 	}
@@ -83,22 +83,22 @@ func (a *Archive) acquire(ctx context.Context, own, other string) (*lease, error
 	return l, nil
 }
 
-// Writes tells whether somebody is making a backup.
+// Writes reports whether a backup is in progress in the location.
 func (a *Archive) Writes(ctx context.Context) bool {
-	_, err := a.expiredLeases(ctx, writing)
+	_, err := a.expiredLeases(ctx, createLeaseDir)
 	return errors.Is(err, ErrBusy)
 }
 
 // expiredLeases returns the leases of a kind, or [ErrBusy] if one has not expired.
 func (a *Archive) expiredLeases(ctx context.Context, kind string) (expired []string, _ error) {
-	names, err := a.place.List(ctx, kind)
+	names, err := a.location.List(ctx, kind)
 	for _, name := range names {
-		text, err := a.place.Get(ctx, name)
+		text, err := a.location.Get(ctx, name)
 		switch {
-		case errors.Is(err, fs.ErrNotExist), strings.HasSuffix(name, unfinished):
+		case errors.Is(err, fs.ErrNotExist), strings.HasSuffix(name, tempSuffix):
 		case err != nil:
 			return nil, err
-		case a.opts.Wall().Sub(TimeOf(string(text))).Abs() < leaseLife:
+		case a.opts.Wall().Sub(TimeOf(string(text))).Abs() < leaseTTL:
 			return nil, ErrBusy
 		default:
 			expired = append(expired, name)
@@ -110,8 +110,8 @@ func (a *Archive) expiredLeases(ctx context.Context, kind string) (expired []str
 // CheckWritable writes a small file to the location, and deletes it.
 func (a *Archive) CheckWritable(ctx context.Context) error {
 	name := "running/check/" + rand.Text()
-	if err := a.place.Put(ctx, name, []byte(name)); err != nil {
+	if err := a.location.Put(ctx, name, []byte(name)); err != nil {
 		return err
 	}
-	return a.place.Delete(ctx, name)
+	return a.location.Delete(ctx, name)
 }

@@ -19,14 +19,14 @@ const (
 	idLayout     = "20060102T150405.000Z"
 )
 
-// Manifest is one backup.
+// Manifest describes one backup.
 type Manifest struct {
-	ID string `json:"id"` // when it began, so that ids sort as times do
+	ID string `json:"id"` // the start time, in a format that sorts chronologically
 	Catalog
 	Files []File `json:"files,omitempty"`
-	Base  string `json:"base,omitempty"` // the backup at which the shards' Entries begin; empty: some lack them
+	Base  string `json:"base,omitempty"` // the backup at which the shards' Entries begin; empty if some shard lacks them
 	Bytes int64  `json:"bytes"`          // of rows, entries and files
-	Added int64  `json:"added"`          // bytes that the place did not have yet
+	Added int64  `json:"added"`          // bytes that this backup added to the location
 
 	// After names the cluster's backups that were in the location already, but have later dates.
 	After []string `json:"after,omitempty"`
@@ -34,22 +34,23 @@ type Manifest struct {
 	KeepFor time.Duration `json:"keep_for,omitempty"`
 }
 
-// Catalog is what a cluster says of itself before its rows.
+// Catalog is the metadata that a cluster sends before its rows.
 type Catalog struct {
 	Cluster string        `json:"cluster"`
-	Level   uint32        `json:"level"` // the format level that reads all of it
+	Level   uint32        `json:"level"` // the format level that is needed to read the backup
 	Time    time.Time     `json:"time"`
 	Apps    []cluster.App `json:"apps"`
 	Shards  []Shard       `json:"shards"`
 
 	// Meta has the cluster's settings. It is nil in backups below format level 12.
 	Meta *cluster.AppState `json:"meta,omitempty"`
-	// Changes are all those of apps and settings after the index ChangesAfter. If that is 0, they are unknown.
+	// Changes lists every change to apps and settings after the index ChangesAfter. If ChangesAfter is 0, the changes
+	// are unknown.
 	Changes      []cluster.AppChange `json:"changes,omitempty"`
 	ChangesAfter uint64              `json:"changes_after,omitempty"`
 
-	// Disks are hashes of the names of the nodes' disks, which tell clusters of the same name apart.
-	// Backups of earlier versions have neither these nor Admin.
+	// Disks has hashes of the nodes' store IDs, which distinguish clusters with the same name. Backups from earlier
+	// versions have neither Disks nor Admin.
 	Disks []string `json:"disks,omitempty"`
 	Admin *Admin   `json:"admin,omitempty"`
 
@@ -67,7 +68,7 @@ func (c *Catalog) MissingIDs() (ids []wire.ShardID) {
 	return ids
 }
 
-// warnIfIncomplete says which shards a backup lacks.
+// warnIfIncomplete warns about each shard that a backup lacks.
 func (a *Archive) warnIfIncomplete(m *Manifest) {
 	for _, s := range m.Missing {
 		a.opts.Say("warning: backup %s lacks shard %d (slots %d-%d), which had about %.3g%% of the conversations, users and objects",
@@ -83,20 +84,20 @@ type Shard struct {
 	Index uint64    `json:"index"`
 
 	Rows    []Chunk `json:"rows,omitempty"`
-	Entries []Chunk `json:"entries,omitempty"` // of its log, since the backup before
+	Entries []Chunk `json:"entries,omitempty"` // the log entries since the previous backup
 }
 
-// File is one that somebody has sent.
+// File is an uploaded file.
 type File struct {
 	App   wire.AppID `json:"app"`
-	ID    string     `json:"id"` // of its object
+	ID    string     `json:"id"` // the ID of the file's object
 	Sum   Chunk      `json:"sum"`
 	Size  int64      `json:"size"`
 	Parts []Chunk    `json:"parts,omitempty"`
 	Lost  bool       `json:"lost,omitempty"` // no node had it
 }
 
-// chunks yields all chunks, each with what it is a part of.
+// chunks yields every chunk, with a description of the shard or file that it belongs to.
 func (m *Manifest) chunks(yield func(Chunk, string) bool) {
 	for _, s := range m.Shards {
 		for _, c := range slices.Concat(s.Rows, s.Entries) {
@@ -130,7 +131,7 @@ func (m *Manifest) checkChunks(stored map[string]bool) error {
 	return nil
 }
 
-// TimeOf returns when a backup began; the zero time for what is no id.
+// TimeOf returns when a backup began, or the zero time if id is not a backup ID.
 func TimeOf(id string) time.Time {
 	t, _ := time.Parse(idLayout, id)
 	return t
@@ -138,7 +139,7 @@ func TimeOf(id string) time.Time {
 
 // IDs returns the ids of all backups, sorted by their dates.
 func (a *Archive) IDs(ctx context.Context) (ids []string, _ error) {
-	names, err := a.place.List(ctx, manifestsDir)
+	names, err := a.location.List(ctx, manifestsDir)
 	if err != nil {
 		return nil, fmt.Errorf("list the backups: %w", err)
 	}
@@ -151,7 +152,7 @@ func (a *Archive) IDs(ctx context.Context) (ids []string, _ error) {
 	return ids, nil
 }
 
-// Manifest reads a backup's; without an id that of the newest one, as [Archive.Choose] finds it.
+// Manifest reads a backup's manifest. If id is empty, it reads the newest one, as [Archive.Choose] does.
 func (a *Archive) Manifest(ctx context.Context, id string) (*Manifest, error) {
 	if id == "" {
 		return a.Choose(ctx, "", "")
@@ -201,7 +202,7 @@ func (a *Archive) Rows(ctx context.Context, m *Manifest, f func(key, value []byt
 	return nil
 }
 
-// Mentions counts the entries in a backup's logs that have an id anywhere.
+// Mentions counts the log entries in a backup that contain id as a substring.
 func (a *Archive) Mentions(ctx context.Context, m *Manifest, id string) (count int, err error) {
 	for i := 0; err == nil && i < len(m.Shards); i++ {
 		err = a.rowsIn(ctx, m.Shards[i].Entries, func(_, entry []byte) error {

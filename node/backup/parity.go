@@ -8,11 +8,11 @@ import (
 	"slices"
 )
 
-// Each file is 17 stripes of one size, each followed by its CRC-32. The first 16 have
+// Each file consists of 17 stripes of equal size, each followed by its CRC-32. The first 16 together hold
 //
 //	| version, 1 | length, 4 | content | zeros |
 //
-// and the last one is their XOR, so that any one of them can be made of the others.
+// The last stripe is their XOR, so any one stripe can be rebuilt from the others.
 const (
 	stripes     = 16
 	fileVersion = 1
@@ -21,7 +21,7 @@ const (
 
 var errDamaged = errors.New("it is damaged beyond repair")
 
-func protect(content []byte) []byte {
+func encodeParity(content []byte) []byte {
 	size := (fileHead + len(content) + stripes - 1) / stripes
 	plain := make([]byte, size*(stripes+1))
 	plain[0] = fileVersion
@@ -35,7 +35,7 @@ func protect(content []byte) []byte {
 	return file
 }
 
-// rebuild makes one stripe of all others.
+// rebuild computes one stripe as the XOR of all others.
 func rebuild(plain []byte, size, which int) {
 	made := plain[which*size:][:size]
 	clear(made)
@@ -46,8 +46,8 @@ func rebuild(plain []byte, size, which int) {
 	}
 }
 
-// unprotect returns a file's content, and whether it had to be mended.
-func unprotect(file []byte) (content []byte, mended bool, _ error) {
+// decodeParity returns a file's content, and whether a damaged stripe had to be rebuilt.
+func decodeParity(file []byte) (content []byte, repaired bool, _ error) {
 	size := len(file)/(stripes+1) - crc32.Size
 	if size < 1 || len(file)%(stripes+1) != 0 {
 		return nil, false, errDamaged

@@ -19,7 +19,7 @@ type Retention struct {
 	// is not dated after Now. With 0 all are deleted, which needs a good backup of another cluster.
 	Keep int
 	Now  time.Time
-	// Spare, if not nil, reports backups to keep in addition.
+	// Spare, if not nil, returns true for additional backups to keep.
 	Spare func(*Manifest) bool
 	// Orphans, if not nil, gets the chunks that no manifest names, and returns those to delete.
 	Orphans func(names []string) []string
@@ -30,10 +30,10 @@ func (a *Archive) Prune(ctx context.Context, keep int) ([]string, error) {
 	return a.PruneCluster(ctx, Retention{Keep: max(keep, 1), Now: a.opts.Wall()})
 }
 
-// PruneCluster deletes the older backups of one cluster, and the chunks that no other backup needs. It
-// returns their ids. It deletes nothing unless it can read every manifest in the location.
+// PruneCluster deletes the older backups of one cluster, and the chunks that no other backup needs. It returns the IDs
+// of the deleted backups. It deletes nothing unless it can read every manifest in the location.
 func (a *Archive) PruneCluster(ctx context.Context, r Retention) ([]string, error) {
-	lease, err := a.acquire(ctx, deleting, writing)
+	lease, err := a.acquire(ctx, pruneLeaseDir, createLeaseDir)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (a *Archive) PruneCluster(ctx context.Context, r Retention) ([]string, erro
 				return nil, err
 			}
 		}
-		if err := a.place.Delete(ctx, name); err != nil {
+		if err := a.location.Delete(ctx, name); err != nil {
 			return nil, err
 		}
 	}
@@ -68,7 +68,7 @@ type pruning struct {
 
 func (p *pruning) plan(ctx context.Context) error {
 	v, err := p.Inventory(ctx)
-	if err != nil || len(v.ids) == 0 { // the manifests may be yet to be copied here
+	if err != nil || len(v.ids) == 0 { // keep the chunks: their manifests may still be being copied here
 		return err
 	}
 	if ids := v.unreadableIDs(); len(ids) > 0 && !mutant.On(mutant.PruneSkipsUnreadable) {
@@ -100,7 +100,7 @@ func unknownChunks(id string, cause error) error {
 	return fmt.Errorf("the chunks that backup %s needs are unknown (%w): if it is beyond repair, delete the file %s/%[1]s", id, cause, manifestsDir)
 }
 
-// mark notes the chunks of a cluster's backups, and, if the cluster is to be pruned, its old backups.
+// mark records which chunks a cluster's backups need. If prune is set, it also selects the backups to delete.
 func (p *pruning) mark(ctx context.Context, s *Series, prune bool) error {
 	var kept []*Manifest // the good ones, newest first
 	for _, summary := range slices.Backward(s.Backups) {
@@ -123,7 +123,7 @@ func (p *pruning) mark(ctx context.Context, s *Series, prune bool) error {
 	return nil
 }
 
-// keeps decides on a backup, given the good ones after it.
+// keeps reports whether to keep a backup, given the good backups that were made after it.
 func (p *pruning) keeps(m *Manifest, later []*Manifest) bool {
 	if len(later) < p.Keep || p.Spare != nil && p.Spare(m) {
 		return true

@@ -215,7 +215,7 @@ func TestPruneByAWrongClockFailsTheWriter(t *testing.T) {
 
 func TestFutureLeaseBlocksNothing(t *testing.T) {
 	l := newLocation(t)
-	for _, kind := range []string{writing, deleting} {
+	for _, kind := range []string{createLeaseDir, pruneLeaseDir} {
 		_ = l.place.Put(t.Context(), kind+"/crashed", []byte(l.now.Add(year).UTC().Format(idLayout)))
 	}
 	if l.open(0).Writes(t.Context()) {

@@ -39,8 +39,8 @@ func (a *Archive) CheckComplete(ctx context.Context, m *Manifest) error {
 	return m.checkChunks(stored)
 }
 
-// Recover puts a whole backup into a new cluster, with its operator keys and its audit log. The apps stay
-// closed, and it may be repeated until the first call of [Archive.FinishRecovery].
+// Recover restores a whole backup into a new cluster, with its operator keys and its audit log. The apps stay closed.
+// Recover may be repeated until the first call of [Archive.FinishRecovery].
 func (a *Archive) Recover(ctx context.Context, to Target, m *Manifest) (Restored, error) {
 	r := &restoration{Archive: a, to: to, m: m}
 	r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, m, f) }

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Target is a cluster that a backup is put into. Each call may be repeated.
+// Target is a cluster that a backup is restored into. Each call may be repeated.
 type Target interface {
 	// Step checks, begins or ends the restore of an app.
 	Step(ctx context.Context, s Step) error
@@ -23,10 +23,10 @@ type Target interface {
 	Store(ctx context.Context, f File, write func(io.Writer) error) error
 }
 
-// Step is said to a cluster before and after the rows of an app.
+// Step is a request to the target cluster, sent before or after the rows of an app.
 type Step struct {
 	Do           string              `json:"do"`
-	Name         string              `json:"name"` // of what is restored: only the same one may finish what it has begun
+	Name         string              `json:"name"` // identifies the restore; only a restore with the same name may finish it
 	Level        uint32              `json:"level"`
 	App          cluster.App         `json:"app"`
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
@@ -50,16 +50,16 @@ const (
 	StepSettings = "settings" // names no app
 	StepEnd      = "end"
 
-	// Only a new cluster takes these two, between StepBegin and StepEnd. They name no app.
+	// Only a new cluster accepts these two, between StepBegin and StepEnd. They name no app.
 	StepOperatorKeys = "operator_keys"
 	StepAudit        = "audit"
 )
 
-// Wanted says what is to be restored. Its zero value is all of the newest backup.
+// Wanted selects what to restore. Its zero value selects all of the newest backup.
 type Wanted struct {
-	Cluster      string // needed if the location has several, unless Backup is given
+	Cluster      string // required if the location has several clusters, unless Backup is given
 	Backup       string
-	Until        time.Time // instead: as it was then
+	Until        time.Time // if set, restore the state at this time instead of Backup
 	App          wire.AppID
 	Conversation wire.ConversationID
 
@@ -68,21 +68,21 @@ type Wanted struct {
 	Caller wire.AppID
 }
 
-// Restored is what was.
+// Restored summarizes a completed restore.
 type Restored struct {
 	Backup string       `json:"backup"`
 	Apps   []wire.AppID `json:"apps"`
 	Rows   int          `json:"rows"`
 	Files  int          `json:"files"`
 
-	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // that the backup lacks
+	MissingShards []wire.ShardID `json:"missing_shards,omitempty"` // the shards that the backup lacks
 
 	OperatorApp  wire.AppID `json:"operator_app,omitempty"` // of the backup's cluster
 	OperatorKeys int        `json:"operator_keys,omitempty"`
 	AuditEntries int        `json:"audit_entries,omitempty"`
 }
 
-// restoration is a restore that is under way.
+// restoration is a restore in progress.
 type restoration struct {
 	*Archive
 	Wanted
@@ -94,14 +94,14 @@ type restoration struct {
 	empty map[wire.AppID]bool // see [Step.Empty]
 }
 
-// Restore puts a backup into a cluster. One that was interrupted is finished by the same call.
+// Restore restores a backup into a cluster. Repeating the call completes an interrupted restore.
 func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored, err error) {
 	r := &restoration{Archive: a, Wanted: w, to: to}
 	if w.Until.IsZero() {
 		r.m, err = a.Choose(ctx, w.Cluster, w.Backup)
 		r.rows = func(f func(key, value []byte) error) error { return a.Rows(ctx, r.m, f) }
 	} else {
-		then := &moment{Archive: a, cluster: w.Cluster, until: w.Until, app: w.App}
+		then := &pointInTime{Archive: a, cluster: w.Cluster, until: w.Until, app: w.App}
 		defer then.close()
 		r.m, err = then.open(ctx)
 		r.rows = then.rows
@@ -112,10 +112,10 @@ func (a *Archive) Restore(ctx context.Context, to Target, w Wanted) (_ Restored,
 	return r.done, err
 }
 
-// load fills the apps, and then takes some last steps.
+// load restores the apps' data, and then runs the given final steps.
 func (r *restoration) load(ctx context.Context, last ...func(context.Context) error) error {
 	for _, step := range append([]func(context.Context) error{
-		r.checkMissing, r.choose, r.step(StepCheck), r.warnOfRevokedKeys, r.step(StepBegin), r.files, r.passes, r.members, r.settings,
+		r.checkMissing, r.chooseApps, r.step(StepCheck), r.warnOfRevokedKeys, r.step(StepBegin), r.restoreFiles, r.restoreRows, r.rebuildChatLists, r.restoreSettings,
 	}, last...) {
 		if err := step(ctx); err != nil {
 			return err
@@ -138,8 +138,9 @@ func (a *Archive) refuseMissingShards(m *Manifest) error {
 	return nil
 }
 
-// choose finds the apps. It reads all rows, so that a backup which cannot be read changes nothing.
-func (r *restoration) choose(context.Context) error {
+// chooseApps selects the apps to restore. It reads all rows first, so that an unreadable backup fails before it changes
+// anything.
+func (r *restoration) chooseApps(context.Context) error {
 	if community := r.Conversation.Community(); community != "" {
 		return fmt.Errorf("a topic is restored with its community: name %s instead", community)
 	}
@@ -200,16 +201,17 @@ func (r *restoration) step(do string) func(context.Context) error {
 	}
 }
 
-// members repairs the lists of users whose shard is missing from the backup, or older than a conversation's.
-func (r *restoration) members(ctx context.Context) error {
+// rebuildChatLists repairs the users' conversation lists after an offline backup. In such a backup, a user's shard may
+// be missing, or be older than a conversation's shard.
+func (r *restoration) rebuildChatLists(ctx context.Context) error {
 	if !r.m.Offline || r.Conversation != "" {
 		return nil
 	}
 	return r.step(StepMembers)(ctx)
 }
 
-// settings restores the cluster's settings, unless only a part of the backup is wanted.
-func (r *restoration) settings(ctx context.Context) error {
+// restoreSettings restores the cluster's settings, unless only a part of the backup is wanted.
+func (r *restoration) restoreSettings(ctx context.Context) error {
 	if r.App != "" || r.Conversation != "" {
 		return nil
 	}
@@ -224,7 +226,7 @@ func (r *restoration) settings(ctx context.Context) error {
 	return r.to.Step(ctx, Step{Do: StepSettings, Level: r.m.Level, Settings: settings})
 }
 
-func (r *restoration) files(ctx context.Context) error {
+func (r *restoration) restoreFiles(ctx context.Context) error {
 	for _, f := range r.m.Files {
 		if f.Lost || !r.needs(f) || !slices.Contains(r.done.Apps, f.App) {
 			continue
@@ -239,7 +241,7 @@ func (r *restoration) files(ctx context.Context) error {
 	return nil
 }
 
-// needs reports whether the restored rows may name a file. The nodes collect those that none does.
+// needs reports whether the restored rows may refer to a file. The nodes garbage-collect unreferenced files later.
 func (r *restoration) needs(f File) bool {
 	return r.Conversation == "" || files.Place{App: f.App, ID: f.ID}.Slot() == wire.SlotOf(f.App, string(r.Conversation))
 }
@@ -257,18 +259,18 @@ func (r *restoration) writeFile(ctx context.Context, w io.Writer, parts []Chunk)
 	return nil
 }
 
-func (r *restoration) passes(ctx context.Context) error {
+func (r *restoration) restoreRows(ctx context.Context) error {
 	for pass := 1; pass <= state.RestorePasses; pass++ {
-		if err := r.pass(ctx, pass); err != nil {
+		if err := r.sendPass(ctx, pass); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// pass sends the rows whose turn it is, each app's in their order.
-func (r *restoration) pass(ctx context.Context, pass int) error {
-	waiting, size, said := map[wire.AppID][]byte{}, 0, time.Now()
+// sendPass sends the rows that belong to one pass, in key order for each app.
+func (r *restoration) sendPass(ctx context.Context, pass int) error {
+	waiting, size, lastProgress := map[wire.AppID][]byte{}, 0, time.Now()
 	send := func() error {
 		for _, app := range slices.Sorted(maps.Keys(waiting)) {
 			if err := r.to.Rows(ctx, app, waiting[app]); err != nil {
@@ -276,8 +278,8 @@ func (r *restoration) pass(ctx context.Context, pass int) error {
 			}
 		}
 		clear(waiting)
-		if size = 0; time.Since(said) > sayEvery {
-			said = time.Now()
+		if size = 0; time.Since(lastProgress) > progressInterval {
+			lastProgress = time.Now()
 			r.opts.Say("%d rows restored", r.done.Rows)
 		}
 		return nil

@@ -11,9 +11,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// records returns the apps and the cluster's settings as they were at the moment, except that keys
-// which were revoked later stay revoked: a restore often follows a leak.
-func (m *moment) records(ctx context.Context, base, next *Manifest) ([]cluster.App, *cluster.AppState, error) {
+// appsAndSettings returns the apps and the cluster's settings as they were at the target time. Keys that were revoked
+// later stay revoked, because a restore often follows a leak.
+func (m *pointInTime) appsAndSettings(ctx context.Context, base, next *Manifest) ([]cluster.App, *cluster.AppState, error) {
 	apps, meta := base.Apps, base.Meta
 	var later *laterApps
 	if !next.hasChangesSince(base) {
@@ -45,15 +45,15 @@ func (m *moment) records(ctx context.Context, base, next *Manifest) ([]cluster.A
 	return apps, meta, nil
 }
 
-func (m *moment) wants(id wire.AppID) bool { return m.app == "" || m.app == id }
+func (m *pointInTime) wants(id wire.AppID) bool { return m.app == "" || m.app == id }
 
 func (m *Manifest) hasChangesSince(base *Manifest) bool {
 	return base.Meta != nil && m.ChangesAfter != 0 && m.ChangesAfter == base.Meta.Index
 }
 
-// guessApps is for backups that do not say when apps changed. It prefers the earlier record, which
-// cannot have the mistake that the restore is to undo, and warns of every difference.
-func (m *moment) guessApps(base, next *Manifest) []cluster.App {
+// guessApps is the fallback for backups that do not record when apps changed. It prefers the earlier record, which
+// cannot contain the mistake that the restore should undo. It warns about every difference.
+func (m *pointInTime) guessApps(base, next *Manifest) []cluster.App {
 	m.opts.Say("warning: backup %s does not record when apps and settings changed, so they are restored as in backup %s", next.ID, base.ID)
 	apps := slices.Clone(base.Apps)
 	for _, app := range next.Apps {
@@ -96,8 +96,8 @@ func (l *laterApps) see(now []cluster.App) {
 	}
 }
 
-// continuesAs reports whether a record is a later one of app i. One with an unknown original key is
-// not: it was created anew, perhaps from a configuration whose keys were revoked long ago.
+// continuesAs reports whether app is a later record of app i. It is not if it has an unknown key from its creation.
+// That app was created again, perhaps from a configuration whose keys were revoked long ago.
 func (l *laterApps) continuesAs(i int, app *cluster.App) bool {
 	known, shares := l.apps[i].Keys(), false
 	for _, key := range app.Keys() {
@@ -110,7 +110,7 @@ func (l *laterApps) continuesAs(i int, app *cluster.App) bool {
 	return shares || !l.deleted[i]
 }
 
-// followApps passes later the apps of a backup, and every state of them that newer backups know.
+// followApps feeds later with the apps of a backup, and then with every later state of them in newer backups.
 func (a *Archive) followApps(ctx context.Context, previous *Manifest, later *laterApps) error {
 	later.see(previous.Apps)
 	return a.eachLater(ctx, previous.ID, func(next *Manifest) error {
@@ -125,7 +125,8 @@ func (a *Archive) followApps(ctx context.Context, previous *Manifest, later *lat
 	})
 }
 
-// eachLater searches the backups that were made after one for revoked keys. It warns of those that fail.
+// eachLater calls search for each backup that was made after the given one, to find revoked keys. If a backup cannot be
+// read or searched, it only warns.
 func (a *Archive) eachLater(ctx context.Context, id string, search func(*Manifest) error) error {
 	const warning = "warning: backup %s was not searched for revoked keys: %v"
 	v, err := a.Inventory(ctx)
@@ -151,7 +152,7 @@ func (a *Archive) eachLater(ctx context.Context, id string, search func(*Manifes
 
 // warnOfRevokedKeys names the keys that an older backup makes valid again.
 func (r *restoration) warnOfRevokedKeys(ctx context.Context) error {
-	if !r.Until.IsZero() { // they were dropped
+	if !r.Until.IsZero() { // a point-in-time restore has already dropped the revoked keys
 		return nil
 	}
 	later := newLaterApps(r.m.Apps)
@@ -170,9 +171,9 @@ func hasKey(keys []cluster.AppKey, key cluster.AppKey) bool {
 	return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Secret == key.Secret })
 }
 
-// dropRevokedKeys removes the keys that the app's last record lacks. If that leaves none of a kind,
-// the app gets the last record's newest.
-func (m *moment) dropRevokedKeys(app, last *cluster.App) {
+// dropRevokedKeys removes the keys that the app's last known record lacks. If that leaves no key of some kind, the app
+// gets the newest key of that kind from the last record.
+func (m *pointInTime) dropRevokedKeys(app, last *cluster.App) {
 	hasKind := func(keys []cluster.AppKey, key cluster.AppKey) bool {
 		return slices.ContainsFunc(keys, func(k cluster.AppKey) bool { return k.Master == key.Master && k.Signing == key.Signing })
 	}

@@ -24,7 +24,7 @@ func TestRecordsWithoutChanges(t *testing.T) {
 	next := &Manifest{Catalog: Catalog{Apps: []cluster.App{
 		added, {ID: "shop", Key: "k", MasterKey: "new", MasterKeySince: 1, Settings: map[string]string{"messages.retention": "9d"}},
 	}}}
-	apps, _, err := (&moment{Archive: a}).records(t.Context(), base, next)
+	apps, _, err := (&pointInTime{Archive: a}).appsAndSettings(t.Context(), base, next)
 	if diff := cmp.Diff([]cluster.App{added, {ID: "shop", Key: "k", MasterKey: "new", MasterKeySince: 1}}, apps); diff != "" || err != nil {
 		t.Errorf("%v\n%s", err, diff)
 	}

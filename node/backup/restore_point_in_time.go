@@ -18,31 +18,31 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// moment is the state between two backups: the rows of the first, in a temporary store, with the
-// entries of the second applied up to a time.
-type moment struct {
+// pointInTime is the state at a target time between two backups. It loads the rows of the first into a temporary store,
+// and applies the log entries of the second up to that time.
+type pointInTime struct {
 	*Archive
 	cluster string
 	until   time.Time
-	app     wire.AppID // the only one that is wanted, if any
+	app     wire.AppID // the only app to restore; empty means all
 	dir     string
 	db      *pebble.DB
 }
 
-// open makes the rows, and returns the apps and files that go with them.
-func (m *moment) open(ctx context.Context) (*Manifest, error) {
-	base, next, err := m.around(ctx)
+// open builds the rows, and returns a manifest with the matching apps and files.
+func (m *pointInTime) open(ctx context.Context) (*Manifest, error) {
+	base, next, err := m.enclosingBackups(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if next.Apps, next.Meta, err = m.records(ctx, base, next); err != nil {
+	if next.Apps, next.Meta, err = m.appsAndSettings(ctx, base, next); err != nil {
 		return nil, err
 	}
 	if m.dir, err = os.MkdirTemp("", "quorate-restore-"); err != nil {
 		return nil, err
 	}
 	m.opts.Say("resuming from backup %s, in %s", base.ID, m.dir)
-	if m.db, err = pebble.Open(m.dir, &pebble.Options{DisableWAL: true, MemTableSize: 64 << 20, Logger: quiet{pebble.DefaultLogger}}); err != nil {
+	if m.db, err = pebble.Open(m.dir, &pebble.Options{DisableWAL: true, MemTableSize: 64 << 20, Logger: quietLogger{pebble.DefaultLogger}}); err != nil {
 		return nil, err
 	}
 	err = m.Rows(ctx, base, func(key, value []byte) error { return m.db.Set(key, value, pebble.NoSync) })
@@ -57,8 +57,8 @@ func (m *moment) open(ctx context.Context) (*Manifest, error) {
 	return next, err
 }
 
-// around returns the backups before and after the time.
-func (m *moment) around(ctx context.Context) (base, next *Manifest, _ error) {
+// enclosingBackups returns the backups directly before and after the target time.
+func (m *pointInTime) enclosingBackups(ctx context.Context) (base, next *Manifest, _ error) {
 	v, err := m.Inventory(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -67,7 +67,7 @@ func (m *moment) around(ctx context.Context) (base, next *Manifest, _ error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	i := len(s.Backups) // from the end, to pass over older backups that are dated in the future
+	i := len(s.Backups) // search from the end, to skip older backups that are dated in the future
 	for i > 0 && s.Backups[i-1].Time.After(m.until) {
 		i--
 	}
@@ -99,7 +99,7 @@ func (s *Series) misdatedAround(i int) bool {
 	return tooLate || tooEarly
 }
 
-func (m *moment) replay(ctx context.Context, s *Shard) error {
+func (m *pointInTime) replay(ctx context.Context, s *Shard) error {
 	shard, err := state.Open(m.db, wire.SlotRange{First: s.First, Last: s.Last}, state.Options{})
 	if err != nil {
 		return err
@@ -113,7 +113,8 @@ func (m *moment) replay(ctx context.Context, s *Shard) error {
 		stamp, commands, err := kernel.DecodeEntry(entry)
 		index := bin.NewReader(key).Uint64()
 		written := rewind.written(index, stamp)
-		// Each shard stops by its own clock, so a row that one has delivered may not have arrived at the other.
+		// Each shard stops by its own clock, so a delivery that one shard has marked as done may not have reached the
+		// other. Drop the last minute's acknowledgements, so that those deliveries are repeated.
 		if written > m.until.Add(-time.Minute).UnixMilli() {
 			commands = slices.DeleteFunc(commands, endsDelivery)
 			entry = kernel.AppendEntryAt(nil, kernel.EntryLevel(entry), stamp, commands)
@@ -127,7 +128,7 @@ func (m *moment) replay(ctx context.Context, s *Shard) error {
 }
 
 func endsDelivery(command []byte) bool {
-	_, c, _ := state.DecodeCommand(command) // apply tells
+	_, c, _ := state.DecodeCommand(command) // Apply reports the error
 	switch c.(type) {
 	case *kernel.AckOutbox, *state.ClearDirty:
 		return true
@@ -136,7 +137,7 @@ func endsDelivery(command []byte) bool {
 	}
 }
 
-func (m *moment) rows(f func(key, value []byte) error) error {
+func (m *pointInTime) rows(f func(key, value []byte) error) error {
 	it, err := m.db.NewIter(nil)
 	if err != nil {
 		return err
@@ -147,16 +148,16 @@ func (m *moment) rows(f func(key, value []byte) error) error {
 	return errors.Join(err, it.Close())
 }
 
-func (m *moment) close() {
+func (m *pointInTime) close() {
 	if m.db != nil {
-		_ = m.db.Close() // nothing of it is kept
+		_ = m.db.Close() // the store is temporary
 	}
 	if err := os.RemoveAll(m.dir); err != nil {
 		m.opts.Say("%v", err)
 	}
 }
 
-// quiet keeps the store's chatter from the operator.
-type quiet struct{ pebble.Logger }
+// quietLogger suppresses Pebble's informational messages.
+type quietLogger struct{ pebble.Logger }
 
-func (quiet) Infof(string, ...any) {}
+func (quietLogger) Infof(string, ...any) {}

@@ -10,15 +10,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// rewindMark is a [kernel.Rewind] in a shard's log. The entries up to it were written by its time,
-// whatever their stamps say.
+// rewindMark is a [kernel.Rewind] in a shard's log. The entries up to index were written no later than millis, even if
+// their timestamps are later.
 type rewindMark struct {
 	index  uint64
 	millis int64
 }
 
-// lastRewind finds the last rewind up to the moment's time. Without one it returns the zero mark.
-func (m *moment) lastRewind(ctx context.Context, s *Shard) (rewindMark, error) {
+// lastRewind finds the last rewind up to the target time. It returns the zero mark if there is none.
+func (m *pointInTime) lastRewind(ctx context.Context, s *Shard) (rewindMark, error) {
 	var last rewindMark
 	err := m.rowsIn(ctx, s.Entries, func(key, entry []byte) error {
 		stamp, commands, err := kernel.DecodeEntry(entry)
@@ -44,8 +44,8 @@ func (r rewindMark) written(index uint64, stamp int64) int64 {
 	return stamp
 }
 
-// redatedChanges returns the changes of apps. One that is dated after the backup gets the time of
-// the next change, so that it does not end a replay early.
+// redatedChanges returns the changes to apps. A change that is dated after the backup gets the time of the next change,
+// so that it does not end a replay early.
 func (m *Manifest) redatedChanges() []cluster.AppChange {
 	changes := slices.Clone(m.Changes)
 	for i := len(changes) - 2; i >= 0; i-- {

@@ -9,11 +9,11 @@ import (
 	"strings"
 )
 
-// Damage is a file of an archive that is not what was written.
+// Damage describes a corrupt or missing file of an archive.
 type Damage struct {
 	File    string   `json:"file"`
-	Of      string   `json:"of"`                // such as "shard 3"
-	Backups []string `json:"backups,omitempty"` // that need it
+	Of      string   `json:"of"`                // what the file belongs to, such as "shard 3"
+	Backups []string `json:"backups,omitempty"` // the backups that need the file
 	State   string   `json:"state"`
 }
 
@@ -24,7 +24,7 @@ const (
 	Lost       = "lost"
 )
 
-// Verified is what a verification has found.
+// Verified is the result of a verification.
 type Verified struct {
 	Backups int       `json:"backups"`
 	Files   int       `json:"files"`
@@ -33,16 +33,16 @@ type Verified struct {
 	Incomplete []string `json:"incomplete,omitempty"` // the backups that lack shards
 }
 
-// verification is one that is under way.
+// verification is a run of [Archive.Verify].
 type verification struct {
 	*Archive
 	Verified
 	repair bool
-	seen   map[string]*Damage // nil for a file that is whole
+	seen   map[string]*Damage // the checked files; nil for an intact one
 }
 
-// Verify reads all that the backups need. If asked it writes anew what can be mended, and deletes
-// chunks that cannot: the next backup would count on them.
+// Verify reads every file that the backups need. With repair, it rewrites the files that parity can correct. It also
+// deletes the chunks that are beyond repair, so that the next backup writes them again instead of reusing them.
 func (a *Archive) Verify(ctx context.Context, repair bool) (Verified, error) {
 	ids, err := a.IDs(ctx)
 	if len(ids) == 0 {
@@ -59,10 +59,10 @@ func (a *Archive) Verify(ctx context.Context, repair bool) (Verified, error) {
 }
 
 func (v *verification) backup(ctx context.Context, id string) error {
-	if _, err := v.file(ctx, keyName, "all shards", id); err != nil {
+	if _, err := v.checkOnce(ctx, keyName, "all shards", id); err != nil {
 		return err
 	}
-	text, err := v.file(ctx, manifestsDir+"/"+id, "all shards", id)
+	text, err := v.checkOnce(ctx, manifestsDir+"/"+id, "all shards", id)
 	if text == nil {
 		return err
 	}
@@ -75,15 +75,16 @@ func (v *verification) backup(ctx context.Context, id string) error {
 		v.Incomplete = append(v.Incomplete, id)
 	}
 	for c, of := range m.chunks {
-		if _, err := v.file(ctx, c.name(), of, id); err != nil {
+		if _, err := v.checkOnce(ctx, c.name(), of, id); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// file checks a file, the first time that it is needed, and returns what it has if it could be read.
-func (v *verification) file(ctx context.Context, name, of, id string) (data []byte, err error) {
+// checkOnce checks a file the first time that a backup needs it, and returns its content if it is readable. Later calls
+// only add the backup to the file's damage report.
+func (v *verification) checkOnce(ctx context.Context, name, of, id string) (data []byte, err error) {
 	d, seen := v.seen[name]
 	if !seen {
 		var state string
@@ -101,19 +102,19 @@ func (v *verification) file(ctx context.Context, name, of, id string) (data []by
 }
 
 func (v *verification) check(ctx context.Context, name string) (data []byte, state string, _ error) {
-	content, mended, err := v.load(ctx, name)
+	content, repaired, err := v.load(ctx, name)
 	if err == nil && name != keyName {
 		data, err = v.unpack(name, content)
 	}
 	switch {
 	case errors.Is(err, errDamaged) && v.repair && strings.HasPrefix(name, chunksDir):
-		return nil, Lost, v.place.Delete(ctx, name)
+		return nil, Lost, v.location.Delete(ctx, name)
 	case errors.Is(err, errDamaged), errors.Is(err, fs.ErrNotExist):
 		return nil, Lost, nil
-	case err != nil || !mended:
+	case err != nil || !repaired:
 		return data, "", err
 	case v.repair:
-		return data, Repaired, v.place.Put(ctx, name, protect(content))
+		return data, Repaired, v.location.Put(ctx, name, encodeParity(content))
 	default:
 		return data, Repairable, nil
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// frameBytes is the size past which a frame takes no more rows.
+// frameBytes is the size at which a frame of rows is written out.
 const frameBytes = 256 << 10
 
 func (r replica) slots() wire.SlotRange { return wire.SlotRange{First: r.First, Last: r.Last} }
@@ -27,23 +27,23 @@ func (r replica) write(ctx context.Context, w io.Writer) error {
 	if r.Beyond == 0 {
 		return r.writeRows(ctx, w, r.store.stores.State())
 	}
-	return r.replayed(ctx, func(_ *state.State, db *pebble.DB) error { return r.writeRows(ctx, w, db) })
+	return r.withReplayedCopy(ctx, func(_ *state.State, db *pebble.DB) error { return r.writeRows(ctx, w, db) })
 }
 
 // ReadState calls read with a temporary copy of a shard's state as of the end of its log, which may
 // never have been committed. The shard is one of [Store.Contents].
 func (s *Store) ReadState(ctx context.Context, sh Shard, read func(*state.State) error) error {
-	return replica{Shard: sh, store: s}.replayed(ctx, func(st *state.State, _ *pebble.DB) error { return read(st) })
+	return replica{Shard: sh, store: s}.withReplayedCopy(ctx, func(st *state.State, _ *pebble.DB) error { return read(st) })
 }
 
-// replayed applies the rest of the log to a copy of the rows, which lasts until read returns.
-func (r replica) replayed(ctx context.Context, read func(*state.State, *pebble.DB) error) (err error) {
+// withReplayedCopy applies the rest of the log to a copy of the rows, which lasts until read returns.
+func (r replica) withReplayedCopy(ctx context.Context, read func(*state.State, *pebble.DB) error) (err error) {
 	dir, err := os.MkdirTemp("", "quorate-backup-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	db, err := pebble.Open(dir, &pebble.Options{DisableWAL: true, MemTableSize: 64 << 20, Logger: quiet{}})
+	db, err := pebble.Open(dir, &pebble.Options{DisableWAL: true, MemTableSize: 64 << 20, Logger: silentLogger{}})
 	if err != nil {
 		return err
 	}

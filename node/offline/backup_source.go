@@ -26,14 +26,14 @@ import (
 // term, and then is longest. Among a quorum of replicas, that one has every acknowledged command.
 type BackupSource struct {
 	stores []*Store
-	table  *cluster.Table // the newest
+	table  *cluster.Table // the newest table among the stores
 	wall   clock.Wall
-	say    func(format string, args ...any)
+	logf   func(format string, args ...any)
 }
 
-// OpenBackupSource opens at least one directory. say gets the source of each shard, and warnings.
+// OpenBackupSource opens one or more directories. It reports the source of each shard, and warnings, through say.
 func OpenBackupSource(dirs []string, wall clock.Wall, say func(format string, args ...any)) (*BackupSource, error) {
-	b := &BackupSource{table: new(cluster.Table), wall: wall, say: say}
+	b := &BackupSource{table: new(cluster.Table), wall: wall, logf: say}
 	for _, dir := range dirs {
 		if err := b.add(dir); err != nil {
 			return nil, errors.Join(err, b.Close())
@@ -66,7 +66,8 @@ func (b *BackupSource) add(dir string) error {
 	return nil
 }
 
-// sameCluster also tells a cluster from one that was set up again under the same name.
+// sameCluster reports whether two tables belong to one cluster. A cluster that was set up again under the same name
+// does not count as the same.
 func sameCluster(a, b *cluster.Table) bool {
 	return a.ClusterID() == b.ClusterID() && !slices.ContainsFunc(a.Nodes(), func(n cluster.Node) bool {
 		inA, _ := a.Store(n.ID)
@@ -109,7 +110,7 @@ func (b *BackupSource) Copy(ctx context.Context, after []backup.Shard) (io.ReadC
 		}
 		entry := backup.Shard{Life: sh.Life(), First: sh.First, Last: sh.Last}
 		if len(all) == 0 {
-			b.say("shard %d: in none of these directories; its replicas were on %v", sh.ID, sh.Placement.Voters)
+			b.logf("shard %d: in none of these directories; its replicas were on %v", sh.ID, sh.Placement.Voters)
 			catalog.Missing = append(catalog.Missing, entry)
 			continue
 		}
@@ -148,11 +149,11 @@ func (b *BackupSource) replicas(sh cluster.Shard) (all []replica, _ error) {
 		}
 		switch one, err := s.shard(sh); {
 		case err != nil:
-			return nil, explained(s.dir, fmt.Errorf("read shard %d in %s: %w", sh.ID, s.dir, err))
+			return nil, preferInUse(s.dir, fmt.Errorf("read shard %d in %s: %w", sh.ID, s.dir, err))
 		case one.Differs != nil && !one.Differs.Trusted:
-			b.say(`shard %d: the replica in %s has diverged and is not used; see "quorate store trust --help"`, sh.ID, s.dir)
+			b.logf(`shard %d: the replica in %s has diverged and is not used; see "quorate store trust --help"`, sh.ID, s.dir)
 		case one.LogFirst > one.Applied+1:
-			b.say("shard %d: the replica in %s is incomplete and is not used", sh.ID, s.dir)
+			b.logf("shard %d: the replica in %s is incomplete and is not used", sh.ID, s.dir)
 		case one.Applied > 0 || one.LogLast > 0:
 			all = append(all, replica{one, s})
 		}
@@ -160,8 +161,8 @@ func (b *BackupSource) replicas(sh cluster.Shard) (all []replica, _ error) {
 	return all, nil
 }
 
-// holds reports whether a store's rows and log belong to a Raft group, and not to its parent in a
-// split or merge. A store without a ledger is from a release that had neither.
+// holds reports whether a store's rows and log belong to the given Raft group, and not to its parent in a split or
+// merge. A store without a ledger is from a release that had no splits or merges.
 func holds(l *holding.Ledger, life cluster.Life) bool {
 	if l.Index == 0 {
 		return life.Since == 0
@@ -182,7 +183,7 @@ func (b *BackupSource) choose(sh cluster.Shard, all []replica) replica {
 	if 2*seen < len(voters) {
 		warning = fmt.Sprintf("; only %d of its %d replicas read, so the newest writes may be missing", seen, len(voters))
 	}
-	b.say("shard %d: from %s, up to entry %d%s", sh.ID, best.store.dir, best.lastIndex(), warning)
+	b.logf("shard %d: from %s, up to entry %d%s", sh.ID, best.store.dir, best.lastIndex(), warning)
 	return best
 }
 
@@ -207,7 +208,7 @@ func writeFrames(ctx context.Context, w io.Writer, catalog *backup.Catalog, repl
 	for i := 0; err == nil && i < len(replicas); i++ {
 		r := replicas[i]
 		if err = r.write(ctx, w); err != nil {
-			err = explained(r.store.dir, fmt.Errorf("read %s: %w", r.store.dir, err))
+			err = preferInUse(r.store.dir, fmt.Errorf("read %s: %w", r.store.dir, err))
 		}
 	}
 	return err
@@ -216,10 +217,10 @@ func writeFrames(ctx context.Context, w io.Writer, catalog *backup.Catalog, repl
 // File implements [backup.Source].
 func (b *BackupSource) File(_ context.Context, f backup.File) (io.ReadCloser, error) {
 	for _, s := range b.stores {
-		r, err := files.OpenStored(frozen{vfs.Default}, filepath.Join(s.dir, "files"), files.Content{Sum: files.Sum(f.Sum), Size: f.Size})
+		r, err := files.OpenStored(readOnlyFS{vfs.Default}, filepath.Join(s.dir, "files"), files.Content{Sum: files.Sum(f.Sum), Size: f.Size})
 		switch {
 		case errors.Is(err, files.ErrDamaged):
-			b.say("the copy of file %s of app %s in %s is damaged", f.ID, f.App, s.dir)
+			b.logf("the copy of file %s of app %s in %s is damaged", f.ID, f.App, s.dir)
 		case !errors.Is(err, files.ErrAbsent):
 			return r, err
 		}

@@ -15,12 +15,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// History is the messages of one conversation, as this node has them. They are in
-// memory.
+// History is this node's copy of the messages of one conversation. It is held in memory.
 type History struct {
 	App      wire.AppID
 	Last     wire.Seq // the newest message
-	Flushed  wire.Seq // those after it are from the end of the raft log, and may never have been committed
+	Flushed  wire.Seq // the newest flushed message; later ones come from the raft log, and may be uncommitted
 	state    *state.State
 	rows     *pebble.DB
 	id       wire.ConversationID
@@ -28,7 +27,7 @@ type History struct {
 	finished bool
 }
 
-// History looks a conversation up in an app, or in all apps if that is empty.
+// History looks up a conversation in an app, or in all apps if app is empty.
 func (s *Store) History(app wire.AppID, id wire.ConversationID) (*History, error) {
 	apps := []wire.AppID{app}
 	if app == "" {
@@ -44,7 +43,7 @@ func (s *Store) History(app wire.AppID, id wire.ConversationID) (*History, error
 			refused = err
 			continue
 		}
-		return h, explained(s.dir, err)
+		return h, preferInUse(s.dir, err)
 	}
 	return nil, fmt.Errorf("find conversation %s in %d apps: %w", id, len(apps), refused)
 }
@@ -63,10 +62,10 @@ func (s *Store) historyOf(app wire.AppID, id wire.ConversationID) (*History, err
 	h := &History{App: app, id: id, rows: rows, from: 1}
 	h.state, err = state.Open(rows, sh.Slots(), state.Options{})
 	if err == nil {
-		if c, err := h.state.Conversation(app, id); err == nil { // else it may be in the log
+		if c, err := h.state.Conversation(app, id); err == nil { // otherwise its creation may still be in the log
 			h.Flushed = c.LastSeq
 		}
-		err = s.replay(h.state, sh.ID, func(entry []byte) ([]byte, error) { return only(slot, entry) })
+		err = s.replay(h.state, sh.ID, func(entry []byte) ([]byte, error) { return filterEntry(slot, entry) })
 	}
 	if err == nil {
 		var c state.Conversation
@@ -79,10 +78,10 @@ func (s *Store) historyOf(app wire.AppID, id wire.ConversationID) (*History, err
 	return h, nil
 }
 
-// copySlot copies what is under a slot, and the shard's record, into memory: there
-// the rest of the log can be applied.
+// copySlot copies a slot's rows and the shard's record into an in-memory store, to which the rest of the log can be
+// applied.
 func (s *Store) copySlot(sh cluster.Shard, slot wire.Slot) (*pebble.DB, error) {
-	rows, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: quiet{}})
+	rows, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true, Logger: silentLogger{}})
 	if err != nil {
 		return nil, err
 	}
@@ -105,13 +104,13 @@ func (s *Store) copySlot(sh cluster.Shard, slot wire.Slot) (*pebble.DB, error) {
 	return rows, nil
 }
 
-// replay applies what the log has beyond the state. filter returns the part of an entry to apply, or nil.
+// replay applies the log entries that the state has not reached. filter returns the part of an entry to apply, or nil.
 func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byte) ([]byte, error)) error {
 	log, err := s.stores.Group(uint32(id))
 	if err != nil {
 		return err
 	}
-	first, _ := log.FirstIndex() // from memory
+	first, _ := log.FirstIndex() // reads from memory, and cannot fail
 	last, _ := log.LastIndex()
 	for i := max(first, st.Record().Applied+1); i <= last && last > 0; i++ {
 		var l raft.Log
@@ -138,10 +137,10 @@ func (s *Store) replay(st *state.State, id wire.ShardID, filter func(entry []byt
 	return nil
 }
 
-// only leaves an entry's commands that may change something under one slot. An entry
-// without any still moves the shard's time. Those about slots, such as sweeps of timers,
-// name several, and do nothing for rows that are not there.
-func only(slot wire.Slot, entry []byte) ([]byte, error) {
+// filterEntry removes the commands of an entry that cannot affect the given slot. An entry without commands still
+// advances the shard's time. Commands for several slots, such as timer sweeps, are kept. They ignore the rows that were
+// not copied.
+func filterEntry(slot wire.Slot, entry []byte) ([]byte, error) {
 	stamp, commands, err := kernel.DecodeEntry(entry)
 	if err != nil {
 		return nil, err
@@ -175,14 +174,14 @@ func (h *History) Next() ([]*state.Message, error) {
 // Close frees the memory.
 func (h *History) Close() error { return h.rows.Close() }
 
-// quiet keeps what is only in memory from logging. Errors come back from calls.
-type quiet struct{}
+// silentLogger discards the log messages of a temporary store. Errors are still returned by the calls.
+type silentLogger struct{}
 
 // Infof implements pebble.Logger.
-func (quiet) Infof(string, ...any) {}
+func (silentLogger) Infof(string, ...any) {}
 
 // Errorf implements pebble.Logger.
-func (quiet) Errorf(string, ...any) {}
+func (silentLogger) Errorf(string, ...any) {}
 
 // Fatalf implements pebble.Logger, which relies on it not to return.
-func (quiet) Fatalf(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
+func (silentLogger) Fatalf(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }

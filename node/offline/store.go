@@ -25,18 +25,18 @@ type Store struct {
 	stores   *raftlog.Stores
 }
 
-// Open opens a stopped node's directory. The node may start meanwhile: then what is read
-// is as of now, or the error is ErrInUse.
+// Open opens a stopped node's directory. If the node starts later, reads either return the data as of Open, or fail
+// with ErrInUse.
 func Open(dir string) (*Store, error) {
 	if err := inUse(dir); err != nil {
 		return nil, err
 	}
 	s, err := open(dir)
-	return s, explained(dir, err)
+	return s, preferInUse(dir, err)
 }
 
 func open(dir string) (*Store, error) {
-	fs := frozen{vfs.Default}
+	fs := readOnlyFS{vfs.Default}
 	found, err := identity.Look(fs, dir)
 	if err != nil {
 		return nil, err
@@ -55,39 +55,39 @@ func open(dir string) (*Store, error) {
 	return &Store{dir: dir, identity: found.Identity, table: table, stores: stores}, nil
 }
 
-// Close closes it.
+// Close closes the store.
 func (s *Store) Close() error { return s.stores.Close() }
 
 // Contents is what a node's directory holds.
 type Contents struct {
 	Cluster    string        `json:"cluster"`
-	Node       wire.NodeID   `json:"node,omitempty"`       // whose it is; empty: written before stores had names
-	Store      string        `json:"store,omitempty"`      // the store's own name
-	Generation uint32        `json:"generation,omitempty"` // each lost disk makes it one more
+	Node       wire.NodeID   `json:"node,omitempty"`       // the directory's node; empty if it is from before stores had IDs
+	Store      string        `json:"store,omitempty"`      // the store's ID
+	Generation uint32        `json:"generation,omitempty"` // incremented for each lost disk
 	Nodes      []wire.NodeID `json:"nodes"`                // of the cluster
 	Apps       []wire.AppID  `json:"apps"`
-	Shards     []Shard       `json:"shards"` // of which there is something here
+	Shards     []Shard       `json:"shards"` // the shards that have data in this directory
 }
 
-// Shard is what it holds of one shard.
+// Shard describes a directory's replica of one shard.
 type Shard struct {
 	ID        wire.ShardID `json:"id"`
 	First     wire.Slot    `json:"first_slot"`
 	Last      wire.Slot    `json:"last_slot"`
-	Applied   uint64       `json:"applied"`      // the entry that the state on the disk has reached
-	StateTerm uint64       `json:"applied_term"` // and its term
-	Chain     string       `json:"chain"`        // hash over all rows up to there
-	Term      uint64       `json:"term"`         // the last in which this replica voted or knew of a leader
-	LogFirst  uint64       `json:"log_first"`    // the raft log's first entry, 0: it is empty
+	Applied   uint64       `json:"applied"`      // the index of the last entry in the flushed state
+	StateTerm uint64       `json:"applied_term"` // the term of that entry
+	Chain     string       `json:"chain"`        // the running hash of all writes up to that entry
+	Term      uint64       `json:"term"`         // the replica's current raft term
+	LogFirst  uint64       `json:"log_first"`    // the raft log's first index; 0 if the log is empty
 	LogLast   uint64       `json:"log_last"`
 	LogTerm   uint64       `json:"log_last_term"`
-	Beyond    uint64       `json:"beyond"` // entries of the log that are not in the state yet
+	Beyond    uint64       `json:"beyond"` // the number of log entries that are not in the state yet
 
-	// Differs says why the replica is out of service, or was until it was trusted.
+	// Differs describes how the replica has diverged. Such a replica is out of service until it is trusted.
 	Differs *shard.Difference `json:"differs,omitempty"`
 }
 
-// Contents says what the directory holds.
+// Contents returns a summary of the directory.
 func (s *Store) Contents() (Contents, error) {
 	c := Contents{
 		Cluster: s.table.ClusterID(), Node: s.identity.Node, Store: s.identity.Store, Generation: s.identity.Generation,
@@ -102,7 +102,7 @@ func (s *Store) Contents() (Contents, error) {
 	for _, sh := range s.table.Shards() {
 		one, err := s.shard(sh)
 		if err != nil {
-			return c, explained(s.dir, fmt.Errorf("read shard %d: %w", sh.ID, err))
+			return c, preferInUse(s.dir, fmt.Errorf("read shard %d: %w", sh.ID, err))
 		}
 		if one.Applied > 0 || one.LogLast > 0 {
 			c.Shards = append(c.Shards, one)
@@ -128,7 +128,7 @@ func (s *Store) shard(sh cluster.Shard) (Shard, error) {
 	if one.Differs, err = shard.ReadDifference(log); err != nil {
 		return one, err
 	}
-	one.LogFirst, _ = log.FirstIndex() // from memory
+	one.LogFirst, _ = log.FirstIndex() // reads from memory, and cannot fail
 	one.LogLast, _ = log.LastIndex()
 	if one.LogLast > 0 {
 		var last raft.Log
@@ -141,7 +141,7 @@ func (s *Store) shard(sh cluster.Shard) (Shard, error) {
 	return one, nil
 }
 
-// record reads how far a shard's state is.
+// record reads the record of a shard's state, which has its applied index.
 func (s *Store) record(slots wire.SlotRange) (kernel.Record, error) {
 	text, closer, err := s.stores.State().Get(kernel.RecordKey(slots))
 	if errors.Is(err, pebble.ErrNotFound) {

@@ -11,11 +11,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Trust puts a replica that is out of service, because it differs from others,
-// back into service from the node's next start on. It is the one thing in this package
-// that writes.
+// Trust returns a diverged replica to service, starting with the node's next start. It is the only function in this
+// package that writes to the directory.
 func Trust(dir string, id wire.ShardID) (err error) {
-	before, err := Open(dir) // refuses what is no node's directory, or in use
+	before, err := Open(dir) // fails unless dir is the directory of a stopped node
 	if err != nil {
 		return err
 	}
