@@ -9,7 +9,7 @@ import (
 const (
 	// acmeLevel is the format level with certificates from an ACME CA.
 	acmeLevel = 14
-	// MaxDomains bounds the names that have such a certificate.
+	// MaxDomains is the maximum number of domains with an ACME certificate.
 	MaxDomains = 200
 )
 
@@ -25,10 +25,10 @@ type ACMEAccount struct {
 	Email     string `json:"email,omitempty"`
 	Roots     string `json:"roots,omitempty"` // PEM that verifies the directory's server; empty: the system's roots
 	Challenge string `json:"challenge,omitempty"`
-	Key       Secret `json:"key,omitempty"` // PEM; edges never get it
+	Key       Secret `json:"key,omitempty"` // PEM; never sent to edges
 }
 
-// Domain is a name with a certificate of its own, so that a name that fails holds up no other.
+// Domain is a DNS name with its own certificate, so a failed order for one name does not block the others.
 type Domain struct {
 	Name        string            `json:"name"`
 	Version     uint64            `json:"version,omitempty"` // rises by one with each change
@@ -36,33 +36,33 @@ type Domain struct {
 	Order       DomainOrder       `json:"order,omitzero"`
 }
 
-// DomainCertificate is what the CA has issued. It is zero until then.
+// DomainCertificate is a certificate that the CA has issued. It is zero until the first order succeeds.
 type DomainCertificate struct {
 	Pair   Secret `json:"pair"` // the chain and the key, as PEM
 	Issuer string `json:"issuer"`
-	Ends   int64  `json:"ends"` // Unix milliseconds
+	Ends   int64  `json:"ends"` // expiry, in Unix milliseconds
 }
 
-// DomainOrder is the progress towards a domain's next certificate. With the zero value, one is due.
+// DomainOrder is the state of the order for a domain's next certificate. The zero value means that an order is due now.
 type DomainOrder struct {
 	Next     int64  `json:"next,omitempty"`     // no attempt starts before this time, in Unix milliseconds
 	Attempts int    `json:"attempts,omitempty"` // started since the last success
 	Error    string `json:"error,omitempty"`    // why the last attempt failed
-	// RateLimited says that the CA has chosen Next, so an operator cannot bring it forward.
+	// RateLimited is true if the CA set Next. An operator then cannot retry earlier.
 	RateLimited bool `json:"rate_limited,omitempty"`
-	// Token and Response are the open challenge. The response is a body for http-01, and a
-	// certificate with its key for tls-alpn-01.
+	// Token and Response belong to the pending challenge. Response is the HTTP body for http-01, and a certificate with
+	// its key for tls-alpn-01.
 	Token    string `json:"token,omitempty"`
 	Response Secret `json:"response,omitempty"`
 }
 
-// ACMEAccount returns the cluster's account. On an edge, it has only the challenge.
+// ACMEAccount returns the cluster's account. On an edge, only Challenge is set.
 func (t *Table) ACMEAccount() ACMEAccount { return t.rec.ACME }
 
 // Domains returns the names with certificates from the ACME CA, in the order in which they were added.
 func (t *Table) Domains() []Domain { return t.rec.Domains }
 
-// Domain returns the domain of a host name or a host:port, or nil. It must not be changed.
+// Domain returns the domain for a host name or a host:port, or nil. The caller must not modify it.
 func (t *Table) Domain(address string) *Domain {
 	host, _, _ := strings.Cut(address, ":")
 	if i := t.findDomain(strings.ToLower(host)); i >= 0 {
@@ -75,10 +75,11 @@ func (t *Table) findDomain(name string) int {
 	return slices.IndexFunc(t.rec.Domains, func(d Domain) bool { return d.Name == name })
 }
 
-// ClientAddresses returns the addresses that clients with TLS are given for a node. They would refuse
-// a node whose name has no public certificate. So once any name has one, such a node is represented by
-// another of its role, or else by that name, but never by an edge that serves fewer apps. The URL of a
-// proxy stays as it is.
+// ClientAddresses returns the addresses to advertise to TLS clients for a node.
+//
+// Clients reject a node whose host name has no public certificate. So once any domain has a certificate, such a node is
+// replaced by another node of the same role that has one, or else by a domain that has one. The replacement is never an
+// edge that serves fewer apps. A proxy URL is returned unchanged.
 func (t *Table) ClientAddresses(n *Node) Addresses {
 	if !slices.ContainsFunc(t.rec.Domains, func(d Domain) bool { return d.issued() }) || t.certified(n) || strings.Contains(n.Addresses.HTTP, "://") {
 		return n.Addresses
@@ -104,7 +105,7 @@ func (t *Table) ClientAddresses(n *Node) Addresses {
 	}
 	_, port, _ := net.SplitHostPort(n.Addresses.HTTP)
 	if t.rec.ACME.Challenge == ChallengeTLSALPN {
-		port = "443" // the CA has reached a node there
+		port = "443" // the CA's validation proved that this port reaches a node
 	}
 	address := net.JoinHostPort(t.rec.Domains[first].Name, port)
 	return Addresses{HTTP: address, QUIC: address}
@@ -115,5 +116,6 @@ func (t *Table) certified(n *Node) bool {
 	return d != nil && d.issued()
 }
 
-// issued does not look at the pair, which a keyless edge has only of its own domains.
+// issued reports whether the domain has a certificate. It does not test Pair alone, because a keyless edge receives
+// Pair only for its own domains.
 func (d *Domain) issued() bool { return d.Certificate != DomainCertificate{} }

@@ -2,20 +2,20 @@ package cluster
 
 import "slices"
 
-// ConfigureACME changes the account and the names. It is applied completely or not at all.
+// ConfigureACME atomically changes the ACME account and the list of domains.
 type ConfigureACME struct {
-	// Account replaces the account, unless it is zero. With the same directory the old key stays.
-	// With another, all certificates are ordered again.
+	// Account replaces the current account, unless it is zero. If the directory is unchanged, the old key is kept.
+	// Otherwise all certificates are ordered again.
 	Account ACMEAccount `json:"account,omitzero"`
-	// Add adds names. One that exists is retried if its last order has failed.
+	// Add lists domains to add. If a domain already exists and its last order failed, the order is retried.
 	Add    []string `json:"add,omitempty"`
 	Remove []string `json:"remove,omitempty"`
-	// Renew makes orders due, unless the CA has asked to wait.
+	// Renew lists domains to renew now. Domains that the CA has rate limited are skipped.
 	Renew []string `json:"renew,omitempty"`
 }
 
-// RecordOrder stores the progress of an order if the domain still has Version, so that only one node
-// orders at a time. A certificate is stored at any version, because CAs limit how many they issue.
+// RecordOrder stores the state of an order, as a compare-and-swap on the domain's Version, so that only one node orders
+// at a time. An issued certificate is stored whatever the version, because CAs limit how many they issue.
 type RecordOrder struct {
 	Directory string `json:"directory"`
 	Domain

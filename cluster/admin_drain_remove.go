@@ -8,23 +8,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Wish is something that an operator wants of nodes or shards. It is asked again and again
-// until it is done, of any node: all that is remembered of it is in the table.
+// Wish is an admin operation on nodes or shards. The caller repeats the request until the operation is done. Any node
+// can serve each request, because all state of the operation is in the table.
 type Wish struct {
 	Do     Work        `json:"do"`
-	Node   wire.NodeID `json:"node,omitempty"` // that is drained or removed; of a move: that gives its replica
-	To     wire.NodeID `json:"to,omitempty"`   // that gets the replicas
+	Node   wire.NodeID `json:"node,omitempty"` // the node to drain or remove; for a move, the source node
+	To     wire.NodeID `json:"to,omitempty"`   // the destination of the replicas
 	Shards []Life      `json:"shards,omitempty"`
 
-	Fewer  bool `json:"fewer,omitempty"`  // shards may end with fewer copies than they have
-	Cancel bool `json:"cancel,omitempty"` // a drain, a move or balancing is to end
-	Again  bool `json:"again,omitempty"`  // it has begun: if it was cancelled since, it does not begin anew
+	Fewer  bool `json:"fewer,omitempty"`  // allow shards to end up with fewer replicas
+	Cancel bool `json:"cancel,omitempty"` // cancel a drain, a move or rebalancing
+	Again  bool `json:"again,omitempty"`  // the operation already began; do not restart it if it was cancelled since
 }
 
-// Work is a kind of wish.
+// Work is the kind of an admin operation.
 type Work string
 
-// The kinds of wishes.
+// The kinds of admin operations.
 const (
 	Drain     Work = "drain"
 	Remove    Work = "remove"
@@ -34,22 +34,22 @@ const (
 	Merge     Work = "merge"
 )
 
-// Progress is how far a wish is.
+// Progress is the status of an admin operation.
 type Progress struct {
 	Done  bool           `json:"done"`
-	Begun bool           `json:"begun,omitempty"` // the table knows of it
-	Doing string         `json:"doing,omitempty"` // for people
-	Left  int            `json:"left,omitempty"`  // shards that still move
-	Bytes uint64         `json:"bytes,omitempty"` // of those
-	Heirs []wire.ShardID `json:"heirs,omitempty"` // of a split or merge that is done
+	Begun bool           `json:"begun,omitempty"` // the operation is recorded in the table
+	Doing string         `json:"doing,omitempty"` // human-readable status
+	Left  int            `json:"left,omitempty"`  // number of shards that still have to move
+	Bytes uint64         `json:"bytes,omitempty"` // total size of those shards
+	Heirs []wire.ShardID `json:"heirs,omitempty"` // the child shards of a finished split or merge
 
-	Commands []Command `json:"-"` // to be proposed now
+	Commands []Command `json:"-"` // the caller must propose these next
 }
 
 var errCancelled = errors.New("somebody has cancelled it")
 
-// Next says how far a wish is, and what to propose for it. It is a pure function. An error
-// says why the wish cannot be granted.
+// Next returns the operation's progress and the commands to propose next. It is a pure function. An error explains why
+// the operation is not possible.
 func (w Wish) Next(world World) (Progress, error) {
 	if !KnowsLife(world.Table) {
 		return Progress{}, ErrOldNodes
@@ -62,33 +62,36 @@ func (w Wish) Next(world World) (Progress, error) {
 	if to, _ := world.Table.Node(w.To); to.State == NodeJoining {
 		return Progress{Doing: fmt.Sprintf("node %s is still joining", to.ID)}, nil
 	}
-	g := granting{w, newArrangement(world)}
+	g := adminOperation{w, newPlanner(world)}
 	switch {
 	case (w.Do == Drain || w.Do == Remove) && w.Node != "":
 		return g.drain()
 	case w.Do == Rebalance:
 		return g.rebalance()
 	case len(w.Shards) > 0 && len(w.Shards) == map[Work]int{Move: 1, Split: 1, Merge: 2}[w.Do]:
-		return g.ofShards()
+		return g.shardOperation()
 	default:
 		return Progress{}, fmt.Errorf("unknown operation %q, or its node or shards are missing", w.Do)
 	}
 }
 
-type granting struct {
+// adminOperation computes the next step of a [Wish].
+type adminOperation struct {
 	Wish
-	a *arrangement
+	a *planner
 }
 
+// proposing returns a Progress with commands for the caller to propose.
 func proposing(commands ...Command) (Progress, error) {
 	return Progress{Commands: commands}, nil
 }
 
+// waiting returns the Progress of an operation that has begun and has nothing to propose now.
 func waiting(format string, args ...any) (Progress, error) {
 	return Progress{Begun: true, Doing: fmt.Sprintf(format, args...)}, nil
 }
 
-func (g granting) drain() (Progress, error) {
+func (g adminOperation) drain() (Progress, error) {
 	n, _ := g.a.Table.Node(g.Node)
 	draining := n.State == NodeDraining
 	switch {
@@ -99,36 +102,37 @@ func (g granting) drain() (Progress, error) {
 	case g.Cancel:
 		return proposing(SetNodeState{Node: n.ID, From: n.State, To: NodeJoined})
 	case draining && (g.To == "" || g.To == n.Heir):
-		return g.drained()
+		return g.drainProgress()
 	case g.Again:
 		return Progress{}, errCancelled
 	}
 	if err := g.checkDrain(); err != nil {
 		return Progress{}, err
 	}
-	return proposing(SetNodeState{Node: n.ID, From: n.State, To: NodeDraining, Heir: g.To, Others: g.needed()})
+	return proposing(SetNodeState{Node: n.ID, From: n.State, To: NodeDraining, Heir: g.To, Others: g.nodesNeeded()})
 }
 
-// checkDrain says why the cluster cannot do without the node.
-func (g granting) checkDrain() error {
+// checkDrain returns an error if the node cannot be drained.
+func (g adminOperation) checkDrain() error {
 	if g.To == g.Node {
 		return fmt.Errorf("node %s cannot replace itself: if it has lost its disk, start it with --disk-lost, or let a new node join", g.To)
 	}
-	if g.To != "" && !g.a.takes(g.To) {
-		return g.unfit()
+	if g.To != "" && !g.a.acceptsReplicas(g.To) {
+		return g.unfitTargetError()
 	}
-	if others := g.a.Table.rec.beside(g.Node); others < g.needed() {
+	if others := g.a.Table.rec.countOtherNodes(g.Node); others < g.nodesNeeded() {
 		advice := "let another node join first, or drain or remove it with --fewer-replicas"
 		if g.To != "" {
 			advice = "let a new node join, and name that one with --with"
 		}
-		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: %s", g.Node, others, g.needed(), advice)
+		return fmt.Errorf("without node %s there are %d nodes for the %d copies of each shard: %s", g.Node, others, g.nodesNeeded(), advice)
 	}
 	return nil
 }
 
-// needed is how many nodes have to stay. It goes by all shards: those of a node that drains already count on this one.
-func (g granting) needed() (copies int) {
+// nodesNeeded returns how many other nodes must remain. It considers all shards, not only this node's, because the
+// shards of another draining node may need to move to this one.
+func (g adminOperation) nodesNeeded() (copies int) {
 	if g.Fewer {
 		return 0
 	}
@@ -138,14 +142,14 @@ func (g granting) needed() (copies int) {
 	return copies
 }
 
-func (g granting) unfit() error {
+func (g adminOperation) unfitTargetError() error {
 	return fmt.Errorf("node %s cannot take replicas: it is down or draining, or its disk is full", g.To)
 }
 
-// drained follows a node that drains.
-func (g granting) drained() (Progress, error) {
+// drainProgress returns the progress of a node that is already draining.
+func (g adminOperation) drainProgress() (Progress, error) {
 	if left := g.a.Table.rec.shardsOf(g.Node); len(left) > 0 {
-		return g.moves(left)
+		return g.moveProgress(left)
 	}
 	for _, n := range g.a.Table.rec.nodesIn(NodeJoined) {
 		switch {
@@ -165,8 +169,8 @@ func (g granting) drained() (Progress, error) {
 	return Progress{Done: true}, nil
 }
 
-// moves describes shards that have to move.
-func (g granting) moves(shards []Shard) (Progress, error) {
+// moveProgress returns the progress of shards that still have to move.
+func (g adminOperation) moveProgress(shards []Shard) (Progress, error) {
 	p := Progress{Begun: true, Left: len(shards), Doing: "waiting for a node that is up and has room"}
 	for _, s := range slices.Backward(shards) {
 		view := g.a.Shards[s.ID]
@@ -178,7 +182,7 @@ func (g granting) moves(shards []Shard) (Progress, error) {
 			p.Doing = fmt.Sprintf("shard %d waits for node %s, which is down", s.ID, behind[0])
 		case len(behind) > 0:
 			p.Doing = fmt.Sprintf("shard %d is being copied to node %s", s.ID, behind[0])
-		case s.Placement.moves() || !slices.Equal(g.a.target(&s), s.Placement.Voters):
+		case s.Placement.isMoving() || !slices.Equal(g.a.target(&s), s.Placement.Voters):
 			p.Doing = fmt.Sprintf("shard %d is changing its voters", s.ID)
 		}
 	}

@@ -1,6 +1,6 @@
 package cluster
 
-func (g granting) rebalance() (Progress, error) {
+func (g adminOperation) rebalance() (Progress, error) {
 	switch on := g.a.policy.Balance; {
 	case g.Cancel && on:
 		return proposing(PutSetting{Key: settingBalance, Value: "off"})
@@ -14,25 +14,25 @@ func (g granting) rebalance() (Progress, error) {
 	var unsteady []Shard
 	for s := range g.a.shards() {
 		if s.Placement.Pinned {
-			return proposing(s.place(func(p *Placement) { p.Pinned = false }))
+			return proposing(s.updatePlacement(func(p *Placement) { p.Pinned = false }))
 		}
 		if !g.a.steady(s) {
 			unsteady = append(unsteady, *s)
 		}
 	}
-	return g.balanced(unsteady)
+	return g.rebalanceProgress(unsteady)
 }
 
-func (g granting) balanced(unsteady []Shard) (Progress, error) {
+func (g adminOperation) rebalanceProgress(unsteady []Shard) (Progress, error) {
 	switch {
 	case Reshaping(g.a.Table) != nil:
 		return waiting("shard %d is being split or merged", Reshaping(g.a.Table).Parents[0])
 	case g.a.moving > 0:
-		return g.moves(unsteady)
-	case g.a.unwell() != "":
-		return waiting("waiting until node %s is up and has its files", g.a.unwell())
+		return g.moveProgress(unsteady)
+	case g.a.unhealthyNode() != "":
+		return waiting("waiting until node %s is up and has its files", g.a.unhealthyNode())
 	case len(unsteady) > 0:
-		if full := those(unsteady[0].Placement.Voters, g.a.full); len(full) > 0 {
+		if full := filterNodes(unsteady[0].Placement.Voters, g.a.full); len(full) > 0 {
 			return waiting("shard %d waits for a node with room: the disk of node %s is full", unsteady[0].ID, full[0])
 		}
 		return waiting("shard %d waits for its replicas", unsteady[0].ID)

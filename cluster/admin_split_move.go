@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ofShards grants a move, a split or a merge.
-func (g granting) ofShards() (Progress, error) {
+// shardOperation returns the next step of a move, a split or a merge.
+func (g adminOperation) shardOperation() (Progress, error) {
 	var shards []Shard
 	for s := range g.a.shards() {
 		if slices.Contains(g.Shards, s.Life()) {
@@ -21,7 +21,7 @@ func (g granting) ofShards() (Progress, error) {
 	case g.Do == Merge && g.Shards[0] == g.Shards[1]:
 		return Progress{}, errors.New("a shard cannot be merged with itself")
 	case len(shards) < len(g.Shards):
-		return g.succeeded()
+		return g.findChildren()
 	case g.Do == Move:
 		return g.move(&shards[0])
 	case g.Do == Split:
@@ -31,8 +31,9 @@ func (g granting) ofShards() (Progress, error) {
 	}
 }
 
-// succeeded looks for the heirs of shards that are not there any more.
-func (g granting) succeeded() (Progress, error) {
+// findChildren handles an operation whose shards no longer exist. If a split or merge replaced them, it reports the
+// child shards.
+func (g adminOperation) findChildren() (Progress, error) {
 	var heirs []wire.ShardID
 	for s := range g.a.shards() {
 		if s.Origin == nil || len(s.Origin.Parents) != len(g.Shards) ||
@@ -49,8 +50,8 @@ func (g granting) succeeded() (Progress, error) {
 	return Progress{Done: true, Heirs: heirs}, nil
 }
 
-// reshape brings the parents onto the same nodes, and has them sealed.
-func (g granting) reshape(c Reshape, parents []Shard) (Progress, error) {
+// reshape moves the parent shards onto the same nodes, and then proposes the [Reshape] that seals them.
+func (g adminOperation) reshape(c Reshape, parents []Shard) (Progress, error) {
 	if err := c.check(g.a.Table.Shards()); err != nil {
 		return Progress{}, err
 	}
@@ -58,36 +59,36 @@ func (g granting) reshape(c Reshape, parents []Shard) (Progress, error) {
 	switch now := Reshaping(g.a.Table); {
 	case now != nil:
 		return waiting("shard %d is sealed", now.Parents[0])
-	case first.Placement.moves() || last.Placement.moves():
-		return g.moves(parents)
+	case first.Placement.isMoving() || last.Placement.isMoving():
+		return g.moveProgress(parents)
 	case !g.a.steady(first) || !g.a.steady(last):
 		return waiting("waiting until all replicas are up and have caught up")
 	case !slices.Equal(first.Placement.Voters, last.Placement.Voters):
 		return proposing(
-			first.place(func(p *Placement) { p.Pinned = true }),
-			last.place(func(p *Placement) { p.Pinned, p.Target = true, first.Placement.Voters }))
+			first.updatePlacement(func(p *Placement) { p.Pinned = true }),
+			last.updatePlacement(func(p *Placement) { p.Pinned, p.Target = true, first.Placement.Voters }))
 	}
 	return proposing(c)
 }
 
-// move gives a node a replica of a shard, and then the leadership.
-func (g granting) move(s *Shard) (Progress, error) {
+// move moves a replica of the shard to node To, and then makes that node the leader.
+func (g adminOperation) move(s *Shard) (Progress, error) {
 	p := &s.Placement
 	switch {
 	case g.Cancel:
-		return g.stay(s)
-	case p.moves():
-		progress, err := g.moves([]Shard{*s})
+		return g.cancelMove(s)
+	case p.isMoving():
+		progress, err := g.moveProgress([]Shard{*s})
 		progress.Begun = slices.Contains(p.Target, g.To)
 		return progress, err
-	case !g.a.takes(g.To):
-		return Progress{}, g.unfit()
+	case !g.a.acceptsReplicas(g.To):
+		return Progress{}, g.unfitTargetError()
 	case !p.Holds(g.To):
 		return g.beginMove(s)
 	case g.Node != "" && p.Holds(g.Node):
 		return Progress{}, fmt.Errorf("node %s has a replica of shard %d already", g.To, s.ID)
 	case p.Preferred != g.To || !p.Pinned:
-		return proposing(s.place(func(p *Placement) { p.Preferred, p.Pinned = g.To, true }))
+		return proposing(s.updatePlacement(func(p *Placement) { p.Preferred, p.Pinned = g.To, true }))
 	case g.a.Nodes[g.To].SlowDisk || g.a.Nodes[g.To].ClockSkewed:
 		return waiting("node %s has a slow disk or a wrong clock, and leads the shard once it has recovered", g.To)
 	case g.a.Shards[s.ID].Leader != g.To:
@@ -96,7 +97,7 @@ func (g granting) move(s *Shard) (Progress, error) {
 	return Progress{Done: true}, nil
 }
 
-func (g granting) beginMove(s *Shard) (Progress, error) {
+func (g adminOperation) beginMove(s *Shard) (Progress, error) {
 	if g.Again {
 		return Progress{}, errCancelled
 	}
@@ -105,25 +106,26 @@ func (g granting) beginMove(s *Shard) (Progress, error) {
 	}
 	voters := s.Placement.Voters
 	after := func(from wire.NodeID) []wire.NodeID { return with(without(voters, from), g.To) }
-	from := cmp.Or(g.Node, slices.MaxFunc(g.a.fullestFirst(voters), func(x, y wire.NodeID) int {
-		return g.a.crowding(after(y)) - g.a.crowding(after(x))
+	from := cmp.Or(g.Node, slices.MaxFunc(g.a.mostReplicasFirst(voters), func(x, y wire.NodeID) int {
+		return g.a.sameZonePairs(after(y)) - g.a.sameZonePairs(after(x))
 	}))
 	if !slices.Contains(voters, from) {
 		return Progress{}, fmt.Errorf("node %s has no replica of shard %d: it is on %v", from, s.ID, voters)
 	}
-	return proposing(s.place(func(p *Placement) { p.Target, p.Pinned = after(from), true }))
+	return proposing(s.updatePlacement(func(p *Placement) { p.Target, p.Pinned = after(from), true }))
 }
 
-// stay ends a move as soon as the shard has the right number of voters. What must move goes on.
-func (g granting) stay(s *Shard) (Progress, error) {
+// cancelMove stops a move as soon as the shard has the right number of voters. A move that the shard needs for repair
+// or draining cannot be cancelled.
+func (g adminOperation) cancelMove(s *Shard) (Progress, error) {
 	p := &s.Placement
 	switch {
-	case !p.moves():
+	case !p.isMoving():
 		return Progress{Done: true}, nil
 	case !slices.Equal(g.a.target(&Shard{ID: s.ID, Placement: Placement{Voters: p.Voters}}), p.Voters):
 		return Progress{}, fmt.Errorf("shard %d has to move: it lacks a replica, or has one on a node that is draining or lost", s.ID)
 	case len(p.Voters) == len(p.Target) && !slices.Equal(p.Voters, p.Target):
-		return proposing(s.place(func(p *Placement) { p.Target, p.Pinned = p.Voters, true }))
+		return proposing(s.updatePlacement(func(p *Placement) { p.Target, p.Pinned = p.Voters, true }))
 	}
-	return g.moves([]Shard{*s})
+	return g.moveProgress([]Shard{*s})
 }

@@ -10,25 +10,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// App is a tenant: its users and conversations know nothing of other apps'.
+// App is a tenant. Its users and conversations are isolated from those of other apps.
 type App struct {
 	ID        wire.AppID        `json:"id"`
-	Name      string            `json:"name,omitempty"` // for people
+	Name      string            `json:"name,omitempty"` // display name
 	Key       Secret            `json:"key"`            // signs users in
-	MasterKey Secret            `json:"master_key"`     // may do anything in the app
+	MasterKey Secret            `json:"master_key"`     // grants full access to the app
 	Settings  map[string]string `json:"settings,omitempty"`
 
-	// What follows is there once a key was renewed; see RenewAppKey.
+	// The fields below are set only after a key was rotated or added; see RenewAppKey.
 
-	KeySince       int64    `json:"key_since,omitempty"`        // as in AppKey
-	MasterKeySince int64    `json:"master_key_since,omitempty"` // as in AppKey
-	OlderKeys      []AppKey `json:"older_keys,omitempty"`       // good until they are withdrawn, newest first
+	KeySince       int64    `json:"key_since,omitempty"`        // see AppKey.Since
+	MasterKeySince int64    `json:"master_key_since,omitempty"` // see AppKey.Since
+	OlderKeys      []AppKey `json:"older_keys,omitempty"`       // replaced keys, newest first; valid until withdrawn
 
-	SigningKeys []AppKey `json:"signing_keys,omitempty"` // sign users in and do nothing else, newest first
+	SigningKeys []AppKey `json:"signing_keys,omitempty"` // used only to sign users in; newest first
 }
 
-// Secret is a key. Printing or logging one prints that it is one; who needs
-// the characters converts it to a string.
+// Secret is a key that is redacted when printed or logged. Convert it to a string to get its value.
 type Secret string
 
 // String hides the secret.
@@ -40,8 +39,7 @@ func (Secret) GoString() string { return "[secret]" }
 // LogValue hides the secret from logs.
 func (Secret) LogValue() slog.Value { return slog.StringValue("[secret]") }
 
-// NewApp makes an app with random id and keys. The randomness is usually
-// crypto/rand.Reader.
+// NewApp returns an app with a random id and random keys. Pass crypto/rand.Reader as random, except in tests.
 func NewApp(random io.Reader, name string) (App, error) {
 	id := make([]byte, 12)
 	if _, err := io.ReadFull(random, id); err != nil {
@@ -58,8 +56,8 @@ func NewApp(random io.Reader, name string) (App, error) {
 	return App{ID: wire.AppID(hex.EncodeToString(id)), Name: name, Key: key, MasterKey: master}, nil
 }
 
-// newSecret makes 32 characters of base64url from 192 random bits. It draws
-// again when the first is a dash, which a command line takes for a flag.
+// newSecret returns 192 random bits as 32 base64url characters. It retries if the first character is a dash, because a
+// command line would parse the key as a flag.
 func newSecret(random io.Reader) (Secret, error) {
 	b := make([]byte, 24)
 	for {

@@ -29,12 +29,12 @@ func Restoring(t *Table) bool {
 	return false
 }
 
-// ClosedApp is an app that is being deleted, or filled from a backup. It is not among
-// [Table.Apps], so it serves nobody, and no other app can take its id.
+// ClosedApp is an app that is being deleted, or restored from a backup. It is not in [Table.Apps], so it serves no
+// requests. Its id stays reserved.
 type ClosedApp struct {
 	App      App    `json:"app"` // only the id, if it is being deleted
 	Deleting bool   `json:"deleting,omitempty"`
-	Index    uint64 `json:"index"` // of the command that closed it
+	Index    uint64 `json:"index"` // log index of the command that closed it
 }
 
 // ClosedApps returns all closed apps, in the order in which they were closed.
@@ -54,9 +54,9 @@ func (t *Table) Deleting(id wire.AppID) bool {
 	return closed.Deleting
 }
 
-// An appCommand deletes or restores an app. It is proposed only while [KnowsOperations].
+// An appCommand deletes or restores an app. It may be proposed only if [KnowsOperations] is true.
 type appCommand interface {
-	lifeCommand
+	lifecycleCommand
 	app() wire.AppID
 }
 
@@ -76,10 +76,10 @@ type CloseApp struct {
 // ReleaseApp frees the id of a deleted app, or reopens a closed app whose restore has not begun.
 type ReleaseApp struct {
 	App   wire.AppID `json:"app"`
-	Index uint64     `json:"index"` // of the [ClosedApp]; with another, the command does nothing
+	Index uint64     `json:"index"` // must match [ClosedApp.Index], or the command does nothing
 }
 
-// RestoreApp ends a restore. The app gets this record with all its keys, unless it is in service.
+// RestoreApp completes a restore. It installs App with all its keys, unless the app is already in service.
 type RestoreApp struct {
 	App App `json:"app"`
 }
@@ -112,7 +112,7 @@ func decodeAppCommand(kind string, body []byte) (Command, error) {
 func (c DeleteApp) apply(t *Table) Result {
 	switch {
 	case t.Deleting(c.App):
-		return Result{} // proposed again
+		return Result{} // a retry
 	case !t.hasAppID(c.App) && t.Setting(RestoreSetting(c.App)) == "":
 		return refuse(RefusedNotFound, "there is no app %q", c.App)
 	case t.Setting(SettingOperator) == string(c.App):
@@ -137,10 +137,10 @@ func (c CloseApp) apply(t *Table) Result {
 func (c ReleaseApp) apply(t *Table) Result {
 	switch closed, ok := t.ClosedApp(c.App); {
 	case !ok || closed.Index != c.Index:
-		return Result{} // proposed again
+		return Result{} // a retry
 	case closed.Deleting:
 		t.dropApp(c.App)
-		return putSetting(t, PutSetting{Key: RestoreSetting(c.App)}) // of a restore that raced with the deletion
+		return putSetting(t, PutSetting{Key: RestoreSetting(c.App)}) // clear the marker of a restore that raced with the deletion
 	case t.Setting(RestoreSetting(c.App)) != "":
 		return refuse(RefusedConflict, "app %q is half restored", c.App)
 	default:
@@ -155,7 +155,7 @@ func (c RestoreApp) apply(t *Table) Result {
 		return refuse(RefusedInvalid, "%v", err)
 	}
 	switch _, open := t.App(id); {
-	case open: // proposed again, or only a conversation was restored
+	case open: // a retry, or only a conversation was restored
 	case t.Deleting(id) || t.Setting(RestoreSetting(id)) == "":
 		return refuse(RefusedConflict, "app %q is not being restored", id)
 	case !t.hasAppID(id) && t.appCount() >= MaxApps:
@@ -166,7 +166,7 @@ func (c RestoreApp) apply(t *Table) Result {
 	return putSetting(t, PutSetting{Key: RestoreSetting(id)})
 }
 
-// appCount includes the closed apps, so that there is always room to reopen one.
+// appCount includes the closed apps, so that reopening one never exceeds MaxApps.
 func (t *Table) appCount() int { return len(t.rec.Apps) + len(t.rec.Closed) }
 
 func (t *Table) hasAppID(id wire.AppID) bool {
@@ -175,13 +175,14 @@ func (t *Table) hasAppID(id wire.AppID) bool {
 	return open || closed
 }
 
-// dropApp replaces both lists of apps by copies without an id.
+// dropApp removes an app from the open and closed lists. It copies both, because older tables share them.
 func (t *Table) dropApp(id wire.AppID) {
 	t.rec.Apps = copyWithout(t.rec.Apps, func(a App) bool { return a.ID == id })
 	t.rec.Closed = copyWithout(t.rec.Closed, func(c ClosedApp) bool { return c.App.ID == id })
 }
 
-// copyWithout returns nil if nothing is left, as a decoded snapshot has it.
+// copyWithout returns a copy of all without the elements that match drop. An empty result is nil, to match a decoded
+// snapshot.
 func copyWithout[E any](all []E, drop func(E) bool) []E {
 	if left := slices.DeleteFunc(slices.Clone(all), drop); len(left) > 0 {
 		return left

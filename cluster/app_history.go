@@ -11,10 +11,10 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// AppState is all that commands about apps and settings depend on, besides the apps themselves.
-// A backup saves it, so that the [AppChange] list of the next backup can be replayed.
+// AppState is the state, other than the apps themselves, that app and setting commands depend on. A backup saves it so
+// that the next backup's [AppChange] list can be replayed on top of it.
 type AppState struct {
-	Index    uint64            `json:"index"` // of the table
+	Index    uint64            `json:"index"` // the table's index
 	Settings map[string]string `json:"settings,omitempty"`
 	Closed   []ClosedApp       `json:"closed,omitempty"`
 }
@@ -40,7 +40,8 @@ func (s *AppState) Policy() map[string]string {
 	return settings
 }
 
-// isPolicySetting leaves out the hold of an upgrade, which must not pass to a restored cluster.
+// isPolicySetting reports whether key is a policy setting. It excludes the upgrade hold, which a restored cluster must
+// not inherit.
 func isPolicySetting(key string) bool {
 	return key != SettingUpgradeHold && CheckPolicy(key, "") == nil
 }
@@ -60,8 +61,8 @@ func isAppChange(c Command) bool {
 	}
 }
 
-// AppChanges returns the changes in the applied entries (after, upto]. It reports false if this
-// node's log no longer has all of them, or if they take more than maxBytes.
+// AppChanges returns the changes in the applied entries (after, upto]. The complete result is false if this node's log
+// no longer has all those entries, or if the changes exceed maxBytes.
 func (m *Meta) AppChanges(after, upto uint64, maxBytes int) (changes []AppChange, complete bool, _ error) {
 	const overhead = 100 // the JSON around a command
 	for i := after; i < upto; i++ {
@@ -87,8 +88,8 @@ func (m *Meta) AppChanges(after, upto uint64, maxBytes int) (changes []AppChange
 	return changes, after <= upto, nil
 }
 
-// Replay applies changes to the state and its apps, and calls visit after each. The table that it
-// passes has only apps and settings.
+// Replay applies changes to the state and its apps, and calls visit after each change. The table passed to visit
+// contains only apps and settings.
 func (s *AppState) Replay(apps []App, changes []AppChange, visit func(time.Time, *Table)) error {
 	t := newTable(&record{Index: s.Index, ClusterID: "replay", Apps: apps, Settings: s.Settings, Closed: s.Closed})
 	for _, change := range changes {
@@ -99,7 +100,7 @@ func (s *AppState) Replay(apps []App, changes []AppChange, visit func(time.Time,
 		if !isAppChange(c) {
 			return fmt.Errorf("replay entry %d of the meta group: %s is not about an app", change.Index, c.kind())
 		}
-		t, _ = t.apply(change.Index, c) // the cluster gave the same refusal
+		t, _ = t.apply(change.Index, c) // a command refused here was also refused originally
 		visit(change.Time, t)
 	}
 	return nil

@@ -12,27 +12,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxAppKeys is how many keys of a kind an app may have at a time: the present
-// one, and those that are on their way out.
+// MaxAppKeys is the maximum number of keys of one kind that an app may have. It includes the current key and the
+// replaced keys that are still valid.
 const MaxAppKeys = 4
 
 // AppKey is a key of an app.
 type AppKey struct {
 	Secret Secret `json:"secret"`
-	Master bool   `json:"master,omitempty"` // may do anything in the app
-	Since  int64  `json:"since,omitempty"`  // when it was made, in milliseconds since 1970; 0: with the app
+	Master bool   `json:"master,omitempty"` // grants full access to the app
+	Since  int64  `json:"since,omitempty"`  // creation time in Unix milliseconds; 0: created with the app
 
-	// Signing marks a secret that signs users' tokens, also when the app key is public.
+	// Signing marks a key that signs users' access tokens. It stays secret even if the app key is public.
 	Signing bool `json:"signing,omitempty"`
 }
 
-// KeyID names a key to people and in tokens, without telling it. 0 is none.
+// KeyID identifies a key in output and in tokens without revealing it. 0 means no key.
 type KeyID uint32
 
-// String returns the id as commands take it.
+// String returns the id as 8 hexadecimal digits, the form that CLI commands accept.
 func (id KeyID) String() string { return fmt.Sprintf("%08x", uint32(id)) }
 
-// ParseKeyID reads what String wrote.
+// ParseKeyID parses the output of [KeyID.String].
 func ParseKeyID(text string) (KeyID, error) {
 	id, err := strconv.ParseUint(text, 16, 32)
 	if err != nil || len(text) != 8 || id == 0 {
@@ -41,21 +41,20 @@ func ParseKeyID(text string) (KeyID, error) {
 	return KeyID(id), nil
 }
 
-// ID returns the key's id. It follows from the secret, so that keys have one
-// that were made before there were ids.
+// ID returns the key's id. The id is derived from the secret, so keys that predate ids have one too.
 func (s Secret) ID() KeyID {
 	sum := sha256.Sum256([]byte("quorate key id 1\x00" + s))
 	return KeyID(max(1, binary.BigEndian.Uint32(sum[:])))
 }
 
-// NewAppKey makes a key. The randomness is usually crypto/rand.Reader.
+// NewAppKey returns a random key. Pass crypto/rand.Reader as random, except in tests.
 func NewAppKey(random io.Reader, master bool, nowMillis int64) (AppKey, error) {
 	s, err := newSecret(random)
 	return AppKey{Secret: s, Master: master, Since: nowMillis}, err
 }
 
-// Keys returns all valid keys: the app's key, its master key, those that they
-// have replaced, newest first, and then the signing keys, newest first.
+// Keys returns all valid keys in this order: the app key, the master key, the replaced keys (newest first) and the
+// signing keys (newest first).
 func (a *App) Keys() []AppKey {
 	return slices.Concat([]AppKey{
 		{Secret: a.Key, Since: a.KeySince},
@@ -63,13 +62,13 @@ func (a *App) Keys() []AppKey {
 	}, a.OlderKeys, a.SigningKeys)
 }
 
-// renewed tells whether the app uses what [recordFirst] has no room for.
-func (a *App) renewed() bool {
+// hasRotatedKeys reports whether the app uses key fields that [recordFirst] cannot represent.
+func (a *App) hasRotatedKeys() bool {
 	return a.KeySince != 0 || a.MasterKeySince != 0 || len(a.OlderKeys) > 0 || len(a.SigningKeys) > 0
 }
 
-// present returns where the app's present key of a kind stands.
-func (a *App) present(master bool) (secret *Secret, since *int64) {
+// currentKey returns pointers to the fields that hold the app's current master key or app key.
+func (a *App) currentKey(master bool) (secret *Secret, since *int64) {
 	if master {
 		return &a.MasterKey, &a.MasterKeySince
 	}
@@ -91,7 +90,7 @@ func (a *App) checkKeys() error {
 		if count[kind]++; count[kind] > MaxAppKeys {
 			return fmt.Errorf("app %q has %d keys of a kind already: withdraw one", a.ID, MaxAppKeys)
 		}
-		if a.renewed() && ids[k.Secret.ID()] {
+		if a.hasRotatedKeys() && ids[k.Secret.ID()] {
 			return fmt.Errorf("app %q has a key twice", a.ID)
 		}
 		ids[k.Secret.ID()] = true
@@ -99,14 +98,13 @@ func (a *App) checkKeys() error {
 	return nil
 }
 
-// RenewAppKey gives an app a new key. The one of its kind that it had goes on
-// being good, until it is withdrawn.
+// RenewAppKey rotates a key of an app. The previous key of the same kind stays valid until it is withdrawn.
 type RenewAppKey struct {
 	App wire.AppID `json:"app"`
 	Key AppKey     `json:"key"`
 }
 
-// WithdrawAppKey ends a key of an app. The last key and the last master key stay.
+// WithdrawAppKey revokes a key of an app. The only app key and the only master key cannot be revoked.
 type WithdrawAppKey struct {
 	App wire.AppID `json:"app"`
 	Key KeyID      `json:"key"`
@@ -115,9 +113,9 @@ type WithdrawAppKey struct {
 func (RenewAppKey) kind() string    { return "renew_app_key" }
 func (WithdrawAppKey) kind() string { return "withdraw_app_key" }
 
-// aboutKeys tells whether a command is one of these, which came with those about stores:
-// a node that does not know them would stop.
-func aboutKeys(c Command) bool {
+// isKeyCommand reports whether c rotates or revokes a key. These commands need [storesLevel]; an older node would stop
+// on them.
+func isKeyCommand(c Command) bool {
 	switch c.(type) {
 	case RenewAppKey, WithdrawAppKey:
 		return true
@@ -129,7 +127,7 @@ func aboutKeys(c Command) bool {
 func (t *Table) renewAppKey(c RenewAppKey) Result {
 	return t.changeApp(c.App, func(a *App) Result {
 		if slices.ContainsFunc(a.Keys(), func(k AppKey) bool { return k == c.Key }) {
-			return Result{} // proposed again
+			return Result{} // a retry
 		}
 		if c.Key.Since <= 0 {
 			return refuse(RefusedInvalid, "the new key does not say since when it is")
@@ -138,7 +136,7 @@ func (t *Table) renewAppKey(c RenewAppKey) Result {
 			a.addSigningKey(c.Key)
 			return Result{}
 		}
-		secret, since := a.present(c.Key.Master)
+		secret, since := a.currentKey(c.Key.Master)
 		a.OlderKeys = slices.Insert(slices.Clone(a.OlderKeys), 0, AppKey{Secret: *secret, Master: c.Key.Master, Since: *since})
 		*secret, *since = c.Key.Secret, c.Key.Since
 		return Result{}
@@ -150,7 +148,7 @@ func (t *Table) withdrawAppKey(c WithdrawAppKey) Result {
 		keys := a.Keys()
 		i := slices.IndexFunc(keys, func(k AppKey) bool { return k.Secret.ID() == c.Key })
 		if i < 0 {
-			return Result{} // proposed again
+			return Result{} // a retry
 		}
 		if keys[i].Signing {
 			a.withdrawSigningKey(c.Key)
@@ -160,12 +158,12 @@ func (t *Table) withdrawAppKey(c WithdrawAppKey) Result {
 			a.OlderKeys = slices.Delete(slices.Clone(a.OlderKeys), i-2, i-1)
 			return Result{}
 		}
-		// The newest one that it had replaced takes its place.
+		// The current key is being revoked. The newest older key of the same kind becomes current.
 		next := slices.IndexFunc(a.OlderKeys, func(k AppKey) bool { return k.Master == keys[i].Master })
 		if next < 0 {
 			return refuse(RefusedConflict, "key %s is the only one of its kind: make a new one first", c.Key)
 		}
-		secret, since := a.present(keys[i].Master)
+		secret, since := a.currentKey(keys[i].Master)
 		*secret, *since = a.OlderKeys[next].Secret, a.OlderKeys[next].Since
 		a.OlderKeys = slices.Delete(slices.Clone(a.OlderKeys), next, next+1)
 		return Result{}

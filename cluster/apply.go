@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// apply returns the table after a command, and the command's answer. The table
-// it is called on stays as it is. A refused command moves the index only.
+// apply returns the table after a command, and the command's result. It does not modify t. A refused command only
+// advances the index.
 func (t *Table) apply(index uint64, c Command) (*Table, Result) {
 	next := &Table{rec: t.rec, shards: t.shards}
 	next.rec.Index = index
@@ -36,16 +36,16 @@ func (t *Table) apply(index uint64, c Command) (*Table, Result) {
 		res = next.claimStore(c.Store)
 	case LoseStore:
 		res = next.loseStore(c)
-	case lifeCommand:
+	case lifecycleCommand:
 		res = notReady()
 		if t.Ready() {
 			res = c.apply(next)
 		}
 	default:
-		// A newer leader wrote this. Guessing would fork the replicas, so stop.
+		// A newer leader wrote this command. Guessing its effect would make the replicas diverge, so stop.
 		panic(fmt.Sprintf("cluster: entry %d: unknown command %T", index, c))
 	}
-	next.rec.Version = next.rec.form()
+	next.rec.Version = next.rec.minVersion()
 	res.Index = index
 	return next, res
 }
@@ -67,7 +67,7 @@ func (t *Table) init(c Init) (*Table, Result) {
 	if err := r.check(); err != nil {
 		return t, refuse(RefusedInvalid, "%v", err)
 	}
-	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.renewed() }) {
+	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.hasRotatedKeys() }) {
 		return t, refuse(RefusedInvalid, "an app begins with one key of each kind")
 	}
 	return newTable(r), Result{}
@@ -124,7 +124,7 @@ func (t *Table) putApp(a App) Result {
 	if err := a.check(); err != nil {
 		return refuse(RefusedInvalid, "%v", err)
 	}
-	if a.renewed() {
+	if a.hasRotatedKeys() {
 		return refuse(RefusedInvalid, "an app begins with one key of each kind")
 	}
 	if _, closed := t.ClosedApp(a.ID); closed {
@@ -152,14 +152,14 @@ func setAppSettings(t *Table, c SetAppSettings) Result {
 			}
 		}
 		if a.Settings = settings; len(settings) == 0 {
-			a.Settings = nil // as if there had never been one
+			a.Settings = nil // same as an app that never had settings
 		}
 		return Result{}
 	})
 }
 
-// changeApp replaces an app by what change makes of it, unless that refuses or
-// leaves it wrong. Slices and maps in it are shared: change replaces them.
+// changeApp calls change on a copy of an app, and stores the copy unless change refuses or the copy is invalid. The
+// copy is shallow, so change must replace slices and maps rather than modify them.
 func (t *Table) changeApp(id wire.AppID, change func(*App) Result) Result {
 	i, known := findApp(t.rec.Apps, id)
 	if !known {
@@ -207,10 +207,10 @@ func putSetting(t *Table, c PutSetting) Result {
 
 func notReady() Result { return refuse(RefusedNotReady, "the cluster is not set up yet") }
 
-// put returns a copy of a sorted slice with v at place i, instead of what is
-// there or before it.
-func put[E any](s []E, i int, instead bool, v E) []E {
-	if instead {
+// put returns a copy of s with v at index i. If replace is true, v overwrites the element at i. Otherwise v is inserted
+// before it.
+func put[E any](s []E, i int, replace bool, v E) []E {
+	if replace {
 		s = slices.Clone(s)
 		s[i] = v
 		return s
@@ -218,7 +218,7 @@ func put[E any](s []E, i int, instead bool, v E) []E {
 	return slices.Insert(slices.Clip(slices.Clone(s)), i, v)
 }
 
-// Try returns what a table would answer to a command, and changes nothing.
+// Try is a dry run: it returns the result of applying c to t, and changes nothing.
 func Try(t *Table, c Command) Result {
 	_, res := t.apply(t.Index(), c)
 	return res

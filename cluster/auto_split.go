@@ -1,11 +1,11 @@
 package cluster
 
-// shardsPerNode bounds the splits for load: beyond it more rounds of raft cost more than
-// more goroutines of apply gain.
+// shardsPerNode limits splits that are triggered by load. Beyond it, the extra Raft rounds cost more than the extra
+// apply goroutines gain.
 const shardsPerNode = 4
 
-// toSplit returns the shard with most slots among those that should be split, or nil.
-func (a *arrangement) toSplit() (widest *Shard) {
+// toSplit returns the shard with the most slots among those that should be split, or nil.
+func (a *planner) toSplit() (widest *Shard) {
 	shards, nodes := len(a.Table.Shards()), len(a.Table.rec.nodesIn(NodeJoined))
 	few := a.policy.Balance && shards < min(a.Table.rec.WantShards, nodes)
 	for s := range a.shards() {

@@ -25,16 +25,16 @@ type Stores struct {
 
 // BoltOptions tune the stores on disk. The zero value is ready to use.
 type BoltOptions struct {
-	// Fatal is called, once, when a write fails or hangs. It must end the
-	// process: raft has no way on from either (a leader with a hung disk stays
-	// leader for ever, and a failed write leaves it unsure of its own log).
+	// Fatal is called once when a write fails or hangs. It must end the process, because raft cannot recover from
+	// either: a leader with a hung disk stays leader forever, and a failed write leaves the log in an unknown state.
 	// Default: panic.
 	Fatal func(error)
 
-	// HungAfter is how long a write may take. Default 5s.
+	// HungAfter is the timeout of a write. Default 5s.
 	HungAfter time.Duration
 
-	// Logger takes warnings of the snapshot store, and of damage that is dropped. Default: nothing is logged.
+	// Logger receives the snapshot store's warnings, and warnings about dropped corrupt data. Default: nothing is
+	// logged.
 	Logger *slog.Logger
 }
 
@@ -51,8 +51,8 @@ func (o BoltOptions) withDefaults() BoltOptions {
 	return o
 }
 
-// Bolt is the meta group's raft log and stable state in one bolt file, which
-// common tools can open, with the snapshots beside it:
+// Bolt stores the meta group's raft log and stable state in one bolt file, which standard tools can open. The snapshots
+// are in a directory next to it:
 //
 //	dir/raft.db          log and votes
 //	dir/snapshots/<id>/  meta.json and state.bin, the record as JSON
@@ -60,13 +60,14 @@ type Bolt struct {
 	store     *raftboltdb.BoltStore
 	snapshots raft.SnapshotStore
 	stable    raft.StableStore
-	dog       *watchdog
+	watchdog  *watchdog
 }
 
-// OpenBolt opens or makes the meta group's stores in a directory, which it
-// makes readable by its owner only: the record holds the apps' keys. Close
-// them after the Meta. Damaged snapshots and entries that the other files make up for
-// are logged and dropped; other damage is a [*raftlog.DamageError].
+// OpenBolt opens or creates the meta group's stores in dir. It makes dir accessible only to its owner, because the
+// record holds the apps' keys. Close the stores after closing the Meta.
+//
+// A corrupt snapshot or log entry is logged and dropped if the other files contain the same state. Any other corruption
+// returns a [*raftlog.DamageError].
 func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	opts = opts.withDefaults()
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -85,8 +86,9 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	}
 	path := filepath.Join(dir, "raft.db")
 	var store *raftboltdb.BoltStore
-	err = reading(path, func() (err error) {
-		// The list of free pages is written: to make it anew, bolt would read the file in a goroutine whose panic nobody catches.
+	err = guardBolt(path, func() (err error) {
+		// Keep the freelist on disk. Otherwise bolt rebuilds it by reading the file in its own goroutine, where a panic
+		// on corrupt data cannot be recovered.
 		options := &bbolt.Options{Timeout: lockTimeout, FreelistType: bbolt.FreelistMapType}
 		if err = checkNames(path, options); err == nil {
 			store, err = raftboltdb.New(raftboltdb.Options{Path: path, BoltOptions: options})
@@ -96,60 +98,60 @@ func OpenBolt(dir string, opts BoltOptions) (*Bolt, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	if err = reading(path, summedStable{store}.check); err == nil {
-		err = errors.Join(salvage(summedLog{store}, path, survey, opts.Logger), syncDir(dir))
+	if err = guardBolt(path, checksumStable{store}.check); err == nil {
+		err = errors.Join(salvage(checksumLog{store}, path, survey, opts.Logger), syncDir(dir))
 	}
 	if err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
-	b := &Bolt{store: store, snapshots: summedSnapshots{snaps, filepath.Join(dir, "snapshots")}, dog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
+	b := &Bolt{store: store, snapshots: checksumSnapshots{snaps, filepath.Join(dir, "snapshots")}, watchdog: &watchdog{limit: opts.HungAfter, fatal: opts.Fatal}}
 	// Raft writes a vote as two values; the guard makes it one write.
-	b.stable = raftlog.GuardVotes(watchedStable{StableStore: summedStable{store}, dog: b.dog})
+	b.stable = raftlog.GuardVotes(watchedStable{StableStore: checksumStable{store}, watchdog: b.watchdog})
 	return b, nil
 }
 
-// lockTimeout is how long OpenBolt waits for another process to let go of the
-// file, such as one that is just being stopped.
+// lockTimeout is how long OpenBolt waits for another process, such as one that is shutting down, to release the file
+// lock.
 const lockTimeout = 2 * time.Second
 
-// Stores returns what Open takes.
+// Stores returns the stores to pass to [Open].
 func (b *Bolt) Stores() Stores {
-	return Stores{Log: watchedLog{LogStore: summedLog{b.store}, dog: b.dog}, Stable: b.stable, Snapshots: b.snapshots}
+	return Stores{Log: watchedLog{LogStore: checksumLog{b.store}, watchdog: b.watchdog}, Stable: b.stable, Snapshots: b.snapshots}
 }
 
 // Close closes the file.
 func (b *Bolt) Close() error { return b.store.Close() }
 
-// watchedLog is a log store whose writes are watched.
+// watchedLog is a log store whose writes run under the watchdog.
 type watchedLog struct {
 	raft.LogStore
-	dog *watchdog
+	watchdog *watchdog
 }
 
 func (l watchedLog) StoreLog(log *raft.Log) error {
-	return l.dog.watch("append to", func() error { return l.LogStore.StoreLog(log) })
+	return l.watchdog.watch("append to", func() error { return l.LogStore.StoreLog(log) })
 }
 
 func (l watchedLog) StoreLogs(logs []*raft.Log) error {
-	return l.dog.watch("append to", func() error { return l.LogStore.StoreLogs(logs) })
+	return l.watchdog.watch("append to", func() error { return l.LogStore.StoreLogs(logs) })
 }
 
 func (l watchedLog) DeleteRange(first, last uint64) error {
-	return l.dog.watch("cut", func() error { return l.LogStore.DeleteRange(first, last) })
+	return l.watchdog.watch("cut", func() error { return l.LogStore.DeleteRange(first, last) })
 }
 
-// watchedStable is a stable store whose writes are watched.
+// watchedStable is a stable store whose writes run under the watchdog.
 type watchedStable struct {
 	raft.StableStore
-	dog *watchdog
+	watchdog *watchdog
 }
 
 func (s watchedStable) Set(key, value []byte) error {
-	return s.dog.watch("write a vote beside", func() error { return s.StableStore.Set(key, value) })
+	return s.watchdog.watch("write a vote beside", func() error { return s.StableStore.Set(key, value) })
 }
 
 func (s watchedStable) SetUint64(key []byte, value uint64) error {
-	return s.dog.watch("write a term beside", func() error { return s.StableStore.SetUint64(key, value) })
+	return s.watchdog.watch("write a term beside", func() error { return s.StableStore.SetUint64(key, value) })
 }
 
 // watchdog ends the process when a write fails or takes too long.
@@ -161,14 +163,14 @@ type watchdog struct {
 
 func (w *watchdog) watch(doing string, write func() error) error {
 	timer := time.AfterFunc(w.limit, func() {
-		w.bite(fmt.Errorf("%s the meta group's log: the disk has not answered for %s", doing, w.limit))
+		w.fail(fmt.Errorf("%s the meta group's log: the disk has not answered for %s", doing, w.limit))
 	})
 	defer timer.Stop()
 	if err := write(); err != nil {
-		w.bite(fmt.Errorf("%s the meta group's log: %w", doing, err))
+		w.fail(fmt.Errorf("%s the meta group's log: %w", doing, err))
 		return err
 	}
 	return nil
 }
 
-func (w *watchdog) bite(err error) { w.once.Do(func() { w.fatal(err) }) }
+func (w *watchdog) fail(err error) { w.once.Do(func() { w.fatal(err) }) }

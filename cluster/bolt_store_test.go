@@ -197,7 +197,7 @@ func TestWatchdog(t *testing.T) {
 					bites = append(bites, err.Error())
 					at = time.Since(began)
 				}}
-				log := watchedLog{LogStore: tc.disk, dog: dog}
+				log := watchedLog{LogStore: tc.disk, watchdog: dog}
 				err := errors.Join(log.StoreLogs(nil), log.StoreLogs(nil))
 				synctest.Wait()
 				if !errors.Is(err, tc.disk.err) {

@@ -13,38 +13,36 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Bootstrap says what a new cluster begins with. Every initial node is given
-// the same one; starting a node again with it changes nothing. Its zero value
-// is for a node that joins a cluster that is there.
+// Bootstrap is the initial configuration of a new cluster. Every initial node must get the same one. Restarting a node
+// with it has no effect. A node that joins an existing cluster uses the zero value.
 type Bootstrap struct {
-	// ClusterID names the cluster for ever.
+	// ClusterID identifies the cluster. It never changes.
 	ClusterID string
 
 	// Nodes are the initial nodes. State and format levels may be left empty.
 	Nodes []Node
 
-	// Shards is how many shards the slots are cut into. Default: one for each node.
+	// Shards is the initial number of shards. Default: one for each node.
 	Shards int
 
-	// Replicas is how many nodes hold each shard, if there are so many.
-	// Default 3.
+	// Replicas is the number of replicas of each shard, capped by the number of nodes. Default 3.
 	Replicas int
 
-	// Apps are the first apps, ready-made; see [NewApp].
+	// Apps are the initial apps, complete with ids and keys; see [NewApp].
 	Apps []App
 
-	// Stores are those of the initial nodes. Nodes that are not there yet have one
-	// without an id, to be claimed.
+	// Stores are the stores of the initial nodes. A node that has not started yet has a store without an id, and claims
+	// it later.
 	Stores []Store
 
 	// Settings are the cluster's first settings.
 	Settings map[string]string
 }
 
-// DefaultReplicas is how many nodes hold a shard, where there are so many.
+// DefaultReplicas is the default number of replicas of a shard, if there are enough nodes.
 const DefaultReplicas = 3
 
-// empty tells whether there is nothing to set up.
+// empty reports whether there is no cluster to bootstrap.
 func (b *Bootstrap) empty() bool { return b.ClusterID == "" && len(b.Nodes) == 0 }
 
 // withDefaults returns a copy with the defaults filled in and the lists sorted.
@@ -75,7 +73,7 @@ func (b *Bootstrap) withDefaults() Bootstrap {
 	return out
 }
 
-// Validate says all that is wrong with it, or nil.
+// Validate returns all problems with the configuration as one error, or nil.
 func (b *Bootstrap) Validate() error {
 	full := b.withDefaults()
 	var errs []error
@@ -92,8 +90,7 @@ func (b *Bootstrap) Validate() error {
 	return errors.Join(errs...)
 }
 
-// Command returns the command that sets the cluster up. It is the same for the
-// same Bootstrap, whatever order its lists have.
+// Command returns the command that initializes the cluster. The result does not depend on the order of the lists in b.
 func (b *Bootstrap) Command() (Init, error) {
 	if err := b.Validate(); err != nil {
 		return Init{}, err
@@ -103,7 +100,7 @@ func (b *Bootstrap) Command() (Init, error) {
 		ClusterID:   full.ClusterID,
 		FormatLevel: FormatLevel,
 		Nodes:       full.Nodes,
-		Shards:      spread(full.Nodes, full.Shards, full.Replicas),
+		Shards:      initialShards(full.Nodes, full.Shards, full.Replicas),
 		Apps:        full.Apps,
 		Settings:    full.Settings,
 		Stores:      full.Stores,

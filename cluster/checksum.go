@@ -23,13 +23,13 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// summedLog gives each entry a checksum, which bolt has none of. It is in the entry's
-// extensions, where earlier versions pass over it; their entries have none.
-type summedLog struct {
+// checksumLog adds a checksum to each log entry, because bolt has none. The checksum is stored in the entry's
+// Extensions, which older versions ignore. Entries written by those versions have no checksum.
+type checksumLog struct {
 	raft.LogStore
 }
 
-// errMisplaced is the cause when an entry's key may be damaged: then the log may be longer than it seems.
+// errMisplaced means that an entry's key may be corrupt. The log may then be longer than it appears.
 var errMisplaced = errors.New("is stored under another index")
 
 func sumOf(l *raft.Log) []byte {
@@ -37,9 +37,9 @@ func sumOf(l *raft.Log) []byte {
 	return binary.BigEndian.AppendUint32(nil, crc32.Update(crc32.ChecksumIEEE(head), crc32.IEEETable, l.Data))
 }
 
-func (s summedLog) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
+func (s checksumLog) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
-func (s summedLog) StoreLogs(logs []*raft.Log) error {
+func (s checksumLog) StoreLogs(logs []*raft.Log) error {
 	summed := make([]*raft.Log, len(logs))
 	for i, l := range logs {
 		summed[i] = new(*l)
@@ -48,7 +48,7 @@ func (s summedLog) StoreLogs(logs []*raft.Log) error {
 	return s.LogStore.StoreLogs(summed)
 }
 
-func (s summedLog) GetLog(index uint64, l *raft.Log) error {
+func (s checksumLog) GetLog(index uint64, l *raft.Log) error {
 	if err := s.LogStore.GetLog(index, l); err != nil {
 		return err
 	}
@@ -62,9 +62,9 @@ func (s summedLog) GetLog(index uint64, l *raft.Log) error {
 	return nil
 }
 
-// check reads all entries. Those that a snapshot covers may be missing or damaged: spoiled is the
-// last of them that is damaged, 0 if none is.
-func (s summedLog) check(covered uint64) (spoiled uint64, err error) {
+// check verifies all entries. Entries up to the index covered are in a snapshot, so they may be missing or corrupt. It
+// returns the index of the last such corrupt entry, or 0 if there is none.
+func (s checksumLog) check(covered uint64) (lastCorrupt uint64, err error) {
 	first, err := s.FirstIndex()
 	if err != nil {
 		return 0, err
@@ -79,15 +79,16 @@ func (s summedLog) check(covered uint64) (spoiled uint64, err error) {
 		case i > covered, errors.Is(err, errMisplaced):
 			return 0, err
 		case !errors.Is(err, raft.ErrLogNotFound):
-			spoiled = i
+			lastCorrupt = i
 		}
 	}
-	return spoiled, nil
+	return lastCorrupt, nil
 }
 
-// summedSnapshots gives the meta.json of each snapshot a checksum; raft has one for state.bin alone. It is
-// the name of an empty file beside it, which a crash cannot tear. A snapshot may have none.
-type summedSnapshots struct {
+// checksumSnapshots adds a checksum for each snapshot's meta.json; raft checksums only state.bin. The checksum is
+// stored in the name of an empty file next to meta.json, so a crash cannot leave it partly written. The file may be
+// absent.
+type checksumSnapshots struct {
 	raft.SnapshotStore
 
 	dir string
@@ -96,21 +97,21 @@ type summedSnapshots struct {
 const sumPrefix = "meta.crc-"
 
 //nolint:revive // the parameters are raft's
-func (s summedSnapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, cIndex uint64, t raft.Transport) (raft.SnapshotSink, error) {
+func (s checksumSnapshots) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, cIndex uint64, t raft.Transport) (raft.SnapshotSink, error) {
 	sink, err := s.SnapshotStore.Create(v, index, term, c, cIndex, t)
 	if err != nil {
 		return nil, err
 	}
-	return summedSink{sink, filepath.Join(s.dir, sink.ID())}, nil
+	return checksumSink{sink, filepath.Join(s.dir, sink.ID())}, nil
 }
 
-type summedSink struct {
+type checksumSink struct {
 	raft.SnapshotSink
 
 	dir string
 }
 
-func (s summedSink) Close() error {
+func (s checksumSink) Close() error {
 	err := s.SnapshotSink.Close()
 	if name := sumName(s.dir); err == nil && name != "" {
 		_ = os.WriteFile(filepath.Join(s.dir, name), nil, 0o600) // the snapshot is stored either way
@@ -118,7 +119,7 @@ func (s summedSink) Close() error {
 	return err
 }
 
-// sumName is "" if the snapshot's description cannot be read.
+// sumName returns the name of the checksum file for the snapshot in dir, or "" if its meta.json cannot be read.
 func sumName(dir string) string {
 	data, err := os.ReadFile(filepath.Join(dir, "meta.json"))
 	if err != nil {
@@ -127,32 +128,32 @@ func sumName(dir string) string {
 	return fmt.Sprint(sumPrefix, crc32.ChecksumIEEE(data))
 }
 
-func checkDescription(dir string) error {
-	files, _ := os.ReadDir(dir) // whoever opens the snapshot is told
+func checkSnapshotMeta(dir string) error {
+	files, _ := os.ReadDir(dir) // opening the snapshot reports this error
 	want := sumName(dir)
 	if want != "" && slices.ContainsFunc(files, func(f os.DirEntry) bool { return strings.HasPrefix(f.Name(), sumPrefix) && f.Name() != want }) {
-		return damaged(filepath.Join(dir, "meta.json"), errors.New("it does not match its checksum"))
+		return asDamage(filepath.Join(dir, "meta.json"), errors.New("it does not match its checksum"))
 	}
 	return nil
 }
 
-// checkSnapshot compares a snapshot with both its checksums, and returns its description. Unlike raft's
-// store it writes nothing.
+// checkSnapshot verifies both checksums of a snapshot, and returns its metadata. Unlike raft's store, it writes
+// nothing.
 func checkSnapshot(dir string) (raft.SnapshotMeta, error) {
 	var meta struct {
 		raft.SnapshotMeta
 
 		CRC []byte
 	}
-	description, state := filepath.Join(dir, "meta.json"), filepath.Join(dir, "state.bin")
-	text, err := os.ReadFile(description)
+	metaPath, state := filepath.Join(dir, "meta.json"), filepath.Join(dir, "state.bin")
+	text, err := os.ReadFile(metaPath)
 	if err == nil {
 		err = json.Unmarshal(text, &meta)
 	}
 	if term, index, ok := snapshotEnd(dir); err == nil && ok && (term != meta.Term || index != meta.Index) {
-		err = errors.New("it does not match the name of its directory") // all that shows where it has no checksum
+		err = errors.New("it does not match the name of its directory") // the only check possible without a checksum file
 	}
-	if err := cmp.Or(checkDescription(dir), damaged(description, err)); err != nil {
+	if err := cmp.Or(checkSnapshotMeta(dir), asDamage(metaPath, err)); err != nil {
 		return raft.SnapshotMeta{}, err
 	}
 	f, err := os.Open(state)
@@ -164,21 +165,23 @@ func checkSnapshot(dir string) (raft.SnapshotMeta, error) {
 	if err = errors.Join(err, f.Close()); err == nil && !bytes.Equal(sum.Sum(nil), meta.CRC) {
 		err = errors.New("it does not match its checksum")
 	}
-	return meta.SnapshotMeta, damaged(state, err)
+	return meta.SnapshotMeta, asDamage(state, err)
 }
 
-// snapshotEnd returns the last entry that a snapshot covers, as raft has put it into its directory's name.
+// snapshotEnd returns the term and index of the last entry that a snapshot covers. It parses them from the directory
+// name that raft chose.
 func snapshotEnd(dir string) (term, index uint64, ok bool) {
 	_, err := fmt.Sscanf(filepath.Base(dir), "%d-%d-", &term, &index)
 	return term, index, err == nil
 }
 
-// damaged takes an error for one about a file's content, unless it is the system's or another process has the file.
-func damaged(path string, err error) error {
+// asDamage wraps err in a [*raftlog.DamageError] for path. It returns err unchanged if err is nil, an operating system
+// error or a timeout on the file lock.
+func asDamage(path string, err error) error {
 	if err == nil || errors.As(err, new(syscall.Errno)) || errors.Is(err, bolterrors.ErrTimeout) {
 		return err
 	}
-	for _, system := range []string{"mmap allocate error", "file resize error", "file sync error"} { // bolt keeps only their text
+	for _, system := range []string{"mmap allocate error", "file resize error", "file sync error"} { // bolt does not wrap these OS errors, so match the text
 		if strings.Contains(err.Error(), system) {
 			return err
 		}
@@ -186,14 +189,15 @@ func damaged(path string, err error) error {
 	return &raftlog.DamageError{Path: path, Err: err}
 }
 
-// reading does work on a bolt file, which panics or faults where its pages are damaged.
-func reading(path string, work func() error) (err error) {
+// guardBolt runs work on a bolt file and passes its error through asDamage. Bolt panics or faults on corrupt pages, so
+// guardBolt turns both into errors.
+func guardBolt(path string, work func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("%v", p)
 		}
-		err = damaged(path, err)
+		err = asDamage(path, err)
 	}()
 	return work()
 }

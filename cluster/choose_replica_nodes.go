@@ -6,15 +6,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxMetaVoters bounds the meta group's voters: five survive the loss of two,
-// and each further one makes every change slower.
+// maxMetaVoters limits the meta group's voters. Five tolerate two failures, and each additional voter slows down every
+// change.
 const maxMetaVoters = 5
 
-// spread cuts the slots into so many shards and places each on so many nodes,
-// such that replicas and preferred leaders are even and a shard's replicas are
-// in different zones where there are enough. The nodes are sorted by id; the
-// same input gives the same output.
-func spread(nodes []Node, shards, replicas int) []Shard {
+// initialShards divides the slots into the given number of shards, and places the replicas of each. Replicas and
+// preferred leaders are spread evenly. A shard's replicas are in different zones if there are enough zones. The nodes
+// must be sorted by id. The result is deterministic.
+func initialShards(nodes []Node, shards, replicas int) []Shard {
 	out := make([]Shard, shards)
 	held := make(map[wire.NodeID]int)
 	led := make(map[wire.NodeID]int)
@@ -37,8 +36,8 @@ func spread(nodes []Node, shards, replicas int) []Shard {
 	return out
 }
 
-// choose picks so many nodes, or all when there are fewer: zones not picked
-// yet first, then those that hold least, then by id.
+// choose picks count nodes, or all nodes if there are fewer. It prefers the least used zone, then the node with the
+// fewest replicas, then the lowest id.
 func choose(nodes []Node, count int, held map[wire.NodeID]int) []wire.NodeID {
 	zones := make(map[string]int)
 	var chosen []wire.NodeID
@@ -62,12 +61,12 @@ func better(a, b *Node, zones map[string]int, held map[wire.NodeID]int) bool {
 	if d := zones[a.Zone] - zones[b.Zone]; d != 0 {
 		return d < 0
 	}
-	return held[a.ID] < held[b.ID] // if equal, the earlier one stays
+	return held[a.ID] < held[b.ID] // on a tie, the earlier node wins
 }
 
-// metaVoters says which nodes vote in the meta group. An even group survives
-// no more failures than the odd one below it, so of four nodes three vote; of
-// two both do, so that what is acknowledged is on two disks.
+// metaVoters returns the nodes that vote in the meta group. An even number of voters tolerates no more failures than
+// one voter fewer, so only three of four nodes vote. With two nodes both vote, so that every acknowledged change is on
+// two disks.
 func metaVoters(nodes []Node) []wire.NodeID {
 	n := min(len(nodes), maxMetaVoters)
 	if n > 2 && n%2 == 0 {
@@ -76,28 +75,28 @@ func metaVoters(nodes []Node) []wire.NodeID {
 	return choose(nodes, n, nil)
 }
 
-// takes tells whether a node can be given a replica now.
-func (a *arrangement) takes(id wire.NodeID) bool {
+// acceptsReplicas reports whether a node can be given a replica now.
+func (a *planner) acceptsReplicas(id wire.NodeID) bool {
 	n, _ := a.Table.Node(id)
 	return n.State == NodeJoined && a.Nodes[id].Up && !a.Nodes[id].Full
 }
 
-// chooseNeeded returns a node for a replica that the shard cannot do without: the heir, or else the
-// best one. A filling disk is the last resort, since a missing replica or zone is the greater risk.
-func (a *arrangement) chooseNeeded(s *Shard, others []wire.NodeID, heir wire.NodeID) (wire.NodeID, bool) {
-	if a.fits(s, heir) && !slices.Contains(others, heir) {
-		return heir, true
+// chooseNeeded returns a node for a replica that the shard must have: successor if the replica fits there, or else the
+// best other node. It uses a nearly full disk as a last resort, because a missing replica or zone is the greater risk.
+func (a *planner) chooseNeeded(s *Shard, others []wire.NodeID, successor wire.NodeID) (wire.NodeID, bool) {
+	if a.fits(s, successor) && !slices.Contains(others, successor) {
+		return successor, true
 	}
 	best, found := a.choose(s, others, a.fits)
-	if roomy, ok := a.choose(s, others, a.fitsEasily); ok && a.crowding(with(others, roomy)) <= a.crowding(with(others, best)) {
-		return roomy, true
+	if spacious, ok := a.choose(s, others, a.fitsEasily); ok && a.sameZonePairs(with(others, spacious)) <= a.sameZonePairs(with(others, best)) {
+		return spacious, true
 	}
 	return best, found
 }
 
-// choose returns the best node for a replica beside others, among those where it fits: one in
-// the zone that has fewest of them, which holds least.
-func (a *arrangement) choose(s *Shard, others []wire.NodeID, fits func(*Shard, wire.NodeID) bool) (wire.NodeID, bool) {
+// choose returns the best node for a new replica of a shard whose other replicas are on others. Among the nodes that
+// pass fits, it prefers the zone with the fewest of those replicas, then the node with the fewest replicas overall.
+func (a *planner) choose(s *Shard, others []wire.NodeID, fits func(*Shard, wire.NodeID) bool) (wire.NodeID, bool) {
 	zones := a.zones(others)
 	var best *Node
 	for _, n := range a.Table.Nodes() {
@@ -111,7 +110,7 @@ func (a *arrangement) choose(s *Shard, others []wire.NodeID, fits func(*Shard, w
 	return best.ID, true
 }
 
-func (a *arrangement) zones(nodes []wire.NodeID) map[string]int {
+func (a *planner) zones(nodes []wire.NodeID) map[string]int {
 	zones := map[string]int{}
 	for _, id := range nodes {
 		n, _ := a.Table.Node(id)
@@ -120,17 +119,17 @@ func (a *arrangement) zones(nodes []wire.NodeID) map[string]int {
 	return zones
 }
 
-// crowding returns how many pairs of the nodes share a zone. Unlike the number of zones, it
-// tells 2+2+1 replicas, which survive the loss of any zone, from 3+1+1.
-func (a *arrangement) crowding(nodes []wire.NodeID) (pairs int) {
+// sameZonePairs returns how many pairs of the nodes share a zone. Unlike a count of zones, it distinguishes a 2+2+1
+// layout, which survives the loss of any zone, from 3+1+1.
+func (a *planner) sameZonePairs(nodes []wire.NodeID) (pairs int) {
 	for _, n := range a.zones(nodes) {
 		pairs += n * (n - 1) / 2
 	}
 	return pairs
 }
 
-// MetaVoters returns the nodes that vote in the meta group while all is well. A lost node
-// keeps its vote only while there is no other to take it.
+// MetaVoters returns the nodes that should vote in the meta group. A lost node remains a voter only while no other node
+// can replace it.
 func (t *Table) MetaVoters() []wire.NodeID {
 	joined, lost := t.rec.nodesIn(NodeJoined), t.rec.nodesIn(NodeLost)
 	count := len(metaVoters(slices.Concat(joined, lost)))

@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A Command is a change to the meta group's record, as it stands in the raft
-// log. The set is closed: a new kind is a new format level.
+// A Command is a change to the meta group's record, as stored in the raft log. The set of commands is closed: a new
+// kind needs a new format level.
 type Command interface {
 	kind() string
 }
 
-// Init sets the cluster up. Every initial node may propose the same one: the
-// first is done, the others find it done. Make it with [Bootstrap.Command].
+// Init initializes the cluster. Every initial node may propose the same Init: the first takes effect, and the rest are
+// no-ops. Build it with [Bootstrap.Command].
 type Init struct {
 	ClusterID   string            `json:"cluster_id"`
 	FormatLevel uint32            `json:"format_level"`
@@ -23,17 +23,15 @@ type Init struct {
 	Shards      []Shard           `json:"shards"`
 	Apps        []App             `json:"apps,omitempty"`
 	Settings    map[string]string `json:"settings,omitempty"`
-	Stores      []Store           `json:"stores,omitempty"` // by node
+	Stores      []Store           `json:"stores,omitempty"` // sorted by node
 }
 
-// PutNode adds a node or replaces what is known of it. A removed node stays
-// removed.
+// PutNode adds a node or replaces its record. A removed node stays removed.
 type PutNode struct {
 	Node Node `json:"node"`
 }
 
-// SetPlacement says where a shard should be from now on. The placement's
-// version must be the present one's plus 1.
+// SetPlacement sets a shard's desired placement. The placement's version must be the current version plus 1.
 type SetPlacement struct {
 	Shard     wire.ShardID `json:"shard"`
 	Placement Placement    `json:"placement"`
@@ -44,9 +42,8 @@ type PutApp struct {
 	App App `json:"app"`
 }
 
-// SetAppSettings changes settings of an app and leaves its others as they are;
-// an empty value removes one. So two that change different ones at once do not
-// undo each other's.
+// SetAppSettings changes only the given settings of an app, so concurrent changes to different settings do not
+// overwrite each other. An empty value removes a setting.
 type SetAppSettings struct {
 	App      wire.AppID        `json:"app"`
 	Settings map[string]string `json:"settings"`
@@ -67,10 +64,10 @@ func (PutSetting) kind() string     { return "put_setting" }
 func (ClaimStore) kind() string     { return "claim_store" }
 func (LoseStore) kind() string      { return "lose_store" }
 
-// commandVersion is the version of the commands' form.
+// commandVersion is the version of the command encoding.
 const commandVersion = 1
 
-// envelope is how a command stands in the log:
+// envelope is the encoding of a command in the log:
 //
 //	{"v":1,"kind":"put_setting","body":{"key":"motd","value":"hello"}}
 type envelope struct {
@@ -79,8 +76,7 @@ type envelope struct {
 	Body    json.RawMessage `json:"body"`
 }
 
-// errUnknownCommand is the cause when a command is of a kind that this build
-// does not have.
+// errUnknownCommand means that this build does not support a command's kind.
 var errUnknownCommand = errors.New("unknown kind of command: a newer version wrote it, so upgrade this node")
 
 func encodeCommand(c Command) ([]byte, error) {
@@ -139,14 +135,16 @@ func decodeBody(kind string, body []byte) (Command, error) {
 	case LoseStore{}.kind():
 		return decodeAs[LoseStore](body)
 	default:
-		return decodeLife(kind, body)
+		return decodeLifecycleCommand(kind, body)
 	}
 }
 
-// A lifeCommand changes which nodes or shards there are. It is proposed only while [KnowsLife].
-type lifeCommand interface {
+// A lifecycleCommand is a command of [lifecycleLevel] or later, such as a join or a split. It has its own apply method,
+// and may be proposed only if [KnowsLife] is true.
+type lifecycleCommand interface {
 	Command
-	// apply changes a table that nobody else has yet. Slices in it are shared: it replaces them.
+	// apply modifies t, which is not published yet. Older tables share t's slices, so apply must replace them rather
+	// than modify them.
 	apply(t *Table) Result
 }
 
@@ -155,7 +153,7 @@ type leveledCommand interface{ level() uint32 }
 
 var _ = []leveledCommand{ConfigureACME{}, RecordOrder{}, AddOperatorKey{}, RevokeOperatorKey{}}
 
-func decodeLife(kind string, body []byte) (Command, error) {
+func decodeLifecycleCommand(kind string, body []byte) (Command, error) {
 	switch kind {
 	case Invite{}.kind():
 		return decodeAs[Invite](body)

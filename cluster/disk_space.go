@@ -1,15 +1,15 @@
 package cluster
 
-// DiskSpace describes a node's disk, in bytes. Reserve is 0 for a node of an earlier version, whose
-// disk counts as having room until it is full.
+// DiskSpace describes a node's disk, in bytes. A node of an older version reports a Reserve of 0. Its disk is assumed
+// to have enough space until the node reports it full.
 type DiskSpace struct {
 	Free, Size uint64
 	// Reserve is the free space below which the disk is full.
 	Reserve uint64
 }
 
-// Margin is the unit of the thresholds above the reserve. It equals the reserve, unless that takes
-// much of the disk.
+// Margin is the step between the free-space thresholds above the reserve. It equals the reserve, capped at one eighth
+// of the space outside the reserve.
 func (d DiskSpace) Margin() uint64 { return min(d.Reserve, (d.Size-min(d.Size, d.Reserve))/8) }
 
 // Filling reports whether replicas should move off the disk. By default that is below 12.5% free.
@@ -18,9 +18,9 @@ func (d DiskSpace) Filling() bool { return d.Free < d.Reserve+d.Margin()*3/2 }
 // Exhausted reports whether half of the reserve is used. The rest is kept for flushes and elections.
 func (d DiskSpace) Exhausted() bool { return d.Free < d.Reserve/2 }
 
-// fits reports whether the disk would not be full with more bytes on it.
+// fits reports whether the disk can store this many more bytes without becoming full.
 func (d DiskSpace) fits(bytes uint64) bool { return d.Reserve == 0 || d.Free >= d.Reserve+bytes }
 
-// fitsEasily reports whether the disk would be well short of filling with more bytes on it. The gap
-// between the two thresholds keeps a replica from moving back and forth.
+// fitsEasily reports whether the disk can store this many more bytes and stay well clear of the [DiskSpace.Filling]
+// threshold. The gap between the two thresholds keeps a replica from moving back and forth.
 func (d DiskSpace) fitsEasily(bytes uint64) bool { return d.fits(bytes + 2*d.Margin()) }

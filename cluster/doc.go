@@ -1,36 +1,32 @@
-// Package cluster knows who is in the cluster and who should do what.
+// Package cluster holds the cluster's membership and metadata, and plans where replicas and leaders go.
 //
-// It is in three parts that hardly know each other:
+// It has three loosely coupled parts:
 //
-//   - [Meta] is this node's copy of the meta group: raft group 0, whose log is
-//     the one truth about nodes, the slot map, placements, apps and settings.
-//     Up to five nodes vote in it, all others follow, so every node has the
-//     whole record locally. It is changed by a [Command] and read as a [Table].
-//   - [Plan] says what should be done next about the shards: a pure function
-//     of the table and of what the nodes report. It does nothing itself; the
-//     node that leads the meta group carries the steps out.
-//   - [Gossip] says which nodes are alive and where. It is a hint: it helps
-//     nodes find each other and decides nothing.
+//   - [Meta] is this node's replica of the meta group, raft group 0. Its log is the source of truth for nodes, the slot
+//     map, placements, apps and settings. Up to five nodes vote and all others are nonvoters, so every storage node has
+//     the whole record locally. Change it with a [Command], and read it as a [Table].
+//   - [Arrange] and [Plan] compute the next placement changes and leadership transfers. They are pure functions of the
+//     table and the nodes' reports. The leader of the meta group executes their results.
+//   - [Gossip] reports which nodes are alive, and their addresses. It is only a hint for discovery, and is never
+//     authoritative.
 //
-// A Table is immutable. A change makes a new one and swaps it in whole, so a
-// reader never waits, never sees half a change, and may keep what it got.
+// A Table is immutable. Each change builds a new one and swaps it in atomically, so a reader never blocks, never sees a
+// partial change, and may keep the table.
 //
-// What always holds:
+// Invariants:
 //
-//   - The slots of the shards are contiguous intervals that cover all 65,536
-//     slots, once; the epoch grows with each change of them.
-//   - A placement's version grows by one with each change of it, and a change
-//     names the version it replaces: of two that race, one is refused.
-//   - A command proposed again changes nothing, or is refused; it is never
-//     done twice.
-//   - Applying is deterministic: no clock, no randomness, no I/O. An unknown
-//     command stops the node before it forks from the others.
-//   - The table never goes back: neither a late snapshot of our own nor an old
-//     one from the leader replaces a newer one.
+//   - The shards own contiguous slot ranges that cover each of the 65,536 slots exactly once. The epoch increases
+//     whenever the ranges change.
+//   - Each change to a placement increments its version, and is a compare-and-swap on that version. If two changes
+//     race, one is refused.
+//   - A retried command is a no-op or is refused. It never takes effect twice.
+//   - Apply is deterministic: no clock, no randomness, no I/O. An unknown command stops the node before it can diverge
+//     from the others.
+//   - The table's index never decreases. An older snapshot, whether local or from the leader, never replaces a newer
+//     one.
 //
-// Commands and snapshots are JSON with a version, so that a person can read
-// them with the tools at hand; they are few. Golden files guard their form. A
-// form once written is read for ever, and a node refuses fields it does not
-// know, because ignoring one would fork it: new ones come with a new version,
-// which is written only when every node can read it.
+// Commands and snapshots are versioned JSON: there are few of them, and operators can read them with ordinary tools.
+// Golden files test the formats. A released format must stay readable forever. A node rejects unknown fields, because
+// ignoring one would make it diverge. New fields therefore need a new version, which is written only once every node
+// can read it.
 package cluster

@@ -9,19 +9,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxRemovedEdges bounds the ids that are kept so that the certificates of removed edges stay useless.
+// maxRemovedEdges limits the list of removed edges. Their ids are kept so that their certificates are still rejected.
 const maxRemovedEdges = 100_000
 
-// Edge is a node that serves clients and stores nothing. Edges are not among [Table.Nodes], so no
-// placement, quorum or maintenance job counts on one. An edge is joining, joined or draining.
+// Edge is a node that serves clients and stores nothing. Edges are not in [Table.Nodes], so no placement, quorum or
+// maintenance job depends on one. An edge's state is joining, joined or draining.
 type Edge struct {
 	Node
 
-	// Host is the name or address with which it joined. It gets client certificates for no other.
+	// Host is the name or address that the edge joined with. Its client-facing certificates are issued only for this
+	// host.
 	Host string `json:"host"`
-	// JoinID recognises the retry of a [Join]. It is that command's Store.
+	// JoinID is the Store field of the edge's [Join]. It identifies a retry of that command.
 	JoinID string `json:"join_id,omitempty"`
-	// Scope is that of its join token. It may be nil, and must not be changed.
+	// Scope is copied from the edge's join token. It may be nil, and must not be modified.
 	Scope *EdgeScope `json:"scope,omitempty"`
 }
 
@@ -36,13 +37,13 @@ func (t *Table) Edge(id wire.NodeID) (Edge, bool) {
 	return Edge{}, false
 }
 
-// EdgeRemoved reports whether an id was that of an edge.
+// EdgeRemoved reports whether id belongs to a removed edge.
 func (t *Table) EdgeRemoved(id wire.NodeID) bool {
 	_, ok := slices.BinarySearch(t.rec.RemovedEdges, id)
 	return ok
 }
 
-// IsEdge reports whether an id is that of an edge, or was.
+// IsEdge reports whether id belongs to a current or removed edge.
 func (t *Table) IsEdge(id wire.NodeID) bool {
 	_, ok := findEdge(t.rec.Edges, id)
 	return ok || t.EdgeRemoved(id)
@@ -64,12 +65,12 @@ func (r *record) hasEdges() bool {
 	return len(r.Edges)+len(r.RemovedEdges) > 0 || slices.ContainsFunc(r.Tickets, func(k Ticket) bool { return k.Edge })
 }
 
-// addEdge is what a [Join] does with an edge's ticket.
+// addEdge applies a [Join] whose join token is for an edge.
 func (c Join) addEdge(t *Table, scope *EdgeScope) Result {
 	e := Edge{Node: c.Node, JoinID: c.Store, Scope: scope}
 	e.State, e.Addresses.Gossip = NodeJoining, ""
 	e.Host, _, _ = net.SplitHostPort(e.Addresses.HTTP)
-	switch err := t.checkNewcomer(&e.Node); {
+	switch err := t.checkNewNode(&e.Node); {
 	case c.Lost:
 		return refuse(RefusedInvalid, "this token is for an edge, which has no data to lose: join without --disk-lost, under a new name")
 	case err != nil:
@@ -91,7 +92,8 @@ func (t *Table) putEdge(e *Edge) Result {
 	return Result{}
 }
 
-// AnnounceEdge records where an edge is and what its program reads. The first one completes its join.
+// AnnounceEdge updates an edge's addresses, zone and newest supported format level. An edge's first announcement
+// completes its join.
 type AnnounceEdge Announce
 
 // SetEdgeState drains an edge, ends its drain or removes it.
@@ -103,8 +105,8 @@ type SetEdgeState struct {
 func (AnnounceEdge) kind() string { return "announce_edge" }
 func (SetEdgeState) kind() string { return "set_edge_state" }
 
-// aboutEdges reports whether a command would stop a node that does not know edges.
-func aboutEdges(c Command) bool {
+// isEdgeCommand reports whether c would stop a node whose version does not support edges.
+func isEdgeCommand(c Command) bool {
 	switch c := c.(type) {
 	case AnnounceEdge, SetEdgeState:
 		return true
@@ -148,8 +150,8 @@ func (c SetEdgeState) apply(t *Table) Result {
 	return t.putEdge(&e)
 }
 
-// NextForEdge is [Wish.Next] for an operation that names an edge. Moving is how many clients the edge
-// still has to send away. A removal does not wait for that, because it must also work on a stolen edge.
+// NextForEdge is [Wish.Next] for an operation on an edge. The moving argument is the number of clients that the edge
+// still has to redirect. A removal does not wait for them, because it must also work on a compromised edge.
 func (w Wish) NextForEdge(t *Table, moving int) (Progress, error) {
 	e, exists := t.Edge(w.Node)
 	switch {

@@ -17,11 +17,11 @@ const (
 	SettingEdgesDomains = "edges.domains"
 )
 
-// EdgeScope is what a join token limits its edge to. It never changes. An edge with a scope has no
-// keys whatever [SettingEdgesKeys] says, because one with keys could not be limited.
+// EdgeScope holds the restrictions that a join token places on an edge. It never changes. An edge with a scope is
+// always keyless, regardless of [SettingEdgesKeys], because the scope could not be enforced on an edge with keys.
 type EdgeScope struct {
-	Apps    []wire.AppID `json:"apps,omitempty"`    // empty: all that edges serve
-	Domains []string     `json:"domains,omitempty"` // empty: its host, and [SettingEdgesDomains]
+	Apps    []wire.AppID `json:"apps,omitempty"`    // empty: every app that edges may serve
+	Domains []string     `json:"domains,omitempty"` // empty: the edge's host and [SettingEdgesDomains]
 }
 
 // Keyless reports whether a node is an edge without keys, which tunnels its clients to the storage nodes.
@@ -43,8 +43,8 @@ func (s *EdgeScope) Covers(other *EdgeScope) bool {
 
 func (s *EdgeScope) allApps() bool { return s == nil || len(s.Apps) == 0 }
 
-// nameCovers reports whether the clients of a scope may be sent to a name: the scope lists it, or it
-// belongs to no edge that lacks one of the scope's apps.
+// nameCovers reports whether the clients of an edge with this scope may be redirected to a domain name. They may if the
+// scope lists the name, or if every edge that uses the name serves all of the scope's apps.
 func (t *Table) nameCovers(name string, scope *EdgeScope) bool {
 	if scope != nil && slices.Contains(scope.Domains, name) {
 		return true
@@ -54,8 +54,8 @@ func (t *Table) nameCovers(name string, scope *EdgeScope) bool {
 	})
 }
 
-// EdgeDomains returns the names whose ACME certificates an edge gets while it has no keys. They do not
-// depend on the addresses that it announces, which a thief could change.
+// EdgeDomains returns the domains whose ACME certificates a keyless edge receives. The result does not depend on the
+// edge's announced addresses, because a compromised edge could change them.
 func (t *Table) EdgeDomains(e *Edge) []string {
 	if e.Scope != nil && len(e.Scope.Domains) > 0 {
 		return e.Scope.Domains
@@ -66,7 +66,7 @@ func (t *Table) EdgeDomains(e *Edge) []string {
 
 var domainName = regexp.MustCompile(`^[a-z0-9-]{1,63}(\.[a-z0-9-]{1,63})+$`)
 
-// parseDomains reads names with commas between them.
+// parseDomains parses a comma-separated list of DNS names.
 func parseDomains(text string) (names []string, _ error) {
 	if text == "" {
 		return nil, nil
@@ -80,8 +80,9 @@ func parseDomains(text string) (names []string, _ error) {
 	return names, nil
 }
 
-// aboutKeyless reports whether a command must wait until every node can enforce it.
-func aboutKeyless(c Command) bool {
+// isKeylessCommand reports whether c configures keyless edges. Such a command must wait until every node can enforce
+// it.
+func isKeylessCommand(c Command) bool {
 	switch c := c.(type) {
 	case Invite:
 		return c.Ticket.Scope != nil

@@ -12,22 +12,24 @@ import (
 // SettingEdgesOperator is the cluster setting that says whether edges serve the operator's app.
 const SettingEdgesOperator = "edges.operator_app"
 
-// EdgesServe reports whether edges may serve an app. Those with keys then know its keys.
+// EdgesServe reports whether edges may serve an app. If so, edges with keys receive the app's keys.
 func (t *Table) EdgesServe(app wire.AppID) bool {
 	return t.Setting(SettingEdgesOperator) != "off" || string(app) != t.Setting(SettingOperator)
 }
 
-// EncodeForEdge returns what an edge with keys may know of a table: nodes, shards, public certificates and the apps that it serves.
-// It leaves out the cluster's settings, which hold the gossip key, the ACME account, and everything about joins.
+// EncodeForEdge encodes the part of the table that an edge with keys may see: nodes, shards, public certificates and
+// the apps that edges serve. It omits the cluster's settings (which include the gossip key), the ACME account and all
+// join data.
 func (t *Table) EncodeForEdge() ([]byte, error) {
 	view := t.edgeView()
 	view.Domains = t.rec.Domains
 	view.Apps = slices.DeleteFunc(slices.Clone(t.rec.Apps), func(a App) bool { return !t.EdgesServe(a.ID) && !mutant.On(mutant.EdgeGetsOperator) })
-	view.Version = view.form()
+	view.Version = view.minVersion()
 	return encodeRecord(view)
 }
 
-// EncodeFor returns what one edge may know. A keyless edge gets no app, and of the domains of others only when their certificates end.
+// EncodeFor encodes the part of the table that the given edge may see. A keyless edge receives no apps. For domains
+// that are not its own, it receives only the name and the certificate's expiry.
 func (t *Table) EncodeFor(id wire.NodeID) ([]byte, error) {
 	e, ok := t.Edge(id)
 	if !ok {
@@ -46,11 +48,12 @@ func (t *Table) EncodeFor(id wire.NodeID) ([]byte, error) {
 		}
 		view.Domains = append(view.Domains, d)
 	}
-	view.Version = view.form()
+	view.Version = view.minVersion()
 	return encodeRecord(view)
 }
 
-// edgeView returns what every edge may know. It names each field, so that one that is added later stays out.
+// edgeView returns the part of the record that every edge may see. It is an allowlist, so new fields are excluded by
+// default.
 func (t *Table) edgeView() *record {
 	r := &t.rec
 	view := record{
@@ -64,22 +67,22 @@ func (t *Table) edgeView() *record {
 	return &view
 }
 
-// Mirror is an edge's copy of the table. It is only in memory, and never goes back.
+// Mirror is an edge's in-memory copy of the table. Its index never decreases.
 type Mirror struct {
-	board      *board
+	tables     *tableHolder
 	installing sync.Mutex
 }
 
 // NewMirror returns a mirror with an empty table.
-func NewMirror() *Mirror { return &Mirror{board: newBoard()} }
+func NewMirror() *Mirror { return &Mirror{tables: newTableHolder()} }
 
 // Table returns the newest table that was installed.
-func (m *Mirror) Table() *Table { return m.board.table.Load() }
+func (m *Mirror) Table() *Table { return m.tables.table.Load() }
 
-// Changed is as [Meta.Changed].
-func (m *Mirror) Changed() <-chan struct{} { return m.board.changed() }
+// Changed is like [Meta.Changed].
+func (m *Mirror) Changed() <-chan struct{} { return m.tables.changed() }
 
-// Install takes what [Table.EncodeFor] returned, unless the mirror has a newer table.
+// Install replaces the table with the output of [Table.EncodeFor], unless the mirror's table is at least as new.
 func (m *Mirror) Install(encoded []byte) error {
 	r, err := decodeRecord(encoded)
 	if err != nil {
@@ -88,7 +91,7 @@ func (m *Mirror) Install(encoded []byte) error {
 	m.installing.Lock()
 	defer m.installing.Unlock()
 	if r.Index > m.Table().Index() {
-		m.board.put(newTable(r))
+		m.tables.put(newTable(r))
 	}
 	return nil
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// safeguardsLevel is the format level at which a shard's time can be set back, and a shorter retention undone.
+// safeguardsLevel is the format level that allows setting a shard's time back, and undoing a shortened retention.
 const safeguardsLevel = 16
 
 // KnowsSafeguards reports whether every node has reached format level 16.
@@ -21,7 +21,7 @@ const fanOutLevel = 17
 // KnowsFanOut reports whether every node has reached format level 17.
 func KnowsFanOut(t *Table) bool { return Knows(t, fanOutLevel) }
 
-// notificationsLevel is the format level with one set of rules for who is notified, and with the evidence of reports.
+// notificationsLevel is the format level with unified notification rules, and with evidence attached to reports.
 const notificationsLevel = 18
 
 // KnowsNotifications reports whether every node has reached format level 18.
@@ -90,59 +90,63 @@ func KnowsLargeObjects(t *Table) bool { return Knows(t, objectsLevel) }
 // KnowsObjectEvents reports whether every node can store the events for the after-hooks of objects.
 func KnowsObjectEvents(t *Table) bool { return Knows(t, objectsLevel) }
 
-// FormatLevel is the newest level of stored forms that this build reads and
-// writes. The cluster's level is the newest that all its nodes read.
+// FormatLevel is the newest format level that this build reads and writes. The cluster's level is the newest that all
+// its nodes can read.
 const FormatLevel = 22
 
-// The first format levels with stores, with conversations and messages that were brought
-// in from elsewhere, with the objects of apps' own classes, and with outlets, and how many
-// messages users had not read elsewhere; with nodes and shards that come and go; with rows that
-// sends share; and with chats and people.
+// The format levels that introduced these features:
+//
+//   - storesLevel: store identities.
+//   - importsLevel: imported conversations and messages.
+//   - documentsLevel: objects of app-defined classes.
+//   - outletsLevel: event sinks and imported unread counts.
+//   - lifecycleLevel: adding and removing nodes and shards.
+//   - bundlesLevel: sends that share rows.
+//   - chatsLevel: chat lists and people.
 const (
 	storesLevel    = 2
 	importsLevel   = 3
 	documentsLevel = 4
 	outletsLevel   = 5
-	lifeLevel      = 6
+	lifecycleLevel = 6
 	bundlesLevel   = 7
 	chatsLevel     = 8
 )
 
-// KnowsImports tells whether every node understands what was brought in from elsewhere:
-// one that does not would stop.
-func KnowsImports(t *Table) bool { return allKnow(t, importsLevel, "") }
+// KnowsImports reports whether every node supports imported data. An older node would stop on it.
+func KnowsImports(t *Table) bool { return allSupport(t, importsLevel, "") }
 
-// KnowsDocuments tells whether every node understands commands about the objects of
-// apps' own classes: one that does not would stop.
-func KnowsDocuments(t *Table) bool { return allKnow(t, documentsLevel, "") }
+// KnowsDocuments reports whether every node supports commands for objects of app-defined classes. An older node would
+// stop on them.
+func KnowsDocuments(t *Table) bool { return allSupport(t, documentsLevel, "") }
 
-// KnowsOutlets tells whether every node understands commands about what those outside were
-// told: one that does not would stop.
-func KnowsOutlets(t *Table) bool { return allKnow(t, outletsLevel, "") }
+// KnowsOutlets reports whether every node supports the commands that track event delivery to sinks. An older node would
+// stop on them.
+func KnowsOutlets(t *Table) bool { return allSupport(t, outletsLevel, "") }
 
-// KnowsUnread tells whether every node understands how many messages users had not read
-// elsewhere: one that does not would refuse what the others take.
-func KnowsUnread(t *Table) bool { return allKnow(t, outletsLevel, "") }
+// KnowsUnread reports whether every node supports imported unread counts. An older node would refuse a command that the
+// others accept.
+func KnowsUnread(t *Table) bool { return allSupport(t, outletsLevel, "") }
 
-// KnowsLife tells whether every node understands joins, moves, splits, restores and erasures.
-func KnowsLife(t *Table) bool { return allKnow(t, lifeLevel, "") }
+// KnowsLife reports whether every node supports joins, moves, splits, restores and erasures.
+func KnowsLife(t *Table) bool { return allSupport(t, lifecycleLevel, "") }
 
-// KnowsBundles tells whether every node understands entries whose sends share rows: one that
-// does not would stop.
+// KnowsBundles reports whether every node supports log entries whose sends share rows. An older node would stop on
+// them.
 func KnowsBundles(t *Table) bool { return Knows(t, bundlesLevel) }
 
-// KnowsChats tells whether every node understands policies, what messages carry, lists of
-// chats, people and presence: one that does not would stop.
+// KnowsChats reports whether every node supports conversation policies, structured message content, chat lists, people
+// and presence. An older node would stop on them.
 func KnowsChats(t *Table) bool { return Knows(t, chatsLevel) }
 
-// Knows tells whether every node reads a format level.
-func Knows(t *Table, level uint32) bool { return allKnow(t, level, "") }
+// Knows reports whether every node supports a format level.
+func Knows(t *Table, level uint32) bool { return allSupport(t, level, "") }
 
-// ErrOldNodes refuses a feature whose format level the cluster has not reached.
+// ErrOldNodes means that a feature needs a format level that the cluster has not reached.
 var ErrOldNodes = errors.New("this needs a newer format level: " + release.UpgradeAdvice)
 
-func allKnow(t *Table, level uint32, but wire.NodeID) bool {
+func allSupport(t *Table, level uint32, except wire.NodeID) bool {
 	return t.Ready() && !slices.ContainsFunc(t.rec.Nodes, func(n Node) bool {
-		return n.ID != but && n.State != NodeRemoved && n.FormatMax < level
+		return n.ID != except && n.State != NodeRemoved && n.FormatMax < level
 	}) && !slices.ContainsFunc(t.rec.Edges, func(e Edge) bool { return e.FormatMax < level })
 }

@@ -9,47 +9,45 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// errRewind is the cause when a snapshot is older than what was applied.
+// errRewind means that a snapshot is older than the applied state.
 var errRewind = errors.New("the snapshot is older than the record")
 
-// fsm is what raft drives. It holds nothing but the board that the table
-// stands on, and what to call when it cannot go on.
+// fsm is the meta group's raft state machine. It publishes each new table, and calls fatal if it cannot apply an entry.
 type fsm struct {
-	board *board
-	fatal func(error)
+	tables *tableHolder
+	fatal  func(error)
 }
 
 var _ raft.ConfigurationStore = (*fsm)(nil)
 
-// Apply implements raft.FSM. Its result is always a Result: what raft hands
-// over has been committed, so failing is not an option, only stopping.
+// Apply implements raft.FSM. It always returns a Result. The entry is already committed, so if Apply cannot decode it,
+// the process must stop.
 func (f *fsm) Apply(l *raft.Log) any {
 	c, err := decodeCommand(l.Data)
 	if err != nil {
-		// Skipping the entry would fork this node from the others.
+		// Skipping the entry would make this node diverge from the others.
 		err = fmt.Errorf("apply entry %d of the meta group: %w", l.Index, err)
-		if !json.Valid(l.Data) { // no version writes that
+		if !json.Valid(l.Data) { // no version writes invalid JSON, so this is corruption
 			err = fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
 		f.fatal(err)
 		panic(err)
 	}
-	next, res := f.board.table.Load().apply(l.Index, c)
-	f.board.put(next)
+	next, res := f.tables.table.Load().apply(l.Index, c)
+	f.tables.put(next)
 	return res
 }
 
-// StoreConfiguration implements raft.ConfigurationStore. There is nothing to
-// do, but without it raft refuses snapshots between a change of the
-// configuration and the next command.
+// StoreConfiguration implements raft.ConfigurationStore. It does nothing, but without it raft refuses to take a
+// snapshot between a configuration change and the next command.
 func (f *fsm) StoreConfiguration(uint64, raft.Configuration) {}
 
 // Snapshot implements raft.FSM. A table never changes, so it is its own
 // snapshot.
-func (f *fsm) Snapshot() (raft.FSMSnapshot, error) { return tableSnapshot{f.board.table.Load()}, nil }
+func (f *fsm) Snapshot() (raft.FSMSnapshot, error) { return tableSnapshot{f.tables.table.Load()}, nil }
 
-// Restore implements raft.FSM. It refuses to go back: raft does not (a leader
-// whose follower is ahead of its snapshot may install the older one).
+// Restore implements raft.FSM. It rejects a snapshot that is older than the current table. Raft does not check this: a
+// leader may send its snapshot to a follower that is already ahead of it.
 func (f *fsm) Restore(r io.ReadCloser) error {
 	data, err := io.ReadAll(io.LimitReader(r, maxRecordBytes+1))
 	if err != nil {
@@ -59,10 +57,10 @@ func (f *fsm) Restore(r io.ReadCloser) error {
 	if err != nil {
 		return fmt.Errorf("restore the meta group: %w", err)
 	}
-	if have := f.board.table.Load().Index(); rec.Index < have {
+	if have := f.tables.table.Load().Index(); rec.Index < have {
 		return fmt.Errorf("restore the meta group from index %d, being at %d: %w", rec.Index, have, errRewind)
 	}
-	f.board.put(newTable(rec))
+	f.tables.put(newTable(rec))
 	return nil
 }
 

@@ -12,12 +12,12 @@ import (
 // TestUnknownCommandStops: skipping it would fork the node from the others.
 func TestUnknownCommandStops(t *testing.T) {
 	var fatal error
-	f := &fsm{board: newBoard(), fatal: func(err error) { fatal = err }}
+	f := &fsm{tables: newTableHolder(), fatal: func(err error) { fatal = err }}
 	defer func() {
 		if recover() == nil || !errors.Is(fatal, errUnknownCommand) {
 			t.Errorf("stopped with %v, want %v", fatal, errUnknownCommand)
 		}
-		if f.board.table.Load().Index() != 0 {
+		if f.tables.table.Load().Index() != 0 {
 			t.Error("the entry moved the table")
 		}
 	}()
@@ -26,10 +26,10 @@ func TestUnknownCommandStops(t *testing.T) {
 
 // TestRestoreNeverGoesBack restores an older record over a newer one.
 func TestRestoreNeverGoesBack(t *testing.T) {
-	f := &fsm{board: newBoard()}
+	f := &fsm{tables: newTableHolder()}
 	old := testTable(t, 3)
 	newer, _ := old.apply(9, setting("a", "1"))
-	f.board.put(newer)
+	f.tables.put(newer)
 	data, err := encodeRecord(&old.rec)
 	if err != nil {
 		t.Fatal(err)
@@ -37,7 +37,7 @@ func TestRestoreNeverGoesBack(t *testing.T) {
 	if err := f.Restore(io.NopCloser(bytes.NewReader(data))); !errors.Is(err, errRewind) {
 		t.Errorf("Restore of index 3 over 9 = %v, want %v", err, errRewind)
 	}
-	if f.board.table.Load() != newer {
+	if f.tables.table.Load() != newer {
 		t.Error("the table went back")
 	}
 	if err := f.Restore(io.NopCloser(bytes.NewReader(data[:len(data)/2]))); err == nil {
@@ -100,9 +100,9 @@ func TestSnapshotsNeverGoBack(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer r.Close()
-			f := &fsm{board: newBoard()}
-			if err := f.Restore(r); err != nil || f.board.table.Load().Index() != 20 {
-				t.Errorf("restored %v: index %d, error %v", meta, f.board.table.Load().Index(), err)
+			f := &fsm{tables: newTableHolder()}
+			if err := f.Restore(r); err != nil || f.tables.table.Load().Index() != 20 {
+				t.Errorf("restored %v: index %d, error %v", meta, f.tables.table.Load().Index(), err)
 			}
 			if again, err := guardSnapshots(store); err != nil || again.newest.Load().Index != 20 {
 				t.Errorf("opened again, the newest is at %d (%v), want 20", again.newest.Load().Index, err)

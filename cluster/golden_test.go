@@ -86,7 +86,7 @@ func TestGoldenCommands(t *testing.T) {
 		if invite, _ := c.(Invite); invite.Ticket.Edge {
 			name += "_edge"
 		}
-		if aboutKeyless(c) {
+		if isKeylessCommand(c) {
 			name += "_scope"
 		}
 		if add, _ := c.(AddOperatorKey); add.Key.Link {
@@ -117,7 +117,7 @@ func TestGoldenCommands(t *testing.T) {
 // TestGoldenRecord has a file for each version of the record: the record after
 // the last of the sample commands that it has room for.
 func TestGoldenRecord(t *testing.T) {
-	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLife: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles"}
+	files := map[int]string{recordFirst: "record", recordKeys: "record_keys", recordStores: "record_stores", recordLifecycle: "record_life", recordSigning: "record_signing", recordClosed: "record_closed", recordEdges: "record_edges", recordAccess: "record_access", recordACME: "record_acme", recordLinks: "record_links", recordScopes: "record_scopes", recordRoles: "record_roles"}
 	table, versions := new(Table), map[int]*Table{}
 	for i, c := range sampleCommands() {
 		var res Result

@@ -8,40 +8,39 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Gossip tells which nodes are alive and where. It is a hint: it may be late,
-// and one node that holds its key may say anything in another's name. It helps
-// to find nodes and to look sooner; what a node may do is decided by its
-// certificate and by the meta group.
+// Gossip reports which nodes are alive, and their addresses. It is only a hint: it may be stale, and any node with the
+// gossip key can impersonate another. Use it to discover nodes and to notice changes sooner. A node's permissions come
+// from its certificate and from the meta group.
 type Gossip interface {
-	// Members returns the nodes thought to be alive, this one too, by id.
+	// Members returns the nodes believed to be alive, including this one, sorted by id.
 	Members() []Presence
-	// Changed returns a channel that is closed when Members changes. Take it
-	// first, then look.
+	// Changed returns a channel that is closed when Members changes. Call it before Members, so that no change is
+	// missed.
 	Changed() <-chan struct{}
-	// Announce replaces the facts that this node spreads about itself.
+	// Announce replaces this node's [Presence.Facts] and gossips them.
 	Announce(ctx context.Context, facts []byte) error
-	// UseKey replaces the keys. All nodes get a new one from the meta group within a moment,
-	// which is shorter than it takes to be missed.
+	// UseKey replaces all encryption keys with key. Nodes receive a new key from the meta group at almost the same
+	// time, so they switch before the failure detector marks any of them dead.
 	UseKey(key Secret) error
-	// Close leaves and stops.
+	// Close leaves the gossip group and stops.
 	Close() error
 }
 
-// Presence is what a node says about itself.
+// Presence is the metadata that a node gossips about itself.
 type Presence struct {
 	Node      wire.NodeID
 	Addresses Addresses
-	Facts     []byte // free, up to MaxFactsBytes with the addresses
+	Facts     []byte // opaque; the encoded presence must fit in maxPresenceBytes
 }
 
-// maxPresenceBytes bounds an encoded presence: memberlist carries no more.
+// maxPresenceBytes is the maximum size of an encoded presence. It is memberlist's limit for node metadata.
 const maxPresenceBytes = 512
 
-// presenceVersion is the version of the presence's form.
+// presenceVersion is the version of the presence encoding.
 const presenceVersion = 1
 
-// encode writes a presence as gossip carries it, without the node's id, which
-// travels beside it. Each text is its length as a uvarint and its bytes:
+// encode returns the wire format of a presence. It omits the node's id, which memberlist sends separately. Each field
+// after the version is a uvarint length followed by its bytes:
 //
 //	| 1 | peer | http | quic | gossip | facts |
 func (p *Presence) encode() ([]byte, error) {
@@ -56,8 +55,8 @@ func (p *Presence) encode() ([]byte, error) {
 	return b, nil
 }
 
-// decodePresence reads what encode wrote. What a newer version adds at the end
-// is left unread, so that nodes of two versions see each other.
+// decodePresence parses the output of encode. It ignores trailing bytes that a newer version may add, so that nodes of
+// different versions can see each other.
 func decodePresence(node wire.NodeID, data []byte) (Presence, error) {
 	p := Presence{Node: node}
 	if err := wire.ValidID(string(node)); err != nil {

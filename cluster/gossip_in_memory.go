@@ -7,13 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Hub is gossip in memory, for tests and simulations: who joins it sees the
-// others at once.
+// Hub is in-memory gossip for tests and simulations. A node that joins sees the others immediately.
 type Hub struct {
 	mu struct {
 		sync.Mutex
-		nodes map[wire.NodeID]*hubNode
-		away  map[wire.NodeID]bool // cut off: neither sees nor is seen
+		nodes    map[wire.NodeID]*hubNode
+		isolated map[wire.NodeID]bool // partitioned nodes, which neither see nor are seen by others
 	}
 }
 
@@ -21,11 +20,11 @@ type Hub struct {
 func NewHub() *Hub {
 	h := new(Hub)
 	h.mu.nodes = make(map[wire.NodeID]*hubNode)
-	h.mu.away = make(map[wire.NodeID]bool)
+	h.mu.isolated = make(map[wire.NodeID]bool)
 	return h
 }
 
-// Join adds a node, or replaces it with its next life.
+// Join adds a node. If the node joined before, as after a restart, it replaces the old instance.
 func (h *Hub) Join(self Presence) (Gossip, error) {
 	if _, err := self.encode(); err != nil {
 		return nil, err
@@ -35,39 +34,39 @@ func (h *Hub) Join(self Presence) (Gossip, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.mu.nodes[self.Node] = n
-	if !h.mu.away[self.Node] {
-		h.meetLocked(n)
+	if !h.mu.isolated[self.Node] {
+		h.connectLocked(n)
 	}
 	return n, nil
 }
 
-// Cut makes a node seem dead to the others and them to it, or ends that.
-func (h *Hub) Cut(id wire.NodeID, away bool) {
+// Cut partitions a node from all others if isolated is true, and reconnects it otherwise.
+func (h *Hub) Cut(id wire.NodeID, isolated bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.mu.away[id] = away
+	h.mu.isolated[id] = isolated
 	n := h.mu.nodes[id]
 	switch {
 	case n == nil:
-	case away:
-		h.partLocked(n)
+	case isolated:
+		h.disconnectLocked(n)
 	default:
-		h.meetLocked(n)
+		h.connectLocked(n)
 	}
 }
 
-// meetLocked makes a node and all that are not cut off see each other.
-func (h *Hub) meetLocked(n *hubNode) {
+// connectLocked makes n and all reachable nodes visible to each other. The caller holds h.mu.
+func (h *Hub) connectLocked(n *hubNode) {
 	for id, other := range h.mu.nodes {
-		if other != n && !h.mu.away[id] {
+		if other != n && !h.mu.isolated[id] {
 			other.roster.put(n.self)
 			n.roster.put(other.self)
 		}
 	}
 }
 
-// partLocked makes a node and all others stop seeing each other.
-func (h *Hub) partLocked(n *hubNode) {
+// disconnectLocked hides n and all other nodes from each other. The caller holds h.mu.
+func (h *Hub) disconnectLocked(n *hubNode) {
 	for id, other := range h.mu.nodes {
 		if other != n {
 			other.roster.remove(n.self.Node)
@@ -98,8 +97,8 @@ func (n *hubNode) Announce(_ context.Context, facts []byte) error {
 	}
 	n.self = next
 	n.roster.put(next)
-	if n.hub.mu.nodes[next.Node] == n && !n.hub.mu.away[next.Node] {
-		n.hub.meetLocked(n)
+	if n.hub.mu.nodes[next.Node] == n && !n.hub.mu.isolated[next.Node] {
+		n.hub.connectLocked(n)
 	}
 	return nil
 }
@@ -110,7 +109,7 @@ func (n *hubNode) Close() error {
 	n.hub.mu.Lock()
 	defer n.hub.mu.Unlock()
 	if n.hub.mu.nodes[n.self.Node] == n {
-		n.hub.partLocked(n)
+		n.hub.disconnectLocked(n)
 		delete(n.hub.mu.nodes, n.self.Node)
 	}
 	return nil

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// roster is who is there, with a signal when that changes.
+// roster is the set of live nodes, with a change notification. It is safe for concurrent use.
 type roster struct {
 	mu struct {
 		sync.Mutex

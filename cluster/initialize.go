@@ -8,14 +8,12 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// initPause is how long a leader waits before it proposes Init again after a
-// failure.
-const initPause = time.Second
+// initRetryDelay is how long a leader waits before it retries a failed Init.
+const initRetryDelay = time.Second
 
-// runSteward does what the group needs done on this node: it says who leads,
-// sets the cluster up when this node leads first, and writes a snapshot after
-// each change.
-func (m *Meta) runSteward(ctx context.Context, boot *Bootstrap) {
+// runMaintenance is the meta group's background loop on this node. It logs leadership changes, initializes the cluster
+// if this node is its first leader, and writes a snapshot shortly after each change.
+func (m *Meta) runMaintenance(ctx context.Context, boot *Bootstrap) {
 	logger := m.opts.Logger
 	var initAgain, snapshot <-chan time.Time
 	seen := m.Table().Index()
@@ -47,8 +45,8 @@ func (m *Meta) runSteward(ctx context.Context, boot *Bootstrap) {
 	}
 }
 
-// setUp proposes Init if this node leads a cluster that is not set up. It
-// returns when to try again, or nil.
+// setUp proposes Init if this node leads a cluster that is not initialized. It returns a channel that fires when a
+// retry is due, or nil if no retry is needed.
 func (m *Meta) setUp(boot *Bootstrap) <-chan time.Time {
 	if boot.empty() || m.Table().Ready() || !m.IsLeader() {
 		return nil
@@ -67,7 +65,7 @@ func (m *Meta) setUp(boot *Bootstrap) <-chan time.Time {
 	switch {
 	case err != nil:
 		m.opts.Logger.Warn("cluster not set up yet", "node", m.self, "error", err)
-		return time.After(initPause)
+		return time.After(initRetryDelay)
 	case res.Err() != nil:
 		m.opts.Logger.Error("cluster cannot be set up", "node", m.self, "error", res.Err())
 		return nil

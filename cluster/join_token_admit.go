@@ -9,40 +9,41 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Ticket lets one node join. Its secret is in no log or snapshot.
+// Ticket is the stored form of a join token, which lets one node join. The token's secret never appears in the log or
+// in a snapshot.
 type Ticket struct {
 	Hash  string      `json:"hash"`           // SHA-256 of the secret, in hexadecimal
-	Until int64       `json:"until"`          // milliseconds since 1970
-	Node  wire.NodeID `json:"node,omitempty"` // who has used it
+	Until int64       `json:"until"`          // expiry, in Unix milliseconds
+	Node  wire.NodeID `json:"node,omitempty"` // the node that used the token; empty if unused
 	Edge  bool        `json:"edge,omitempty"` // it admits only an edge
 
-	Scope *EdgeScope `json:"scope,omitempty"` // of that edge; may be nil
+	Scope *EdgeScope `json:"scope,omitempty"` // the edge's restrictions; may be nil
 }
 
-// maxTickets is how many tickets may be good at a time.
+// maxTickets is the maximum number of unexpired join tokens.
 const maxTickets = 1000
 
-// Invite adds a ticket, and forgets those that have ended.
+// Invite adds a join token and drops the expired ones.
 type Invite struct {
 	Ticket Ticket `json:"ticket"`
-	Now    int64  `json:"now"` // of who proposes, milliseconds since 1970
+	Now    int64  `json:"now"` // the proposer's clock, in Unix milliseconds
 }
 
 func (Invite) kind() string { return "invite" }
 
 func (c Invite) apply(t *Table) Result {
-	if _, there := t.Ticket(c.Ticket.Hash); there {
+	if _, exists := t.Ticket(c.Ticket.Hash); exists {
 		return Result{}
 	}
-	good := slices.DeleteFunc(slices.Clone(t.rec.Tickets), func(k Ticket) bool { return k.Until < c.Now })
-	if len(good) >= maxTickets {
+	unexpired := slices.DeleteFunc(slices.Clone(t.rec.Tickets), func(k Ticket) bool { return k.Until < c.Now })
+	if len(unexpired) >= maxTickets {
 		return refuse(RefusedLimit, "there are %d tokens already: wait until some have ended", maxTickets)
 	}
-	t.rec.Tickets = slices.Concat(good, []Ticket{c.Ticket})
+	t.rec.Tickets = slices.Concat(unexpired, []Ticket{c.Ticket})
 	return Result{}
 }
 
-// Ticket returns the ticket with a hash.
+// Ticket returns the join token with the given hash.
 func (t *Table) Ticket(hash string) (Ticket, bool) {
 	i := slices.IndexFunc(t.rec.Tickets, func(k Ticket) bool { return k.Hash == hash })
 	if i < 0 {
@@ -51,17 +52,18 @@ func (t *Table) Ticket(hash string) (Ticket, bool) {
 	return t.rec.Tickets[i], true
 }
 
-// JoinedGeneration is that of the first store of a node that joins: 1 is for founders.
+// JoinedGeneration is the generation of a joining node's first store. Generation 1 is for the cluster's initial nodes.
 const JoinedGeneration = 2
 
-// Join uses a ticket up and adds a node; the ticket names it afterwards. Until the node has
-// served it may ask again with the same store, since the answer can be lost.
+// Join consumes a join token, adds a node, and records the node's id in the [Ticket]. The response can be lost, so the
+// node may retry with the same store until it starts serving.
 type Join struct {
 	Hash  string `json:"hash"`
 	Now   int64  `json:"now"`
-	Node  Node   `json:"node"` // without an id it gets the next free one of n1, n2 …, or of e1, e2 …
+	Node  Node   `json:"node"` // if it has no id, it gets the next free one: n1, n2 … (edges: e1, e2 …)
 	Store string `json:"store"`
-	// Lost says that the node is one of the cluster which has lost its directory. Only the ticket changes.
+	// Lost is true if the node is an existing member that lost its data directory. The command then only consumes the
+	// token.
 	Lost bool `json:"lost,omitempty"`
 }
 
@@ -94,7 +96,7 @@ func (c Join) apply(t *Table) Result {
 	return res
 }
 
-// isRetry reports whether the command is from the machine that has used the ticket, and that has not served yet.
+// isRetry reports whether c comes from the machine that already used the token and has not started serving yet.
 func (c Join) isRetry(t *Table, id wire.NodeID) bool {
 	if e, ok := t.Edge(id); ok {
 		return e.JoinID == c.Store && e.State == NodeJoining
@@ -114,7 +116,7 @@ func (c Join) add(t *Table) Result {
 	}
 	n.State = NodeJoining
 	store := Store{Node: n.ID, ID: c.Store, Generation: JoinedGeneration}
-	if err := errors.Join(store.check(), t.checkNewcomer(&n)); err != nil {
+	if err := errors.Join(store.check(), t.checkNewNode(&n)); err != nil {
 		return refuse(RefusedInvalid, "%v", err)
 	}
 	if res := t.putNode(n); res.Refusal != "" {
@@ -138,8 +140,9 @@ func (t *Table) freeName(prefix string, after int) wire.NodeID {
 
 var errOldProgram = errors.New("this program is older than the cluster's: upgrade it")
 
-// checkNewcomer refuses a name that any node ever had, and a program that reads less than all others do.
-func (t *Table) checkNewcomer(n *Node) error {
+// checkNewNode rejects an id that any node has ever had, and a node whose format level is below that of every storage
+// node.
+func (t *Table) checkNewNode(n *Node) error {
 	if t.IsEdge(n.ID) {
 		return fmt.Errorf("there is an edge %s, or was: choose another name", n.ID)
 	}
@@ -152,12 +155,12 @@ func (t *Table) checkNewcomer(n *Node) error {
 	return nil
 }
 
-// nodesIn returns the nodes that are in one of some states.
+// nodesIn returns the nodes that are in any of the given states.
 func (r *record) nodesIn(states ...NodeState) []Node {
 	return slices.DeleteFunc(slices.Clone(r.Nodes), func(n Node) bool { return !slices.Contains(states, n.State) })
 }
 
-// beside counts the other nodes that have replicas or may get some.
-func (r *record) beside(id wire.NodeID) int {
+// countOtherNodes counts the joined and lost nodes other than id. These hold replicas or may receive some.
+func (r *record) countOtherNodes(id wire.NodeID) int {
 	return len(slices.DeleteFunc(r.nodesIn(NodeJoined, NodeLost), func(n Node) bool { return n.ID == id }))
 }

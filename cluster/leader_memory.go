@@ -10,11 +10,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// leaderMemory is how long after its last contact a follower without a vote takes a node for the leader.
-// Raft forgets it after a second or two, and such a follower gets fewer heartbeats than that.
+// leaderMemory is how long after the last contact a nonvoter still assumes that the leader is unchanged. Raft clears
+// the leader after 1 to 2 seconds, but a nonvoter receives heartbeats less often than that.
 const leaderMemory = raftnet.IdleHeartbeat + 2*time.Second
 
-// rememberLeaders keeps the last leader that Raft has known.
+// rememberLeaders registers an observer that stores the last known leader in m.lastLeader.
 func (m *Meta) rememberLeaders() {
 	m.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
 		if change, ok := o.Data.(raft.LeaderObservation); ok && change.LeaderID != "" {
@@ -27,8 +27,7 @@ func (m *Meta) rememberLeaders() {
 	}
 }
 
-// Leader returns the node that leads the meta group, as far as this one knows,
-// or "".
+// Leader returns the meta group's leader as seen by this node, or "" if it is unknown.
 func (m *Meta) Leader() wire.NodeID {
 	if _, id := m.raft.LeaderWithID(); id != "" {
 		return raftnet.ServerOf(id).Node

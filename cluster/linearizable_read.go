@@ -8,33 +8,34 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// refreshed is the leader's index, as of some moment after it was asked for.
-type refreshed struct {
+// refreshResult is the leader's table index, read after the request arrived.
+type refreshResult struct {
 	index uint64
 	err   error
 }
 
-// Refresh returns once this node's table contains everything that was
-// committed before the call. It is for what the table does not know, such as
-// an app, before that is refused: all calls that wait share one question to
-// the leader, and the leader's answer costs no write.
+// Refresh returns once this node's table contains everything that was committed before the call. Call it before
+// rejecting a request for something that the table lacks, such as an unknown app. The leader answers all waiting calls
+// with one quorum check, and needs no log write beyond one barrier per term.
 func (m *Meta) Refresh(ctx context.Context) error {
 	res, err := m.atLeader(ctx,
 		func() (Result, error) { return m.refreshHere(ctx) },
-		[]byte{forwardVersion, askRefresh}, askAgain)
+		[]byte{forwardVersion, requestRefresh}, canRetryRead)
 	if err != nil {
 		return fmt.Errorf("read the meta leader's index: %w", err)
 	}
 	return m.Wait(ctx, res.Index)
 }
 
-// askAgain tells whether a question may be asked again: always, unless this
-// node is the reason. A question changes nothing, wherever it got lost.
-func askAgain(err error) bool { return !errors.Is(err, ErrClosed) && !errors.Is(err, ErrOverloaded) }
+// canRetryRead reports whether a failed read may be retried. Reads have no side effects, so every error is retryable
+// except ErrClosed and ErrOverloaded.
+func canRetryRead(err error) bool {
+	return !errors.Is(err, ErrClosed) && !errors.Is(err, ErrOverloaded)
+}
 
-// refreshHere asks this node's refresher, which leads, for its index.
+// refreshHere gets the read index from this node's refresher goroutine. This node must be the leader.
 func (m *Meta) refreshHere(ctx context.Context) (Result, error) {
-	done := make(chan refreshed, 1)
+	done := make(chan refreshResult, 1)
 	select {
 	case <-m.closed:
 		return Result{}, ErrClosed
@@ -55,52 +56,50 @@ func (m *Meta) refreshHere(ctx context.Context) (Result, error) {
 	}
 }
 
-// runRefresher answers calls that wait for the leader's index, all that wait
-// with one round.
+// runRefresher serves requests for the read index. It answers all queued requests with one leadership check.
 func (m *Meta) runRefresher(ctx context.Context) {
-	var ownTerm uint64 // the term in which the barrier was passed
+	var barrierTerm uint64 // the last term in which a barrier completed
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case first := <-m.refreshes:
-			waiting := []chan refreshed{first}
-			for len(m.refreshes) > 0 { // this goroutine alone takes from it
+			waiting := []chan refreshResult{first}
+			for len(m.refreshes) > 0 { // cannot block: this goroutine is the only receiver
 				waiting = append(waiting, <-m.refreshes)
 			}
-			index, err := m.confirm(&ownTerm)
+			index, err := m.readIndex(&barrierTerm)
 			for _, done := range waiting {
-				done <- refreshed{index, err}
+				done <- refreshResult{index, err}
 			}
 		}
 	}
 }
 
-// confirm returns an index that covers all that is committed. The leader has
-// applied every command that it has acknowledged, so its own table's index
-// will do, once it is sure of two things: that it has applied what earlier
-// leaders committed (a barrier, once a term), and that it still leads.
-func (m *Meta) confirm(ownTerm *uint64) (uint64, error) {
+// readIndex returns an index that covers every acknowledged command. A leader applies a command before acknowledging
+// it, so its own table's index is enough, given two checks. A barrier, once per term, ensures that it has applied the
+// commits of earlier leaders. VerifyLeader ensures that it is still the leader.
+func (m *Meta) readIndex(barrierTerm *uint64) (uint64, error) {
 	term := m.raft.CurrentTerm()
-	if term != *ownTerm {
+	if term != *barrierTerm {
 		if err := m.raft.Barrier(enqueueTimeout).Error(); err != nil {
-			return 0, m.lostLead(err)
+			return 0, m.readError(err)
 		}
 	}
 	index := m.Table().Index()
 	if err := m.raft.VerifyLeader().Error(); err != nil {
-		return 0, m.lostLead(err)
+		return 0, m.readError(err)
 	}
 	if m.raft.CurrentTerm() != term {
 		return 0, &NotLeaderError{Leader: m.Leader()}
 	}
-	*ownTerm = term
+	*barrierTerm = term
 	return index, nil
 }
 
-// lostLead turns raft's error into ours. Whatever raft says, a read has done
-// nothing, so it may be asked again.
-func (m *Meta) lostLead(err error) error {
+// readError converts a raft error during a read to this package's error. A read has no side effects, so every error
+// except a shutdown becomes a retryable [*NotLeaderError].
+func (m *Meta) readError(err error) error {
 	if errors.Is(err, raft.ErrRaftShutdown) {
 		return ErrClosed
 	}

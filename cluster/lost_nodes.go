@@ -2,8 +2,9 @@ package cluster
 
 import "slices"
 
-// states notes which nodes have come, are lost, or are back.
-func (a *arrangement) states() (commands []Command) {
+// nodeStateChanges returns commands that mark joining or lost nodes as joined once they are up, and mark nodes as lost
+// after [Policy.LostAfter].
+func (a *planner) nodeStateChanges() (commands []Command) {
 	for _, n := range a.Table.Nodes() {
 		switch view := a.Nodes[n.ID]; {
 		case view.Up && (n.State == NodeJoining || n.State == NodeLost):
@@ -15,19 +16,20 @@ func (a *arrangement) states() (commands []Command) {
 	return commands
 }
 
-// repair returns the next step of a shard that cannot stay as it is, or nil.
-func (a *arrangement) repair(s *Shard) Command {
+// repair returns the next command for a shard that has a diverged replica, needs different voters or is already moving.
+// It returns nil if there is nothing to do now.
+func (a *planner) repair(s *Shard) Command {
 	p, view := &s.Placement, a.Shards[s.ID]
 	if view.Leader == "" || Reshaping(a.Table).Ends(s.ID) {
 		return nil
 	}
-	if len(view.Wrong) > 0 && len(a.readyWithRoom(s)) > len(p.Voters)/2 {
-		return s.place(func(p *Placement) { p.seat(view.Wrong[0]) })
+	if len(view.Wrong) > 0 && len(a.readyWithSpace(s)) > len(p.Voters)/2 {
+		return s.updatePlacement(func(p *Placement) { p.resetReplica(view.Wrong[0]) })
 	}
-	if target := a.target(s); !slices.Equal(target, p.goal()) && (p.moves() || a.mayMove(s, target)) {
+	if target := a.target(s); !slices.Equal(target, p.goal()) && (p.isMoving() || a.mayMove(s, target)) {
 		return a.move(s, target)
 	}
-	if p.moves() {
+	if p.isMoving() {
 		return a.advance(s, view)
 	}
 	return nil

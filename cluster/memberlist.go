@@ -24,24 +24,24 @@ import (
 
 // GossipSecret lets a node take part in a cluster's gossip.
 type GossipSecret struct {
-	ClusterID string   // keeps clusters apart that hear each other
-	Keys      []Secret // 32 bytes each: the first encrypts, all decrypt, so that a key can be replaced while all run
+	ClusterID string   // separates clusters that can reach each other
+	Keys      []Secret // 32 bytes each; the first encrypts and all decrypt, which allows rotation without downtime
 }
 
 // GossipOptions tune the gossip. The zero value is ready to use.
 type GossipOptions struct {
-	// Listen is the host:port to bind, TCP and UDP, when it is not the address
-	// that the others use. Port 0 takes a free one.
+	// Listen is the host:port to bind for TCP and UDP, if it differs from the advertised address. Port 0 picks a free
+	// port.
 	Listen string
 
-	// RejoinInterval is how often the seeds that are not seen are asked again,
-	// so that two halves that lost each other meet again. Default 10s.
+	// RejoinInterval is how often to retry the seeds that are not members, so that gossip recovers after a partition.
+	// Default 10s.
 	RejoinInterval time.Duration
 
 	// Transport replaces the sockets, for a cluster in virtual time. Default: UDP and TCP at Listen.
 	Transport memberlist.Transport
 
-	// Logger takes the gossip's log. Default: nothing is logged.
+	// Logger receives the gossip log. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
@@ -60,13 +60,13 @@ func (o GossipOptions) withDefaults(self Presence) GossipOptions {
 
 // Memberlist is gossip over UDP and TCP, encrypted, by hashicorp/memberlist.
 type Memberlist struct {
-	list   *memberlist.Memberlist
-	keys   *memberlist.Keyring
-	roster *roster
-	self   atomic.Pointer[Presence]
-	heard  sync.Map // wire.NodeID to the host:port at which its gossip is reached
-	seeds  func() []string
-	opts   GossipOptions
+	list      *memberlist.Memberlist
+	keys      *memberlist.Keyring
+	roster    *roster
+	self      atomic.Pointer[Presence]
+	addresses sync.Map // maps a wire.NodeID to the node's gossip host:port
+	seeds     func() []string
+	opts      GossipOptions
 
 	stop context.CancelFunc
 	once sync.Once
@@ -78,9 +78,9 @@ var _ Gossip = (*Memberlist)(nil)
 // gossipKeyBytes selects AES-256.
 const gossipKeyBytes = 32
 
-// OpenMemberlist starts to listen and looks for the others at the seeds, the
-// gossip addresses of nodes that may be there; its own may be among them. It
-// does not wait to find any, and goes on looking for those it does not see.
+// OpenMemberlist starts listening, and contacts the seeds in the background. Seeds are the gossip addresses of possible
+// members, and may include this node's own. It returns without waiting for any seed, and keeps retrying those that are
+// not members.
 func OpenMemberlist(self Presence, secret GossipSecret, seeds func() []string, opts GossipOptions) (*Memberlist, error) {
 	opts = opts.withDefaults(self)
 	if err := wire.ValidID(string(self.Node)); err != nil {
@@ -102,8 +102,8 @@ func OpenMemberlist(self Presence, secret GossipSecret, seeds func() []string, o
 	return m, nil
 }
 
-// memberlistConfig is measured: a node that dies is missed after 2.5 s, and
-// the cost of it all is invisible.
+// memberlistConfig returns memberlist's configuration. In measurements, these timings detect a dead node after 2.5 s at
+// negligible cost.
 func memberlistConfig(self *Presence, secret GossipSecret, opts GossipOptions) (*memberlist.Config, error) {
 	if secret.ClusterID == "" || len(secret.Keys) == 0 {
 		return nil, errors.New("there is no cluster id or no key: gossip is never in the clear")
@@ -138,7 +138,7 @@ func memberlistConfig(self *Presence, secret GossipSecret, opts GossipOptions) (
 	c.ProbeInterval, c.ProbeTimeout = 500*time.Millisecond, 250*time.Millisecond
 	c.SuspicionMult, c.SuspicionMaxTimeoutMult = 3, 3
 	c.TCPTimeout = 2 * time.Second
-	c.EnableCompression = false // nothing to gain, and bombs to lose
+	c.EnableCompression = false // it saves nothing, and would allow decompression bombs
 	c.DeadNodeReclaimTime = 5 * time.Second
 	c.Logger = log.New(gossipLog{opts.Logger}, "", 0)
 	if _, err := self.encode(); err != nil {
@@ -159,7 +159,7 @@ func splitAddress(address string) (string, int, error) {
 	if host == "" {
 		return "0.0.0.0", int(port), nil
 	}
-	// memberlist wants an address, not a name.
+	// memberlist needs an IP address, not a host name.
 	resolved, err := net.ResolveIPAddr("ip", host)
 	if err != nil {
 		return "", 0, fmt.Errorf("resolve gossip address %q: %w", address, err)
@@ -175,12 +175,12 @@ func (m *Memberlist) Changed() <-chan struct{} { return m.roster.changed() }
 
 // Address returns the host:port at which others reach this node's gossip.
 func (m *Memberlist) Address() string {
-	address, _ := m.heard.Load(m.self.Load().Node)
+	address, _ := m.addresses.Load(m.self.Load().Node)
 	text, _ := address.(string)
 	return text
 }
 
-// announceTimeout bounds how long Announce waits to have told one node.
+// announceTimeout bounds how long Announce waits for the update to be broadcast to a peer.
 const announceTimeout = 2 * time.Second
 
 // Announce implements Gossip.
@@ -197,7 +197,7 @@ func (m *Memberlist) Announce(_ context.Context, facts []byte) error {
 	return nil
 }
 
-// Close says goodbye and stops.
+// Close announces that this node is leaving, and stops.
 func (m *Memberlist) Close() error {
 	var err error
 	m.once.Do(func() {
@@ -211,19 +211,18 @@ func (m *Memberlist) Close() error {
 	return err
 }
 
-// runJoin looks for seeds that are not seen: soon at first, then every
-// RejoinInterval.
+// runJoin contacts the seeds that are not members. It retries with a backoff that grows to RejoinInterval.
 func (m *Memberlist) runJoin(ctx context.Context) {
 	retry := backoff.Policy{First: 200 * time.Millisecond, Max: m.opts.RejoinInterval}
 	pause := retry.First
 	for {
-		seeds := m.unseen()
+		seeds := m.missingSeeds()
 		rand.Shuffle(len(seeds), func(i, k int) { seeds[i], seeds[k] = seeds[k], seeds[i] })
 		for _, seed := range seeds {
 			if ctx.Err() != nil {
 				return
 			}
-			if !slices.Contains(m.unseen(), seed) { // an earlier seed has brought it
+			if !slices.Contains(m.missingSeeds(), seed) { // already discovered through an earlier seed
 				continue
 			}
 			if _, err := m.list.Join([]string{seed}); err != nil {
@@ -237,27 +236,26 @@ func (m *Memberlist) runJoin(ctx context.Context) {
 	}
 }
 
-// unseen returns the seeds that are no member's address. It does not ask
-// memberlist, whose nodes change under the reader.
-func (m *Memberlist) unseen() []string {
+// missingSeeds returns the seeds that are not the address of any member. It reads the roster, because memberlist
+// modifies its own nodes concurrently.
+func (m *Memberlist) missingSeeds() []string {
 	seen := map[string]bool{m.Address(): true}
 	for _, p := range m.roster.members() {
 		seen[p.Addresses.Gossip] = true
-		if address, ok := m.heard.Load(p.Node); ok {
+		if address, ok := m.addresses.Load(p.Node); ok {
 			seen[address.(string)] = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(m.seeds()), func(seed string) bool { return seen[seed] || seed == "" })
 }
 
-// gossipDelegate is what memberlist calls. Nothing in it waits: memberlist
-// holds its lock meanwhile.
+// gossipDelegate receives memberlist's callbacks. They must not block, because memberlist holds its lock during them.
 type gossipDelegate struct{ m *Memberlist }
 
 func (d gossipDelegate) NodeMeta(limit int) []byte {
 	b, err := d.m.self.Load().encode()
 	if err != nil || len(b) > limit {
-		return nil // checked where it was set
+		return nil // unreachable: the size was checked when the presence was set
 	}
 	return b
 }
@@ -275,19 +273,19 @@ func (d gossipDelegate) NotifyUpdate(n *memberlist.Node) {
 		d.m.opts.Logger.Warn("gossip not understood", "error", err)
 		return
 	}
-	d.m.heard.Store(p.Node, n.Address())
+	d.m.addresses.Store(p.Node, n.Address())
 	d.m.roster.put(p)
 }
 
 func (d gossipDelegate) NotifyLeave(n *memberlist.Node) {
 	d.m.roster.remove(wire.NodeID(n.Name))
-	if wire.NodeID(n.Name) != d.m.self.Load().Node { // Address goes on working
-		d.m.heard.Delete(wire.NodeID(n.Name))
+	if wire.NodeID(n.Name) != d.m.self.Load().Node { // keep this node's own entry for Address
+		d.m.addresses.Delete(wire.NodeID(n.Name))
 	}
 }
 
-// gossipLog turns memberlist's lines into ours. Warnings and errors of a hint
-// are not worth more than a line of debugging: who is cut off shows elsewhere.
+// gossipLog forwards memberlist's log lines to slog. Even warnings and errors are logged at debug level, because gossip
+// is only a hint and unreachable nodes are reported elsewhere.
 type gossipLog struct{ logger *slog.Logger }
 
 func (l gossipLog) Write(line []byte) (int, error) {

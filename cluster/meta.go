@@ -17,25 +17,23 @@ import (
 
 // Errors of a Meta.
 var (
-	// ErrUncertain is returned when a command was handed to raft but its fate
-	// is unknown: it may yet be applied. Proposing it again is harmless.
+	// ErrUncertain is returned when a command was submitted to raft but its outcome is unknown: it may still be
+	// applied. It is safe to propose it again.
 	ErrUncertain = errors.New("cluster: outcome unknown")
 
-	// ErrOverloaded is returned when too many calls wait already.
+	// ErrOverloaded is returned when too many calls are already waiting.
 	ErrOverloaded = errors.New("cluster: too many calls wait for the meta group")
 
-	// ErrDamaged is the cause when the files of this node's copy are not what was written.
+	// ErrDamaged means that the files of this node's replica are corrupt.
 	ErrDamaged = errors.New("its data are damaged")
 	// ErrClosed is returned once the Meta is closed.
 	ErrClosed = errors.New("cluster: closed")
 
-	// ErrNoLeader is the cause when a call ended before the meta group had a
-	// leader.
+	// ErrNoLeader means that a call ended before the meta group had a leader.
 	ErrNoLeader = errors.New("cluster: the meta group has no leader")
 )
 
-// NotLeaderError is returned to another node by one that does not lead the
-// meta group.
+// NotLeaderError is returned when a request reaches a node that does not lead the meta group.
 type NotLeaderError struct {
 	Leader wire.NodeID // empty while there is none
 }
@@ -47,12 +45,11 @@ func (e *NotLeaderError) Error() string {
 	return fmt.Sprintf("the meta group is led by node %q", e.Leader)
 }
 
-// Forward carries a request to the node that leads the meta group, whose
-// [Meta.Receive] answers it. An error of the code wire.CodeNotLeader, or a
-// [*NotLeaderError], means that nothing was done there.
+// Forward sends a request to the meta group's leader, which handles it with [Meta.Receive]. A [*NotLeaderError], or an
+// error with the code wire.CodeNotLeader, means that the request had no effect.
 type Forward func(ctx context.Context, to wire.NodeID, body []byte) ([]byte, error)
 
-// Links are a Meta's ways to other nodes.
+// Links are a Meta's transports to other nodes.
 type Links struct {
 	Raft    raft.Transport // its addresses are node ids
 	Forward Forward
@@ -61,24 +58,23 @@ type Links struct {
 	Connected func(wire.NodeID) bool
 }
 
-// Meta is this node's copy of the meta group. Its methods may be called from
-// many goroutines.
+// Meta is this node's replica of the meta group. It is safe for concurrent use.
 type Meta struct {
 	self      wire.NodeID
 	raft      *raft.Raft
 	log       raft.LogStore
-	board     *board
+	tables    *tableHolder
 	snapshots *snapshots
 	links     Links
 	opts      Options
 
 	proposals chan *proposal
-	refreshes chan chan refreshed
+	refreshes chan chan refreshResult
 
 	lastLeader atomic.Pointer[raft.ServerID]
 
-	handing atomic.Bool                  // a HandOver is running, and owns handed
-	handed  struct{ term, index uint64 } // where the log ended after the last HandOver
+	transferring atomic.Bool                  // true while a HandOver runs; that call owns lastTransfer
+	lastTransfer struct{ term, index uint64 } // the end of the log after the last HandOver
 
 	stop   context.CancelFunc
 	closed chan struct{}  // closed when Close begins
@@ -86,9 +82,9 @@ type Meta struct {
 	work   sync.WaitGroup // the goroutines that Open starts
 }
 
-// Open starts this node's copy of the meta group. With a Bootstrap the node is
-// one of those that set the cluster up; what is stored already wins over it.
-// Close stops it; the stores and links stay the caller's.
+// Open starts this node's replica of the meta group. A non-empty Bootstrap makes the node one of the cluster's initial
+// nodes, but existing stored state takes precedence. The caller still owns the stores and links, and closes them after
+// [Meta.Close].
 func Open(self wire.NodeID, stores Stores, links Links, boot Bootstrap, opts Options) (*Meta, error) {
 	opts = opts.withDefaults()
 	if err := opts.validate(); err != nil {
@@ -109,12 +105,12 @@ func Open(self wire.NodeID, stores Stores, links Links, boot Bootstrap, opts Opt
 		return nil, err
 	}
 	m := &Meta{
-		self: self, log: stores.Log, board: newBoard(), snapshots: snaps, links: links, opts: opts,
+		self: self, log: stores.Log, tables: newTableHolder(), snapshots: snaps, links: links, opts: opts,
 		proposals: make(chan *proposal, opts.MaxPending),
-		refreshes: make(chan chan refreshed, opts.MaxPending),
+		refreshes: make(chan chan refreshResult, opts.MaxPending),
 		closed:    make(chan struct{}),
 	}
-	m.raft, err = raft.NewRaft(conf, &fsm{board: m.board, fatal: opts.Fatal}, stores.Log, stores.Stable, snaps, links.Raft)
+	m.raft, err = raft.NewRaft(conf, &fsm{tables: m.tables, fatal: opts.Fatal}, stores.Log, stores.Stable, snaps, links.Raft)
 	if err != nil {
 		return nil, fmt.Errorf("start the meta group: %w", err)
 	}
@@ -123,13 +119,12 @@ func Open(self wire.NodeID, stores Stores, links Links, boot Bootstrap, opts Opt
 	m.stop = stop
 	m.work.Go(func() { m.runProposer(ctx) })
 	m.work.Go(func() { m.runRefresher(ctx) })
-	m.work.Go(func() { m.runSteward(ctx, &boot) })
+	m.work.Go(func() { m.runMaintenance(ctx, &boot) })
 	return m, nil
 }
 
-// raftConfig returns the settings of the meta group. A leader is missed after
-// 1 to 2 s; the lease makes one that is cut off step down before another is
-// elected.
+// raftConfig returns the meta group's raft settings. Followers detect a failed leader after 1 to 2 s. The lease makes a
+// partitioned leader step down before another is elected.
 func raftConfig(self wire.NodeID, opts Options) *raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID = raftnet.Server{Node: self, Generation: opts.Generation}.ID()
@@ -139,16 +134,15 @@ func raftConfig(self wire.NodeID, opts Options) *raft.Config {
 	c.CommitTimeout = 500 * time.Millisecond
 	c.TrailingLogs = opts.TrailingLogs
 	c.NoLegacyTelemetry = true
-	c.ShutdownOnRemove = false // whoever waits for raft gets an answer; the node ends by itself
+	c.ShutdownOnRemove = false // keep raft answering pending calls; a removed node shuts itself down
 	c.Logger = raftnet.Logger(opts.Logger)
 	// BatchApplyCh stays false: a command waiting in its buffer when raft is
 	// shut down is never answered.
 	return c
 }
 
-// clearable makes raft clear the whole old log after it has installed a
-// snapshot. Otherwise an entry in conflict with the snapshot can stay at its
-// index, and the leader sends the snapshot again and again, without a pause.
+// clearable makes raft delete the whole old log after it installs a snapshot. Otherwise an entry that conflicts with
+// the snapshot can remain, and the leader resends the snapshot in a tight loop.
 func clearable(log raft.LogStore) raft.LogStore {
 	if m, ok := log.(raft.MonotonicLogStore); ok && m.IsMonotonic() {
 		return log
@@ -163,8 +157,7 @@ var _ raft.MonotonicLogStore = clearableLog{}
 // IsMonotonic implements raft.MonotonicLogStore.
 func (clearableLog) IsMonotonic() bool { return true }
 
-// bootstrapRaft writes the first configuration, unless the node has a state
-// already.
+// bootstrapRaft writes the initial configuration, unless the node already has raft state.
 func bootstrapRaft(conf *raft.Config, stores Stores, t raft.Transport, boot *Bootstrap) error {
 	if boot.empty() {
 		return nil
@@ -182,10 +175,9 @@ func bootstrapRaft(conf *raft.Config, stores Stores, t raft.Transport, boot *Boo
 	return nil
 }
 
-// finishBootstrap writes the first configuration where the power was cut
-// between raft's two writes, the term and the configuration: raft would take
-// the term for a state, and a cluster cut on all nodes would never start. The
-// entry is the same on all nodes, so one written late is the right one.
+// finishBootstrap completes a bootstrap that crashed between raft's two writes, the term and the configuration. Raft
+// would treat the term alone as existing state, so a cluster whose nodes all crashed there would never start. The entry
+// is identical on all nodes, so it is safe to write it late.
 func finishBootstrap(stores Stores, boot *Bootstrap) error {
 	last, err := stores.Log.LastIndex()
 	if err != nil {
@@ -205,8 +197,8 @@ func finishBootstrap(stores Stores, boot *Bootstrap) error {
 	return nil
 }
 
-// Close stops the copy and waits for its goroutines. Raft stops last: as long
-// as it runs it answers every call, so that nothing is left waiting.
+// Close stops the replica and waits for its goroutines. Raft stops last, because the goroutines may be waiting for it
+// to answer a call.
 func (m *Meta) Close() error {
 	var err error
 	m.once.Do(func() {
@@ -221,33 +213,32 @@ func (m *Meta) Close() error {
 	return nil
 }
 
-// Table returns what this node knows now. It may be a moment behind the
-// leader; see Refresh.
-func (m *Meta) Table() *Table { return m.board.table.Load() }
+// Table returns this node's current table. It may lag slightly behind the leader; see [Meta.Refresh].
+func (m *Meta) Table() *Table { return m.tables.table.Load() }
 
-// Changed returns a channel that is closed when the table is replaced. Take
-// the channel first, then look at the table, so that no change is missed.
-func (m *Meta) Changed() <-chan struct{} { return m.board.changed() }
+// Changed returns a channel that is closed when the table is replaced. Call it before [Meta.Table], so that no change
+// is missed.
+func (m *Meta) Changed() <-chan struct{} { return m.tables.changed() }
 
 // Wait returns once the table contains the entry at index, or ctx is done.
 func (m *Meta) Wait(ctx context.Context, index uint64) error {
-	return m.board.wait(ctx, m.closed, func(t *Table) bool { return t.Index() >= index })
+	return m.tables.wait(ctx, m.closed, func(t *Table) bool { return t.Index() >= index })
 }
 
 // WaitReady returns once the cluster is set up, or ctx is done.
 func (m *Meta) WaitReady(ctx context.Context) error {
-	return m.board.wait(ctx, m.closed, (*Table).Ready)
+	return m.tables.wait(ctx, m.closed, (*Table).Ready)
 }
 
-// WaitFor returns once something is true of the table, or ctx is done.
+// WaitFor returns once ok is true for the table, or ctx is done.
 func (m *Meta) WaitFor(ctx context.Context, ok func(*Table) bool) error {
-	return m.board.wait(ctx, m.closed, ok)
+	return m.tables.wait(ctx, m.closed, ok)
 }
 
-// IsLeader tells whether this node leads the meta group, as far as it knows.
+// IsLeader reports whether this node leads the meta group. The result may be stale.
 func (m *Meta) IsLeader() bool { return m.raft.State() == raft.Leader }
 
-// Applied returns the raft index up to which this node's copy has applied.
+// Applied returns the last raft index that this replica has applied.
 func (m *Meta) Applied() uint64 { return m.raft.AppliedIndex() }
 
 // LastSnapshot returns the raft index and term of the newest snapshot stored
@@ -257,10 +248,8 @@ func (m *Meta) LastSnapshot() (index, term uint64) {
 	return meta.Index, meta.Term
 }
 
-// Resign hands the leadership of the meta group to another voter, if this node
-// has it. A node does so before it stops, to spare the others an election; it
-// is not for anything else (a hand-over that is cut short can leave raft
-// refusing commands until it is restarted).
+// Resign transfers leadership of the meta group to another voter, if this node is the leader. Call it only before
+// shutdown, to avoid an election. An interrupted transfer can leave raft refusing commands until it restarts.
 func (m *Meta) Resign() error {
 	if !m.IsLeader() {
 		return nil
@@ -271,30 +260,30 @@ func (m *Meta) Resign() error {
 	return nil
 }
 
-// HandOver gives the leadership to a voter that has applied the log up to an index. Unlike
-// [Meta.Resign] it is for a node that goes on running. A call that overlaps another fails.
+// HandOver transfers leadership to a voter, whose applied index the caller passes. Unlike [Meta.Resign], it is safe on
+// a node that keeps running. It fails if another HandOver is in progress.
 //
-// Raft can hang in a hand-over to a voter that has not taken the entries of the try before, and
-// then refuses all commands. So a voter that lacks those is refused.
+// Raft can hang in a transfer to a voter that lacks the entries from the previous attempt, and then refuses all
+// commands. HandOver therefore rejects such a voter.
 func (m *Meta) HandOver(to raftnet.Server, applied uint64) error {
-	if m.handing.Swap(true) {
+	if m.transferring.Swap(true) {
 		return fmt.Errorf("hand over the meta group: %w", raft.ErrLeadershipTransferInProgress)
 	}
-	defer m.handing.Store(false)
-	if want := m.handed.index; m.handed.term == m.raft.CurrentTerm() && applied < want {
+	defer m.transferring.Store(false)
+	if want := m.lastTransfer.index; m.lastTransfer.term == m.raft.CurrentTerm() && applied < want {
 		return fmt.Errorf("hand over the meta group: node %s has applied entry %d, expected %d", to.Node, applied, want)
 	}
 	s := to.Raft(raft.Voter)
-	m.handed.term = m.raft.CurrentTerm()
+	m.lastTransfer.term = m.raft.CurrentTerm()
 	err := m.raft.LeadershipTransferToServer(s.ID, s.Address).Error()
-	m.handed.index = m.raft.LastIndex()
+	m.lastTransfer.index = m.raft.LastIndex()
 	if err != nil {
 		return fmt.Errorf("hand over the meta group to node %s: %w", to.Node, err)
 	}
 	return nil
 }
 
-// Status is what an operator wants to see of the meta group on one node.
+// Status is one node's view of the meta group, for operators.
 type Status struct {
 	Node      wire.NodeID
 	Leader    wire.NodeID // empty while there is none
@@ -305,13 +294,13 @@ type Status struct {
 	Applied   uint64
 	Snapshot  uint64 // the index of the newest snapshot
 	Table     uint64 // the index of the last command in the table
-	Digest    string // of the table: equal on all nodes with the same Table
+	Digest    string // the table's hash; equal on all nodes with the same Table index
 	Voters    []wire.NodeID
 	Nonvoters []wire.NodeID
-	Votes     bool // this node, with the store that it has now
+	Votes     bool // this node is a voter, with its current store
 }
 
-// Status returns the present status.
+// Status returns the current status.
 func (m *Meta) Status() (Status, error) {
 	table := m.Table()
 	digest, err := table.Digest()
@@ -340,9 +329,8 @@ func (m *Meta) Status() (Status, error) {
 	return s, nil
 }
 
-// Members returns the group's members as this node knows them, which may not be
-// committed yet.
+// Members returns the group's latest configuration on this node. It may not be committed yet.
 func (m *Meta) Members() ([]raftnet.Member, error) { return raftnet.Members(m.raft) }
 
-// Change has a change of the group's members committed. This node must lead.
+// Change commits a membership change. This node must be the leader.
 func (m *Meta) Change(_ context.Context, c raftnet.Change) error { return c.Make(m.raft) }

@@ -389,7 +389,7 @@ func TestNothingDone(t *testing.T) {
 		{ErrUncertain, false},
 		{context.DeadlineExceeded, false},
 	} {
-		if got := nothingDone(tc.err); got != tc.want {
+		if got := isNotLeader(tc.err); got != tc.want {
 			t.Errorf("nothingDone(%v) = %t, want %t", tc.err, got, tc.want)
 		}
 	}

@@ -8,24 +8,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mayMove reports whether a shard may begin to move to a target now. Its leader sends the copies.
-func (a *arrangement) mayMove(s *Shard, target []wire.NodeID) bool {
+// mayMove reports whether the concurrency limits allow a shard to start moving to target. The shard's leader sends the
+// data, so its load counts too.
+func (a *planner) mayMove(s *Shard, target []wire.NodeID) bool {
 	busy := func(id wire.NodeID) bool { return a.copies[id] >= movesPerNode }
 	return a.moving < baseMoves || !busy(a.Shards[s.ID].Leader) && !slices.ContainsFunc(without(target, s.Placement.Voters...), busy)
 }
 
-// move begins a move, or gives one another end.
-func (a *arrangement) move(s *Shard, target []wire.NodeID) Command {
+// move starts a move, or changes the target of one in progress.
+func (a *planner) move(s *Shard, target []wire.NodeID) Command {
 	a.moving++
 	for _, id := range s.Placement.goal() {
 		a.held[id]--
 	}
-	a.book(s, target)
-	return s.place(func(p *Placement) { p.Target = target })
+	a.countReplicas(s, target)
+	return s.updatePlacement(func(p *Placement) { p.Target = target })
 }
 
-// book counts the replicas of a shard that has, or is moving to, the given voters.
-func (a *arrangement) book(s *Shard, goal []wire.NodeID) {
+// countReplicas adds a shard to the planner's per-node totals, assuming that goal will be its voters.
+func (a *planner) countReplicas(s *Shard, goal []wire.NodeID) {
 	p := &s.Placement
 	for _, id := range goal {
 		a.held[id]++
@@ -35,7 +36,7 @@ func (a *arrangement) book(s *Shard, goal []wire.NodeID) {
 				a.copies[leader]++
 				a.copies[id]++
 			}
-		} else if a.Nodes[id].LacksFiles { // files follow the vote
+		} else if a.Nodes[id].LacksFiles { // a node copies the files after it becomes a voter
 			a.incoming[id] += a.Shards[s.ID].FileBytes
 		}
 	}
@@ -44,9 +45,9 @@ func (a *arrangement) book(s *Shard, goal []wire.NodeID) {
 	}
 }
 
-// target returns the voters that a shard needs. A node that is down keeps its replica
-// until another node can take it: only draining and the setting make copies fewer.
-func (a *arrangement) target(s *Shard) []wire.NodeID {
+// target returns the voters that a shard should have. A node that is down keeps its replica until another node can take
+// it. Only draining or a lower replicas setting reduces the number of replicas.
+func (a *planner) target(s *Shard) []wire.NodeID {
 	p, kept := &s.Placement, a.trim(s)
 	target := kept
 	want := min(a.policy.Replicas, len(a.Table.rec.nodesIn(NodeJoined, NodeLost)))
@@ -61,7 +62,7 @@ func (a *arrangement) target(s *Shard) []wire.NodeID {
 			target = with(rest, next)
 		case n.State == NodeDraining && len(rest) >= want, mutant.On(mutant.LostReplicaDropped):
 			target = rest
-		case a.full(id) && !p.votes(id): // the copy cannot finish, so the voter that it was to replace stays
+		case a.full(id) && !p.votes(id): // the new replica cannot finish copying, so keep the voter that it would replace
 			target = rest
 			if leaving := without(p.Voters, rest...); len(leaving) > 0 {
 				target = with(rest, leaving[0])
@@ -71,55 +72,55 @@ func (a *arrangement) target(s *Shard) []wire.NodeID {
 	return a.extend(s, target, want)
 }
 
-// giveUpAfter is how long a move waits for a node that was to get a replica.
+// giveUpAfter is how long a move's destination may be down before another node is chosen.
 const giveUpAfter = 30 * time.Second
 
-// advance returns the next step of a move, or nil while it has to wait. One voter changes at
-// a time, and only when the group has followed the step before:
+// advance returns the next step of a move, or nil if the move has to wait. Voters change one at a time, and only after
+// the raft group has applied the previous step. Nonvoters are in parentheses:
 //
 //	{a b c}  admit  {a b c (d)}  promote  {a b c d}  demote  {a b (c) d}  release  {a b d}
 //
-// Only a node that is released deletes its replica.
-func (a *arrangement) advance(s *Shard, view ShardView) Command {
+// A node deletes its replica only after it is released.
+func (a *planner) advance(s *Shard, view ShardView) Command {
 	p, goal := &s.Placement, s.Placement.goal()
 	if mutant.On(mutant.TwoVotersAtOnce) { // a planted bug, see package mutant
-		return s.place(func(p *Placement) { p.Voters, p.Target, p.Preferred = goal, nil, "" })
+		return s.updatePlacement(func(p *Placement) { p.Voters, p.Target, p.Preferred = goal, nil, "" })
 	}
 	if view.Follows != p.Version {
 		return nil
 	}
 	if gone := without(p.Nonvoters, goal...); len(gone) > 0 {
-		return s.place(func(p *Placement) { p.release(gone[0]) })
+		return s.updatePlacement(func(p *Placement) { p.release(gone[0]) })
 	}
 	if absent := without(without(goal, p.Voters...), p.Nonvoters...); len(absent) > 0 {
-		return s.place(func(p *Placement) { p.admit(absent[0]) })
+		return s.updatePlacement(func(p *Placement) { p.admit(absent[0]) })
 	}
 	if slices.Equal(p.Voters, goal) {
-		return s.place(func(p *Placement) { p.Target = nil })
+		return s.updatePlacement(func(p *Placement) { p.Target = nil })
 	}
 	return a.changeVoter(s, view)
 }
 
-// changeVoter gives a vote or takes one. The new voter comes first, also in place of a node that is down:
-// it has caught up, and a group of two would not survive a lost disk.
-func (a *arrangement) changeVoter(s *Shard, view ShardView) Command {
+// changeVoter promotes or demotes one replica. It promotes the new replica before it demotes the old one, even if the
+// old one is down. The new replica has caught up, and a group of two voters would not survive a lost disk.
+func (a *planner) changeVoter(s *Shard, view ShardView) Command {
 	p := &s.Placement
-	well := func(id wire.NodeID) bool { return a.Nodes[id].Up && !a.Nodes[id].Full }
+	healthy := func(id wire.NodeID) bool { return a.Nodes[id].Up && !a.Nodes[id].Full }
 	leaving := without(p.Voters, p.Target...)
-	if slices.ContainsFunc(without(without(p.Voters, leaving...), view.Ready...), well) {
-		return nil // a voter that stays has not got its vote yet, or is behind
+	if slices.ContainsFunc(without(without(p.Voters, leaving...), view.Ready...), healthy) {
+		return nil // a remaining voter is not promoted yet, or is lagging
 	}
 	if len(p.Voters) > len(p.Target) {
 		id := slices.Concat(without(leaving, view.Ready...), leaving)[0]
-		// Only those count who say that they vote: one that died before it got its vote leaves two.
-		// One that is behind because its disk is full must not hold the move up: it is the next to go.
-		behind := len(without(those(without(p.Voters, leaving...), a.full), view.Ready...))
+		// Count only replicas that report being voters. If one died before its promotion, the demotion would leave only
+		// two voters. A voter that lags because its disk is full must not block the move, since it will be moved next.
+		behind := len(without(filterNodes(without(p.Voters, leaving...), a.full), view.Ready...))
 		if rest := len(without(view.Ready, id)); rest+behind >= len(p.Target) && rest > (len(p.Voters)-1)/2 {
-			return s.place(func(p *Placement) { p.demote(id) })
+			return s.updatePlacement(func(p *Placement) { p.demote(id) })
 		}
 	}
-	if coming := those(p.Nonvoters, func(id wire.NodeID) bool { return slices.Contains(view.CaughtUp, id) }); len(coming) > 0 {
-		return s.place(func(p *Placement) { p.promote(coming[0]) })
+	if promotable := filterNodes(p.Nonvoters, func(id wire.NodeID) bool { return slices.Contains(view.CaughtUp, id) }); len(promotable) > 0 {
+		return s.updatePlacement(func(p *Placement) { p.promote(promotable[0]) })
 	}
 	return nil
 }

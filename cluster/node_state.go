@@ -6,13 +6,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SetNodeState takes a node from one state to another. Only one without replicas is removed.
+// SetNodeState changes a node's state, if it is currently From. A node can be removed only if it has no replicas.
 type SetNodeState struct {
 	Node   wire.NodeID `json:"node"`
 	From   NodeState   `json:"from"`
 	To     NodeState   `json:"to"`
 	Heir   wire.NodeID `json:"heir,omitempty"`
-	Others int         `json:"others,omitempty"` // so many nodes must be left for replicas
+	Others int         `json:"others,omitempty"` // the minimum number of other nodes that must remain to hold replicas
 }
 
 func (SetNodeState) kind() string { return "set_node_state" }
@@ -24,7 +24,7 @@ func (c SetNodeState) apply(t *Table) Result {
 		return refuse(RefusedNotFound, "there is no node %q", c.Node)
 	case n.State != c.From:
 		return refuse(RefusedConflict, "node %s is %s, not %s", n.ID, n.State, c.From)
-	case t.rec.beside(n.ID) < c.Others:
+	case t.rec.countOtherNodes(n.ID) < c.Others:
 		return refuse(RefusedConflict, "another node has begun to drain")
 	case c.To == NodeRemoved && len(t.rec.shardsOf(n.ID)) > 0:
 		return refuse(RefusedConflict, "node %s still has replicas", n.ID)
@@ -35,7 +35,7 @@ func (c SetNodeState) apply(t *Table) Result {
 	return t.putNode(n)
 }
 
-// shardsOf returns the shards of which a node has a replica, or is about to.
+// shardsOf returns the shards that have a replica on node, or are moving one to it.
 func (r *record) shardsOf(node wire.NodeID) []Shard {
 	return slices.DeleteFunc(slices.Clone(r.Shards), func(s Shard) bool {
 		return !s.Placement.Holds(node) && !slices.Contains(s.Placement.Target, node)

@@ -27,7 +27,7 @@ func KnowsAudit(t *Table) bool { return Knows(t, auditLevel) }
 
 var operatorName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$`)
 
-// OperatorKey is a named key for the cluster and all its apps. Edge nodes do not get these.
+// OperatorKey is a named key for the cluster and all its apps. Operator keys are never sent to edge nodes.
 type OperatorKey struct {
 	Name      string `json:"name"`
 	Hash      string `json:"hash"` // SHA-256 of the key, in hex
@@ -36,17 +36,19 @@ type OperatorKey struct {
 	CreatedBy string `json:"created_by"`
 	Expires   int64  `json:"expires,omitempty"` // Unix milliseconds; 0: never
 
-	// Moderates limits the key to the reports, users and bans of this app. Such a key has another kind
-	// of hash, so it matches no secret if an older program drops this field, as from a backup.
+	// Moderates limits the key to the reports, users and bans of this app. Such a key is hashed differently. If an
+	// older version drops this field, for example when restoring a backup, the key stops working instead of gaining
+	// full access.
 	Moderates wire.AppID `json:"moderates,omitempty"`
 
-	// Link marks the key of a sign-in link, which signing out revokes.
+	// Link marks the key of a sign-in link. Signing out revokes it.
 	Link bool `json:"link,omitempty"`
-	// Parent is the hash of the operator key that made the link, if one did. The link has its name, and is revoked with it.
+	// Parent is the hash of the operator key that created the link, if any. The link shares its parent's name, and is
+	// revoked with its parent.
 	Parent string `json:"parent,omitempty"`
 }
 
-// ID tells apart keys that have had the same name.
+// ID returns a short identifier that distinguishes keys with the same name.
 func (k OperatorKey) ID() string { return k.Hash[:min(len(k.Hash), 8)] }
 
 // Expired reports whether the key has expired at a time in Unix milliseconds.
@@ -55,7 +57,7 @@ func (k OperatorKey) Expired(now int64) bool { return k.Expires != 0 && k.Expire
 // OperatorKeys returns the operator keys, oldest first. Some may have expired.
 func (t *Table) OperatorKeys() []OperatorKey { return t.rec.OperatorKeys }
 
-// OperatorKey returns the key with a hash.
+// OperatorKey returns the key with the given hash.
 func (t *Table) OperatorKey(hash string) (OperatorKey, bool) {
 	for _, k := range t.rec.OperatorKeys {
 		if k.Hash == hash {
@@ -65,12 +67,12 @@ func (t *Table) OperatorKey(hash string) (OperatorKey, bool) {
 	return OperatorKey{}, false
 }
 
-// AddOperatorKey adds a key, and drops those that had expired when it was created.
+// AddOperatorKey adds a key, and drops the keys that expired before its creation time.
 type AddOperatorKey struct {
 	Key OperatorKey `json:"key"`
 }
 
-// RevokeOperatorKey removes the key with a hash, if there is one, and its links.
+// RevokeOperatorKey removes the key with the given hash, if any, and its sign-in links.
 type RevokeOperatorKey struct {
 	Hash string `json:"hash"`
 }
@@ -93,14 +95,14 @@ func (k OperatorKey) level() uint32 {
 
 func (c AddOperatorKey) apply(t *Table) Result {
 	if _, ok := t.OperatorKey(c.Key.Hash); ok {
-		return Result{} // proposed again
+		return Result{} // a retry
 	}
 	keys := slices.DeleteFunc(slices.Clone(t.rec.OperatorKeys), func(k OperatorKey) bool { return k.Expired(c.Key.Created) })
 	if c.Key.Parent != "" {
 		if !slices.ContainsFunc(keys, func(k OperatorKey) bool { return k.Hash == c.Key.Parent }) {
 			return refuse(RefusedConflict, "the operator key was revoked or has expired")
 		}
-		keys = makeRoomForLink(keys, c.Key.Parent)
+		keys = evictOldestLink(keys, c.Key.Parent)
 	}
 	switch {
 	case !operatorName.MatchString(c.Key.Name):
@@ -114,8 +116,8 @@ func (c AddOperatorKey) apply(t *Table) Result {
 	return Result{}
 }
 
-// makeRoomForLink drops the oldest link of a key that has maxLinksPerKey.
-func makeRoomForLink(keys []OperatorKey, parent string) []OperatorKey {
+// evictOldestLink drops the oldest link of parent, if parent already has maxLinksPerKey links.
+func evictOldestLink(keys []OperatorKey, parent string) []OperatorKey {
 	var links []int
 	for i := range keys {
 		if keys[i].Parent == parent {

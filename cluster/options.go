@@ -9,7 +9,7 @@ import (
 
 // Options tune a Meta. The zero value is ready to use.
 type Options struct {
-	// Generation is which of its stores the node has; see [Store]. Default 1.
+	// Generation is the generation of the node's store; see [Store]. Default 1.
 	Generation uint32
 
 	// MaxPending is how many proposals, and how many calls of Refresh, may wait
@@ -17,22 +17,19 @@ type Options struct {
 	// waiting. Default 256.
 	MaxPending int
 
-	// SnapshotDelay is how long after a change the record is written to a
-	// snapshot, so that a restarted node knows the table before it has found a
-	// leader. Changes within it share one. Default 1s.
+	// SnapshotDelay is the delay between a change and the snapshot that includes it. Changes within the delay share one
+	// snapshot. The snapshot lets a restarted node load the table before it finds a leader. Default 1s.
 	SnapshotDelay time.Duration
 
-	// TrailingLogs is how many entries raft keeps behind a snapshot for
-	// followers that were away. Default 10240, at least 64: with fewer than a
-	// follower may hold uncommitted, raft sends it one snapshot for ever.
+	// TrailingLogs is how many entries raft keeps after a snapshot, for followers that were offline. Default 10240,
+	// minimum 64. If it were less than a follower's uncommitted entries, raft would resend the same snapshot forever.
 	TrailingLogs uint64
 
-	// Fatal is called when this node's copy cannot go on: an entry that it
-	// cannot read. It must end the process; if it returns, the copy panics.
-	// Default: panic.
+	// Fatal is called when this replica cannot decode a committed entry. It must end the process; if it returns, the
+	// replica panics. Default: panic.
 	Fatal func(error)
 
-	// Logger takes the group's log. Default: nothing is logged.
+	// Logger receives the group's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 

@@ -9,35 +9,35 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Placement says which nodes should hold a shard. What raft's configuration
-// says is the truth; a placement is where it should go next.
+// Placement is the desired membership of a shard's raft group. The actual membership is raft's configuration, which the
+// shard's leader changes to match.
 type Placement struct {
 	Version   uint64        `json:"version"`
 	Voters    []wire.NodeID `json:"voters"`
 	Nonvoters []wire.NodeID `json:"nonvoters,omitempty"` // catching up, or leaving
-	Preferred wire.NodeID   `json:"preferred,omitempty"` // the voter that should lead while all is well
+	Preferred wire.NodeID   `json:"preferred,omitempty"` // the voter that should lead when it is healthy
 
-	// Seats says with which version each node got its replica; absent: when the cluster began.
-	// A node that gets one a second time is another server to raft, as after a lost disk.
+	// Seats holds the placement version at which each node got its replica. A node without an entry has had its replica
+	// since bootstrap. A node that gets a replica again has a new raft server id, as it does after losing its disk.
 	Seats map[wire.NodeID]uint32 `json:"seats,omitempty"`
-	// Target are the voters at the end of the move that is under way, sorted.
+	// Target lists the voters that the current move will end with, sorted.
 	Target []wire.NodeID `json:"target,omitempty"`
-	// Pinned says that an operator has chosen the place: balancing leaves it alone.
+	// Pinned is true if an operator chose this placement. Rebalancing does not change it.
 	Pinned bool `json:"pinned,omitempty"`
 }
 
-// Holds tells whether a node should have a replica.
+// Holds reports whether a node should have a replica.
 func (p *Placement) Holds(node wire.NodeID) bool {
 	return slices.Contains(p.Voters, node) || slices.Contains(p.Nonvoters, node)
 }
 
 func (p *Placement) votes(node wire.NodeID) bool { return slices.Contains(p.Voters, node) }
 
-// storeBits is how many bits of a server's generation count the node's stores.
+// storeBits is the number of low bits in a raft server's generation that hold the store's generation.
 const storeBits = 10
 
-// Server returns what a node's replica on one of its stores is to raft. Seat and store
-// both only grow, so a replica without a memory never has the name of an earlier one.
+// Server returns the raft identity of a node's replica on the store with the given generation. The [Placement.Seats]
+// entry and the store generation only increase, so a new, empty replica never reuses the identity of an earlier one.
 func (p *Placement) Server(node wire.NodeID, store uint32) raftnet.Server {
 	return raftnet.Server{Node: node, Generation: p.Seats[node]<<storeBits + store}
 }
@@ -45,7 +45,7 @@ func (p *Placement) Server(node wire.NodeID, store uint32) raftnet.Server {
 // StoreOf returns the generation of the store that a server is on.
 func StoreOf(s raftnet.Server) uint32 { return s.Generation % (1 << storeBits) }
 
-// Members returns the members that a shard's raft group should have, or the meta group.
+// Members returns the desired members of a shard's raft group. The id may also be wire.MetaShard.
 func (t *Table) Members(id wire.ShardID) []raftnet.Member {
 	sh, _ := t.Shard(id)
 	p := sh.Placement
@@ -64,10 +64,10 @@ func (t *Table) Members(id wire.ShardID) []raftnet.Member {
 
 func (p *Placement) hasMoved() bool { return len(p.Seats) > 0 || len(p.Target) > 0 || p.Pinned }
 
-// moves tells whether a move is under way.
-func (p *Placement) moves() bool { return len(p.Target)+len(p.Nonvoters) > 0 }
+// isMoving reports whether a move is in progress.
+func (p *Placement) isMoving() bool { return len(p.Target)+len(p.Nonvoters) > 0 }
 
-// goal returns the voters that the shard has when no move is under way any more.
+// goal returns the voters that the shard will have after the current move, if any.
 func (p *Placement) goal() []wire.NodeID {
 	if len(p.Target) > 0 {
 		return p.Target
@@ -75,9 +75,9 @@ func (p *Placement) goal() []wire.NodeID {
 	return p.Voters
 }
 
-// place returns the command that changes the shard's placement. Change gets a copy with the
-// next version; it replaces slices, which are shared.
-func (s *Shard) place(change func(*Placement)) Command {
+// updatePlacement returns a command that changes the shard's placement. It calls change on a copy with the next
+// version. The copy shares its slices with the table, so change must replace them rather than modify them.
+func (s *Shard) updatePlacement(change func(*Placement)) Command {
 	p := s.Placement
 	p.Version++
 	p.Seats = maps.Clone(p.Seats)
@@ -85,8 +85,8 @@ func (s *Shard) place(change func(*Placement)) Command {
 	return SetPlacement{Shard: s.ID, Placement: p}
 }
 
-// seat gives a node a new, empty replica.
-func (p *Placement) seat(node wire.NodeID) {
+// resetReplica gives a node a new, empty replica with a new raft identity.
+func (p *Placement) resetReplica(node wire.NodeID) {
 	if p.Seats == nil {
 		p.Seats = map[wire.NodeID]uint32{}
 	}
@@ -96,7 +96,7 @@ func (p *Placement) seat(node wire.NodeID) {
 func (p *Placement) admit(node wire.NodeID) {
 	p.Nonvoters = with(p.Nonvoters, node)
 	if !mutant.On(mutant.OldSeat) { // a planted bug, see package mutant
-		p.seat(node)
+		p.resetReplica(node)
 	}
 }
 
@@ -116,17 +116,17 @@ func (p *Placement) release(node wire.NodeID) {
 	delete(p.Seats, node)
 }
 
-// with returns a sorted copy that has the node.
+// with returns a sorted copy of nodes that includes node.
 func with(nodes []wire.NodeID, node wire.NodeID) []wire.NodeID {
 	return slices.Sorted(slices.Values(append(without(nodes, node), node)))
 }
 
-// without returns a copy that lacks some nodes.
-func without(nodes []wire.NodeID, some ...wire.NodeID) []wire.NodeID {
-	return those(nodes, func(id wire.NodeID) bool { return !slices.Contains(some, id) })
+// without returns a copy of nodes that omits the excluded ones.
+func without(nodes []wire.NodeID, excluded ...wire.NodeID) []wire.NodeID {
+	return filterNodes(nodes, func(id wire.NodeID) bool { return !slices.Contains(excluded, id) })
 }
 
-// those returns a copy with the nodes of which something is true.
-func those(nodes []wire.NodeID, is func(wire.NodeID) bool) []wire.NodeID {
-	return slices.DeleteFunc(slices.Clone(nodes), func(id wire.NodeID) bool { return !is(id) })
+// filterNodes returns a copy of nodes with only those for which keep is true.
+func filterNodes(nodes []wire.NodeID, keep func(wire.NodeID) bool) []wire.NodeID {
+	return slices.DeleteFunc(slices.Clone(nodes), func(id wire.NodeID) bool { return !keep(id) })
 }

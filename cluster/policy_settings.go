@@ -9,18 +9,18 @@ import (
 	"time"
 )
 
-// Policy is when a cluster acts by itself. Operators change it through its settings.
+// Policy controls the cluster's automatic maintenance. Operators change it through cluster settings.
 type Policy struct {
-	Balance       bool          // replicas and leaders are kept even, and shards are split for nodes that join
-	LostAfter     time.Duration // a node that is down for so long has its replicas made anew elsewhere; 0: never
+	Balance       bool          // spread replicas and leaders evenly, and split shards when nodes join
+	LostAfter     time.Duration // rebuild a node's replicas elsewhere after this much downtime; 0: never
 	ScrubEvery    time.Duration // 0: never
-	SplitMiB      uint64        // a larger shard is split; 0: none
-	SplitCommands uint64        // and one with more commands a second
-	SplitBusy     uint64        // and one whose apply takes more per cent of the time
-	Replicas      int           // of each shard, where there are so many nodes: 3 or 5
+	SplitMiB      uint64        // split a shard larger than this; 0: never
+	SplitCommands uint64        // split a shard with more commands per second than this; 0: never
+	SplitBusy     uint64        // split a shard that spends more than this percentage of time in apply; 0: never
+	Replicas      int           // replicas per shard, if there are enough nodes: 3 or 5
 }
 
-// PolicySetting is one of those settings.
+// PolicySetting is a cluster setting that operators can change.
 type PolicySetting struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
@@ -47,7 +47,7 @@ func (p *Policy) settings() []PolicySetting {
 	}
 }
 
-// PolicyOf returns a cluster's policy, and the settings that make it.
+// PolicyOf returns a cluster's policy, and all policy settings with their effective values.
 func PolicyOf(t *Table) (Policy, []PolicySetting) {
 	var p Policy
 	all := p.settings()
@@ -61,7 +61,7 @@ func PolicyOf(t *Table) (Policy, []PolicySetting) {
 	return p, all
 }
 
-// CheckPolicy says what is wrong with a setting. An empty value is its default.
+// CheckPolicy validates a setting's name and value. An empty value means the default.
 func CheckPolicy(name, value string) error {
 	var names []string
 	for _, s := range new(Policy).settings() {

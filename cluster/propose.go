@@ -13,28 +13,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// What travels in a forwarded request: a version, what is asked, and for a
-// proposal the command as it goes into the log.
+// A forwarded request consists of a version, a request type and, for a proposal, the encoded command:
 //
 //	| 1 | 'p' | command |      answered by a Result
 //	| 1 | 'r' |                answered by a Result with the leader's index
 const (
 	forwardVersion = 1
-	askPropose     = 'p'
-	askRefresh     = 'r'
+	requestPropose = 'p'
+	requestRefresh = 'r'
 )
 
-// retryPause is how long a call waits before it asks again who leads.
-const retryPause = 50 * time.Millisecond
+// retryDelay is how long a call waits before it looks up the leader again.
+const retryDelay = 50 * time.Millisecond
 
-// enqueueTimeout bounds how long raft may take to begin with a command.
+// enqueueTimeout bounds how long raft may take to accept a command.
 const enqueueTimeout = 5 * time.Second
 
-// proposal is a command on its way to the proposer.
+// proposal is a command queued for the proposer goroutine.
 type proposal struct {
 	data   []byte
-	cancel <-chan struct{} // the caller has left
-	done   chan outcome    // of capacity 1: the proposer never waits for the caller
+	cancel <-chan struct{} // closed when the caller stops waiting
+	done   chan outcome    // capacity 1, so the proposer never blocks on it
 }
 
 type outcome struct {
@@ -42,15 +41,13 @@ type outcome struct {
 	err    error
 }
 
-// Propose has a command committed and applied, wherever the leader is, and
-// returns the record's answer; a refusal is an answer (see [Result.Err]). It
-// waits for a leader until ctx is done. This node's own table may get to the
-// result's index a moment later; see Wait.
+// Propose commits and applies a command, forwarding it to the leader if necessary. A refusal is returned in the Result,
+// not as an error; see [Result.Err]. Propose waits for a leader until ctx is done. This node's table may reach the
+// result's index slightly later; see [Meta.Wait].
 //
-// After ErrUncertain the command may or may not be done; proposing it again is
-// harmless.
+// After ErrUncertain, the command may or may not have been applied. It is safe to propose it again.
 func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
-	if t := m.Table(); t.Ready() && aboutKeys(c) && !t.KnowsStores("") {
+	if t := m.Table(); t.Ready() && isKeyCommand(c) && !t.KnowsStores("") {
 		return refuse(RefusedConflict, "a node runs an earlier version, which does not know of other keys: upgrade it first"), nil
 	}
 	if needsUpgrade(m.Table(), c) {
@@ -62,7 +59,7 @@ func (m *Meta) Propose(ctx context.Context, c Command) (Result, error) {
 	}
 	res, err := m.atLeader(ctx,
 		func() (Result, error) { return m.proposeHere(ctx, data) },
-		append([]byte{forwardVersion, askPropose}, data...), nothingDone)
+		append([]byte{forwardVersion, requestPropose}, data...), isNotLeader)
 	if err != nil {
 		return Result{}, fmt.Errorf("propose %s to the meta group: %w", c.kind(), err)
 	}
@@ -74,24 +71,24 @@ func needsUpgrade(t *Table, c Command) bool {
 	if leveled, ok := c.(leveledCommand); ok {
 		return !Knows(t, leveled.level())
 	}
-	if aboutKeyless(c) {
+	if isKeylessCommand(c) {
 		return !KnowsKeyless(t)
 	}
-	if _, ok := c.(lifeCommand); ok && !KnowsLife(t) || addsSigningKey(c) && !Knows(t, signingLevel) {
+	if _, ok := c.(lifecycleCommand); ok && !KnowsLife(t) || addsSigningKey(c) && !Knows(t, signingLevel) {
 		return true
 	}
 	_, ok := c.(appCommand)
-	return (ok || aboutEdges(c)) && !KnowsOperations(t)
+	return (ok || isEdgeCommand(c)) && !KnowsOperations(t)
 }
 
-// ProposeTo has a command committed by a group that this node has no copy of: it
-// asks the nodes in turn until one of them leads, or ctx is done.
+// ProposeTo commits a command from a node that has no replica of the meta group. It tries the nodes in turn until it
+// finds the leader or ctx is done.
 func ProposeTo(ctx context.Context, nodes []wire.NodeID, forward Forward, c Command) (Result, error) {
 	data, err := encodeCommand(c)
 	if err != nil {
 		return Result{}, err
 	}
-	body := append([]byte{forwardVersion, askPropose}, data...)
+	body := append([]byte{forwardVersion, requestPropose}, data...)
 	for {
 		for _, to := range nodes {
 			var answer []byte
@@ -99,27 +96,27 @@ func ProposeTo(ctx context.Context, nodes []wire.NodeID, forward Forward, c Comm
 				return decodeResult(answer)
 			}
 		}
-		if clock.Sleep(ctx, retryPause) != nil {
+		if clock.Sleep(ctx, retryDelay) != nil {
 			return Result{}, fmt.Errorf("propose %s to the meta group: %w", c.kind(), err)
 		}
 	}
 }
 
-// atLeader does something here, if this node leads, or asks the leader to. It
-// tries again after the errors that again names, such as that nobody leads.
+// atLeader calls local if this node is the leader, and otherwise forwards body to the leader. It retries while
+// retryable returns true for the error, for example while there is no leader.
 func (m *Meta) atLeader(
-	ctx context.Context, here func() (Result, error), body []byte, again func(error) bool,
+	ctx context.Context, local func() (Result, error), body []byte, retryable func(error) bool,
 ) (Result, error) {
 	for {
-		res, err := m.tryLeader(ctx, here, body)
-		if err == nil || !again(err) {
+		res, err := m.tryLeader(ctx, local, body)
+		if err == nil || !retryable(err) {
 			return res, err
 		}
 		if lost := failfast.Meta(ctx); lost != nil {
 			return Result{}, fmt.Errorf("%w: %w", err, lost)
 		}
 		select {
-		case <-time.After(retryPause):
+		case <-time.After(retryDelay):
 		case <-m.closed:
 			return Result{}, ErrClosed
 		case <-ctx.Done():
@@ -128,9 +125,9 @@ func (m *Meta) atLeader(
 	}
 }
 
-func (m *Meta) tryLeader(ctx context.Context, here func() (Result, error), body []byte) (Result, error) {
+func (m *Meta) tryLeader(ctx context.Context, local func() (Result, error), body []byte) (Result, error) {
 	if m.IsLeader() {
-		return here()
+		return local()
 	}
 	leader := m.Leader()
 	if leader == "" || leader == m.self || m.links.Forward == nil {
@@ -140,24 +137,23 @@ func (m *Meta) tryLeader(ctx context.Context, here func() (Result, error), body 
 	switch {
 	case err == nil:
 		return decodeResult(answer)
-	case nothingDone(err), errors.Is(err, ErrOverloaded):
+	case isNotLeader(err), errors.Is(err, ErrOverloaded):
 		return Result{}, err
 	default:
 		return Result{}, fmt.Errorf("call the meta leader %q: %w: %w", leader, ErrUncertain, err)
 	}
 }
 
-// nothingDone tells whether an error means that the command was not and will
-// not be applied, because who was asked does not lead.
-func nothingDone(err error) bool {
+// isNotLeader reports whether err means that the request reached no leader. The command was then not applied, and never
+// will be.
+func isNotLeader(err error) bool {
 	if _, ok := errors.AsType[*NotLeaderError](err); ok {
 		return true
 	}
 	return errors.Is(err, ErrNoLeader) || wire.CodeOf(err) == wire.CodeNotLeader
 }
 
-// Receive answers a request that another node's Forward carried here. It may
-// wait for a commit.
+// Receive handles a request that another node sent with [Forward]. It may block until a command commits.
 func (m *Meta) Receive(ctx context.Context, body []byte) ([]byte, error) {
 	if len(body) < 2 || body[0] != forwardVersion {
 		return nil, wire.Errorf(wire.CodeInvalid, "meta", "a request of an unknown form")
@@ -168,13 +164,13 @@ func (m *Meta) Receive(ctx context.Context, body []byte) ([]byte, error) {
 	var res Result
 	var err error
 	switch body[1] {
-	case askPropose:
-		// What cannot be read must not get into the log: it would stop every node.
+	case requestPropose:
+		// An undecodable command must not enter the log, because it would stop every node.
 		if _, err := decodeCommand(body[2:]); err != nil {
 			return nil, &wire.Error{Code: wire.CodeInvalid, Op: "meta", Text: "a command of an unknown form", Err: err}
 		}
 		res, err = m.proposeHere(ctx, body[2:])
-	case askRefresh:
+	case requestRefresh:
 		res, err = m.refreshHere(ctx)
 	default:
 		return nil, wire.Errorf(wire.CodeInvalid, "meta", "a request of an unknown kind")
@@ -185,7 +181,7 @@ func (m *Meta) Receive(ctx context.Context, body []byte) ([]byte, error) {
 	return encodeResult(res)
 }
 
-// proposeHere hands a command to this node's proposer and waits.
+// proposeHere queues a command for this node's proposer, and waits for the result.
 func (m *Meta) proposeHere(ctx context.Context, data []byte) (Result, error) {
 	p := &proposal{data: data, cancel: ctx.Done(), done: make(chan outcome, 1)}
 	select {
@@ -208,8 +204,8 @@ func (m *Meta) proposeHere(ctx context.Context, data []byte) (Result, error) {
 	}
 }
 
-// runProposer hands commands to raft, one at a time: the group changes rarely,
-// and a future of raft's cannot be waited for with a context.
+// runProposer submits commands to raft one at a time, which is fast enough because metadata rarely changes. It has its
+// own goroutine because a wait for a raft future cannot be cancelled with a context.
 func (m *Meta) runProposer(ctx context.Context) {
 	for {
 		select {
@@ -217,7 +213,7 @@ func (m *Meta) runProposer(ctx context.Context) {
 			return
 		case p := <-m.proposals:
 			select {
-			case <-p.cancel: // nobody waits any more: the time is better spent on the next
+			case <-p.cancel: // the caller gave up, so skip the command
 			default:
 				res, err := m.guardLevel(ctx, p.data)
 				if err != nil || res.Refusal != "" {
@@ -234,8 +230,8 @@ func (m *Meta) runProposer(ctx context.Context) {
 	}
 }
 
-// commit has raft commit and apply a command. It does not hang: as long as
-// raft runs, a leader that loses its majority steps down and answers.
+// commit commits and applies a command through raft. It cannot hang while raft runs, because a leader that loses its
+// quorum steps down and fails the call.
 func (m *Meta) commit(data []byte) (Result, error) {
 	f := m.raft.Apply(data, enqueueTimeout)
 	err := f.Error()
@@ -247,18 +243,18 @@ func (m *Meta) commit(data []byte) (Result, error) {
 		}
 		return res, nil
 	case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrLeadershipTransferInProgress):
-		return Result{}, &NotLeaderError{Leader: m.Leader()} // raft did not take it
+		return Result{}, &NotLeaderError{Leader: m.Leader()} // raft did not accept the command
 	case errors.Is(err, raft.ErrEnqueueTimeout):
-		return Result{}, ErrOverloaded // raft did not take it
+		return Result{}, ErrOverloaded // raft did not accept the command
 	default:
 		return Result{}, fmt.Errorf("%w: %w", ErrUncertain, err)
 	}
 }
 
-// publish has the other nodes apply what is committed. They hear of a commit with the next
-// entry, or after half a second; the commands of a shard that is split wait for that.
+// publish appends a barrier so that followers learn of the last commit immediately. Otherwise they learn of it with the
+// next entry or after half a second, and commands for a shard that is being split would stall that long.
 func (m *Meta) publish() {
-	if m.Table().rec.hasLived() {
-		_ = m.raft.Barrier(enqueueTimeout).Error() // then they hear of it later
+	if m.Table().rec.usesLifecycleFields() {
+		_ = m.raft.Barrier(enqueueTimeout).Error() // on failure, followers only learn of the commit later
 	}
 }

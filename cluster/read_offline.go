@@ -12,12 +12,11 @@ import (
 	"go.etcd.io/bbolt"
 )
 
-// ReadTable reads what a stopped node's copy of the meta group knows, from the
-// directory that OpenBolt was given, and writes nothing there. The last changes in
-// it may never have been committed.
+// ReadTable reads a stopped node's table from the directory that was passed to OpenBolt. It writes nothing. The last
+// changes in the table may be uncommitted.
 func ReadTable(dir string) (t *Table, err error) {
 	defer func() {
-		if damage := recover(); damage != nil { // bolt panics
+		if damage := recover(); damage != nil { // bolt panics on corrupt data
 			err = fmt.Errorf("read the meta group in %s: its data are damaged: %v", dir, damage)
 		}
 	}()
@@ -36,14 +35,13 @@ func ReadTable(dir string) (t *Table, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the meta group's log %s: %w", path, err)
 	}
-	if err = snaps.needed(summedLog{log}); err == nil {
-		t, err = replay(newTable(rec), summedLog{log}, snaps.covered)
+	if err = snaps.checkRecoverable(checksumLog{log}); err == nil {
+		t, err = replay(newTable(rec), checksumLog{log}, snaps.covered)
 	}
 	return t, errors.Join(err, log.Close())
 }
 
-// TableIn reads what a node's copy of the meta group knows from its stores, before
-// raft runs. The last changes in it may never have been committed.
+// TableIn reads a node's table from its stores before raft starts. The last changes in the table may be uncommitted.
 func TableIn(stores Stores) (*Table, error) {
 	rec, covered := &record{Version: recordVersion}, uint64(0)
 	list, err := stores.Snapshots.List()
@@ -106,8 +104,8 @@ func readAll(f io.ReadCloser) (*record, error) {
 	return decodeRecord(data)
 }
 
-// ReadSnapshotTable reads the newest snapshot in the directory that OpenBolt was given. Unlike
-// [ReadTable] it works while the node runs, and is then about [Options.SnapshotDelay] behind.
+// ReadSnapshotTable reads the newest snapshot in the directory that was passed to OpenBolt. Unlike [ReadTable], it
+// works while the node runs. The result then lags by about [Options.SnapshotDelay].
 func ReadSnapshotTable(dir string) (*Table, error) {
 	snaps, err := surveySnapshots(filepath.Join(dir, "snapshots"))
 	if err != nil {

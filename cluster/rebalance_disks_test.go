@@ -47,7 +47,7 @@ func (m *model) rest() (held []int) {
 		}
 	}
 	for _, s := range m.table.Shards() {
-		if s.Placement.moves() {
+		if s.Placement.isMoving() {
 			m.t.Fatalf("shard %d is stuck at %+v", s.ID, s.Placement)
 		}
 	}
@@ -142,7 +142,7 @@ func TestReplicaCountRespectsZones(t *testing.T) {
 		t.Helper()
 		m.rest()
 		for _, s := range m.table.Shards() {
-			zones := newArrangement(m.world()).zones(s.Placement.Voters)
+			zones := newPlanner(m.world()).zones(s.Placement.Voters)
 			if len(s.Placement.Voters) != replicas || slices.Max(slices.Collect(maps.Values(zones))) > inZone {
 				t.Errorf("shard %d is in %v, want %d replicas and at most %d in a zone", s.ID, zones, replicas, inZone)
 			}
@@ -185,7 +185,7 @@ func TestLastCopyOfFilesStays(t *testing.T) {
 		}
 		for range 100 {
 			m.do(Arrange(m.world())...)
-			if goal := m.table.Shards()[0].Placement.goal(); len(without(those(goal, m.table.Shards()[0].Placement.votes), voters[1:]...)) == 0 {
+			if goal := m.table.Shards()[0].Placement.goal(); len(without(filterNodes(goal, m.table.Shards()[0].Placement.votes), voters[1:]...)) == 0 {
 				t.Fatalf("from %s replicas: no voter that stays in %v has the files", replicas, goal)
 			}
 		}

@@ -32,7 +32,7 @@ func TestLargeClusterRebuildsInParallel(t *testing.T) {
 			t.Fatalf("the lost nodes have replicas after %d rounds", round)
 		}
 		m.do(Arrange(m.world())...)
-		for id, copies := range newArrangement(m.world()).copies {
+		for id, copies := range newPlanner(m.world()).copies {
 			if copies > baseMoves {
 				t.Fatalf("node %s sends or receives %d copies", id, copies)
 			}

@@ -7,8 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A Step is something that the leader of a shard should do next. The set is
-// closed: [TransferLeader].
+// A Step is an action for a shard's leader. The only kind is [TransferLeader].
 type Step interface {
 	step()
 }
@@ -22,17 +21,15 @@ type TransferLeader struct {
 
 func (TransferLeader) step() {}
 
-// maxTransfers bounds the transfers from one node in one plan. A shard takes no commands while it
-// is being handed over, so a restarted node gets its shards back a few at a time.
+// maxTransfers limits the transfers away from one node in one plan. A shard accepts no commands during a transfer, so a
+// restarted node regains its leaderships a few at a time.
 const maxTransfers = 4
 
-// Plan says which leaderships to hand over; [Arrange] plans all else. It is a pure function: the same world gives the
-// same steps, in the order of the shards' ids, and a world that is as it
-// should be gives none.
+// Plan returns the leadership transfers to perform; [Arrange] plans everything else. It is a pure function that visits
+// shards in id order. It returns nothing if leaders are already balanced.
 //
-// A shard is led by the node its placement prefers. Where that one is not
-// ready, the shard stays where it is, unless its leader leads at least two
-// more shards than a ready voter does.
+// A shard should be led by its placement's preferred node. If that node is not ready, the current leader stays, unless
+// it leads at least two more shards than some ready voter.
 func Plan(w World) []Step {
 	shards := slices.Clone(w.Table.Shards())
 	slices.SortFunc(shards, func(a, b Shard) int { return int(a.ID) - int(b.ID) })
@@ -45,28 +42,28 @@ func Plan(w World) []Step {
 	}
 
 	var steps []Step
-	given := make(map[wire.NodeID]int)
+	transfers := make(map[wire.NodeID]int)
 	move := func(s *Shard, from, to wire.NodeID) {
-		if given[from]++; given[from] > maxTransfers {
+		if transfers[from]++; transfers[from] > maxTransfers {
 			return
 		}
 		led[from]--
 		led[to]++
 		steps = append(steps, TransferLeader{Shard: s.ID, From: from, To: to})
 	}
-	var homeless []*Shard
+	var withoutPreferred []*Shard
 	for i := range shards {
 		s, view := &shards[i], w.Shards[shards[i].ID]
-		home := s.Placement.Preferred
+		preferred := s.Placement.Preferred
 		switch {
-		case view.Leader == "" || view.Leader == home:
-		case home == "" || !slices.Contains(w.fitToLead(s), home):
-			homeless = append(homeless, s)
+		case view.Leader == "" || view.Leader == preferred:
+		case preferred == "" || !slices.Contains(w.fitToLead(s), preferred):
+			withoutPreferred = append(withoutPreferred, s)
 		default:
-			move(s, view.Leader, home)
+			move(s, view.Leader, preferred)
 		}
 	}
-	for _, s := range homeless {
+	for _, s := range withoutPreferred {
 		view := w.Shards[s.ID]
 		if to, ok := leastLed(s, w.fitToLead(s), led); ok && led[view.Leader] >= led[to]+2 {
 			move(s, view.Leader, to)
@@ -75,14 +72,14 @@ func Plan(w World) []Step {
 	return steps
 }
 
-// readyWithRoom returns the ready voters of a shard whose disks are not full.
-func (w World) readyWithRoom(s *Shard) []wire.NodeID {
-	return those(w.Shards[s.ID].Ready, func(id wire.NodeID) bool { return !w.Nodes[id].Full })
+// readyWithSpace returns the ready voters of a shard whose disks are not full.
+func (w World) readyWithSpace(s *Shard) []wire.NodeID {
+	return filterNodes(w.Shards[s.ID].Ready, func(id wire.NodeID) bool { return !w.Nodes[id].Full })
 }
 
-// fitToLead returns those of them that have no slow disk and no skewed clock.
+// fitToLead returns the voters from readyWithSpace that have neither a slow disk nor a skewed clock.
 func (w World) fitToLead(s *Shard) []wire.NodeID {
-	return those(w.readyWithRoom(s), func(id wire.NodeID) bool {
+	return filterNodes(w.readyWithSpace(s), func(id wire.NodeID) bool {
 		return !w.Nodes[id].SlowDisk && !w.Nodes[id].ClockSkewed || mutant.On(mutant.ImpairedGetsLeaders)
 	})
 }
@@ -98,9 +95,10 @@ func leastLed(s *Shard, ready []wire.NodeID, led map[wire.NodeID]int) (wire.Node
 	return best, best != ""
 }
 
-// evenLeaders gives each shard a preferred leader, and takes one from a node that has two more than another.
-func (a *arrangement) evenLeaders() (commands []Command) {
-	led := a.Table.rec.preferences()
+// balanceLeaders assigns a preferred leader to each shard that has none. Once all have one, it shifts one preference
+// away from a node that has at least two more than another node.
+func (a *planner) balanceLeaders() (commands []Command) {
+	led := a.Table.rec.preferredLeaderCounts()
 	for s := range a.shards() {
 		if s.Placement.Preferred == "" {
 			to := least(s.Placement.Voters, led)
@@ -113,34 +111,35 @@ func (a *arrangement) evenLeaders() (commands []Command) {
 	}
 	fewest := len(a.Table.Shards())
 	for _, n := range a.Table.Nodes() {
-		if a.takes(n.ID) {
+		if a.acceptsReplicas(n.ID) {
 			fewest = min(fewest, led[n.ID])
 		}
 	}
 	for _, n := range a.Table.Nodes() {
 		if len(commands) == 0 && led[n.ID] >= fewest+2 {
-			commands = a.passOn(n.ID, led)
+			commands = a.shiftLeadership(n.ID, led)
 		}
 	}
 	return commands
 }
 
-// passOn finds the shortest chain of shards along which a leadership gets from a node to one
-// with two fewer: the two need not have a shard in common.
-func (a *arrangement) passOn(from wire.NodeID, led map[wire.NodeID]int) []Command {
-	ways := map[wire.NodeID][]Command{from: nil}
+// shiftLeadership returns commands that shift one preferred leadership from a node to a node with at least two fewer.
+// The two nodes need not share a shard, so it uses a breadth-first search to find the shortest chain of shards between
+// them.
+func (a *planner) shiftLeadership(from wire.NodeID, led map[wire.NodeID]int) []Command {
+	paths := map[wire.NodeID][]Command{from: nil}
 	for queue := []wire.NodeID{from}; len(queue) > 0; queue = queue[1:] {
 		at := queue[0]
 		if led[from] >= led[at]+2 {
-			return ways[at]
+			return paths[at]
 		}
 		for s := range a.shards() {
 			if s.Placement.Preferred != at || s.Placement.Pinned {
 				continue
 			}
 			for _, to := range s.Placement.Voters {
-				if _, seen := ways[to]; !seen && a.takes(to) {
-					ways[to], queue = append(slices.Clip(ways[at]), s.prefer(to)), append(queue, to)
+				if _, seen := paths[to]; !seen && a.acceptsReplicas(to) {
+					paths[to], queue = append(slices.Clip(paths[at]), s.prefer(to)), append(queue, to)
 				}
 			}
 		}

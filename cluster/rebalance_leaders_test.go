@@ -23,7 +23,7 @@ func TestSpread(t *testing.T) {
 		t.Run(fmt.Sprintf("nodes=%d,shards=%d,replicas=%d", tc.nodes, tc.shards, tc.replicas), func(t *testing.T) {
 			b := testBootstrap(tc.nodes)
 			full := b.withDefaults()
-			shards := spread(full.Nodes, tc.shards, tc.replicas)
+			shards := initialShards(full.Nodes, tc.shards, tc.replicas)
 			if err := checkShards(shards, full.Nodes); err != nil {
 				t.Fatal(err)
 			}
@@ -56,7 +56,7 @@ func TestSpreadOverZones(t *testing.T) {
 		b.Nodes[i].Zone = []string{"a", "a", "a", "a", "b", "c"}[i]
 	}
 	full := b.withDefaults()
-	for _, s := range spread(full.Nodes, 16, 3) {
+	for _, s := range initialShards(full.Nodes, 16, 3) {
 		zones := make(map[string]bool)
 		for _, id := range s.Placement.Voters {
 			i, _ := findNode(full.Nodes, id)

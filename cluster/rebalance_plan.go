@@ -7,35 +7,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Any cluster moves baseMoves shards at a time. A further move begins only if none of its nodes already
-// sends or receives movesPerNode copies, so a large cluster rebuilds faster without loading any node more.
+// Up to baseMoves shards may always move at once. A further move starts only if each of its nodes sends or receives
+// fewer than movesPerNode copies. A large cluster thus rebuilds faster, with no extra load per node.
 const baseMoves, movesPerNode = 4, 2
 
-// Arrange returns what the leader of the meta group should propose next. It is a pure
-// function, and a world that is as it should be gives nothing. Each command names the
-// version that it replaces, so those of a leader that was deposed do no harm.
+// Arrange returns the commands that the meta group's leader should propose next. It is a pure function, and returns
+// nothing if the cluster is in the desired state. Each command names the version that it replaces, so stale commands
+// from a deposed leader are harmless.
 //
-// The table is the desired state. A move of a replica is four versions of its shard's placement, each
-// of which waits until the shard's leader has reconfigured Raft for the one before:
+// The table is the desired state. Moving a replica takes four placement versions. Each waits until the shard's leader
+// has reconfigured Raft for the previous one:
 //
 //  1. Add the new replica without a vote.
 //  2. Promote it.
 //  3. Demote the old replica.
 //  4. Release it.
 //
-// The new voter comes first even when it replaces a dead one, because a group of two would not survive
-// a lost disk. A node that gets a replica for the second time is a new server to Raft, so nothing
-// relies on what it has forgotten.
+// The new voter is added first even when it replaces a dead one, because a group of two would not survive a lost disk.
+// A node that gets a replica for the second time has a new Raft identity, so Raft never relies on the votes or entries
+// of the deleted replica.
 //
-// For disk space, a replica counts as its rows, its Raft log and its files, and moves under way count
-// too. A node needs more free space to take a replica than to keep it, so replicas do not move back and
-// forth.
+// A replica's disk usage includes its rows, its Raft log and its files. Moves in progress count toward their
+// destination. A node needs more free space to take a replica than to keep it, so replicas do not move back and forth.
 func Arrange(w World) []Command {
 	if !KnowsLife(w.Table) {
 		return nil
 	}
-	a := newArrangement(w)
-	if commands := a.states(); len(commands) > 0 {
+	a := newPlanner(w)
+	if commands := a.nodeStateChanges(); len(commands) > 0 {
 		return commands
 	}
 	var commands []Command
@@ -50,40 +49,40 @@ func Arrange(w World) []Command {
 	switch {
 	case len(commands) > 0 || a.moving > 0 || Reshaping(w.Table) != nil:
 		return commands
-	case a.unwell() == "":
+	case a.unhealthyNode() == "":
 		return a.improve()
 	default:
 		return nil
 	}
 }
 
-// arrangement is a plan in the making.
-type arrangement struct {
+// planner holds the running totals of one planning pass.
+type planner struct {
 	World
 	policy Policy
-	held   map[wire.NodeID]int // replicas, once the moves so far have ended
+	held   map[wire.NodeID]int // replicas per node after the current and planned moves
 	moving int
-	copies map[wire.NodeID]int // the copies that a node sends or receives for those moves
+	copies map[wire.NodeID]int // copies that each node sends or receives for those moves
 
-	incoming map[wire.NodeID]uint64 // the bytes that those moves bring to a node
-	shedding map[wire.NodeID]bool   // one of them takes a replica from the node
+	incoming map[wire.NodeID]uint64 // bytes that those moves add to each node
+	shedding map[wire.NodeID]bool   // nodes that lose a replica in one of those moves
 }
 
-func newArrangement(w World) *arrangement {
-	a := &arrangement{
+func newPlanner(w World) *planner {
+	a := &planner{
 		World: w, held: map[wire.NodeID]int{}, copies: map[wire.NodeID]int{}, incoming: map[wire.NodeID]uint64{}, shedding: map[wire.NodeID]bool{},
 	}
 	a.policy, _ = PolicyOf(w.Table)
 	for s := range a.shards() {
-		a.book(s, s.Placement.goal())
-		if s.Placement.moves() && w.Shards[s.ID].Leader != "" { // one that is stuck holds up no other
+		a.countReplicas(s, s.Placement.goal())
+		if s.Placement.isMoving() && w.Shards[s.ID].Leader != "" { // a leaderless shard is stuck, and must not block other moves
 			a.moving++
 		}
 	}
 	return a
 }
 
-func (a *arrangement) shards() iter.Seq[*Shard] {
+func (a *planner) shards() iter.Seq[*Shard] {
 	return func(yield func(*Shard) bool) {
 		all := a.Table.Shards()
 		for i := 0; i < len(all) && yield(&all[i]); i++ {
@@ -91,7 +90,7 @@ func (a *arrangement) shards() iter.Seq[*Shard] {
 	}
 }
 
-// World is what a plan is made from: what should be, and what the nodes report.
+// World is the input for planning: the desired state, and the state that nodes report.
 type World struct {
 	Table  *Table
 	Shards map[wire.ShardID]ShardView
@@ -100,12 +99,12 @@ type World struct {
 	MetaVoters []wire.NodeID
 }
 
-// NodeView is what is known of a node now.
+// NodeView is the observed state of a node.
 type NodeView struct {
 	Up         bool
-	Down       time.Duration // for how long it has not been, as far as the leader of the meta group has seen
-	Full       bool          // its disk
-	LacksFiles bool          // of the shards that it has got
+	Down       time.Duration // how long the meta group's leader has seen it down
+	Full       bool          // its disk is full
+	LacksFiles bool          // it is missing uploaded files of its shards
 	Disk       DiskSpace
 	Freeing    bool // it has just deleted a replica, whose space may not show in Disk yet
 
@@ -113,20 +112,20 @@ type NodeView struct {
 	SlowDisk, ClockSkewed bool
 }
 
-// ShardView is what is known of a shard's replicas now.
+// ShardView is the observed state of a shard's replicas.
 type ShardView struct {
 	Leader wire.NodeID   // empty while there is none
 	Ready  []wire.NodeID // voters that are alive and have nearly all of the leader's log
 
-	// Follows is the version of the placement that the leader has carried out: no node beside
-	// its voters has a vote, or is about to get one.
+	// Follows is the placement version that the shard's leader has applied to raft. No node outside that version's
+	// voters is a voter or is being promoted.
 	Follows  uint64
-	CaughtUp []wire.NodeID // as Ready, with or without a vote
-	Wrong    []wire.NodeID // whose replicas differ from most others
+	CaughtUp []wire.NodeID // like Ready, but includes nonvoters
+	Wrong    []wire.NodeID // replicas that have diverged from the majority
 
-	Bytes    uint64  // on the leader's disk
-	Commands float64 // a second, in the last minute
-	Busy     float64 // the part of that time which apply took
+	Bytes    uint64  // size on the leader's disk
+	Commands float64 // commands per second, over the last minute
+	Busy     float64 // fraction of the last minute spent in apply
 
-	FileBytes uint64 // of its uploaded files, on each replica's disk
+	FileBytes uint64 // size of the shard's uploaded files, on each replica's disk
 }

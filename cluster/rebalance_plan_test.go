@@ -47,9 +47,9 @@ func (m *model) world() World {
 	}
 	for _, s := range m.table.Shards() {
 		p := s.Placement
-		if ready := those(p.Voters, up); len(ready) > len(p.Voters)/2 {
+		if ready := filterNodes(p.Voters, up); len(ready) > len(p.Voters)/2 {
 			leader := ready[max(0, slices.Index(ready, p.Preferred))]
-			w.Shards[s.ID] = ShardView{Leader: leader, Ready: ready, Follows: p.Version, CaughtUp: those(slices.Concat(p.Voters, p.Nonvoters), up)}
+			w.Shards[s.ID] = ShardView{Leader: leader, Ready: ready, Follows: p.Version, CaughtUp: filterNodes(slices.Concat(p.Voters, p.Nonvoters), up)}
 		}
 	}
 	if m.disks != nil {

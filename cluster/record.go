@@ -11,33 +11,33 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The versions of the record's form. A record is written in the oldest one that
-// has room for what is in it, so that an older build reads what it can, and read
-// in all of them. Who adds a field adds the version, and the case in form.
+// The versions of the record's format. A record is written in the oldest version that can represent its content, so
+// that older builds can read it whenever possible. All versions are readable. When you add a field, add a version here
+// and a case to minVersion.
 const (
-	recordFirst   = 1
-	recordKeys    = 2  // apps have several keys, and say since when
-	recordStores  = 3  // nodes have stores with an identity
-	recordLife    = 4  // nodes join, replicas move, shards are split and merged
-	recordSigning = 5  // apps have signing keys
-	recordClosed  = 6  // apps are being deleted, or filled from a backup
-	recordEdges   = 7  // there are edge nodes, or join tokens for them
-	recordAccess  = 8  // there are operator keys
-	recordACME    = 9  // there is an ACME account
-	recordLinks   = 10 // there are keys of sign-in links
-	recordScopes  = 11 // edges or their join tokens are limited to apps or domains
-	recordRoles   = 12 // there are moderators' keys
-	recordVersion = recordRoles
+	recordFirst     = 1
+	recordKeys      = 2  // apps have several keys, with creation times
+	recordStores    = 3  // nodes have stores with an identity
+	recordLifecycle = 4  // nodes join, replicas move, shards are split and merged
+	recordSigning   = 5  // apps have signing keys
+	recordClosed    = 6  // apps are being deleted, or filled from a backup
+	recordEdges     = 7  // there are edge nodes, or join tokens for them
+	recordAccess    = 8  // there are operator keys
+	recordACME      = 9  // there is an ACME account
+	recordLinks     = 10 // there are keys of sign-in links
+	recordScopes    = 11 // edges or their join tokens are limited to apps or domains
+	recordRoles     = 12 // there are moderators' keys
+	recordVersion   = recordRoles
 )
 
-// record is all that the meta group knows, as it stands in a snapshot. Its
-// slices are sorted, so that equal records have equal bytes.
+// record is the meta group's whole state, as stored in a snapshot. Its slices have a fixed order, so equal records
+// encode to equal bytes.
 type record struct {
 	Version     int               `json:"v"`
-	Index       uint64            `json:"index"` // of the last command applied; 0 before the first
+	Index       uint64            `json:"index"` // log index of the last applied command; 0 before the first
 	ClusterID   string            `json:"cluster_id,omitempty"`
 	FormatLevel uint32            `json:"format_level,omitempty"`
-	Epoch       uint64            `json:"epoch,omitempty"` // of the slot map
+	Epoch       uint64            `json:"epoch,omitempty"` // version of the slot map
 	Nodes       []Node            `json:"nodes,omitempty"` // by id
 	Shards      []Shard           `json:"shards,omitempty"`
 	Apps        []App             `json:"apps,omitempty"` // by id
@@ -46,8 +46,8 @@ type record struct {
 
 	Tickets    []Ticket     `json:"tickets,omitempty"`     // oldest first
 	Reshape    *Reshape     `json:"reshape,omitempty"`     // the split or merge that is under way
-	LastShard  wire.ShardID `json:"last_shard,omitempty"`  // the highest id so far, once shards were reshaped
-	WantShards int          `json:"want_shards,omitempty"` // how many there are to be at least, since a node has joined
+	LastShard  wire.ShardID `json:"last_shard,omitempty"`  // the highest shard id ever used; 0 before the first split or merge
+	WantShards int          `json:"want_shards,omitempty"` // the desired minimum number of shards; set when a node joins
 
 	Closed []ClosedApp `json:"closed_apps,omitempty"` // oldest first
 
@@ -60,31 +60,30 @@ type record struct {
 	Domains []Domain    `json:"domains,omitempty"` // oldest first
 }
 
-// NodeState is where a node is in its life.
+// NodeState is a node's membership state.
 type NodeState string
 
 // The states of a node.
 const (
-	NodeJoining  NodeState = "joining"  // was let in, and has not served yet
-	NodeJoined   NodeState = "joined"   // takes replicas
-	NodeDraining NodeState = "draining" // gives its replicas away
-	NodeLost     NodeState = "lost"     // was down for so long that others take its replicas
-	NodeRemoved  NodeState = "removed"  // for ever: its id is not used again
+	NodeJoining  NodeState = "joining"  // admitted, but not serving yet
+	NodeJoined   NodeState = "joined"   // accepts replicas
+	NodeDraining NodeState = "draining" // its replicas are moving to other nodes
+	NodeLost     NodeState = "lost"     // down for so long that its replicas are rebuilt elsewhere
+	NodeRemoved  NodeState = "removed"  // permanent; its id is never reused
 )
 
-// Node is a process of the cluster, as the meta group knows it.
+// Node is the meta group's record of one server process.
 type Node struct {
 	ID        wire.NodeID `json:"id"`
 	Addresses Addresses   `json:"addresses"`
 	State     NodeState   `json:"state"`
-	Zone      string      `json:"zone,omitempty"` // what fails together; empty when nobody said
-	FormatMin uint32      `json:"format_min"`     // the oldest level of stored forms it reads
-	FormatMax uint32      `json:"format_max"`     // and the newest
-	Heir      wire.NodeID `json:"heir,omitempty"` // of one that drains: who takes its replicas
+	Zone      string      `json:"zone,omitempty"` // failure domain; empty if not configured
+	FormatMin uint32      `json:"format_min"`     // the oldest format level that it reads
+	FormatMax uint32      `json:"format_max"`     // the newest format level that it reads
+	Heir      wire.NodeID `json:"heir,omitempty"` // while draining: the node that should receive its replicas
 }
 
-// Addresses says where a node is reached, each as host:port; empty where it
-// does not listen.
+// Addresses holds a node's addresses, each as host:port. An address is empty if the node has no such listener.
 type Addresses struct {
 	Peer   string `json:"peer,omitempty"`   // other nodes, TCP
 	HTTP   string `json:"http,omitempty"`   // clients, TCP
@@ -95,18 +94,18 @@ type Addresses struct {
 // Shard is a raft group, the slots it owns and where its replicas should be.
 type Shard struct {
 	ID        wire.ShardID  `json:"id"`
-	First     wire.Slot     `json:"first"`     // of its slots
-	Last      wire.Slot     `json:"last"`      // of its slots, included
+	First     wire.Slot     `json:"first"`     // first slot
+	Last      wire.Slot     `json:"last"`      // last slot, inclusive
 	Bootstrap []wire.NodeID `json:"bootstrap"` // the voters its raft group began with; never changes
 	Placement Placement     `json:"placement"`
-	Origin    *Origin       `json:"origin,omitempty"` // nil: the cluster began with it
+	Origin    *Origin       `json:"origin,omitempty"` // nil for a shard created at bootstrap
 }
 
 // Slots returns the interval of slots that the shard owns.
 func (s *Shard) Slots() wire.SlotRange { return wire.SlotRange{First: s.First, Last: s.Last} }
 
-// form returns the version in which the record is written.
-func (r *record) form() int {
+// minVersion returns the oldest format version that can represent the record.
+func (r *record) minVersion() int {
 	if slices.ContainsFunc(r.OperatorKeys, func(k OperatorKey) bool { return k.Moderates != "" }) {
 		return recordRoles
 	}
@@ -131,26 +130,26 @@ func (r *record) form() int {
 	if slices.ContainsFunc(r.Apps, func(a App) bool { return len(a.SigningKeys) > 0 }) {
 		return recordSigning
 	}
-	if r.hasLived() {
-		return recordLife
+	if r.usesLifecycleFields() {
+		return recordLifecycle
 	}
 	if len(r.Stores) > 0 {
 		return recordStores
 	}
-	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.renewed() }) {
+	if slices.ContainsFunc(r.Apps, func(a App) bool { return a.hasRotatedKeys() }) {
 		return recordKeys
 	}
 	return recordFirst
 }
 
-// hasLived tells whether the record uses what only [recordLife] has room for.
-func (r *record) hasLived() bool {
+// usesLifecycleFields reports whether the record has content that needs [recordLifecycle].
+func (r *record) usesLifecycleFields() bool {
 	return len(r.Tickets) > 0 || r.Reshape != nil || r.LastShard > 0 || r.WantShards > 0 ||
 		slices.ContainsFunc(r.Nodes, func(n Node) bool { return n.Heir != "" || n.State == NodeJoining || n.State == NodeLost }) ||
 		slices.ContainsFunc(r.Shards, func(s Shard) bool { return s.Placement.hasMoved() })
 }
 
-// encodeRecord writes the record as it stands in a snapshot.
+// encodeRecord encodes the record for a snapshot.
 func encodeRecord(r *record) ([]byte, error) {
 	data, err := json.Marshal(r)
 	if err != nil {
@@ -159,8 +158,7 @@ func encodeRecord(r *record) ([]byte, error) {
 	return data, nil
 }
 
-// decodeRecord reads what encodeRecord wrote and checks that a Table can be
-// made of it.
+// decodeRecord decodes the output of encodeRecord, and validates it for use as a Table.
 func decodeRecord(data []byte) (*record, error) {
 	if len(data) > maxRecordBytes {
 		return nil, fmt.Errorf("decode the record: it has %d bytes, want at most %d", len(data), maxRecordBytes)
@@ -172,7 +170,7 @@ func decodeRecord(data []byte) (*record, error) {
 	if err := decodeStrict(data, r); err != nil {
 		return nil, fmt.Errorf("decode the record: %w", err)
 	}
-	if want := r.form(); r.Version != want {
+	if want := r.minVersion(); r.Version != want {
 		return nil, fmt.Errorf("decode the record: its version is %d, but what is in it is written in version %d", r.Version, want)
 	}
 	if err := r.check(); err != nil {
@@ -181,7 +179,7 @@ func decodeRecord(data []byte) (*record, error) {
 	return r, nil
 }
 
-// check says what is wrong with a record, or nil.
+// check validates the record.
 func (r *record) check() error {
 	if r.ClusterID == "" {
 		if len(r.Nodes)+len(r.Shards)+len(r.Apps)+len(r.Settings)+len(r.Stores) > 0 {
@@ -201,8 +199,7 @@ func (r *record) check() error {
 	return checkApps(r.Apps)
 }
 
-// checkVersion reads the version alone, so that a newer form is called newer
-// and not wrong.
+// checkVersion decodes and checks only the version, so that newer data is reported as too new rather than as malformed.
 func checkVersion(data []byte, oldest, newest int) error {
 	var head struct {
 		Version int `json:"v"`
@@ -216,8 +213,8 @@ func checkVersion(data []byte, oldest, newest int) error {
 	return nil
 }
 
-// decodeStrict decodes exactly one JSON value and refuses fields that the type
-// does not have: a replica that left one out would fork from the others.
+// decodeStrict decodes exactly one JSON value, and rejects unknown fields. A replica that ignored a field would diverge
+// from the others.
 func decodeStrict(data []byte, into any) error {
 	d := json.NewDecoder(bytes.NewReader(data))
 	d.DisallowUnknownFields()

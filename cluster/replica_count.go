@@ -7,12 +7,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// SettingReplicas names the setting for [Policy.Replicas]. Change it only while [KnowsOperations]:
-// the planner of an earlier version ignores it.
+// SettingReplicas is the setting for [Policy.Replicas]. Change it only if [KnowsOperations] is true, because the
+// planner of an older version ignores it.
 const SettingReplicas = "replicas"
 
-// extend adds nodes to a target until it has want, or no node can take a replica.
-func (a *arrangement) extend(s *Shard, target []wire.NodeID, want int) []wire.NodeID {
+// extend adds nodes to target until it has want nodes, or no other node can take a replica.
+func (a *planner) extend(s *Shard, target []wire.NodeID, want int) []wire.NodeID {
 	for len(target) < want {
 		next, ok := a.chooseNeeded(s, target, "")
 		if !ok {
@@ -23,23 +23,23 @@ func (a *arrangement) extend(s *Shard, target []wire.NodeID, want int) []wire.No
 	return target
 }
 
-// trim returns the shard's goal without the replicas beyond the setting. It keeps them while a node
-// copies files, since they may have the only other copies. Without the setting, a cluster keeps what
-// [Bootstrap.Replicas] gave it.
-func (a *arrangement) trim(s *Shard) []wire.NodeID {
+// trim returns the shard's goal, reduced to the configured number of replicas. It keeps the surplus replicas while a
+// voter is copying files, since they may hold the only other copies. If [SettingReplicas] is unset, the shard keeps the
+// number from [Bootstrap.Replicas].
+func (a *planner) trim(s *Shard) []wire.NodeID {
 	target := s.Placement.goal()
-	if a.Table.Setting(SettingReplicas) == "" || slices.ContainsFunc(those(target, s.Placement.votes), a.copiesFiles) {
+	if a.Table.Setting(SettingReplicas) == "" || slices.ContainsFunc(filterNodes(target, s.Placement.votes), a.copiesFiles) {
 		return target
 	}
-	unfit := func(id wire.NodeID) bool { return !a.takes(id) }
-	learning := func(id wire.NodeID) bool { return !s.Placement.votes(id) }
+	unfit := func(id wire.NodeID) bool { return !a.acceptsReplicas(id) }
+	nonvoter := func(id wire.NodeID) bool { return !s.Placement.votes(id) }
 	for len(target) > a.policy.Replicas {
-		candidates := without(target, a.onlyFileHolder(those(target, s.Placement.votes)))
+		candidates := without(target, a.onlyFileHolder(filterNodes(target, s.Placement.votes)))
 		target = without(target, slices.MinFunc(candidates, func(x, y wire.NodeID) int {
 			return cmp.Or(
 				trueFirst(unfit(x), unfit(y)),
-				trueFirst(learning(x), learning(y)),
-				a.crowding(without(target, x))-a.crowding(without(target, y)),
+				trueFirst(nonvoter(x), nonvoter(y)),
+				a.sameZonePairs(without(target, x))-a.sameZonePairs(without(target, y)),
 				trueFirst(a.filling(x), a.filling(y)),
 				a.held[y]-a.held[x])
 		}))

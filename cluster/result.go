@@ -5,27 +5,27 @@ import (
 	"fmt"
 )
 
-// Refusal is the record's "no" to a command. All replicas agree on it.
+// Refusal is the reason why a command was rejected. All replicas agree on it.
 type Refusal string
 
-// The refusals. The empty one means that the command was done.
+// The refusals. An empty Refusal means that the command succeeded.
 const (
-	RefusedExists   Refusal = "exists"    // the cluster is set up, as another one
+	RefusedExists   Refusal = "exists"    // the cluster is already set up with another id
 	RefusedNotReady Refusal = "not_ready" // the cluster is not set up yet
-	RefusedNotFound Refusal = "not_found" // there is no such shard
-	RefusedConflict Refusal = "conflict"  // somebody else was first: look again
-	RefusedInvalid  Refusal = "invalid"   // it can never succeed as it stands
-	RefusedLimit    Refusal = "limit"     // there are too many already
+	RefusedNotFound Refusal = "not_found" // the shard, node, app or other target does not exist
+	RefusedConflict Refusal = "conflict"  // the state has changed: reread the table
+	RefusedInvalid  Refusal = "invalid"   // the command is invalid, so a retry cannot succeed
+	RefusedLimit    Refusal = "limit"     // a limit would be exceeded
 )
 
-// Result is the answer to a command.
+// Result is the outcome of a command.
 type Result struct {
-	Index   uint64  `json:"index"`             // of the command in the raft log
-	Refusal Refusal `json:"refusal,omitempty"` // empty when it was done
-	Text    string  `json:"text,omitempty"`    // for people
+	Index   uint64  `json:"index"`             // the command's index in the raft log
+	Refusal Refusal `json:"refusal,omitempty"` // empty on success
+	Text    string  `json:"text,omitempty"`    // human-readable explanation
 }
 
-// RefusedError is a refusal as an error, for callers with one way to fail.
+// RefusedError wraps a refusal as an error, for callers that handle refusals and failures alike.
 type RefusedError struct {
 	Refusal Refusal
 	Text    string
@@ -47,8 +47,8 @@ func refuse(why Refusal, format string, args ...any) Result {
 
 func encodeResult(r Result) ([]byte, error) { return json.Marshal(r) }
 
-// decodeResult reads what another node answered. Unlike a command's, its
-// unknown fields are ignored: nothing is stored of it.
+// decodeResult decodes another node's response. Unlike decodeCommand, it ignores unknown fields, because a result is
+// never stored.
 func decodeResult(data []byte) (Result, error) {
 	var r Result
 	if err := json.Unmarshal(data, &r); err != nil {

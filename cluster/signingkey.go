@@ -2,7 +2,7 @@ package cluster
 
 import "slices"
 
-// signingLevel is the format level since which apps have signing keys.
+// signingLevel is the format level that introduced signing keys.
 const signingLevel = 9
 
 // addsSigningKey reports whether a command would stop a node below [signingLevel].
@@ -11,15 +11,15 @@ func addsSigningKey(c Command) bool {
 	return ok && renew.Key.Signing
 }
 
-// addSigningKey puts a signing key before those that the app has.
+// addSigningKey prepends key to the app's signing keys.
 func (a *App) addSigningKey(key AppKey) {
 	a.SigningKeys = slices.Insert(slices.Clone(a.SigningKeys), 0, key)
 }
 
-// withdrawSigningKey removes a signing key. The last one may go too: the master key signs as well.
+// withdrawSigningKey removes a signing key. Even the last one may be removed, because the master key can also sign.
 func (a *App) withdrawSigningKey(id KeyID) {
 	a.SigningKeys = slices.DeleteFunc(slices.Clone(a.SigningKeys), func(k AppKey) bool { return k.Secret.ID() == id })
 	if len(a.SigningKeys) == 0 {
-		a.SigningKeys = nil // as a decoded snapshot has it
+		a.SigningKeys = nil // to match a decoded snapshot
 	}
 }

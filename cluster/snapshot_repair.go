@@ -14,14 +14,14 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// snapshotSurvey says which of the snapshots in a directory are whole.
+// snapshotSurvey records which snapshots in a directory are intact and which are corrupt.
 type snapshotSurvey struct {
-	newest  string // the directory of the newest whole one; empty if there is none
-	covered uint64 // its index
-	spoiled []spoiledSnapshot
+	newest  string // directory of the newest intact snapshot; empty if there is none
+	covered uint64 // that snapshot's index
+	corrupt []corruptSnapshot
 }
 
-type spoiledSnapshot struct {
+type corruptSnapshot struct {
 	dir    string
 	damage *raftlog.DamageError
 }
@@ -33,15 +33,15 @@ func surveySnapshots(dir string) (s snapshotSurvey, err error) {
 		return s, fmt.Errorf("list snapshots of the meta group: %w", err)
 	}
 	for _, one := range all {
-		if !one.IsDir() || strings.HasSuffix(one.Name(), unfinished) {
+		if !one.IsDir() || strings.HasSuffix(one.Name(), tmpSuffix) {
 			continue
 		}
 		path := filepath.Join(dir, one.Name())
 		meta, err := checkSnapshot(path)
 		switch damage, is := errors.AsType[*raftlog.DamageError](err); {
-		case errors.Is(err, os.ErrNotExist): // a crash came while it was deleted
+		case errors.Is(err, os.ErrNotExist): // a crash interrupted its deletion
 		case is:
-			s.spoiled = append(s.spoiled, spoiledSnapshot{path, damage})
+			s.corrupt = append(s.corrupt, corruptSnapshot{path, damage})
 		case err != nil:
 			return s, fmt.Errorf("read a snapshot of the meta group: %w", err)
 		case meta.Index > s.covered:
@@ -51,21 +51,21 @@ func surveySnapshots(dir string) (s snapshotSurvey, err error) {
 	return s, nil
 }
 
-// needed returns the damage of a snapshot that the newest whole one and the log do not make up for.
-// Without it the node would go back behind entries that it has acknowledged.
-func (s snapshotSurvey) needed(log raft.LogStore) error {
-	for _, one := range s.spoiled {
+// checkRecoverable returns the error of a corrupt snapshot whose state cannot be rebuilt from the newest intact
+// snapshot and the log. Dropping such a snapshot would lose entries that this node has acknowledged.
+func (s snapshotSurvey) checkRecoverable(log raft.LogStore) error {
+	for _, one := range s.corrupt {
 		term, index, ok := snapshotEnd(one.dir)
-		if !ok || index > s.covered && !leadsTo(log, s.covered, index, term) {
+		if !ok || index > s.covered && !logCovers(log, s.covered, index, term) {
 			return one.damage
 		}
 	}
 	return nil
 }
 
-// leadsTo tells whether a log has all entries after one index up to another. The last must be of the
-// given term: a crash can leave a log that a snapshot from the leader was to replace.
-func leadsTo(log raft.LogStore, after, index, term uint64) bool {
+// logCovers reports whether the log has all entries in (after, index], and the last one has the given term. The term
+// matters because a crash can leave a stale log that the leader's snapshot should have replaced.
+func logCovers(log raft.LogStore, after, index, term uint64) bool {
 	var l raft.Log
 	for i := after + 1; i <= index; i++ {
 		l = raft.Log{}
@@ -76,33 +76,33 @@ func leadsTo(log raft.LogStore, after, index, term uint64) bool {
 	return l.Term == term
 }
 
-// salvage checks the log in the file at path, and drops the damaged snapshots and entries that the rest
-// makes up for. Any other damage is an error, and then nothing is dropped.
-func salvage(log summedLog, path string, snaps snapshotSurvey, logger *slog.Logger) error {
-	var spoiled uint64
-	var needed error
-	err := reading(path, func() (err error) {
-		needed = snaps.needed(log)
-		spoiled, err = log.check(snaps.covered)
+// salvage checks the log in the file at path. It drops corrupt snapshots and entries whose state the remaining data
+// also contains. If there is any other corruption, it returns an error and drops nothing.
+func salvage(log checksumLog, path string, snaps snapshotSurvey, logger *slog.Logger) error {
+	var lastCorrupt uint64
+	var unrecoverable error
+	err := guardBolt(path, func() (err error) {
+		unrecoverable = snaps.checkRecoverable(log)
+		lastCorrupt, err = log.check(snaps.covered)
 		return err
 	})
-	if err := cmp.Or(needed, err); err != nil {
+	if err := cmp.Or(unrecoverable, err); err != nil {
 		return err
 	}
-	for _, one := range snaps.spoiled {
+	for _, one := range snaps.corrupt {
 		logger.Warn("a damaged snapshot of the meta group is removed: other files have all that it had", "damage", one.damage.Err, "file", one.damage.Path)
-		// Under that name, what a crash leaves of it is removed at the next start.
-		if err := errors.Join(os.Rename(one.dir, one.dir+unfinished), syncDir(filepath.Dir(one.dir)), os.RemoveAll(one.dir+unfinished)); err != nil {
+		// Rename it first, so that the next start removes any remains after a crash.
+		if err := errors.Join(os.Rename(one.dir, one.dir+tmpSuffix), syncDir(filepath.Dir(one.dir)), os.RemoveAll(one.dir+tmpSuffix)); err != nil {
 			return fmt.Errorf("remove a damaged snapshot of the meta group: %w", err)
 		}
 	}
-	if spoiled == 0 {
+	if lastCorrupt == 0 {
 		return nil
 	}
 	// If no entry is left, raft takes the last index and term from the snapshot.
-	logger.Warn("the meta group's log is cut up to a damaged entry, which a snapshot covers", "file", path, "index", spoiled, "snapshot", snaps.covered)
-	return reading(path, func() error {
-		if err := log.DeleteRange(0, spoiled); err != nil {
+	logger.Warn("the meta group's log is cut up to a damaged entry, which a snapshot covers", "file", path, "index", lastCorrupt, "snapshot", snaps.covered)
+	return guardBolt(path, func() error {
+		if err := log.DeleteRange(0, lastCorrupt); err != nil {
 			return err
 		}
 		left, err := log.check(snaps.covered)

@@ -18,18 +18,18 @@ import (
 	"github.com/quorate/quorate/raftnet"
 )
 
-// errOldSnapshot is the cause when a snapshot comes after a newer one.
+// errOldSnapshot means that a snapshot is older than one that is already stored.
 var errOldSnapshot = errors.New("a newer snapshot is stored")
 
-// snapshotsKept is how many snapshots a node keeps: if the newest turns out
-// damaged, raft begins with the one before and replays more of its log; see salvage.
+// snapshotsKept is how many snapshots a node keeps. If the newest is corrupt, raft starts from the previous one and
+// replays more of the log; see salvage.
 const snapshotsKept = 2
 
-// unfinished ends the name of a snapshot that raft's store passes over.
-const unfinished = ".tmp"
+// tmpSuffix marks the directory of an unfinished snapshot, which raft's store ignores.
+const tmpSuffix = ".tmp"
 
-// openSnapshots opens raft's file snapshot store in dir, after removing what a
-// crash left of snapshots that were never finished (raft leaves them for ever).
+// openSnapshots opens raft's file snapshot store in dir. It removes unfinished snapshots left by a crash, because raft
+// never does.
 func openSnapshots(dir string, logger *slog.Logger) (raft.SnapshotStore, error) {
 	store, err := raft.NewFileSnapshotStoreWithLogger(dir, snapshotsKept, raftnet.Logger(logger))
 	if err != nil {
@@ -41,30 +41,29 @@ func openSnapshots(dir string, logger *slog.Logger) (raft.SnapshotStore, error) 
 		return nil, fmt.Errorf("list snapshots of the meta group: %w", err)
 	}
 	for _, e := range entries {
-		if !strings.HasSuffix(e.Name(), unfinished) {
+		if !strings.HasSuffix(e.Name(), tmpSuffix) {
 			continue
 		}
 		if err := os.RemoveAll(filepath.Join(base, e.Name())); err != nil {
 			return nil, fmt.Errorf("remove an unfinished snapshot of the meta group: %w", err)
 		}
 	}
-	// raft syncs what is in base, but not that base is in dir.
+	// Raft syncs the contents of base, but not base's own entry in dir.
 	return store, syncDir(dir)
 }
 
 func syncDir(dir string) error { return raftlog.SyncDir(vfs.Default, dir) }
 
-// snapshots guards a snapshot store: what is not a whole record is never
-// stored, and nothing is stored over something newer. A snapshot is gathered
-// in memory (the record is small) and handed to the store in one go.
+// snapshots wraps a snapshot store, and rejects a snapshot that is not a valid record or is older than the newest
+// stored one. The record is small, so each snapshot is buffered in memory and then written at once.
 type snapshots struct {
 	raft.SnapshotStore
-	gate   chan struct{}                     // holds one token while a snapshot is being stored
-	newest atomic.Pointer[raft.SnapshotMeta] // of those stored; written by the gate's holder
+	writeSlot chan struct{}                     // semaphore of capacity 1, held while a snapshot is being stored
+	newest    atomic.Pointer[raft.SnapshotMeta] // the newest stored snapshot; written only while holding writeSlot
 }
 
 func guardSnapshots(store raft.SnapshotStore) (*snapshots, error) {
-	s := &snapshots{SnapshotStore: store, gate: make(chan struct{}, 1)}
+	s := &snapshots{SnapshotStore: store, writeSlot: make(chan struct{}, 1)}
 	s.newest.Store(new(raft.SnapshotMeta))
 	list, err := store.List()
 	if err != nil {
@@ -98,10 +97,10 @@ func (s *snapshots) admit(index uint64) error {
 
 // store writes a whole snapshot and returns its id.
 func (s *snapshots) store(meta raft.SnapshotMeta, t raft.Transport, data []byte) (string, error) {
-	s.gate <- struct{}{}
-	defer func() { <-s.gate }()
+	s.writeSlot <- struct{}{}
+	defer func() { <-s.writeSlot }()
 	if err := s.admit(meta.Index); err != nil {
-		return "", err // another was stored while this one was written
+		return "", err // a newer snapshot was stored while this one was being buffered
 	}
 	sink, err := s.SnapshotStore.Create(meta.Version, meta.Index, meta.Term, meta.Configuration, meta.ConfigurationIndex, t)
 	if err != nil {
@@ -117,7 +116,7 @@ func (s *snapshots) store(meta raft.SnapshotMeta, t raft.Transport, data []byte)
 	return sink.ID(), nil
 }
 
-// snapshotSink gathers a snapshot until it is whole.
+// snapshotSink buffers a snapshot until Close.
 type snapshotSink struct {
 	store     *snapshots
 	meta      raft.SnapshotMeta
@@ -149,13 +148,13 @@ func (k *snapshotSink) Close() error {
 	return err
 }
 
-// Cancel forgets the snapshot.
+// Cancel discards the snapshot.
 func (k *snapshotSink) Cancel() error {
 	k.done = true
 	return nil
 }
 
-// ID names the snapshot once Close has stored it.
+// ID returns the snapshot's id. It is empty until Close has stored the snapshot.
 func (k *snapshotSink) ID() string { return k.id }
 
 var _ io.WriteCloser = (*snapshotSink)(nil)

@@ -7,33 +7,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Reshape begins to split a shard or to merge two. The slots of a raft group never change:
-// the parents are sealed, and new groups on the same nodes go on with their rows.
+// Reshape starts to split a shard, or to merge two. A raft group's slots never change. Instead, the parent shards are
+// sealed, and new child groups on the same nodes take over their rows. This takes two commands:
 //
-//	Reshape      the parents' placements are frozen, and their leaders seal them
-//	Succeed      when a majority has the sealed rows on its disks: the heirs own the slots
+//   - Reshape freezes the parents' placements. Their leaders then seal them.
+//   - [Succeed] gives the slots to the children, once a majority has the sealed rows on disk.
 //
-// There is one at a time, and no way back.
+// Only one split or merge runs at a time, and it cannot be cancelled.
 type Reshape struct {
-	Epoch   uint64         `json:"epoch"`        // of the slot map that it changes
-	Parents []wire.ShardID `json:"parents"`      // one, or two neighbours in the order of their slots
-	At      wire.Slot      `json:"at,omitempty"` // of a split: the first slot of the second heir
+	Epoch   uint64         `json:"epoch"`        // must match the current epoch of the slot map
+	Parents []wire.ShardID `json:"parents"`      // one shard to split, or two adjacent shards to merge, in slot order
+	At      wire.Slot      `json:"at,omitempty"` // for a split: the first slot of the second child
 }
 
-// Origin is what a shard has come from.
+// Origin describes the split or merge that created a shard.
 type Origin struct {
-	Since    uint64                 `json:"since"`    // the first epoch with it
+	Since    uint64                 `json:"since"`    // the first epoch in which the shard existed
 	Parents  []Life                 `json:"parents"`  // in the order of their slots
-	Founders map[wire.NodeID]uint32 `json:"founders"` // the generations of its first servers
+	Founders map[wire.NodeID]uint32 `json:"founders"` // the generations of its initial raft servers
 }
 
-// Life names a raft group for ever: the first heir of a shard has its parent's id.
+// Life identifies one incarnation of a shard's raft group. The shard id alone is not unique, because the first child of
+// a split or merge reuses its parent's id.
 type Life struct {
 	Shard wire.ShardID `json:"shard"`
 	Since uint64       `json:"since,omitempty"`
 }
 
-// Life returns the name of the shard's present raft group.
+// Life returns the identity of the shard's current raft group.
 func (s *Shard) Life() Life {
 	if s.Origin == nil {
 		return Life{Shard: s.ID}
@@ -44,7 +45,7 @@ func (s *Shard) Life() Life {
 // Reshaping returns the split or merge that is under way, or nil.
 func Reshaping(t *Table) *Reshape { return t.rec.Reshape }
 
-// Ends tells whether a shard is one of the parents. Nil has none.
+// Ends reports whether the shard is one of the parents. It returns false if c is nil.
 func (c *Reshape) Ends(id wire.ShardID) bool { return c != nil && slices.Contains(c.Parents, id) }
 
 func (Reshape) kind() string { return "reshape" }
@@ -58,7 +59,7 @@ func (c Reshape) apply(t *Table) Result {
 	}
 	first, _ := t.Shard(c.Parents[0])
 	for _, id := range c.Parents {
-		if s, _ := t.Shard(id); s.Placement.moves() || !slices.Equal(s.Placement.Voters, first.Placement.Voters) {
+		if s, _ := t.Shard(id); s.Placement.isMoving() || !slices.Equal(s.Placement.Voters, first.Placement.Voters) {
 			return refuse(RefusedConflict, "shard %d is moving, or is not on the nodes of shard %d", id, first.ID)
 		}
 	}
@@ -66,7 +67,7 @@ func (c Reshape) apply(t *Table) Result {
 	return Result{}
 }
 
-// check says why these shards cannot be reshaped so. Nil is fine.
+// check validates the split or merge against the given shards. A nil Reshape is valid.
 func (c *Reshape) check(shards []Shard) error {
 	if c == nil {
 		return nil
@@ -92,10 +93,10 @@ func halve(t *Table, s *Shard) Reshape {
 	return Reshape{Epoch: t.Epoch(), Parents: []wire.ShardID{s.ID}, At: s.First + (s.Last-s.First)/2 + 1}
 }
 
-// Succeed ends the [Reshape] of an epoch.
+// Succeed completes the [Reshape] of an epoch, and replaces the parent shards with their children.
 type Succeed struct {
 	Epoch uint64 `json:"epoch"`
-	// Sealed are the nodes that have all parents sealed on their disks, with the generations of these.
+	// Sealed maps each node that has all parents sealed on disk to the generation of its store.
 	Sealed map[wire.NodeID]uint32 `json:"sealed"`
 }
 
@@ -109,7 +110,7 @@ func (c Succeed) apply(t *Table) Result {
 	i := t.shards[r.Parents[0]]
 	parents := t.rec.Shards[i : i+len(r.Parents)]
 	voters := parents[0].Placement.Voters
-	sealed := those(voters, func(id wire.NodeID) bool {
+	sealed := filterNodes(voters, func(id wire.NodeID) bool {
 		_, _, store := t.rec.storeOf(id)
 		return c.Sealed[id] == store.Generation
 	})
@@ -120,42 +121,42 @@ func (c Succeed) apply(t *Table) Result {
 	for j := range t.rec.Shards {
 		t.rec.LastShard = max(t.rec.LastShard, t.rec.Shards[j].ID)
 	}
-	heirs := []Shard{t.rec.heir(parents, sealed)}
+	children := []Shard{t.rec.childShard(parents, sealed)}
 	if len(parents) == 1 {
 		t.rec.LastShard++
-		second := heirs[0]
-		heirs[0].Last, second.First, second.ID = r.At-1, r.At, t.rec.LastShard
-		second.Placement.Preferred = least(sealed, t.rec.preferences())
-		heirs = append(heirs, second)
+		second := children[0]
+		children[0].Last, second.First, second.ID = r.At-1, r.At, t.rec.LastShard
+		second.Placement.Preferred = least(sealed, t.rec.preferredLeaderCounts())
+		children = append(children, second)
 	} else {
-		t.rec.WantShards = 0 // the operator wants fewer
+		t.rec.WantShards = 0 // the operator merged shards, so do not split them again automatically
 	}
-	t.rec.Shards, t.rec.Reshape = slices.Concat(t.rec.Shards[:i], heirs, t.rec.Shards[i+len(parents):]), nil
+	t.rec.Shards, t.rec.Reshape = slices.Concat(t.rec.Shards[:i], children, t.rec.Shards[i+len(parents):]), nil
 	*t = *newTable(&t.rec)
 	return Result{}
 }
 
-// heir returns a shard with all slots of the parents, and new servers on their nodes.
-func (r *record) heir(parents []Shard, sealed []wire.NodeID) Shard {
+// childShard returns a shard that owns all the parents' slots, with new raft servers on the parents' nodes.
+func (r *record) childShard(parents []Shard, sealed []wire.NodeID) Shard {
 	first, last := &parents[0], &parents[len(parents)-1]
 	p := Placement{Version: max(first.Placement.Version, last.Placement.Version) + 1, Voters: first.Placement.Voters, Preferred: first.Placement.Preferred}
 	if !slices.Contains(sealed, p.Preferred) {
-		p.Preferred = sealed[0] // it stands for election at once
+		p.Preferred = sealed[0] // the preferred node starts an election immediately, so it needs the rows
 	}
 	origin := &Origin{Since: r.Epoch, Founders: map[wire.NodeID]uint32{}}
 	for i := range parents {
 		origin.Parents = append(origin.Parents, parents[i].Life())
 	}
 	for _, id := range p.Voters {
-		p.seat(id)
+		p.resetReplica(id)
 		_, _, store := r.storeOf(id)
 		origin.Founders[id] = p.Server(id, store.Generation).Generation
 	}
 	return Shard{ID: first.ID, First: first.First, Last: last.Last, Bootstrap: p.Voters, Placement: p, Origin: origin}
 }
 
-// preferences counts the shards that each node should lead.
-func (r *record) preferences() map[wire.NodeID]int {
+// preferredLeaderCounts counts the shards that each node should lead.
+func (r *record) preferredLeaderCounts() map[wire.NodeID]int {
 	led := map[wire.NodeID]int{}
 	for i := range r.Shards {
 		led[r.Shards[i].Placement.Preferred]++

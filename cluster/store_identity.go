@@ -10,30 +10,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Store is the directory that a node keeps its data in, as the meta group knows
-// it. A node whose disk was lost comes back with another store and the next
-// generation: to raft it is another server, to everybody else the same node.
+// Store is the meta group's record of a node's data directory. A node that lost its disk returns with a new store of
+// the next generation. Raft treats it as a new server, but it keeps its node id.
 type Store struct {
 	Node       wire.NodeID `json:"node"`
-	ID         string      `json:"store,omitempty"` // made at random, once; empty while no store of this generation was claimed
+	ID         string      `json:"store,omitempty"` // random and fixed; empty until a store of this generation is claimed
 	Generation uint32      `json:"generation"`      // 1 is the node's first store
 }
 
-// ClaimStore says that a node keeps its data in a store from now on. It is
-// refused where another store of that generation or a later one is known.
+// ClaimStore registers a store as a node's data directory. It is refused unless the generation is the node's current
+// one, and no other store has claimed that generation.
 type ClaimStore struct {
 	Store Store `json:"store"`
 }
 
-// LoseStore says that what a node had in a store, and in all before it, is lost. The node may
-// come back without it.
+// LoseStore declares that a node's store of the given generation, and all earlier ones, are lost. The node may then
+// rejoin with an empty store.
 type LoseStore struct {
 	Node       wire.NodeID `json:"node"`
 	Generation uint32      `json:"generation"`
 }
 
-// Survive has a node go on alone in the meta group, as [raftnet.Survive] says. The
-// record knows from then on that what the others had is lost.
+// Survive forces the meta group to continue with this node as its only member; see [raftnet.Survive]. It also records
+// the stores of the lost servers as lost.
 func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 	var commands [][]byte
 	for _, s := range lost {
@@ -46,8 +45,8 @@ func Survive(stores Stores, self raftnet.Server, lost []raftnet.Server) error {
 	return raftnet.Survive(raftnet.Stores(stores), self, commands...)
 }
 
-// Store returns what is known of a node's store; false for a node that ran
-// before stores had identities and has not claimed its own yet.
+// Store returns a node's store. It returns false for a node that predates store identities and has not claimed its
+// store yet.
 func (t *Table) Store(node wire.NodeID) (Store, bool) {
 	i, ok := findStore(t.rec.Stores, node)
 	if !ok {
@@ -56,9 +55,9 @@ func (t *Table) Store(node wire.NodeID) (Store, bool) {
 	return t.rec.Stores[i], true
 }
 
-// KnowsStores tells whether every node, but for one that is about to say so,
-// understands commands about stores: one that does not would stop.
-func (t *Table) KnowsStores(but wire.NodeID) bool { return allKnow(t, storesLevel, but) }
+// KnowsStores reports whether every node supports store commands. An older node would stop on them. It skips the node
+// except, which is about to announce its support.
+func (t *Table) KnowsStores(except wire.NodeID) bool { return allSupport(t, storesLevel, except) }
 
 func (t *Table) claimStore(s Store) Result {
 	if !t.Ready() {
@@ -94,18 +93,18 @@ func (t *Table) loseStore(c LoseStore) Result {
 		return refuse(RefusedConflict, "node %q has a store of generation %d, not %d", c.Node, have.Generation, c.Generation)
 	case c.Generation == have.Generation:
 		t.rec.Stores = put(t.rec.Stores, i, known, Store{Node: c.Node, Generation: c.Generation + 1})
-		// Only a program that understands stores brings the node back.
+		// Only a version that supports stores can bring the node back, so raise its level now.
 		if n, _ := t.Node(c.Node); n.FormatMax < storesLevel {
 			n.FormatMax = storesLevel
 			return t.putNode(n)
 		}
 	}
-	return Result{} // an earlier one was lost before
+	return Result{} // the store is now recorded as lost, or already was
 }
 
-// storeOf returns a node's store and its place among them. Before the first claim
-// it has one of generation 1 without an id.
-func (r *record) storeOf(node wire.NodeID) (place int, known bool, s Store) {
+// storeOf returns a node's store and its index in r.Stores, or the index at which to insert it. A node without an entry
+// has a store of generation 1 with no id.
+func (r *record) storeOf(node wire.NodeID) (index int, known bool, s Store) {
 	i, ok := findStore(r.Stores, node)
 	if !ok {
 		return i, false, Store{Node: node, Generation: 1}

@@ -9,12 +9,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Table is what the meta group knew at one index. It never changes; slices and
-// maps that it returns are shared and must not be changed either. Its zero
-// value is a cluster that nobody has set up yet.
+// Table is the meta group's state at one log index. It is immutable. The slices and maps that it returns are shared,
+// and must not be modified. The zero value is a cluster that is not set up yet.
 type Table struct {
 	rec    record
-	shards map[wire.ShardID]int // place in rec.Shards
+	shards map[wire.ShardID]int // index into rec.Shards
 }
 
 func newTable(r *record) *Table {
@@ -25,25 +24,25 @@ func newTable(r *record) *Table {
 	return t
 }
 
-// Route says who owns a slot.
+// Route identifies the shard that owns a slot.
 type Route struct {
 	Shard     wire.ShardID
-	Epoch     uint64        // of the slot map this comes from
+	Epoch     uint64        // version of the slot map that the route came from
 	Voters    []wire.NodeID // shared, not to be changed
-	Preferred wire.NodeID   // a first guess of who leads
-	Since     uint64        // the first epoch in which the shard has had its present slots
-	// Part is the same for slots that may be named in one request: they are of one shard, also
-	// after the split that is under way.
+	Preferred wire.NodeID   // a first guess at the leader
+	Since     uint64        // the epoch since which the shard has owned its current slots
+	// Part groups the slots that one request may address together. Slots with the same Part are in the same shard, and
+	// will still be after the split in progress, if any.
 	Part wire.Slot
 }
 
-// Ready tells whether the cluster has been set up: before, there are no slots.
+// Ready reports whether the cluster has been set up. Until then, there is no slot map.
 func (t *Table) Ready() bool { return t.rec.ClusterID != "" }
 
-// Index returns the raft index of the last command in it.
+// Index returns the raft index of the last applied command.
 func (t *Table) Index() uint64 { return t.rec.Index }
 
-// ClusterID returns the cluster's name for itself, or "" before it is set up.
+// ClusterID returns the cluster's id, or "" before it is set up.
 func (t *Table) ClusterID() string { return t.rec.ClusterID }
 
 // FormatLevel returns the level at which the cluster was created. [Table.Level] is the current one.

@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// board shows the present table and tells when it is replaced.
-type board struct {
+// tableHolder holds the current table, and notifies waiters when it is replaced.
+type tableHolder struct {
 	table atomic.Pointer[Table]
 
 	mu struct {
@@ -16,16 +16,16 @@ type board struct {
 	}
 }
 
-func newBoard() *board {
-	b := new(board)
+func newTableHolder() *tableHolder {
+	b := new(tableHolder)
 	b.table.Store(newTable(&record{Version: recordFirst}))
 	b.mu.changed = make(chan struct{})
 	return b
 }
 
-// put replaces the table, then wakes who waits: whoever took the channel
-// before it looked at the table misses nothing.
-func (b *board) put(t *Table) {
+// put replaces the table and then wakes the waiters. Because of this order, a reader that calls changed before it loads
+// the table misses no update.
+func (b *tableHolder) put(t *Table) {
 	b.table.Store(t)
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -33,14 +33,14 @@ func (b *board) put(t *Table) {
 	b.mu.changed = make(chan struct{})
 }
 
-func (b *board) changed() <-chan struct{} {
+func (b *tableHolder) changed() <-chan struct{} {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.mu.changed
 }
 
-// wait returns when the table satisfies ok, when ctx is done, or when closed is.
-func (b *board) wait(ctx context.Context, closed <-chan struct{}, ok func(*Table) bool) error {
+// wait returns when the table satisfies ok, ctx is done, or the closed channel is closed.
+func (b *tableHolder) wait(ctx context.Context, closed <-chan struct{}, ok func(*Table) bool) error {
 	for {
 		changed := b.changed()
 		if ok(b.table.Load()) {

@@ -6,19 +6,19 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// SettingUpgradeHold names the setting that keeps the cluster at its format level, so that an
-// upgrade can be rolled back. While it is on, storage nodes announce that level instead of their
-// own. A release that does not know the setting therefore obeys it too.
+// SettingUpgradeHold is the setting that keeps the cluster at its format level, so that an upgrade can be rolled back.
+// While it is on, storage nodes announce the cluster's level instead of their own. The hold therefore also works on
+// releases that predate this setting.
 const SettingUpgradeHold = "upgrade.hold"
 
 // UpgradeHeld reports whether [SettingUpgradeHold] is on.
 func UpgradeHeld(t *Table) bool { return t.Setting(SettingUpgradeHold) == "on" }
 
-// guardLevel refuses a command that would lower the cluster's format level, or raise it during a
-// hold. Its sender decided by a table that may be outdated.
+// guardLevel refuses a command that would lower the cluster's format level, or raise it during a hold. The sender may
+// have built the command from a stale table.
 //
-// Apply cannot check this, because the replicas of earlier releases would not. The leader's
-// proposer can, because it commits one command at a time.
+// Apply cannot do this check, because replicas on older releases would skip it and diverge. The leader's proposer can,
+// because it commits one command at a time.
 func (m *Meta) guardLevel(ctx context.Context, data []byte) (Result, error) {
 	c, err := decodeCommand(data)
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The checks here are rules of apply: what they let through decides what the
-// replicas agree on. Changing one is a new format level.
+// These checks are part of apply, so all replicas must accept and reject the same input. Changing a check needs a new
+// format level.
 
 func checkNodes(nodes []Node) error {
 	if len(nodes) == 0 || len(nodes) > MaxNodes {

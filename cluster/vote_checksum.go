@@ -15,33 +15,33 @@ import (
 	"github.com/quorate/quorate/raftlog"
 )
 
-// summedStable gives the term and the vote a checksum. It ends the value, so both are one write, and a
-// value that an earlier version has written is one without a checksum:
+// checksumStable adds a checksum to the term and the vote. The checksum is appended to the value, so both are written
+// atomically. Values written by older versions have no checksum, and are accepted. The format is:
 //
 //	+-------+---------+-----------+
 //	| value | sumMark | crc32 u32 |
 //	+-------+---------+-----------+
 //
-// An earlier version reads the first 8 bytes of a term. It takes the end of a vote for a part of the
-// candidate's name, and so gives no further vote in that term, not even to the same candidate.
-type summedStable struct {
+// The format is safe after a downgrade. An older version reads only the first 8 bytes of a term. It reads a vote's
+// checksum as part of the candidate's name, so it grants no further vote in that term, even to the same candidate.
+type checksumStable struct {
 	raft.StableStore
 }
 
-// sumMark is in no value without a checksum: no term is that high, and names are UTF-8.
+// sumMark cannot occur in a value without a checksum, because no term is that high and names are UTF-8.
 const sumMark = "\xff\xff\xff\xff\xff\xff\xff\xff"
 
 func withSum(value []byte) []byte {
 	return binary.BigEndian.AppendUint32(slices.Concat(value, []byte(sumMark)), crc32.ChecksumIEEE(value))
 }
 
-func (s summedStable) Set(key, value []byte) error { return s.StableStore.Set(key, withSum(value)) }
+func (s checksumStable) Set(key, value []byte) error { return s.StableStore.Set(key, withSum(value)) }
 
-func (s summedStable) SetUint64(key []byte, value uint64) error {
+func (s checksumStable) SetUint64(key []byte, value uint64) error {
 	return s.Set(key, binary.BigEndian.AppendUint64(nil, value))
 }
 
-func (s summedStable) Get(key []byte) ([]byte, error) {
+func (s checksumStable) Get(key []byte) ([]byte, error) {
 	stored, err := s.StableStore.Get(key)
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func (s summedStable) Get(key []byte) ([]byte, error) {
 	return value, nil
 }
 
-func (s summedStable) GetUint64(key []byte) (uint64, error) {
+func (s checksumStable) GetUint64(key []byte) (uint64, error) {
 	value, err := s.Get(key)
 	if err != nil {
 		return 0, err
@@ -68,7 +68,7 @@ func (s summedStable) GetUint64(key []byte) (uint64, error) {
 }
 
 // check reads the term and the vote, either of which may be missing.
-func (s summedStable) check() error {
+func (s checksumStable) check() error {
 	for _, key := range []string{"CurrentTerm", "LastVoteTerm"} { // raft's names
 		if _, err := raftlog.GuardVotes(s).GetUint64([]byte(key)); err != nil && !errors.Is(err, raftboltdb.ErrKeyNotFound) {
 			return err
@@ -77,8 +77,9 @@ func (s summedStable) check() error {
 	return nil
 }
 
-// checkNames finds a flipped byte in the names under which a bolt file has the term, the vote and the log:
-// raft would go on without them, as if it had never voted. Other names may be a later version's.
+// checkNames detects a corrupted byte in the bucket names and keys that hold the term, the vote and the log. Raft would
+// treat that data as missing, and continue as if it had never voted. Names that differ by more than one byte are
+// allowed, because a later version may add some.
 func checkNames(path string, options *bbolt.Options) (err error) {
 	db, err := bbolt.Open(path, 0o600, options)
 	if err != nil {
@@ -88,15 +89,15 @@ func checkNames(path string, options *bbolt.Options) (err error) {
 	return db.View(func(tx *bbolt.Tx) error {
 		return tx.ForEach(func(name []byte, bucket *bbolt.Bucket) error {
 			if string(name) != "conf" { // raft-boltdb's name
-				return nearly(name, "conf", "logs")
+				return checkNearMiss(name, "conf", "logs")
 			}
-			return bucket.ForEach(func(key, _ []byte) error { return nearly(key, "CurrentTerm", "LastVote") })
+			return bucket.ForEach(func(key, _ []byte) error { return checkNearMiss(key, "CurrentTerm", "LastVote") })
 		})
 	})
 }
 
-// nearly is an error if a name differs from a known one in exactly one byte.
-func nearly(name []byte, known ...string) error {
+// checkNearMiss returns an error if name differs from a known name in exactly one byte.
+func checkNearMiss(name []byte, known ...string) error {
 	for _, want := range known {
 		differ := 0
 		for i := 0; len(name) == len(want) && i < len(name); i++ {

@@ -168,7 +168,7 @@ func (w *world) propose(at wire.NodeID, c Command) Result {
 		if !errors.Is(err, ErrUncertain) || ctx.Err() != nil {
 			w.t.Fatalf("propose %s at %s: %v", c.kind(), at, err)
 		}
-		time.Sleep(retryPause) // the leader was lost; asking again is harmless
+		time.Sleep(retryDelay) // the leader was lost; asking again is harmless
 	}
 }
 
