@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Verb is what a signature allows.
+// Verb is the kind of action that a signature allows.
 type Verb int
 
 // The verbs.
@@ -15,17 +15,18 @@ const (
 	Invite                           // join a conversation, or add members
 	Kick                             // remove members
 	BlockClients                     // a conversation blocks users
-	UnblockClients                   // and unblocks them
+	UnblockClients                   // a conversation unblocks users
 	BlockConversations               // a user blocks a conversation
-	UnblockConversations             // and unblocks it
+	UnblockConversations             // a user unblocks a conversation
 	History                          // read a conversation's messages over REST
 )
 
-// words returns the action words that may end a signed line, the documented one
-// first; empty: there is none. The others are what versions of SDKs hand to the
-// signers of apps, which sign what they are handed. Some hand "invite" to who removes
-// members: that is not among them, or every invitation would allow to remove whom it
-// has invited.
+// words returns the action words that may end a signed line, with the documented one first. An empty string means that
+// the line has no action word. The other words are those that various SDK versions pass to an app's signer, which signs
+// whatever it is given.
+//
+// Some SDKs pass "invite" when removing members. Kick does not accept it, because a signature for inviting users would
+// then also allow removing them.
 func (v Verb) words() []string {
 	switch v {
 	case Start:
@@ -47,25 +48,24 @@ func (v Verb) words() []string {
 	}
 }
 
-// namesMembers tells whether members stand in the line.
+// namesMembers reports whether the signed line includes the member list.
 func (v Verb) namesMembers() bool {
 	return v == Start || v == Invite || v == Kick || v == BlockClients || v == UnblockClients
 }
 
-// Action is what somebody wants to do.
+// Action is an operation that a client needs a signature for.
 type Action struct {
 	Verb         Verb
 	App          string
-	Client       string   // who
-	Conversation string   // as the client names it; empty for Login and Start
-	Members      []string // as the client named them, in any order
-	// Loose also accepts a start that is signed without its members, as one
-	// chapter of the documentation has it: such a signature is as good as one for
-	// a login.
+	Client       string   // ID of the client that performs the action
+	Conversation string   // ID as the client sent it; empty for Login and Start
+	Members      []string // IDs as the client sent them, in any order
+	// Loose also accepts a Start that is signed without its members, as one chapter of LeanCloud's documentation
+	// describes. Such a signature is identical to a login signature.
 	Loose bool
 }
 
-// lines lists what may have been signed, the documented form first.
+// lines returns every line that may have been signed for the action, with the documented form first.
 func (a Action) lines(timestamp, nonce string) []string {
 	var lines []string
 	for _, members := range a.memberLists() {
@@ -73,7 +73,7 @@ func (a Action) lines(timestamp, nonce string) []string {
 			lines = append(lines, a.line(members, word, timestamp, nonce))
 		}
 	}
-	if a.Verb == History { // the guide has the nonce first, a published signer the time
+	if a.Verb == History { // the guide puts the nonce first, but a published signer puts the timestamp first
 		lines = append(lines, join(a.App, a.Client, a.Conversation, timestamp, nonce))
 	}
 	return lines
@@ -94,7 +94,7 @@ func (a Action) line(members, word, timestamp, nonce string) string {
 	}
 }
 
-// memberLists lists the ways in which the members may stand in the line.
+// memberLists returns every accepted form of the member list in the signed line.
 func (a Action) memberLists() []string {
 	if !a.Verb.namesMembers() {
 		return []string{""}
@@ -121,15 +121,14 @@ func (a Action) memberLists() []string {
 
 func join(parts ...string) string { return strings.Join(parts, ":") }
 
-// temporary is the one colon that an id may have: it marks a temporary
-// conversation.
-const temporary = "_tmp:"
+// temporaryPrefix marks the ID of a temporary conversation. Its colon is the only one allowed in an ID.
+const temporaryPrefix = "_tmp:"
 
-// clear tells whether the parts can be told apart in a line: with a colon in an
-// id or in the nonce, a signature for one action could be one for another, as an
-// invitation for a start whose nonce ends in ":invite".
-func (a Action) clear(nonce string) bool {
-	if strings.Contains(nonce, ":") || strings.Contains(a.Client, ":") || strings.Contains(strings.TrimPrefix(a.Conversation, temporary), ":") {
+// unambiguous reports whether the IDs and the nonce are free of colons, which separate the parts of a signed line.
+// Otherwise a signature for one action could be valid for another. For example, a signature for an Invite could pass as
+// one for a Start whose nonce ends in ":invite".
+func (a Action) unambiguous(nonce string) bool {
+	if strings.Contains(nonce, ":") || strings.Contains(a.Client, ":") || strings.Contains(strings.TrimPrefix(a.Conversation, temporaryPrefix), ":") {
 		return false
 	}
 	return !slices.ContainsFunc(a.Members, func(m string) bool { return strings.Contains(m, ":") })

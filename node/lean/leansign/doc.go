@@ -1,27 +1,22 @@
-// Package leansign verifies what LeanMessage apps sign.
+// Package leansign verifies the signatures of LeanMessage apps.
 //
-// An app's own server allows its users what it wants to allow: it signs a line
-// of text that names the action, HMAC-SHA1 with the app's master key, and the
-// client shows the signature with its command. SDKs, samples and their versions
-// differ in details of that line, so [Check] accepts every form that is
-// documented or published, and [Sign] makes the documented one.
+// An app's own server authorizes an action by signing a line of text that describes it, using HMAC-SHA1 with the app's
+// master key. The client sends the signature with its command. SDKs, samples and their versions differ in the details
+// of that line, so [Check] accepts every documented or published form. [Sign] produces the documented one.
 //
-// REST requests prove the app instead: with a key or with a digest of one, see
-// [Keys].
+// REST requests authenticate the app instead, with a key or a digest of a key. See [Keys].
 //
-// The package is pure: time is an argument.
+// The package is pure: the current time is an argument.
 //
-// What always holds: signatures are compared in constant time, over all forms,
-// whichever fits; and a signature is of one client and app, and of one action, but
-// where the dialect itself made two lines the same:
+// Signatures are compared in constant time, and against all forms even after one has matched. A signature is valid for
+// one app, one client and one action, except where the protocol itself gives two actions the same line:
 //
-//   - A start without members is signed as a login is. Of a start that has members
-//     this form is accepted only by who asks for it.
-//   - A start with X alone is signed as a published signer signs that the history of
-//     the conversation X is read: an app that lets its users name members freely
-//     lets them read the histories that they name, as far as they may read them at all.
-//   - The lines do not say which of their parts is what. A nonce that is itself a
-//     time of these hours may be taken for the timestamp, and what stands before
-//     it for a member: so in the documented form of a history, with the nonce first, for
-//     a start with X alone. Signers should make nonces that are no numbers.
+//   - A Start without members has the same line as a Login. For a Start with members, that form is accepted only if
+//     Action.Loose is set.
+//   - A Start whose only member is X has the same line that a published signer uses for reading the history of
+//     conversation X. If an app signs any member list, its users can therefore get a history signature for any
+//     conversation. The usual read permissions still apply.
+//   - The parts of a line are not labeled. If a nonce looks like a recent timestamp, it can be taken for the timestamp,
+//     and the part before it for a member. The documented History form has the nonce first, so it can then pass as a
+//     Start whose only member is X. Signers should use nonces that are not numbers.
 package leansign

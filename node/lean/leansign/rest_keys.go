@@ -10,40 +10,40 @@ import (
 	"time"
 )
 
-// Role is what a REST request may do.
+// Role is the access level of a REST request.
 type Role int
 
 // The roles.
 const (
 	Nobody Role = iota
-	Client      // has the app's key: what anybody may do
-	Master      // has the master key: everything in the app
+	Client      // has the app key, which gives public access
+	Master      // has the master key, which gives full access to the app
 )
 
-// Keys are an app's, which REST requests prove to know.
+// Keys holds the keys of an app that authenticate its REST requests.
 type Keys struct {
 	Key, MasterKey string
-	// SignAge is how old a digest of the master key may be, and how far its time
-	// may be ahead: who has seen one in a log cannot use it for ever. 0: any age.
+	// SignAge is how far the timestamp of a master key digest may be in the past or the future. It limits how long a
+	// digest that leaked into a log can be replayed. 0 means no limit.
 	SignAge time.Duration
 }
 
-// suffix says that a header speaks of the master key.
-const suffix = ",master"
+// masterSuffix marks a header value that uses the master key.
+const masterSuffix = ",master"
 
 // Header returns the role that the value of X-LC-Key proves: KEY or
 // MASTERKEY,master.
 func (k Keys) Header(value string) Role {
-	if key, ok := strings.CutSuffix(value, suffix); ok {
-		return prove(key, k.MasterKey, Master)
+	if key, ok := strings.CutSuffix(value, masterSuffix); ok {
+		return roleIfEqual(key, k.MasterKey, Master)
 	}
-	return prove(value, k.Key, Client)
+	return roleIfEqual(value, k.Key, Client)
 }
 
 // Signed returns the role that the value of X-LC-Sign proves at the given time
 // (milliseconds since 1970): MD5(TIME KEY),TIME or MD5(TIME MASTERKEY),TIME,master.
 func (k Keys) Signed(value string, now int64) Role {
-	value, master := strings.CutSuffix(value, suffix)
+	value, master := strings.CutSuffix(value, masterSuffix)
 	sum, stamp, ok := strings.Cut(value, ",")
 	at, err := strconv.ParseInt(stamp, 10, 64)
 	if !ok || err != nil || at < 0 {
@@ -51,20 +51,20 @@ func (k Keys) Signed(value string, now int64) Role {
 	}
 	sum = strings.ToLower(sum)
 	if !master {
-		return prove(sum, sign(stamp, k.Key), Client)
+		return roleIfEqual(sum, sign(stamp, k.Key), Client)
 	}
-	at = Millis(at) // there are SDKs that sign seconds
+	at = Millis(at) // some SDKs sign a timestamp in seconds
 	if age := k.SignAge.Milliseconds(); age > 0 && (at < now-age || at > now+age) {
 		return Nobody
 	}
-	return prove(sum, sign(stamp, k.MasterKey), Master)
+	return roleIfEqual(sum, sign(stamp, k.MasterKey), Master)
 }
 
 // Proof returns a value of X-LC-Sign that proves a role, at a time in milliseconds since 1970.
 func (k Keys) Proof(role Role, now int64) string {
 	stamp := strconv.FormatInt(now, 10)
 	if role == Master {
-		return sign(stamp, k.MasterKey) + "," + stamp + suffix
+		return sign(stamp, k.MasterKey) + "," + stamp + masterSuffix
 	}
 	return sign(stamp, k.Key) + "," + stamp
 }
@@ -77,8 +77,9 @@ func sign(stamp, key string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// prove compares in constant time, whatever the lengths.
-func prove(given, want string, role Role) Role {
+// roleIfEqual returns role if given equals want and is not empty, and Nobody otherwise. It compares hashes in constant
+// time, so the lengths may differ.
+func roleIfEqual(given, want string, role Role) Role {
 	a, b := sha256.Sum256([]byte(given)), sha256.Sum256([]byte(want))
 	if subtle.ConstantTimeCompare(a[:], b[:]) != 1 || want == "" {
 		return Nobody

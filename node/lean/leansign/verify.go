@@ -10,14 +10,14 @@ import (
 )
 
 const (
-	// Life is how long a signature is good for.
+	// Life is how long a signature stays valid.
 	Life = 6 * time.Hour
-	// ahead is how far the clock of a signer may be ahead of ours.
-	ahead = 10 * time.Minute
-	// maxNonce bounds what is hashed.
+	// maxClockSkew is how far a signer's clock may be ahead of ours.
+	maxClockSkew = 10 * time.Minute
+	// maxNonce is the maximum length of a nonce in bytes. It bounds the input to the hash.
 	maxNonce = 256
-	// secondsBelow divides timestamps in seconds from timestamps in milliseconds:
-	// as milliseconds it was in 1973.
+	// Timestamps below secondsBelow are in seconds, and all others are in milliseconds. Read as milliseconds, this
+	// value is a date in 1973.
 	secondsBelow = 100_000_000_000
 )
 
@@ -30,34 +30,33 @@ var (
 	ErrAmbiguous = errors.New("leansign: an id or a nonce with a colon cannot be signed for")
 )
 
-// Given is what the client shows.
+// Given is the signature, timestamp and nonce that a client presents.
 type Given struct {
 	Signature string
 	Timestamp int64 // in milliseconds or seconds since 1970, as it was signed
 	Nonce     string
 }
 
-// Window says when a signature must have been made. All times are milliseconds
-// since 1970.
+// Window is the period in which a valid signature must have been made. All times are milliseconds since 1970.
 type Window struct {
 	Now   int64
-	After int64 // earlier ones were voided; 0: none were
+	After int64 // signatures made before this time are revoked; 0 if none are
 }
 
-// Check says why a signature does not allow an action, or nil. The key is the
-// app's master key.
+// Check returns nil if the signature allows the action, and otherwise the reason why it does not. The key is the app's
+// master key.
 func Check(key string, a Action, g Given, w Window) error {
 	switch {
 	case key == "" || g.Signature == "" || g.Timestamp <= 0:
 		return ErrMissing
 	case len(g.Nonce) > maxNonce:
 		return ErrWrong
-	case !a.clear(g.Nonce):
+	case !a.unambiguous(g.Nonce):
 		return ErrAmbiguous
 	}
 	made := Millis(g.Timestamp)
 	switch {
-	case made > w.Now+ahead.Milliseconds(), made < w.Now-Life.Milliseconds():
+	case made > w.Now+maxClockSkew.Milliseconds(), made < w.Now-Life.Milliseconds():
 		return ErrExpired
 	case made < w.After:
 		return ErrVoided
@@ -66,20 +65,19 @@ func Check(key string, a Action, g Given, w Window) error {
 	if err != nil {
 		return ErrWrong
 	}
-	fits := false
+	matched := false
 	for _, line := range a.lines(strconv.FormatInt(g.Timestamp, 10), g.Nonce) {
 		if hmac.Equal(sum, digest(key, line)) {
-			fits = true // and go on: how long it takes does not say which form it was
+			matched = true // no early exit, so that timing does not reveal which form matched
 		}
 	}
-	if !fits {
+	if !matched {
 		return ErrWrong
 	}
 	return nil
 }
 
-// CheckAny is Check for an app that has several master keys. It returns the one
-// that has signed.
+// CheckAny is Check for an app that has several master keys. It returns the key that made the signature.
 func CheckAny(keys []string, a Action, g Given, w Window) (string, error) {
 	err := ErrMissing
 	for _, key := range keys {
@@ -95,7 +93,7 @@ func Sign(key string, a Action, timestamp int64, nonce string) string {
 	return hex.EncodeToString(digest(key, a.lines(strconv.FormatInt(timestamp, 10), nonce)[0]))
 }
 
-// Millis is the time of a signature in milliseconds, whichever way it was given.
+// Millis converts a signature's timestamp, which may be in seconds or milliseconds, to milliseconds.
 func Millis(timestamp int64) int64 {
 	if timestamp < secondsBelow {
 		return timestamp * 1000
