@@ -15,8 +15,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// acknowledge takes what a client says it has got. There is no reply, and one that
-// is lost is only less than the next one says.
+// acknowledge handles a client's acknowledgement of delivered messages. There is no reply. Losing an acknowledgement is
+// harmless, because the next one covers it.
 func acknowledge(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	done(nil, nil)
 	m := in.GetAckMessage()
@@ -24,47 +24,46 @@ func acknowledge(_ context.Context, c *client, in *leanpb.GenericCommand, done f
 	if wire.ValidID(string(id)) != nil || c.presetOf(id) == state.PresetRoom {
 		return
 	}
-	place := ask.PlaceIn{Conversation: id, Message: messageNamed(m.GetMid()), Time: m.GetTots()}
-	if seq, ok := c.feed.seqOf(place); ok && !c.knowsService(id) {
+	place := ask.PlaceIn{Conversation: id, Message: validMessageID(m.GetMid()), Time: m.GetTots()}
+	if seq, ok := c.feed.seqOf(place); ok && !c.isKnownService(id) {
 		c.markDelivered(id, seq)
 		return
 	}
-	c.later(&c.errands.got, errand{PlaceIn: place}, c.markAllDelivered)
+	c.queueAck(&c.pendingAcks.delivered, pendingAck{PlaceIn: place}, c.markAllDelivered)
 }
 
-// markAllDelivered notes what was delivered to the user of which the session does not know
-// the sequence.
-func (c *client) markAllDelivered(ctx context.Context, some []errand) {
-	var places []ask.PlaceIn
+// markAllDelivered records the acknowledgements whose sequence numbers must be looked up in the shards.
+func (c *client) markAllDelivered(ctx context.Context, some []pendingAck) {
+	var positions []ask.PlaceIn
 	for _, one := range some {
-		places = append(places, c.servicePlaces(one.PlaceIn)...)
+		positions = append(positions, c.servicePositions(one.PlaceIn)...)
 	}
-	for _, p := range c.resolvePlaces(ctx, places) {
+	for _, p := range c.resolvePositions(ctx, positions) {
 		c.markDelivered(p.id, p.seq)
 	}
 }
 
-// placed is a place with the sequence that it stands for.
-type placed struct {
+// resolvedPosition is a position in a conversation, as a sequence number.
+type resolvedPosition struct {
 	id  wire.ConversationID
 	seq wire.Seq
 }
 
-// resolvePlaces asks for the sequences of places. What the shards do not say is not in the
-// answer.
-func (c *client) resolvePlaces(ctx context.Context, places []ask.PlaceIn) []placed {
+// resolvePositions queries the shards for the sequence numbers of positions. The result omits the positions whose query
+// failed.
+func (c *client) resolvePositions(ctx context.Context, positions []ask.PlaceIn) []resolvedPosition {
 	ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 	defer cancel()
 	byID := map[string]ask.PlaceIn{}
-	roots := make([]string, 0, len(places))
-	for _, p := range places {
+	roots := make([]string, 0, len(positions))
+	for _, p := range positions {
 		root := string(p.Conversation)
 		if _, twice := byID[root]; !twice {
 			roots = append(roots, root)
 		}
 		byID[root] = p
 	}
-	found, _ := query.Collect(ctx, query.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (some []placed, _ error) {
+	found, _ := query.Collect(ctx, query.Grouping{Shards: c.host(), App: c.app}, roots, func(ctx context.Context, group []string) (some []resolvedPosition, _ error) {
 		q := &ask.Places{}
 		for _, root := range group {
 			q.Of = append(q.Of, byID[root])
@@ -74,15 +73,15 @@ func (c *client) resolvePlaces(ctx context.Context, places []ask.PlaceIn) []plac
 			return nil, err
 		}
 		for i, seq := range a.Places.Seqs {
-			some = append(some, placed{q.Of[i].Conversation, seq})
+			some = append(some, resolvedPosition{q.Of[i].Conversation, seq})
 		}
 		return some, nil
 	})
 	return found
 }
 
-// markDelivered notes that a conversation was delivered to the user up to a message, and to
-// the device of a client that is sent what it has missed.
+// markDelivered advances the user's delivery cursor in a conversation to seq. If the client uses offline replay, it
+// also advances the device's cursor.
 func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 	if seq == 0 {
 		return
@@ -96,7 +95,7 @@ func (c *client) markDelivered(id wire.ConversationID, seq wire.Seq) {
 	}
 }
 
-// ackEvery is how long acknowledgements are gathered.
+// ackEvery is how long acknowledgements are collected into one batch.
 const ackEvery = 500 * time.Millisecond
 
 // newAcks returns the batcher that turns acknowledgements into cursor moves.

@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/node/door"
 )
 
-// tenant is an app as the sockets that are bound to it know it. It is shared and
-// never changed.
+// tenant is a snapshot of an app with its parsed settings. The sockets that are bound to the app share it, and it is
+// immutable.
 type tenant struct {
 	cluster.App
 	settings door.Settings
 }
 
-// tenantOf returns the app's tenant, with the settings that it has now.
+// tenantOf returns the cached tenant for an app. It creates a new one if the app's keys or settings have changed.
 func (d *Door) tenantOf(app cluster.App) *tenant {
 	d.mu.Lock()
 	defer d.mu.Unlock()

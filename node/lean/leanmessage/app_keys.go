@@ -11,35 +11,35 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// bind binds the socket to the app that a command names, as it is now.
+// bind binds the socket to the current version of the app that a command names.
 func (s *socket) bind(ctx context.Context, in *leanpb.GenericCommand) error {
 	for {
-		t, err := wanted(ctx, s, in)
+		t, err := requestedApp(ctx, s, in)
 		if err != nil {
 			return err
 		}
 		s.tenant.Store(t)
-		// Of a key that was withdrawn since the first look, Renewed has told the
-		// socket too early.
-		if now, err := wanted(ctx, s, in); err != nil || now == t {
+		// Look the app up again. If a key was revoked after the first lookup, Renewed may have visited this socket
+		// before the tenant was stored.
+		if now, err := requestedApp(ctx, s, in); err != nil || now == t {
 			return err
 		}
 	}
 }
 
-// tryKeys is door.TryKeys for the socket's app, which has the newer keys from then on.
+// tryKeys calls door.TryKeys for the socket's app. If try succeeds with newer keys, the socket keeps them.
 func tryKeys(ctx context.Context, s *socket, shown string, try func(auth.Keys) error) error {
 	t := s.tenant.Load()
 	app, err := door.TryKeys(ctx, s.door.host, t.App, shown, try)
 	if err == nil {
-		renew(s, t, app)
+		renewKeys(s, t, app)
 	}
 	return err
 }
 
-// renew has the socket go by an app's other keys, unless it was bound anew meanwhile.
-// What else has changed of the app is for who signs in.
-func renew(s *socket, t *tenant, app cluster.App) {
+// renewKeys switches the socket to the app's new keys, unless the socket was rebound in the meantime. It keeps the old
+// settings, because changed settings take effect at the next sign-in.
+func renewKeys(s *socket, t *tenant, app cluster.App) {
 	if slices.Equal(app.Keys(), t.Keys()) {
 		return
 	}
@@ -48,8 +48,8 @@ func renew(s *socket, t *tenant, app cluster.App) {
 	s.tenant.CompareAndSwap(t, next)
 }
 
-// Renewed tells the door that apps have other keys. Sockets go by those from now
-// on, and sessions end that a withdrawn one had signed in. The sockets of a deleted app are closed.
+// Renewed notifies the frontend that the keys of apps have changed. Sockets use the new keys from now on, and sessions
+// that signed in with a revoked key end. The sockets of a deleted app are closed.
 func (d *Door) Renewed(apps func(wire.AppID) (cluster.App, bool)) {
 	for _, s := range d.all() {
 		t := s.tenant.Load()
@@ -61,16 +61,16 @@ func (d *Door) Renewed(apps func(wire.AppID) (cluster.App, bool)) {
 			d.host.Go(func(context.Context) { s.close(CodeAppNotAvailable, Reason(CodeAppNotAvailable)) })
 			continue
 		}
-		renew(s, t, app)
+		renewKeys(s, t, app)
 		for _, c := range s.sessions() {
 			c.checkSigner()
 		}
 	}
 }
 
-// checkSigner ends a session whose app has withdrawn a key that it rests on.
+// checkSigner ends the session if the app has revoked a key that its sign-in depends on.
 func (c *client) checkSigner() {
-	if now := c.now(); !c.tenant().keys().HasLean(now.signer, now.through...) {
+	if now := c.snapshot(); !c.tenant().keys().HasLean(now.signer, now.through...) {
 		c.run(func(context.Context) { c.expel(CodeKickedByApp, "the key that signed the session in was withdrawn") })
 	}
 }

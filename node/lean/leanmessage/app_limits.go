@@ -37,7 +37,7 @@ func (c *client) checkLimits(rate rateClass, in *leanpb.GenericCommand) *Error {
 	return &Error{Code: code, Detail: refusal.Text}
 }
 
-// useOf returns what a command needs of those limits. An amount of 0 stands for 1.
+// useOf returns the limit class and the amount to charge for a command. An amount of 0 stands for 1.
 func useOf(rate rateClass, in *leanpb.GenericCommand) door.Use {
 	switch m := in.GetDirectMessage(); {
 	case rate == rateFree, rate == rateLookup:
@@ -77,7 +77,7 @@ func editsIn(in *leanpb.GenericCommand) (n int64) {
 	return min(n, maxPatches) // the handler refuses more
 }
 
-// refundConversation gives back the charge for a conversation that was only found.
+// refundConversation refunds the charge for creating a conversation that turned out to exist already.
 func (c *client) refundConversation() {
 	if limits := door.LimitsOf(c.host(), c.app); limits != nil {
 		limits.Refund(door.Use{User: c.user, Class: ratelimit.Conversations, Amount: 1})
@@ -94,10 +94,10 @@ func (s *socket) checkSessionLimits(who credentials) error {
 	if err == nil {
 		err = limits.OpenSession()
 	}
-	return who.limited(err)
+	return who.limitError(err)
 }
 
-// countSignIn takes a sign-in from the user's rate limit, before anything is written for it.
+// countSignIn charges a sign-in to the user's rate limit, before anything is written for it.
 func (c *client) countSignIn(ctx context.Context, who credentials) error {
 	limits := door.LimitsOf(c.host(), c.app)
 	if limits == nil || limits.Settings().Limit(ratelimit.SignIns) == 0 {
@@ -106,14 +106,14 @@ func (c *client) countSignIn(ctx context.Context, who credentials) error {
 	if _, err := c.admit(ctx, who); err != nil {
 		return err
 	}
-	return who.limited(limits.Take(ctx, door.SignIn(who.user)))
+	return who.limitError(limits.Take(ctx, door.SignIn(who.user)))
 }
 
-// limited converts a limit's refusal of a session. A client that reconnects takes an error for
-// final, so it is made to try again later.
-func (w *credentials) limited(err error) error {
+// limitError converts the error with which a limit refused a session. A reconnecting client treats an error reply as
+// final, so for a reconnect it returns errReconnectLimit, which makes the client retry later.
+func (w *credentials) limitError(err error) error {
 	if err != nil && w.reconnect {
-		return errRestless
+		return errReconnectLimit
 	}
 	return err
 }

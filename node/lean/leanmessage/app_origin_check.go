@@ -8,8 +8,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// wanted finds the app that a command names. A socket is of one app for good.
-func wanted(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*tenant, error) {
+// requestedApp returns the app that a command names, if the socket may use it. Once bound, a socket cannot switch to
+// another app.
+func requestedApp(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*tenant, error) {
 	id := wire.AppID(in.GetAppId())
 	if t := s.tenant.Load(); t != nil && id == "" {
 		id = t.ID
@@ -36,9 +37,9 @@ func wanted(ctx context.Context, s *socket, in *leanpb.GenericCommand) (*tenant,
 	return t, nil
 }
 
-// errNoApp closes a socket whose app is not known, or is not the socket's.
+// errNoApp closes a socket whose command names an unknown or unavailable app, or a different app from the one it is
+// bound to.
 var errNoApp = errors.New("leanmessage: no such app")
 
-// errOrigin closes a socket that was opened by a web page of another origin than
-// the app wants.
+// errOrigin closes a socket that was opened by a web page whose origin the app does not allow.
 var errOrigin = errors.New("leanmessage: the app does not want web pages of this origin")

@@ -16,13 +16,13 @@ func blacklistReply(o leanpb.OpType, m *leanpb.BlacklistCommand) *leanpb.Generic
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_blacklist.Enum(), Op: o.Enum(), BlacklistMessage: m}
 }
 
-// blockMembers has a conversation keep users out, or the user himself out of
-// conversations.
+// blockMembers bans users from a conversation. If the command has no source conversation, it instead blocks
+// conversations from adding the session's user.
 func blockMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.block(ctx, in.GetBlacklistMessage(), false)
 }
 
-// unblockMembers undoes it.
+// unblockMembers reverses blockMembers.
 func unblockMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.block(ctx, in.GetBlacklistMessage(), true)
 }
@@ -79,7 +79,7 @@ func (c *client) blockSigned(ctx context.Context, m *leanpb.BlacklistCommand, a 
 	return c.checkSignature(ctx, a, given, CodeBlacklistSignature)
 }
 
-// maxBlockedAtOnce is how many conversations one command of a user blocks.
+// maxBlockedAtOnce is how many conversations a user can block in one command.
 const maxBlockedAtOnce = 20
 
 // blockConversations keeps the user from being added to conversations.
@@ -103,7 +103,7 @@ func (c *client) blockConversations(ctx context.Context, m *leanpb.BlacklistComm
 		}
 		r, err := c.host().Change(ctx, c.header(ctx), &state.BlockConversation{User: c.user, Conversation: id, Unblock: undo})
 		if err != nil {
-			return nil, managed.failed(err)
+			return nil, managerCodes.failed(err)
 		}
 		if r.Refusal != kernel.None {
 			return nil, codes{kernel.Limit: CodeBlacklistFull}.refused(r.Refusal, r.Text)
@@ -113,8 +113,8 @@ func (c *client) blockConversations(ctx context.Context, m *leanpb.BlacklistComm
 	return blacklistReply(o, reply), nil
 }
 
-// queryBlocked lists whom a conversation keeps out, or which conversations the
-// user does not want to be added to.
+// queryBlocked lists the users who are banned from a conversation. If the command has no source conversation, it lists
+// the conversations that the session's user has blocked.
 func queryBlocked(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetBlacklistMessage()
 	if err := c.mayBlock(); err != nil {
@@ -143,7 +143,7 @@ func queryBlocked(ctx context.Context, c *client, in *leanpb.GenericCommand) (*l
 func (c *client) blockedConversations(ctx context.Context) ([]wire.ConversationID, error) {
 	a, err := c.host().Ask(ctx, c.app, c.user, string(c.user), &ask.Request{Blocks: &ask.Blocks{}})
 	if err != nil {
-		return nil, managed.failed(err)
+		return nil, managerCodes.failed(err)
 	}
 	if a.Blocks == nil {
 		return nil, errorf(CodeInternalError, "no answer about blocks")
@@ -151,7 +151,7 @@ func (c *client) blockedConversations(ctx context.Context) ([]wire.ConversationI
 	return a.Blocks.Conversations, nil
 }
 
-// checkBlocked tells which of some users a conversation keeps out.
+// checkBlocked returns which of the given users are banned from a conversation.
 func checkBlocked(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetBlacklistMessage()
 	if err := c.mayBlock(); err != nil {

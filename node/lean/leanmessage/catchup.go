@@ -13,16 +13,16 @@ import (
 )
 
 const (
-	// catchUpPause is between two questions for a log that got no answer.
-	catchUpPause = 300 * time.Millisecond
+	// catchUpBackoff is the delay before a failed log query is retried.
+	catchUpBackoff = 300 * time.Millisecond
 	// catchUpPage is how many entries are read at once.
 	catchUpPage = 200
-	// catchUpBytes is about how large such a page is.
+	// catchUpBytes is the approximate size limit of a page of entries.
 	catchUpBytes = 128 << 10
 )
 
-// readMissed reads a log on from where the session is in it, and pushes what it
-// reads, until it has reached what the edge has told of meanwhile.
+// readMissed reads a log from the session's offset and pushes the entries, until it reaches l.goal. The goal advances
+// if the edge delivers more batches in the meantime.
 func (c *client) readMissed(ctx context.Context, l *followed) {
 	for !c.caughtUp(l) {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
@@ -38,17 +38,16 @@ func (c *client) readMissed(ctx context.Context, l *followed) {
 			c.abandonReading(l)
 			return
 		}
-		if clock.Sleep(ctx, catchUpPause) != nil {
+		if clock.Sleep(ctx, catchUpBackoff) != nil {
 			return
 		}
 	}
 }
 
-// caughtUp ends reading when the goal is reached: what the edge tells from here on
-// begins there.
+// caughtUp ends the catch-up and returns true if it has reached its goal. The edge's next batch starts at that offset.
 func (c *client) caughtUp(l *followed) bool {
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	if l.upto < l.goal {
 		return false
 	}
@@ -65,25 +64,25 @@ func (c *client) endReadingLocked(l *followed) {
 	}
 }
 
-// abandonReading ends reading a log that the user may not read any more, or that does not
-// have what he missed: he goes on where the edge is.
+// abandonReading ends the catch-up when the user may no longer read the log, or the log no longer has the missed
+// entries. The session continues from the edge's current offset.
 func (c *client) abandonReading(l *followed) {
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	l.upto = max(l.upto, l.goal)
 	c.endReadingLocked(l)
 }
 
-// readLogPage pushes the next page of a log, once there is room for it.
+// readLogPage reads the next page of a log, and pushes it once the send queue has space.
 func (c *client) readLogPage(ctx context.Context, l *followed) error {
 	root := string(l.id)
 	if root == "" {
 		root = string(c.user)
 	}
-	c.feed.turn.Lock()
+	c.feed.pushMu.Lock()
 	goal := l.goal
 	q := &ask.Log{Conversation: l.id, After: l.upto, Limit: catchUpPage, Bytes: catchUpBytes}
-	c.feed.turn.Unlock()
+	c.feed.pushMu.Unlock()
 	a, err := c.host().Ask(ctx, c.app, c.user, root, &ask.Request{Log: q})
 	if err != nil {
 		return err
@@ -96,16 +95,16 @@ func (c *client) readLogPage(ctx context.Context, l *followed) error {
 		return err
 	}
 	c.awaitOwnRequests(ctx, l, entries)
-	if !c.socket.awaitRoom() {
+	if !c.socket.awaitSpace() {
 		return context.Canceled
 	}
 	b := &tail.Batch{Log: c.logKey(l), After: a.Log.After, Upto: a.Log.Upto, Last: a.Log.Last, Entries: entries}
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	c.send(c.pushesLocked(nil, l, b), true)
 	c.reachedLocked(l, b)
-	// Nothing is missing, though the goal may say more of a log that was cut off;
-	// but what the edge has told since the question is not in the answer.
+	// The page reached the end of the log. If the log was cut short, the goal may be beyond that end, so lower it. Keep
+	// the goal if the edge advanced it during the query, because the response may lack the new entries.
 	if a.Log.Upto >= a.Log.Last && l.goal == goal {
 		l.goal = min(goal, max(l.upto, a.Log.Last))
 	}

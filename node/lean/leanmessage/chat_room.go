@@ -13,25 +13,25 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// roomGrace is how long the user's shard remembers the room of a client that was
-// cut off: the app may set less.
+// roomGrace is how long the user's shard remembers the chat room of a disconnected client. The app may set a shorter
+// time for rejoining.
 const roomGrace = 30 * time.Minute
 
-// roomTurn is a session's turn to come into a chat room or out of it. What the
-// user's shard says of his room is as old as the question: so one is asked, changed
-// and followed at a time.
-type roomTurn struct {
-	mu   sync.Mutex
-	free chan struct{} // guarded by mu; nil until it is taken first: few sessions are ever in a room
+// roomLock serializes a session's entering and leaving of chat rooms. A response from the user's shard about their room
+// can be stale by the time it arrives. So the lock is held across the query or change and the matching update of the
+// subscription.
+type roomLock struct {
+	mu  sync.Mutex
+	sem chan struct{} // guarded by mu; created on first use, because few sessions ever enter a room
 }
 
-// take waits for the turn, and returns what ends it.
-func (t *roomTurn) take(ctx context.Context) (end func(), err error) {
+// acquire waits for the lock, and returns the function that releases it.
+func (t *roomLock) acquire(ctx context.Context) (end func(), err error) {
 	t.mu.Lock()
-	if t.free == nil {
-		t.free = make(chan struct{}, 1)
+	if t.sem == nil {
+		t.sem = make(chan struct{}, 1)
 	}
-	free := t.free
+	free := t.sem
 	t.mu.Unlock()
 	select {
 	case free <- struct{}{}:
@@ -41,11 +41,10 @@ func (t *roomTurn) take(ctx context.Context) (end func(), err error) {
 	}
 }
 
-// enterRoom brings the session into a chat room, and out of the one that it was
-// in: one is in a room while one follows it. The user's shard remembers it, for
-// when the session is lost.
+// enterRoom moves the session into a chat room and out of its previous one. A session is in a room while it subscribes
+// to the room's log. The user's shard records the room, so that a client can rejoin it after losing its session.
 func (c *client) enterRoom(ctx context.Context, id wire.ConversationID) error {
-	end, err := c.room.take(ctx)
+	end, err := c.room.acquire(ctx)
 	if err != nil {
 		return err
 	}
@@ -70,7 +69,7 @@ func (c *client) enterRoom(ctx context.Context, id wire.ConversationID) error {
 
 // leaveRoom takes the session out of a chat room.
 func (c *client) leaveRoom(ctx context.Context, id wire.ConversationID) error {
-	end, err := c.room.take(ctx)
+	end, err := c.room.acquire(ctx)
 	if err != nil {
 		return err
 	}
@@ -87,17 +86,16 @@ func (c *client) leaveRoom(ctx context.Context, id wire.ConversationID) error {
 	return nil
 }
 
-// rejoinRoom brings a client that has come back into the room that it was cut off
-// from.
+// rejoinRoom puts a reconnected client back into the chat room that it was in when it was disconnected.
 func (c *client) rejoinRoom(ctx context.Context) error {
-	if c.now().inRoom {
+	if c.snapshot().inRoom {
 		return nil
 	}
-	held, err := heldBy(ctx, c)
+	held, err := loadSessions(ctx, c)
 	if err != nil {
 		return err
 	}
-	if held.Room == nil || held.Room.Deadline == 0 && !c.now().back {
+	if held.Room == nil || held.Room.Deadline == 0 && !c.snapshot().back {
 		return nil
 	}
 	over := roomGrace - c.tenant().settings.Time.RoomRejoin
@@ -107,8 +105,8 @@ func (c *client) rejoinRoom(ctx context.Context) error {
 	return c.enterRoom(ctx, held.Room.Conversation)
 }
 
-// roomChanged has a session out of its chat room when the user has left it, or has
-// entered another, with another session.
+// roomChanged takes the session out of its chat room when another session of the user has left that room or entered a
+// different one.
 func roomChanged(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	for _, l := range c.feed.all() {
 		if l.preset == state.PresetRoom && (l.id == e.Conversation) == (e.Kind == state.EntryRoomLeft) {
@@ -119,18 +117,18 @@ func roomChanged(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	return nil
 }
 
-// leaveOldRooms has the session out of the rooms that its user is not in any more.
-func (c *client) leaveOldRooms(ctx context.Context) { c.retry(ctx, c.followNoOther) }
+// leaveOldRooms takes the session out of the rooms that its user is no longer in. It retries after errors.
+func (c *client) leaveOldRooms(ctx context.Context) { c.retry(ctx, c.unfollowOtherRooms) }
 
-// followNoOther asks which room the user is in, since he may have come back, and
-// follows no other.
-func (c *client) followNoOther(ctx context.Context) error {
-	end, err := c.room.take(ctx)
+// unfollowOtherRooms unsubscribes from every room except the user's current one. It queries the user's shard for that
+// room, because the user may have re-entered it in the meantime.
+func (c *client) unfollowOtherRooms(ctx context.Context) error {
+	end, err := c.room.acquire(ctx)
 	if err != nil {
 		return err
 	}
 	defer end()
-	held, err := heldBy(ctx, c)
+	held, err := loadSessions(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -145,14 +143,13 @@ func (c *client) followNoOther(ctx context.Context) error {
 		}
 		c.unfollow(l.id)
 	}
-	if !in && c.now().inRoom {
+	if !in && c.snapshot().inRoom {
 		c.change(func(s *session) { s.inRoom = false })
 	}
 	return nil
 }
 
-// startRoom makes a chat room and enters it. Who is in a room is not stored, so
-// that members are not heeded.
+// startRoom creates a chat room and enters it. A room has no stored members, so the command's member list is ignored.
 func (c *client) startRoom(ctx context.Context, create *state.CreateConversation) (*leanpb.GenericCommand, error) {
 	create.ID, create.Preset, create.Members = c.newConversationID(), state.PresetRoom, nil
 	r, err := c.host().Change(ctx, c.header(ctx), create)
@@ -163,13 +160,13 @@ func (c *client) startRoom(ctx context.Context, create *state.CreateConversation
 		if err := c.enterRoom(ctx, create.ID); err != nil {
 			return nil, err
 		}
-		r.Offset = 0 // nobody's log tells who is in a room
+		r.Offset = 0 // entering a room writes no membership entry to wait for
 	}
 	return c.startedReply(ctx, r, &leanpb.ConvCommand{})
 }
 
-// changeRoomMembers does for a chat room what the state does for conversations with members:
-// everybody comes and goes for himself only.
+// changeRoomMembers handles adding and removing members for a chat room, which has no stored members. Users can only
+// enter or leave a room themselves.
 func (c *client) changeRoomMembers(
 	ctx context.Context, change *memberChange, o leanpb.OpType, do func(context.Context, wire.ConversationID) error,
 ) (*leanpb.GenericCommand, error) {
@@ -190,7 +187,7 @@ func (c *client) changeRoomMembers(
 	}), nil
 }
 
-// enterOpenRoom enters a chat room that does not keep the user out.
+// enterOpenRoom enters a chat room unless the user is banned from it.
 func (c *client) enterOpenRoom(ctx context.Context, id wire.ConversationID) error {
 	if err := c.checkRoomBan(ctx, id); err != nil {
 		return err

@@ -13,41 +13,40 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// The bits of a client's bitmap: what it understands.
+// The bits of a client's capability bitmap.
 const (
-	bitPatch          = 0x01 // messages that are changed
-	bitTemporary      = 0x02 // temporary conversations
-	bitBindDevice     = 0x04 // its device is to get pushes
+	bitPatch          = 0x01 // supports edited and recalled messages
+	bitTemporary      = 0x02 // supports temporary conversations
+	bitBindDevice     = 0x04 // wants push notifications on its device
 	bitTransientAck   = 0x08 // wants acks for transient messages
-	bitNotifications  = 0x10 // asks for the events it has missed
-	bitPartialFailure = 0x20 // wants to know for each member whether it was done
-	bitGroupReceipts  = 0x40 // receipts in groups
-	bitOmitPeer       = 0x80 // does without peerId when it is alone
+	bitNotifications  = 0x10 // fetches the events that it has missed
+	bitPartialFailure = 0x20 // wants a separate result for each member
+	bitGroupReceipts  = 0x40 // supports receipts in groups
+	bitOmitPeer       = 0x80 // can omit peerId when it is the socket's only session
 )
 
-// client is one session: a client id on a socket. It is the sink of all that it
-// follows.
+// client is one session: a client ID on a socket. It is the [tail.Sink] of every log that the session subscribes to.
 type client struct {
-	id     uint64 // of Origin.Session
-	name   string // names the session in the cluster
-	socket *socket
-	app    wire.AppID
-	user   wire.UserID
-	tag    string // that it holds; empty: none
-	logs   tail.Set
-	moves  moves
-	peer   []byte // begins the session's pushes: whom they are to
-	feed   feed
+	id          uint64 // the value of Origin.Session
+	name        string // identifies the session in the cluster
+	socket      *socket
+	app         wire.AppID
+	user        wire.UserID
+	tag         string // the tag that the session holds; empty if none
+	logs        tail.Set
+	memberships membershipTracker
+	peer        []byte // the encoded recipient, which starts the session's pushes
+	feed        feed
 
 	resumption resumption
 	replay     replayWindow
-	room       roomTurn
+	room       roomLock
 
-	errands errandLists
-	tasks   sync.WaitGroup // what the client has asked for: commands and errands, begun by the reading goroutine
-	running atomic.Int32   // tasks of [client.run]
-	leaving atomic.Bool    // the client has logged out
-	will    chan struct{}  // closed when the last will is left or refused; of the reading goroutine
+	pendingAcks ackQueues
+	tasks       sync.WaitGroup // the client's commands and queued acknowledgements; started by the reading goroutine
+	running     atomic.Int32   // tasks of [client.run]
+	leaving     atomic.Bool    // the client has logged out
+	will        chan struct{}  // closed once the latest will is stored or refused; owned by the reading goroutine
 
 	life context.Context //nolint:containedctx // ends with the session, for all its tasks
 	end  context.CancelFunc
@@ -59,33 +58,33 @@ type client struct {
 	ended bool    // guarded by mu
 }
 
-// session is what a session knows of itself that may change while it is open.
+// session is the part of a session's state that can change while it is open.
 type session struct {
 	device      string
-	renamed     string // what the device calls itself now; empty: the same
+	renamed     string // the device's current name; empty if unchanged
 	bitmap      int64
-	login       uint64          // counts the user's logins with a tag
-	issued      int64           // when what signed it in was issued, in milliseconds; 0: nothing did
-	validAfter  int64           // the user's, when the session opened
+	login       uint64          // sequence number of this session's login with its tag
+	issued      int64           // issue time of the signature or token used to sign in, in milliseconds; 0 if none
+	validAfter  int64           // the user's ValidAfter time when the session opened
 	deviceLogin int64           // see [state.Devices.Login]
-	signer      cluster.KeyID   // of the master key that signed it in; 0: none had to
-	through     []cluster.KeyID // the master keys that signed the tokens that it came back with, where they count
-	linked      string          // the device that gets what the user is pushed; empty: none
+	signer      cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
+	through     []cluster.KeyID // the master keys that signed its reconnect tokens, if the app requires signed logins
+	linked      string          // the device that receives the user's push notifications; empty if none
 	willBody    []byte          // for a handover, because the user's shard does not return it
 	hasWill     bool
 	inRoom      bool
-	back        bool // the client says that it comes back
-	replaced    bool // another session has its tag
-	resumed     bool // which is of the same device
+	back        bool // the client opened the session as a reconnect
+	replaced    bool // another session has taken its tag
+	resumed     bool // that other session is on the same device
 	taken       lastLogin
 
-	// Where the client was when it opened: what came later is to be told. 0: it
-	// does not say.
+	// The times up to which the client had seen unread counts and patches when it opened the session. Later changes
+	// must be pushed. 0 if the client sent no time.
 	unreadSince int64
 	patchSince  int64
 }
 
-// lastLogin is the last login with the session's tag that its user's log has told of.
+// lastLogin is the latest login with the session's tag that has appeared in the user's log.
 type lastLogin struct {
 	number uint64
 	device string
@@ -95,25 +94,25 @@ func (c *client) door() *Door { return c.socket.door }
 
 func (c *client) host() Host { return c.socket.door.host }
 
-// tenant is the app, with its keys and settings.
+// tenant returns the session's app, with its keys and settings.
 func (c *client) tenant() *tenant { return c.socket.tenant.Load() }
 
-// now is a copy of what may change.
-func (c *client) now() session {
+// snapshot returns a copy of the session's mutable state.
+func (c *client) snapshot() session {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.state
 }
 
-// isDevice tells whether the session's device has a name, or had it.
+// isDevice reports whether name is the original or the current name of the session's device.
 func (s *session) isDevice(name string) bool {
 	return name != "" && (name == s.device || name == s.renamed)
 }
 
-// understands tells whether the client has set a bit of its bitmap.
-func (c *client) understands(bit int64) bool { return c.now().bitmap&bit != 0 }
+// supports reports whether the client has set a bit in its capability bitmap.
+func (c *client) supports(bit int64) bool { return c.snapshot().bitmap&bit != 0 }
 
-// change changes what a session knows of itself, and tells the node.
+// change applies f to the session's state, and reports the new state to the node.
 func (c *client) change(f func(*session)) {
 	c.mu.Lock()
 	f(&c.state)
@@ -124,15 +123,15 @@ func (c *client) change(f func(*session)) {
 	}
 }
 
-// addressOf is where the client of a connection is: an IP address.
+// addressOf returns the IP address of a connection's client.
 func addressOf(conn Conn) string {
-	host, _, _ := net.SplitHostPort(conn.RemoteAddr()) // empty if it is none
+	host, _, _ := net.SplitHostPort(conn.RemoteAddr()) // empty if the address cannot be parsed
 	return host
 }
 
-// session is what the node knows of the session.
+// session returns the description of the session that the node keeps.
 func (c *client) session() door.Session {
-	s := c.now()
+	s := c.snapshot()
 	return door.Session{App: c.app, User: c.user, Name: c.name, Tag: c.tag, Device: s.device, Address: addressOf(c.socket.conn), HasWill: s.hasWill, InRoom: s.inRoom, Replaced: s.replaced, Resumed: s.resumed, Doubt: c.revalidateLater, IsThere: c.isThere}
 }
 
@@ -156,27 +155,26 @@ func (c *client) answer(r *request, reply *leanpb.GenericCommand, err error) {
 	c.out.answer(c.socket, r.number, c.socket.reply(r.in, string(c.user), reply))
 }
 
-// send queues pushes in order, all or none. It returns false when there is no
-// room: then the session catches up once there is. With always they are queued
-// in any case. A session that has ended takes and drops everything.
+// send queues pushes in order, either all or none. It returns false if the queue is full, and the session then catches
+// up once there is space. If always is set, the queue limit is ignored. After the session has ended, send drops the
+// pushes and returns true.
 func (c *client) send(out []outgoing, always bool) bool {
 	return len(out) == 0 || c.out.send(c.socket, out, always)
 }
 
-// tell queues pushes of the session's own making as soon as there is room. It
-// returns false when the session has ended.
-func (c *client) tell(ctx context.Context, out ...outgoing) bool {
+// sendBlocking queues pushes that the session generated itself, waiting for space in the queue before each. It returns
+// false if the session has ended.
+func (c *client) sendBlocking(ctx context.Context, out ...outgoing) bool {
 	for i := range out {
-		if !c.socket.awaitRoom() || ctx.Err() != nil || !c.send(out[i:i+1], true) {
+		if !c.socket.awaitSpace() || ctx.Err() != nil || !c.send(out[i:i+1], true) {
 			return false
 		}
 	}
 	return !c.out.isClosed()
 }
 
-// finish ends the session: it is pushed nothing more, and follows nothing. Clean
-// tells that the client wished it. Only the first call does anything. It must
-// not be called with a lock of the edge held.
+// finish ends the session, which stops its pushes and subscriptions. The clean flag means that the client logged out.
+// Only the first call has an effect. The caller must not hold a lock of the edge.
 func (c *client) finish(clean bool) {
 	c.mu.Lock()
 	ended := c.ended

@@ -41,13 +41,13 @@ func (w *credentials) checkNames() error {
 		return errorf(CodeInvalidLogin, "the tag %v", wire.ValidID(w.tag))
 	}
 	if wire.ValidID(w.device) != nil {
-		w.device = "" // some send a token of a push service, which may be longer
+		w.device = "" // some clients send a push token, which can be too long for an ID
 	}
 	if wire.ValidID(w.renamed) != nil {
 		w.renamed = ""
 	}
-	if w.bitmap == unsaid && w.reconnect {
-		w.bitmap = usualBitmap
+	if w.bitmap == bitmapUnset && w.reconnect {
+		w.bitmap = defaultBitmap
 	}
 	return nil
 }

@@ -11,8 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// The codes of the dialect that this door gives, as errors and as the status
-// that a socket is closed with.
+// The LeanMessage codes that this frontend uses, both in errors and as the close status of a socket.
 const (
 	CodeAppNotAvailable      = 4100
 	CodeSignatureFailed      = 4102
@@ -71,7 +70,7 @@ const (
 	CodeSilenced             = 4563
 )
 
-// reasons are the names of the codes: clients show them and compare them.
+// reasons maps codes to their names. Clients display and compare these names.
 //
 //nolint:gochecknoglobals // a lookup table
 var reasons = map[int]string{
@@ -128,8 +127,8 @@ var reasons = map[int]string{
 	CodeBlacklistDisabled:    "BLACKLIST_FEATURE_DISABLED",
 	CodeBlacklistSignature:   "BLACKLIST_SIGNATURE_FAILED",
 	CodeBlockedByConv:        "BLOCKED_BY_CONV",
-	CodeSilencedListFull:     "SILIENCED_MEMBER_LIST_FULL", // so spelled by the clients
-	CodeSilenced:             "SILIENCED",                  // as well
+	CodeSilencedListFull:     "SILIENCED_MEMBER_LIST_FULL", // clients expect this misspelling
+	CodeSilenced:             "SILIENCED",                  // clients expect this misspelling
 }
 
 // Reason returns the name of a code.
@@ -140,14 +139,14 @@ func Reason(code int) string {
 	return fmt.Sprintf("ERROR_%d", code)
 }
 
-// Error is why a command is not done, as its client gets to know it.
+// Error is the failure of a command, in the form that is sent to the client.
 type Error struct {
 	Code    int
-	Reason  string // empty: the code's name
-	Detail  string // for people
-	AppCode *int32 // the app's own, of a hook
+	Reason  string // if empty, the code's name is used
+	Detail  string // human-readable text
+	AppCode *int32 // the app's own code, returned by a hook
 	AppMsg  string
-	Pids    []string // whom it is about
+	Pids    []string // the client IDs that the error applies to
 }
 
 func (e *Error) Error() string {
@@ -165,8 +164,7 @@ func (e *Error) reason() string {
 	return Reason(e.Code)
 }
 
-// encode is the error as it stands in a command, and in a list of those that
-// failed.
+// encode converts the error to the message used in an error command and in a list of failed members.
 func (e *Error) encode() *leanpb.ErrorCommand {
 	m := &leanpb.ErrorCommand{Code: new(int32(e.Code)), Reason: new(e.reason()), AppCode: e.AppCode, Pids: e.Pids}
 	if e.Detail != "" {
@@ -183,11 +181,11 @@ func errorf(code int, format string, args ...any) *Error {
 	return &Error{Code: code, Detail: fmt.Sprintf(format, args...)}
 }
 
-// codes says which code a group of commands gives a refusal. What it does not
-// list is answered by commonCodes.
+// codes maps refusals to the error codes of one group of commands. A refusal that is not listed falls back to
+// commonCodes.
 type codes map[kernel.Refusal]int
 
-// commonCodes is what refusals are for all commands.
+// commonCodes maps refusals to the default error codes of all commands.
 //
 //nolint:gochecknoglobals // a lookup table
 var commonCodes = codes{
@@ -203,7 +201,7 @@ var commonCodes = codes{
 	kernel.Backlogged: CodeInternalError,
 }
 
-// refused is the error for a refusal.
+// refused converts a refusal to an error for the client.
 func (t codes) refused(r kernel.Refusal, text string) *Error {
 	code, ok := t[r]
 	if !ok {
@@ -218,7 +216,7 @@ func (t codes) refused(r kernel.Refusal, text string) *Error {
 	return &Error{Code: code, Detail: text}
 }
 
-// failed is what a client gets to know of an error of the host.
+// failed converts an error from the host to an error for the client.
 func (t codes) failed(err error) *Error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e

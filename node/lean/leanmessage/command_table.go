@@ -8,7 +8,7 @@ const anyOp leanpb.OpType = -1
 // command is a row of the table. Exactly one of handle, start and onSocket is set.
 type command struct {
 	rate       rateClass
-	lookupRate rateClass // replaces rate when a query names the conversations it wants; 0: never
+	lookupRate rateClass // replaces rate when a query looks conversations up by ID; 0 if unused
 
 	handle handler
 	start  starter
@@ -34,7 +34,7 @@ func newCommandTable() commandTable {
 		{leanpb.CommandType_login, anyOp}:  {rate: rateFree, onSocket: (*socket).loginInstallation},
 		{leanpb.CommandType_logout, anyOp}: {rate: rateFree, onSocket: (*socket).logoutInstallation},
 
-		{session, leanpb.OpType_open}:    {rate: rateOther, onSocket: (*socket).open}, // rateReturn for a reconnect
+		{session, leanpb.OpType_open}:    {rate: rateOther, onSocket: (*socket).open}, // a reconnect counts as rateReconnect
 		{session, leanpb.OpType_close}:   {rate: rateFree, onSocket: (*socket).closeSession},
 		{session, leanpb.OpType_refresh}: {rate: rateOther, handle: refresh},
 		{session, leanpb.OpType_query}:   {rate: rateOther, handle: queryOnline},
@@ -51,12 +51,12 @@ func newCommandTable() commandTable {
 		{leanpb.CommandType_patch, leanpb.OpType_modify}: {rate: rateOther, handle: modify},
 
 		{conv, leanpb.OpType_start}:              {rate: rateOther, handle: startConversation},
-		{conv, leanpb.OpType_add}:                {rate: rateOther, handle: addMembers, turn: changes},
-		{conv, leanpb.OpType_remove}:             {rate: rateOther, handle: removeMembers, turn: changes},
-		{conv, leanpb.OpType_update}:             {rate: rateOther, handle: updateConversation, turn: changes},
+		{conv, leanpb.OpType_add}:                {rate: rateOther, handle: addMembers, turn: turnChange},
+		{conv, leanpb.OpType_remove}:             {rate: rateOther, handle: removeMembers, turn: turnChange},
+		{conv, leanpb.OpType_update}:             {rate: rateOther, handle: updateConversation, turn: turnChange},
 		{conv, leanpb.OpType_mute}:               {rate: rateOther, handle: muteConversation},
 		{conv, leanpb.OpType_unmute}:             {rate: rateOther, handle: unmuteConversation},
-		{conv, leanpb.OpType_query}:              {rate: rateOther, lookupRate: rateLookup, handle: queryConversations, large: true, turn: finds},
+		{conv, leanpb.OpType_query}:              {rate: rateOther, lookupRate: rateLookup, handle: queryConversations, large: true, turn: turnQuery},
 		{conv, leanpb.OpType_count}:              {rate: rateOther, handle: countMembers},
 		{conv, leanpb.OpType_members}:            {rate: rateOther, handle: listMembers},
 		{conv, leanpb.OpType_is_member}:          {rate: rateOther, handle: isMember},
@@ -73,10 +73,10 @@ func newCommandTable() commandTable {
 		{black, leanpb.OpType_check_block}: {rate: rateOther, handle: checkBlocked},
 
 		// Accepted and ignored.
-		{leanpb.CommandType_patch, leanpb.OpType_modified}: {rate: rateFree, start: nothing},
-		{cmd: leanpb.CommandType_data}:                     {rate: rateFree, start: nothing},
-		{cmd: leanpb.CommandType_goaway}:                   {rate: rateFree, start: nothing},
-		{cmd: leanpb.CommandType_presence}:                 {rate: rateFree, start: nothing},
+		{leanpb.CommandType_patch, leanpb.OpType_modified}: {rate: rateFree, start: ignore},
+		{cmd: leanpb.CommandType_data}:                     {rate: rateFree, start: ignore},
+		{cmd: leanpb.CommandType_goaway}:                   {rate: rateFree, start: ignore},
+		{cmd: leanpb.CommandType_presence}:                 {rate: rateFree, start: ignore},
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// shownID is a conversation's id as clients know it.
+// shownID converts a stored conversation ID to the cid that clients see.
 func shownID(id wire.ConversationID, preset state.Preset) string {
 	if service, isThread := state.ServiceOf(id); isThread {
 		return string(service)
@@ -21,8 +21,8 @@ func shownID(id wire.ConversationID, preset state.Preset) string {
 	return leandoc.ShownID(id, preset)
 }
 
-// storedID is the id of what clients call cid. It may be no valid id: what stands
-// behind services has no cid.
+// storedID converts a client's cid to the stored conversation ID. The result may be invalid. It is empty for service
+// threads and the broadcast log, which clients cannot address.
 func storedID(cid string) wire.ConversationID {
 	id, _ := leandoc.StoredID(cid)
 	if _, isThread := state.ServiceOf(id); isThread || id == state.BroadcastLog {
@@ -31,21 +31,21 @@ func storedID(cid string) wire.ConversationID {
 	return id
 }
 
-// isTemporary tells whether a cid is that of a temporary conversation.
+// isTemporary reports whether a cid belongs to a temporary conversation.
 func isTemporary(cid string) bool { return strings.HasPrefix(cid, leandoc.TemporaryPrefix) }
 
-// directFlags are what a push of a message says beside the message.
+// directFlags are the flags that accompany a pushed message.
 type directFlags struct {
 	transient bool
 	offline   bool // the message is replayed
-	hasMore   bool // and others will be
+	hasMore   bool // more replayed messages follow
 }
 
-// directBytes is about what a message takes beside its body and its conversation.
+// directBytes is the approximate encoded size of a message, excluding its body and conversation ID.
 const directBytes = 64
 
-// encodeDirect is a DirectCommand: what leanpb would make, without making one,
-// since a message is encoded for each conversation and sent to many sessions.
+// encodeDirect encodes a message as a DirectCommand. It produces the same bytes as leanpb without building the struct,
+// because it is on the delivery path of every message.
 func encodeDirect(m *state.Message, cid string, preset state.Preset, flags directFlags) []byte {
 	body, binary := ask.Shown(m)
 	b := make([]byte, 0, directBytes+len(body)+len(cid))
@@ -71,8 +71,8 @@ func encodeDirect(m *state.Message, cid string, preset state.Preset, flags direc
 	return appendNumber(b, 22, uint64(shownKind(preset)))
 }
 
-// appendDirectPush appends all of a push of a message but whom it is to: its
-// session's head says that.
+// appendDirectPush appends a message push without its recipient. Each session supplies the recipient in the head of the
+// frame.
 func appendDirectPush(b []byte, direct []byte, serverTime int64) []byte {
 	b = appendNumber(b, 1, uint64(leanpb.CommandType_direct))
 	b = appendNumber(b, 8, serviceConversations)
@@ -80,7 +80,7 @@ func appendDirectPush(b []byte, direct []byte, serverTime int64) []byte {
 	return protowire.AppendBytes(protowire.AppendTag(b, 104, protowire.BytesType), direct)
 }
 
-// appendPeer appends whom a push is to.
+// appendPeer appends the recipient of a push.
 func appendPeer(b []byte, user wire.UserID) []byte { return appendText(b, 4, string(user)) }
 
 func appendText(b []byte, field protowire.Number, s string) []byte {
@@ -91,7 +91,7 @@ func appendNumber(b []byte, field protowire.Number, n uint64) []byte {
 	return protowire.AppendVarint(protowire.AppendTag(b, field, protowire.VarintType), n)
 }
 
-// appendFlag appends a flag that is set. One that is not is absent.
+// appendFlag appends a boolean field if it is set, and omits it otherwise.
 func appendFlag(b []byte, field protowire.Number, set bool) []byte {
 	if !set {
 		return b
@@ -99,7 +99,7 @@ func appendFlag(b []byte, field protowire.Number, set bool) []byte {
 	return appendNumber(b, field, 1)
 }
 
-// logItem is a message of the history.
+// logItem converts a message to an item of a history reply.
 func logItem(m *ask.Message, preset state.Preset) *leanpb.LogItem {
 	item := &leanpb.LogItem{
 		From: new(string(m.From)), Timestamp: new(m.Sent()), MsgId: new(string(m.ID)),
@@ -113,19 +113,19 @@ func logItem(m *ask.Message, preset state.Preset) *leanpb.LogItem {
 	if m.MentionAll {
 		item.MentionAll = new(true)
 	}
-	item.AckAt, item.ReadAt, item.PatchTimestamp = known(m.AckAt), known(m.ReadAt), known(m.Edited)
+	item.AckAt, item.ReadAt, item.PatchTimestamp = optionalTime(m.AckAt), optionalTime(m.ReadAt), optionalTime(m.Edited)
 	return item
 }
 
-// known is a time that is absent unless it is known.
-func known(millis int64) *int64 {
+// optionalTime returns a pointer to millis, or nil if it is 0 (unknown).
+func optionalTime(millis int64) *int64 {
 	if millis == 0 {
 		return nil
 	}
 	return &millis
 }
 
-// names are users as the dialect writes them.
+// names converts user IDs to the protocol's strings.
 func names(users []wire.UserID) []string {
 	if len(users) == 0 {
 		return nil
@@ -137,7 +137,7 @@ func names(users []wire.UserID) []string {
 	return out
 }
 
-// patchItem is a message as it was changed.
+// patchItem converts an edited or recalled message to an item of a patch command.
 func patchItem(m *state.Message, cid string) *leanpb.PatchItem {
 	item := &leanpb.PatchItem{
 		Cid: new(cid), Mid: new(string(m.ID)), Timestamp: new(m.Sent()), From: new(string(m.From)),
@@ -151,9 +151,9 @@ func patchItem(m *state.Message, cid string) *leanpb.PatchItem {
 	return item
 }
 
-// unreadTuple is what is not read of a conversation, with its newest message.
-func unreadTuple(s *ask.State, most int) *leanpb.UnreadTuple {
-	n := int32(min(s.Unread, uint64(most)))
+// unreadTuple returns a conversation's unread count, capped at limit, with its newest message.
+func unreadTuple(s *ask.State, limit int) *leanpb.UnreadTuple {
+	n := int32(min(s.Unread, uint64(limit)))
 	tuple := &leanpb.UnreadTuple{
 		Cid: new(shownID(s.Conversation, s.Preset)), Unread: &n,
 		Mentioned: new(s.Mentioned && n > 0), ConvType: new(int32(shownKind(s.Preset))),
@@ -163,7 +163,7 @@ func unreadTuple(s *ask.State, most int) *leanpb.UnreadTuple {
 		return tuple
 	}
 	tuple.Mid, tuple.Timestamp, tuple.From = new(string(m.ID)), new(m.Sent()), new(string(m.From))
-	tuple.PatchTimestamp = known(m.Edited)
+	tuple.PatchTimestamp = optionalTime(m.Edited)
 	if body, binary := ask.Shown(m); binary {
 		tuple.BinaryMsg = body
 	} else {

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// countMembers counts a conversation's members, or who is in a chat room.
+// countMembers counts a conversation's members, or the users present in a chat room.
 func countMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	cid := in.GetConvMessage().GetCid()
 	id, err := conversationOf(cid)
@@ -37,7 +37,7 @@ func countMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*l
 	return convReply(leanpb.OpType_result, &leanpb.ConvCommand{Cid: new(cid), Count: new(int32(count))}), nil
 }
 
-// listMembers names some of who is in a chat room, or of a conversation's members.
+// listMembers returns a limited number of a conversation's members, or of the users present in a chat room.
 func listMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	id, err := conversationOf(m.GetCid())
@@ -74,7 +74,8 @@ func listMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*le
 	return convReply(leanpb.OpType_result, reply), nil
 }
 
-// mayListMembers refuses the members of a conversation to others where queries do.
+// mayListMembers returns an error if the user may not list a conversation's members. Non-members are refused wherever a
+// conversation query would hide the members from them.
 func (c *client) mayListMembers(ctx context.Context, id wire.ConversationID, page *ask.MemberPage) error {
 	open := page.Exposure == state.ExposureFull && !c.tenant().settings.Allow.PrivateQueries
 	if open || page.Preset == state.PresetRoom || page.Preset == state.PresetSystem {
@@ -90,10 +91,10 @@ func (c *client) mayListMembers(ctx context.Context, id wire.ConversationID, pag
 	}
 }
 
-// maxChecked is how many conversations one command asks about.
+// maxChecked is how many conversations one is_member command can name.
 const maxChecked = 1000
 
-// isMember tells of each conversation whether the client is in it.
+// isMember reports, for each given conversation, whether the user is a member.
 func isMember(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	cids := in.GetConvMessage().GetCids()
 	if cid := in.GetConvMessage().GetCid(); len(cids) == 0 && cid != "" {
@@ -102,10 +103,10 @@ func isMember(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanp
 	if len(cids) > maxChecked {
 		return nil, errorf(CodeConvQueryFailed, "%d conversations, want at most %d", len(cids), maxChecked)
 	}
-	in1 := make(map[string]bool, len(cids))
+	membership := make(map[string]bool, len(cids))
 	var roots []string
 	for _, cid := range cids {
-		in1[cid] = false
+		membership[cid] = false
 		if id, err := conversationOf(cid); err == nil {
 			roots = append(roots, string(id))
 		}
@@ -122,10 +123,10 @@ func isMember(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanp
 	}
 	for _, a := range answers {
 		for _, kind := range a.Kinds.Kinds {
-			in1[shownID(kind.Conversation, kind.Preset)] = kind.Role != state.RoleNone
+			membership[shownID(kind.Conversation, kind.Preset)] = kind.Role != state.RoleNone
 		}
 	}
-	results, err := json.Marshal(in1)
+	results, err := json.Marshal(membership)
 	if err != nil {
 		return nil, queryError(err)
 	}

@@ -16,7 +16,7 @@ import (
 type memberChange struct {
 	id    wire.ConversationID
 	users []wire.UserID
-	self  bool // it is about the client alone
+	self  bool // the session's user is the only one named
 }
 
 func (c *client) memberChange(ctx context.Context, m *leanpb.ConvCommand) (memberChange, error) {
@@ -24,7 +24,7 @@ func (c *client) memberChange(ctx context.Context, m *leanpb.ConvCommand) (membe
 	if err != nil {
 		return memberChange{}, err
 	}
-	c.socket.requests.moving(requestOf(ctx), id)
+	c.socket.requests.noteMembership(requestOf(ctx), id)
 	users, err := usersOf(m.GetM())
 	if err == nil && len(users) == 0 {
 		err = errorf(CodeConvUpdateFailed, "no client ids are named")
@@ -32,7 +32,7 @@ func (c *client) memberChange(ctx context.Context, m *leanpb.ConvCommand) (membe
 	return memberChange{id: id, users: users, self: len(users) == 1 && users[0] == c.user}, err
 }
 
-// addMembers adds members, or joins: a chat room, too.
+// addMembers adds members to a conversation. Users also join a conversation or enter a chat room with it.
 func addMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	change, err := c.memberChange(ctx, m)
@@ -57,19 +57,19 @@ func addMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*lea
 	}
 	reply, err := c.membersChanged(ctx, leanpb.OpType_added, &change, r, kernel.Exists)
 	if err == nil && change.self {
-		c.moves.came(change.id)
+		c.memberships.noteJoined(change.id)
 	}
 	return reply, err
 }
 
-// removeMembers removes members, or leaves: a chat room, too.
+// removeMembers removes members from a conversation. Users also leave a conversation or a chat room with it.
 func removeMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	change, err := c.memberChange(ctx, m)
 	if err != nil {
 		return nil, err
 	}
-	// Not all clients sign that they leave.
+	// Leaving needs no signature, because some clients do not sign it.
 	if c.tenant().settings.Sign.Conversation && !change.self {
 		action := leansign.Action{Verb: leansign.Kick, Conversation: m.GetCid(), Members: m.GetM()}
 		if err := c.checkSignature(ctx, action, convSignature(m), CodeConvSignatureFailed); err != nil {
@@ -94,8 +94,8 @@ func removeMembers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*
 	return c.membersChanged(ctx, leanpb.OpType_removed, &change, r, kernel.NotMember)
 }
 
-// resolveNotMember tells which of the two is no member when one was to be removed: it is
-// as good as done if it is the other one.
+// resolveNotMember interprets a NotMember refusal of the removal of a single user. The refusal can refer to the caller
+// or to the target. If the target is not a member, the removal counts as a success.
 func (c *client) resolveNotMember(ctx context.Context, change *memberChange, r kernel.Result) (kernel.Result, error) {
 	kind, err := c.kindOf(ctx, change.id)
 	if err != nil {
@@ -107,24 +107,23 @@ func (c *client) resolveNotMember(ctx context.Context, change *memberChange, r k
 	return r, nil
 }
 
-// membersChanged answers a change of members. Fine are refusals that are as good
-// as done.
+// membersChanged builds the reply to a change of members. The benign refusal counts as a success.
 func (c *client) membersChanged(
-	ctx context.Context, o leanpb.OpType, change *memberChange, r kernel.Result, fine kernel.Refusal,
+	ctx context.Context, o leanpb.OpType, change *memberChange, r kernel.Result, benign kernel.Refusal,
 ) (*leanpb.GenericCommand, error) {
 	switch {
 	case r.Refusal == kernel.None:
-	case len(change.users) == 1 && ofUser(r.Refusal):
+	case len(change.users) == 1 && isAboutTarget(r.Refusal):
 		r.Users = []kernel.UserResult{{User: change.users[0], Refusal: r.Refusal}}
 	default:
 		return nil, memberCodes.refused(r.Refusal, r.Text)
 	}
-	done := outcomeOf(change.users, r.Users, memberCodes, fine)
+	done := outcomeOf(change.users, r.Users, memberCodes, benign)
 	if err := c.outcomeError(change.users, done); err != nil {
 		return nil, err
 	}
 	if slices.Contains(done.allowed, string(c.user)) {
-		c.awaitOwnMove(ctx, ownMove{id: change.id, offset: r.Offset, in: o == leanpb.OpType_added}, &r)
+		c.awaitOwnMembership(ctx, membershipEvent{id: change.id, offset: r.Offset, joined: o == leanpb.OpType_added}, &r)
 	}
 	if r.Timestamp == 0 {
 		r.Timestamp = c.host().Millis()
@@ -134,9 +133,9 @@ func (c *client) membersChanged(
 	}), nil
 }
 
-// ofUser tells whether a refusal is about who was named, rather than about who
-// asks or about the conversation.
-func ofUser(r kernel.Refusal) bool {
+// isAboutTarget reports whether a refusal concerns the user that the command names, rather than the caller or the
+// conversation.
+func isAboutTarget(r kernel.Refusal) bool {
 	switch r {
 	case kernel.Blocked, kernel.Banned, kernel.NeedOwner:
 		return true

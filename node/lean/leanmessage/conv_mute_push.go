@@ -10,12 +10,12 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// muteConversation has a user get no more pushes of a conversation.
+// muteConversation turns off the user's push notifications for a conversation.
 func muteConversation(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.setMuted(ctx, in.GetConvMessage().GetCid(), false)
 }
 
-// unmuteConversation has him get them again.
+// unmuteConversation turns the user's push notifications for a conversation back on.
 func unmuteConversation(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.setMuted(ctx, in.GetConvMessage().GetCid(), true)
 }

@@ -13,10 +13,10 @@ import (
 )
 
 const (
-	defaultFound = 10 // conversations in a page of a query
+	defaultQueryLimit = 10 // conversations per page of results
 
-	flagCompact = 1 // without the members
-	flagLast    = 2 // with the last message
+	flagCompact = 1 // omit the members
+	flagLast    = 2 // include the last message
 )
 
 // queryConversations finds conversations.
@@ -24,8 +24,8 @@ func queryConversations(ctx context.Context, c *client, in *leanpb.GenericComman
 	m := in.GetConvMessage()
 	settings := &c.tenant().settings
 	s := door.Search{
-		App: c.app, User: c.user, Where: []byte(m.GetWhere().GetData()), Sort: m.GetSort(), Limit: defaultFound, Skip: int(m.GetSkip()),
-		Recent: c.moves.recently(), Now: c.host().Millis(), Private: settings.Allow.PrivateQueries, Compact: m.GetFlag()&flagCompact != 0, Last: m.GetFlag()&flagLast != 0,
+		App: c.app, User: c.user, Where: []byte(m.GetWhere().GetData()), Sort: m.GetSort(), Limit: defaultQueryLimit, Skip: int(m.GetSkip()),
+		Recent: c.memberships.recently(), Now: c.host().Millis(), Private: settings.Allow.PrivateQueries, Compact: m.GetFlag()&flagCompact != 0, Last: m.GetFlag()&flagLast != 0,
 	}
 	if m.Limit != nil {
 		s.Limit = min(int(m.GetLimit()), settings.Limit.ConversationPage)
@@ -56,14 +56,13 @@ func queryConversations(ctx context.Context, c *client, in *leanpb.GenericComman
 	return nil, queryError(err)
 }
 
-// isEmptyQuery tells whether a query asks for nothing in particular: then it is
-// about what the client is in.
+// isEmptyQuery reports whether a query has no conditions. Such a query returns the user's own conversations.
 func isEmptyQuery(where []byte) bool {
 	var conditions map[string]json.RawMessage
 	return len(where) == 0 || json.Unmarshal(where, &conditions) == nil && len(conditions) == 0
 }
 
-// queryError is what a client gets to know of an error of a query.
+// queryError converts the error of a conversation query to an error for the client.
 func queryError(err error) error {
 	e := &Error{Code: CodeConvQueryFailed, Detail: err.Error()}
 	if refused, ok := errors.AsType[*wire.Error](err); ok {

@@ -59,8 +59,8 @@ func updateMemberInfo(ctx context.Context, c *client, in *leanpb.GenericCommand)
 	return convReply(leanpb.OpType_member_info_updated, reply), nil
 }
 
-// checkManagerLimit refuses one manager more than a conversation may have.
-func (c *client) checkManagerLimit(ctx context.Context, id wire.ConversationID, most int) error {
+// checkManagerLimit returns an error if the conversation already has the maximum number of managers.
+func (c *client) checkManagerLimit(ctx context.Context, id wire.ConversationID, limit int) error {
 	a, err := c.host().Ask(ctx, c.app, c.user, string(id), &ask.Request{Members: &ask.Members{Conversation: id, Limit: wire.MaxPageEntries}})
 	if err != nil {
 		return memberCodes.failed(err)
@@ -71,7 +71,7 @@ func (c *client) checkManagerLimit(ctx context.Context, id wire.ConversationID, 
 			managers++
 		}
 	}
-	if managers >= most {
+	if managers >= limit {
 		return errorf(CodeMemberInRoleFull, "the conversation has %d managers", managers)
 	}
 	return nil

@@ -8,16 +8,17 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// checkSignature checks that the app's server allows what a client wants to do.
+// checkSignature verifies that the app's server has signed the client's action. A bad signature fails with the given
+// code.
 func (c *client) checkSignature(ctx context.Context, a leansign.Action, given leansign.Given, code int) error {
 	a.App, a.Client = string(c.app), string(c.user)
-	window := leansign.Window{Now: c.host().Millis(), After: c.now().validAfter}
+	window := leansign.Window{Now: c.host().Millis(), After: c.snapshot().validAfter}
 	err := tryKeys(ctx, c.socket, given.Signature, func(keys auth.Keys) error {
 		_, err := leansign.CheckAny(keys.MasterKeys(), a, given, window)
 		return err
 	})
 	switch {
-	case isOut(err):
+	case isRetryable(err):
 		return commonCodes.failed(err)
 	case err != nil:
 		return errorf(code, "%v", err)

@@ -13,11 +13,11 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// startConversation makes a conversation or, where only one can have its members,
-// finds it.
+// startConversation creates a conversation. For a unique or temporary conversation, it returns the existing one with
+// the same members, if there is one.
 func startConversation(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
-	c.socket.requests.moving(requestOf(ctx), "")
+	c.socket.requests.noteMembership(requestOf(ctx), "")
 	members, err := usersOf(m.GetM())
 	if err != nil {
 		return nil, err
@@ -47,7 +47,7 @@ func startConversation(ctx context.Context, c *client, in *leanpb.GenericCommand
 		return c.startUnique(ctx, create)
 	}
 	create.ID = c.newConversationID()
-	c.socket.requests.moving(requestOf(ctx), create.ID)
+	c.socket.requests.noteMembership(requestOf(ctx), create.ID)
 	r, err := c.host().Change(ctx, c.header(ctx), create)
 	if err != nil {
 		return nil, startError(err)
@@ -55,7 +55,7 @@ func startConversation(ctx context.Context, c *client, in *leanpb.GenericCommand
 	return c.startedReply(ctx, r, &leanpb.ConvCommand{})
 }
 
-// defaultRules are those of new conversations.
+// defaultRules returns the permission rules for new conversations.
 func (c *client) defaultRules() state.Rules {
 	if c.tenant().settings.Allow.Roles {
 		return state.RulesRoles
@@ -67,13 +67,13 @@ func (c *client) newConversationID() wire.ConversationID {
 	return wire.NewConversationID(c.host().Millis()/1000, rand.Uint64())
 }
 
-// startedReply answers with the conversation that was made or found.
+// startedReply builds the reply for a conversation that was created or found.
 func (c *client) startedReply(ctx context.Context, r kernel.Result, m *leanpb.ConvCommand) (*leanpb.GenericCommand, error) {
 	if r.Refusal != kernel.None {
 		return nil, startCodes.refused(r.Refusal, r.Text)
 	}
-	c.moves.came(r.Conversation)
-	c.awaitOwnMove(ctx, ownMove{id: r.Conversation, offset: r.Offset, in: true}, &r)
+	c.memberships.noteJoined(r.Conversation)
+	c.awaitOwnMembership(ctx, membershipEvent{id: r.Conversation, offset: r.Offset, joined: true}, &r)
 	if m.Cid == nil {
 		m.Cid = new(string(r.Conversation))
 	}
@@ -85,12 +85,12 @@ func (c *client) startedReply(ctx context.Context, r kernel.Result, m *leanpb.Co
 	return convReply(leanpb.OpType_started, m), nil
 }
 
-// startCodes are what refusals are for the start of a conversation.
+// startCodes maps refusals to error codes for starting a conversation.
 //
 //nolint:gochecknoglobals // a lookup table
 var startCodes = codes{
 	kernel.Limit: CodeConvFull, kernel.Invalid: CodeConvAPIFailed, kernel.Forbidden: CodeConvNotAllowed, kernel.Gone: CodeConvInternalError,
 }
 
-// startError is what a client gets to know of an error of a start.
+// startError converts a failure to start a conversation to an error for the client.
 func startError(err error) error { return startCodes.failed(err) }

@@ -11,12 +11,12 @@ import (
 )
 
 const (
-	defaultTTL = 24 * 60 * 60      // seconds that a temporary conversation lives
-	maxTTL     = 30 * 24 * 60 * 60 // at most
+	defaultTTL = 24 * 60 * 60      // default lifetime of a temporary conversation, in seconds
+	maxTTL     = 30 * 24 * 60 * 60 // maximum lifetime, in seconds
 )
 
-// startTemporary finds or makes the temporary conversation of exactly these
-// members: while it lives there is one.
+// startTemporary finds or creates the temporary conversation with exactly these members. A set of members has at most
+// one unexpired temporary conversation.
 func (c *client) startTemporary(ctx context.Context, m *leanpb.ConvCommand, create *state.CreateConversation) (*leanpb.GenericCommand, error) {
 	ttl := int64(m.GetTempConvTTL())
 	switch {
@@ -42,8 +42,8 @@ func (c *client) startTemporary(ctx context.Context, m *leanpb.ConvCommand, crea
 	})
 }
 
-// changeableConversation returns the id of the conversation that a command wants to change.
-// Temporary ones stay as they were made.
+// changeableConversation returns the ID of the conversation that a command changes. It fails for a temporary
+// conversation, which cannot be changed.
 func (c *client) changeableConversation(ctx context.Context, cid string) (wire.ConversationID, error) {
 	id, err := conversationOf(cid)
 	if err != nil || !isTemporary(cid) {
@@ -55,8 +55,7 @@ func (c *client) changeableConversation(ctx context.Context, cid string) (wire.C
 	return "", errorf(CodeConvReadOnly, "temporary conversations stay as they were made")
 }
 
-// expiredIfGone says of a temporary conversation that is not there that its time
-// is over.
+// expiredIfGone turns a "not found" error for a temporary conversation into an "expired" error.
 func expiredIfGone(cid string, err error) error {
 	if e, ok := errors.AsType[*Error](err); ok && e.Code == CodeConvNotFound && isTemporary(cid) {
 		return errorf(CodeTempConvExpired, "its time is over")

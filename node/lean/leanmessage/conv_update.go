@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// updateCodes are what refusals are for changes of a conversation.
+// updateCodes maps refusals to error codes for updating a conversation.
 //
 //nolint:gochecknoglobals // a lookup table
 var updateCodes = codes{
@@ -38,11 +38,11 @@ func updateConversation(ctx context.Context, c *client, in *leanpb.GenericComman
 	}
 	if err != nil {
 		if _, gone := c.kindOf(ctx, id); gone != nil {
-			return nil, gone // that is what the client wants to know first
+			return nil, gone // a missing conversation takes precedence over an invalid update
 		}
 		return nil, errorf(CodeConvUpdateFailed, "%v", err)
 	}
-	c.socket.requests.renaming(requestOf(ctx))
+	c.socket.requests.noteUpdate(requestOf(ctx))
 	r, err := c.host().Change(ctx, c.header(ctx), update)
 	if err != nil {
 		return nil, updateCodes.failed(err)
@@ -50,7 +50,7 @@ func updateConversation(ctx context.Context, c *client, in *leanpb.GenericComman
 	if r.Refusal != kernel.None {
 		return nil, updateCodes.refused(r.Refusal, r.Text)
 	}
-	c.feed.own(id, r.Offset)
+	c.feed.markOwn(id, r.Offset)
 	changed := leandoc.Whole(sent, r.Data)
 	if len(changed) == 0 {
 		changed = []byte("{}")

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// memberCodes are what refusals are for commands about members.
+// memberCodes maps refusals to error codes for commands about members.
 //
 //nolint:gochecknoglobals // a lookup table
 var memberCodes = codes{
@@ -25,7 +25,7 @@ var memberCodes = codes{
 	kernel.MuteListFull:  CodeSilencedListFull,
 }
 
-// convReply begins a reply about a conversation.
+// convReply wraps m in a reply to a conversation command.
 func convReply(o leanpb.OpType, m *leanpb.ConvCommand) *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_conv.Enum(), Op: o.Enum(), ConvMessage: m}
 }
@@ -43,10 +43,11 @@ func conversationOf(cid string) (wire.ConversationID, error) {
 	return id, nil
 }
 
-// errNoConversation is also the answer about a private conversation, to a user who is not in it.
+// errNoConversation returns the error for a missing conversation. A non-member gets the same error for a private
+// conversation.
 func errNoConversation() error { return errorf(CodeConvNotFound, "there is no such conversation") }
 
-// kindOf asks what a conversation is, and where the user stands in it.
+// kindOf queries a conversation's kind and the user's role in it.
 func (c *client) kindOf(ctx context.Context, id wire.ConversationID) (ask.Kind, error) {
 	a, err := c.host().Ask(ctx, c.app, c.user, string(id), &ask.Request{Kinds: &ask.Kinds{Of: []wire.ConversationID{id}}})
 	if err != nil {
@@ -56,7 +57,7 @@ func (c *client) kindOf(ctx context.Context, id wire.ConversationID) (ask.Kind, 
 		return ask.Kind{}, errNoConversation()
 	}
 	kind := a.Kinds.Kinds[0]
-	// Its shard's time goes on only with what is done there.
+	// Check the expiry here too, because a shard's clock advances only when it applies commands.
 	if kind.Expires != 0 && c.host().Millis() >= kind.Expires {
 		return ask.Kind{}, errorf(CodeConvNotFound, "its time is over")
 	}
@@ -66,7 +67,7 @@ func (c *client) kindOf(ctx context.Context, id wire.ConversationID) (ask.Kind, 
 // maxNamed is how many users one command can name.
 const maxNamed = wire.MaxMembersAdded
 
-// usersOf returns the users that a command names, each once.
+// usersOf validates the users that a command names, and returns them without duplicates.
 func usersOf(pids []string) ([]wire.UserID, error) {
 	var users []wire.UserID
 	for _, pid := range pids {
@@ -83,20 +84,20 @@ func usersOf(pids []string) ([]wire.UserID, error) {
 	return users, nil
 }
 
-// outcome is what a command about several users has come to.
+// outcome is the per-user result of a command that names several users.
 type outcome struct {
 	allowed []string
 	failed  []*leanpb.ErrorCommand
 }
 
-// outcomeOf tells those for whom a command was done from those for whom it was
-// not, by the reason. Fine are refusals that are as good as done.
-func outcomeOf(users []wire.UserID, refused []kernel.UserResult, t codes, fine kernel.Refusal) outcome {
+// outcomeOf splits users into successes and failures, and groups the failures by error code. The benign refusal counts
+// as a success.
+func outcomeOf(users []wire.UserID, refused []kernel.UserResult, t codes, benign kernel.Refusal) outcome {
 	var o outcome
 	byCode := map[int]*leanpb.ErrorCommand{}
 	for _, u := range users {
 		i := slices.IndexFunc(refused, func(r kernel.UserResult) bool { return r.User == u })
-		if i < 0 || refused[i].Refusal == kernel.None || refused[i].Refusal == fine {
+		if i < 0 || refused[i].Refusal == kernel.None || refused[i].Refusal == benign {
 			o.allowed = append(o.allowed, string(u))
 			continue
 		}
@@ -111,19 +112,20 @@ func outcomeOf(users []wire.UserID, refused []kernel.UserResult, t codes, fine k
 	return o
 }
 
-// outcomeError returns the error for a client that knows no partial failures, or when
-// the only user of the command is the client itself; nil: the lists say it.
+// outcomeError returns an error if the command failed for every user, and either the client does not support partial
+// failures or its own user was the only one named. Otherwise it returns nil, and the reply lists the result for each
+// user.
 func (c *client) outcomeError(users []wire.UserID, o outcome) error {
 	if len(o.failed) == 0 || len(o.allowed) > 0 {
 		return nil
 	}
 	self := len(users) == 1 && users[0] == c.user
-	if !self && c.understands(bitPartialFailure) {
+	if !self && c.supports(bitPartialFailure) {
 		return nil
 	}
 	first := o.failed[0]
 	return &Error{Code: int(first.GetCode()), Reason: first.GetReason(), Detail: first.GetDetail(), Pids: first.GetPids()}
 }
 
-// isoTime writes a time as the dialect does.
+// isoTime formats a time in the protocol's ISO 8601 form.
 func isoTime(millis int64) *string { return new(leandoc.Time(millis)) }

@@ -13,16 +13,16 @@ import (
 
 // Logins records on which devices users are signed in.
 type Logins interface {
-	// RecordLogin records a sign-in, unless the known devices have it already. A refusal is in the result.
+	// RecordLogin records a sign-in, unless known already contains it. A refusal is returned in the result.
 	RecordLogin(ctx context.Context, app wire.AppID, known *state.Devices, login *state.SignInDevice) (kernel.Result, error)
 	// EndLogin records the logout of a session. The login lasts while its device has another session.
 	EndLogin(ctx context.Context, app wire.AppID, session string, logout *state.SignOutDevice) error
 }
 
-// maxPushIDBytes bounds the push token that is recorded with a device. Apple's have up to 200 digits.
+// maxPushIDBytes bounds the push token that is recorded with a device. Apple's tokens have up to 200 digits.
 const maxPushIDBytes = 256
 
-// recordLogin notes the session's device among the user's.
+// recordLogin adds the session's device to the user's list of devices.
 func (c *client) recordLogin(ctx context.Context, who credentials, devices *state.Devices, m *leanpb.SessionCommand) error {
 	logins := c.door().opts.Logins
 	if logins == nil {
@@ -32,7 +32,7 @@ func (c *client) recordLogin(ctx context.Context, who credentials, devices *stat
 	if len(info.PushID) > maxPushIDBytes {
 		info.PushID = ""
 	}
-	if known := devices.Find(who.device); known != nil { // a client that comes back does not repeat everything
+	if known := devices.Find(who.device); known != nil { // a reconnecting client omits some fields
 		info.PushID = cmp.Or(info.PushID, known.PushID)
 		if info.Agent == "" {
 			info.Platform, info.Agent = known.Platform, known.Agent
@@ -43,7 +43,7 @@ func (c *client) recordLogin(ctx context.Context, who credentials, devices *stat
 	case err != nil:
 		return err
 	case result.Refusal == kernel.SignedOut:
-		return who.voided()
+		return who.revokedError()
 	case result.Refusal != kernel.None:
 		return sessionCodes.refused(result.Refusal, result.Text)
 	default:
@@ -51,9 +51,10 @@ func (c *client) recordLogin(ctx context.Context, who credentials, devices *stat
 	}
 }
 
-// logOutDevice ends the login of the session's device, and unsubscribes its installation from the user's pushes.
+// logOutDevice ends the login of the session's device, and unsubscribes its installation from the user's push
+// notifications.
 func (c *client) logOutDevice(ctx context.Context) error {
-	now := c.now()
+	now := c.snapshot()
 	if logins := c.door().opts.Logins; logins != nil {
 		if err := logins.EndLogin(ctx, c.app, c.name, &state.SignOutDevice{User: c.user, Device: now.device, Login: now.deviceLogin}); err != nil {
 			return err
@@ -70,7 +71,7 @@ func (s *session) loginEnded(held *state.Sessions) wire.EndReason {
 	return held.Logins().Revokes(state.Credential{Device: s.device, Login: s.deviceLogin})
 }
 
-// endCode returns the code for a login that has ended. SDKs do not reconnect after either.
+// endCode returns the error code for a login that has ended. SDKs do not reconnect after either code.
 func endCode(reason wire.EndReason) int {
 	if reason == wire.EndTagTaken || reason == wire.EndDeviceLimit {
 		return CodeSessionConflict

@@ -12,8 +12,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// op names a command: what it is about, and what it wants. The op of those
-// without one is 0.
+// op identifies a command by its type and operation. The operation is 0 if the command has none.
 type op struct {
 	cmd leanpb.CommandType
 	op  leanpb.OpType
@@ -24,7 +23,7 @@ type op struct {
 //nolint:gochecknoglobals // a constant
 var opOpen = op{leanpb.CommandType_session, leanpb.OpType_open}
 
-// noCommand is the cmd of a command that has none, which is not the zero one.
+// noCommand stands for a missing cmd field. Zero cannot, because it is a valid command type.
 const noCommand leanpb.CommandType = -1
 
 func opOf(in *leanpb.GenericCommand) op {
@@ -32,22 +31,20 @@ func opOf(in *leanpb.GenericCommand) op {
 	if o.cmd = noCommand; in.Cmd != nil {
 		o.cmd = in.GetCmd()
 	}
-	if in.Op != nil { // absent, it would read as the first one
+	if in.Op != nil { // GetOp would return the first enum value for a missing field
 		o.op = in.GetOp()
 	}
 	return o
 }
 
-// handler does a command in a goroutine of its own. The reply has its cmd, op
-// and payload; nil: there is none.
+// handler runs a command in its own goroutine. It returns a reply with cmd, op and payload set, or nil for no reply.
 type handler func(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error)
 
-// starter begins a command on the reading goroutine: it does not block. done is
-// called once, from any goroutine.
+// starter starts a command on the reading goroutine, so it must not block. It calls done once, from any goroutine.
 type starter func(ctx context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error))
 
-// request is one command of a client that is being done. Its number is its
-// session's, and the origin's of what it changes.
+// request is a client's command that is in flight. Its number orders the session's pushes, and appears in the origin of
+// the changes that it makes.
 type request struct {
 	number uint64
 	in     *leanpb.GenericCommand
@@ -59,7 +56,7 @@ func withRequest(ctx context.Context, r *request) context.Context {
 	return context.WithValue(ctx, requestKey{}, r)
 }
 
-// requestOf returns the number of the request that ctx is of; 0: of none.
+// requestOf returns the number of the request that ctx belongs to, or 0 if there is none.
 func requestOf(ctx context.Context) uint64 {
 	if r, ok := ctx.Value(requestKey{}).(*request); ok {
 		return r.number
@@ -67,34 +64,33 @@ func requestOf(ctx context.Context) uint64 {
 	return 0
 }
 
-// origin says that a change comes from this session, and from the request that
-// ctx is of.
+// origin returns the origin that attributes a change to this session and to the request in ctx.
 func (c *client) origin(ctx context.Context) kernel.Origin {
 	return kernel.Origin{Node: string(c.host().Self()), Session: c.id, Request: requestOf(ctx)}
 }
 
-// header is the header of a change that the session asks for: its token is of
-// this try alone, so that the node may ask again.
+// header returns the header for a change that the session submits. Each call generates a new idempotency key, which
+// lets the node retry the change safely.
 func (c *client) header(ctx context.Context) kernel.Header {
 	return kernel.Header{App: c.app, Actor: c.user, Origin: c.origin(ctx), Token: kernel.Token{Random: rand.Text()}}
 }
 
-// dispatch does a command for a session. It blocks while too many are being
-// done, or the node is overloaded.
+// dispatch runs a command for a session. It blocks while the socket has too many commands in flight, or while the node
+// is overloaded.
 func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 	rate := todo.rateOf(in)
 	e := c.checkLimits(rate, in)
 	if e == nil {
-		e = s.tooMany(c.user, rate)
+		e = s.checkRate(c.user, rate)
 	}
 	if e != nil {
 		s.refuse(in, e)
 		return
 	}
-	s.places <- struct{}{}
+	s.slots <- struct{}{}
 	permit, e := s.awaitAdmission(c, rate, in)
 	if e != nil {
-		<-s.places
+		<-s.slots
 		s.refuse(in, e)
 		return
 	}
@@ -105,24 +101,24 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 		s.requests.note(r.number, func(p *pending) { p.turn = todo.turn })
 	}
 	ctx, cancel := context.WithTimeout(withRequest(c.life, r), s.door.opts.RequestTimeout)
-	var once atomic.Bool // a command that has panicked may have been answered before
+	var once atomic.Bool // a command may have been answered before it panicked
 	done := func(reply *leanpb.GenericCommand, err error) {
 		if once.Swap(true) {
 			return
 		}
 		cancel()
 		permit.Release()
-		<-s.places
+		<-s.slots
 		c.answer(r, reply, err)
 		c.tasks.Done()
 	}
 	if todo.start != nil {
-		defer s.mend(done)
+		defer s.recoverPanic(done)
 		todo.start(ctx, c, in, done)
 		return
 	}
 	c.host().Go(func(context.Context) {
-		defer s.mend(done)
+		defer s.recoverPanic(done)
 		if todo.turn != 0 {
 			s.requests.awaitTurn(ctx, r.number)
 		}
@@ -134,9 +130,9 @@ func (s *socket) dispatch(c *client, todo command, in *leanpb.GenericCommand) {
 	})
 }
 
-// mend answers a command that a mistake of ours has ended, and closes the socket:
-// what a client sends must not end the node. It is to be deferred.
-func (s *socket) mend(done func(*leanpb.GenericCommand, error)) {
+// recoverPanic recovers from a panic in a command, closes the socket, and fails the command. A client's input must
+// never crash the node. Call it with defer.
+func (s *socket) recoverPanic(done func(*leanpb.GenericCommand, error)) {
 	fault := recover()
 	if fault == nil {
 		return
@@ -147,7 +143,7 @@ func (s *socket) mend(done func(*leanpb.GenericCommand, error)) {
 	done(nil, &Error{Code: CodeInternalError})
 }
 
-// fillPayload makes a payload that is absent an empty one.
+// fillPayload replaces a missing payload with an empty one.
 func fillPayload(in *leanpb.GenericCommand) {
 	switch in.GetCmd() {
 	case leanpb.CommandType_session:
@@ -177,9 +173,9 @@ func orEmpty[M any](m *M) *M {
 	return m
 }
 
-// answersWithout tells the commands that are answered also when they have no i:
-// some clients come back and ping so.
-func answersWithout(in *leanpb.GenericCommand) bool {
+// answersWithoutID reports whether a command gets a reply even if it has no request ID (the field i). Some clients
+// reconnect and ping without one.
+func answersWithoutID(in *leanpb.GenericCommand) bool {
 	switch o := opOf(in); o.cmd {
 	case leanpb.CommandType_echo, leanpb.CommandType_login:
 		return true
@@ -188,9 +184,9 @@ func answersWithout(in *leanpb.GenericCommand) bool {
 	}
 }
 
-// reply completes and encodes the reply to a command; nil: there is none.
+// reply completes and encodes the reply to a command. It returns nil if no reply is due.
 func (s *socket) reply(in *leanpb.GenericCommand, peer string, out *leanpb.GenericCommand) []byte {
-	if out == nil || in.I == nil && !answersWithout(in) {
+	if out == nil || in.I == nil && !answersWithoutID(in) {
 		return nil
 	}
 	out.I = in.I
@@ -204,7 +200,7 @@ func (s *socket) reply(in *leanpb.GenericCommand, peer string, out *leanpb.Gener
 	return encode(out)
 }
 
-// refuse answers a command with an error, for the session it names or means.
+// refuse answers a command with an error, addressed to the session that the command names or defaults to.
 func (s *socket) refuse(in *leanpb.GenericCommand, e *Error) {
 	peer := in.GetPeerId()
 	if c := s.sessionOf(in); peer == "" && c != nil && opOf(in) != opOpen {
@@ -217,14 +213,14 @@ func errorCommand(e *Error) *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_error.Enum(), ErrorMessage: e.encode()}
 }
 
-// The services that a command can be of.
+// The values of a command's service field.
 const (
 	servicePush          = 0
 	serviceLiveQuery     = 1
 	serviceConversations = 2
 )
 
-// encode never fails: the door sets what is required.
+// encode marshals a command. It does not fail in practice, because the frontend sets all required fields.
 func encode(m *leanpb.GenericCommand) []byte {
 	b, err := proto.MarshalOptions{AllowPartial: true}.Marshal(m)
 	if err != nil {

@@ -2,40 +2,34 @@
 // (LeanMessage) over WebSocket. It turns the clients' commands into commands,
 // queries and subscriptions of its [Host].
 //
-// A socket carries the sessions of one app, one for each client id. Its reading
-// goroutine is [Door.Serve]; writing has a goroutine only while there is
-// something to write. A client is one session: it is the sink of what it
-// follows, and its user, app and settings are the session's and never a field of
-// a command.
+// A socket carries the sessions of one app, one for each client ID. Its reading goroutine runs [Door.Serve]. A writing
+// goroutine exists only while there is something to write. A client is one session, and is the sink of the logs that
+// the session subscribes to. The user, app and settings always come from the session, never from a field of a command.
 //
 // The table in command_table.go gives each cmd and op its rate class and its
 // handler. Commands that need no open session are methods of the socket. The
 // others are of two kinds:
 //
-//   - a handler is called in a goroutine of its own, with a context that ends
-//     after Options.RequestTimeout, and returns the reply's cmd, op and payload;
-//   - a starter is called on the reading goroutine, so commands of its kind start
-//     in the order in which they came. It must not block, and calls done once,
-//     from any goroutine, with the reply.
+//   - A handler is called in its own goroutine, with a context that ends after Options.RequestTimeout. It returns the
+//     reply's cmd, op and payload.
+//   - A starter is called on the reading goroutine, so these commands start in the order in which they arrived. It must
+//     not block. It calls done once, from any goroutine, with the reply.
 //
-// Dispatch adds i, peerId, service and serverTs to the reply. A nil reply is
-// none; an error becomes the command "error" by codes.go. A command that came
-// without i is answered only if it is session/open, echo or login.
+// Dispatch adds i (the request ID), peerId, service and serverTs to the reply. A nil reply sends nothing. An error
+// becomes an "error" command, using the codes in codes.go. A command without i is answered only if it is session/open,
+// echo or login.
 //
-// What a session is pushed comes from translators, found by the kind of a log
-// entry in one map for each group: they say which frames an entry is for this
-// session, and whether a request of this session caused it. A translator is
-// called with a lock of the edge held: it encodes and returns.
+// Translators turn log entries into pushes. They are looked up by entry kind, and each group of features has its own
+// map of them. A translator returns the frames that one session gets for an entry, each marked with the request that
+// caused it, if any. It is called with a lock of the edge held, so it must not block.
 //
-// What always holds:
+// Invariants:
 //
-//   - The reply to a request is queued before any push that the request caused,
-//     and pushes stay in order: what comes after a push that waits waits too.
-//     "opened" comes before every push of its session.
-//   - One i is answered at most once. What the server says by itself has none.
-//   - What is queued for a socket is bounded: who does not read is not read from,
-//     a push that does not fit is refused to the edge, which says "behind" once
-//     there is room, and who takes nothing for Options.WriteTimeout is closed.
-//   - The door remembers nothing that the cluster must not lose: a session that
-//     comes back, to any node, with its token is the same.
+//   - The reply to a request is queued before any push that the request caused. Pushes stay in order, so a held push
+//     also holds back later ones. The "opened" reply precedes every push of its session.
+//   - Each request ID is answered at most once. Frames that the server initiates have no request ID.
+//   - A socket's send queue is bounded. While it is full, the frontend stops reading commands and rejects pushes from
+//     the edge. Once there is space, the edge reports that the session is behind. A client that reads nothing for
+//     Options.WriteTimeout is disconnected.
+//   - The frontend holds no durable state. A client can resume its session on any node with its session token.
 package leanmessage

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// awaitOwnRequests waits while entries that were read from a log may come from the socket's
-// own requests: they are of one of its users, and answers are on their way.
-// Afterwards it is known which ones are the session's.
+// awaitOwnRequests waits for the socket's pending requests if they may have created any of the entries, which is the
+// case when an entry's author has a session on this socket. Entries read from a log have no origin, so only the
+// responses show which of them are the session's own.
 func (c *client) awaitOwnRequests(ctx context.Context, l *followed, entries []*state.Entry) {
 	maybe := func(e *state.Entry) bool {
 		by := authorOf(e)
@@ -21,7 +21,8 @@ func (c *client) awaitOwnRequests(ctx context.Context, l *followed, entries []*s
 	}
 }
 
-// authorOf is who has made an entry that its session learns of by the answer.
+// authorOf returns the author of a message, edit, recall or update. The author's session learns of these entries from
+// its reply. For other entries it returns an empty ID.
 func authorOf(e *state.Entry) wire.UserID {
 	switch {
 	case e.Kind == state.EntryMessage && e.Message != nil:
@@ -33,13 +34,13 @@ func authorOf(e *state.Entry) wire.UserID {
 	}
 }
 
-// isChange tells the entries that give something a new value.
+// isChange reports whether an entry of this kind overwrites an earlier value.
 func isChange(k state.EntryKind) bool {
 	return k == state.EntryEdited || k == state.EntryRecalled || k == state.EntryUpdated
 }
 
-// isOwnEntry tells whether an entry is a message of this session, or a change that it has
-// made: it was told in the reply.
+// isOwnEntry reports whether an entry is a message or a change that this session made. The client has learned of such
+// an entry from the reply.
 func (c *client) isOwnEntry(id wire.ConversationID, e *state.Entry) bool {
 	if e.Kind != state.EntryMessage && !isChange(e.Kind) {
 		return false
@@ -47,10 +48,12 @@ func (c *client) isOwnEntry(id wire.ConversationID, e *state.Entry) bool {
 	return c.isFrom(e.Origin) || e.Origin.Node == "" && c.feed.isOwn(id, e.Offset) || slices.Contains(c.feed.inherited[id], e.Offset)
 }
 
-// skipsEntry tells whether the session is not pushed an entry because it is its own. Of
-// its own changes it is pushed those of which the answer has overtaken a change by
-// somebody else: the client has that for the newer one now. Nor is it pushed old messages
-// that are brought in from elsewhere: they are in the history.
+// skipsEntry reports whether an entry must not be pushed to the session. It skips imported messages, which appear only
+// in the history, and the session's own entries.
+//
+// There is one exception. If the reply to the session's own change overtook the push of an older change by somebody
+// else, the client now takes the older value for the current one. The session's own change is then pushed too, to
+// correct that.
 func (c *client) skipsEntry(l *followed, id wire.ConversationID, e *state.Entry) bool {
 	if e.Kind == state.EntryMessage && e.Message != nil && e.Message.Brought != 0 {
 		return true

@@ -19,7 +19,7 @@ import (
 // maxPatches is how many messages one command may change.
 const maxPatches = 20
 
-// patchCodes is what refusals are for changes of messages.
+// patchCodes maps refusals to error codes for editing and recalling messages.
 //
 //nolint:gochecknoglobals // a lookup table
 var patchCodes = codes{
@@ -34,7 +34,7 @@ func modify(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.
 	if len(patches) == 0 || len(patches) > maxPatches {
 		return nil, errorf(CodeMessageNotFound, "%d messages to change, want 1 to %d", len(patches), maxPatches)
 	}
-	// What is allowed is asked for anew: a socket may be open for days.
+	// Reload the app's settings, because a socket may stay open for days.
 	app, ok, err := c.host().App(ctx, c.app)
 	if err != nil || !ok {
 		return nil, errorf(CodeInternalError, "the app is not known")
@@ -54,7 +54,7 @@ func modify(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.
 	}, nil
 }
 
-// patchMessage changes one message, and returns when.
+// patchMessage edits or recalls one message, and returns the time of the change.
 func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow door.AllowSettings) (at int64, err error) {
 	var act *gate.Act
 	id := c.threadOrSelf(storedID(p.GetCid()))
@@ -80,7 +80,7 @@ func (c *client) patchMessage(ctx context.Context, p *leanpb.PatchItem, allow do
 	case r.Refusal != kernel.None:
 		return 0, patchCodes.refused(r.Refusal, r.Text)
 	}
-	c.feed.own(id, r.Offset)
+	c.feed.markOwn(id, r.Offset)
 	if act != nil && act.Change != nil {
 		c.pushRewritten(ctx, act, p.GetCid(), p.GetTimestamp(), r.Timestamp)
 	}
@@ -96,13 +96,14 @@ func checkPatch(id wire.ConversationID, p *leanpb.PatchItem, allow door.AllowSet
 		return errorf(CodeEditDisabled, "the app does not edit messages: see the setting leanmessage.edit")
 	case wire.ValidID(string(id)) != nil:
 		return errorf(CodeInvalidTarget, "the conversation's id is none")
-	case wire.ValidID(p.GetMid()) != nil || !isAt(id, p):
+	case wire.ValidID(p.GetMid()) != nil || !matchesTimestamp(id, p):
 		return errorf(CodeMessageNotFound, "no message has this id and time")
 	}
 	return nil
 }
 
-// dropNewFiles leaves an edit only those uploaded and merged files that its message has, as it has them.
+// dropNewFiles removes uploaded and merged files from an edit, unless the original message has the same files
+// unchanged.
 func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *leanpb.PatchItem) error {
 	body := []byte(p.GetData())
 	if len(protocol.FileIDs("", body)) == 0 {
@@ -114,7 +115,7 @@ func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *le
 	}
 	var kept []*pb.Element
 	for _, m := range a.History.Messages {
-		if !m.Streaming() { // nobody has checked the files in a stream's text, and it may end before the edit
+		if !m.Streaming() { // files in a stream's text are unchecked, and the stream may end before the edit applies
 			kept = protocol.Elements(state.ShownType(m.ContentType), m.Body)
 		}
 	}
@@ -122,22 +123,22 @@ func (c *client) dropNewFiles(ctx context.Context, id wire.ConversationID, p *le
 	return nil
 }
 
-// isAt tells whether the id is that of a message of the item's time, as far as
-// the id says: one that was imported says nothing.
-func isAt(id wire.ConversationID, p *leanpb.PatchItem) bool {
+// matchesTimestamp reports whether the item's message ID is consistent with its timestamp. The ID of an imported
+// message encodes no time, so it always matches.
+func matchesTimestamp(id wire.ConversationID, p *leanpb.PatchItem) bool {
 	seq, ok := wire.MessageID(p.GetMid()).Seq(id)
 	return !ok || p.Timestamp == nil || wire.NewMessageID(id, p.GetTimestamp(), seq) == wire.MessageID(p.GetMid())
 }
 
-// patchCommand is the command that changes a message. Some clients put bytes where a
-// text belongs.
+// patchCommand builds the command that edits or recalls a message. Some clients put binary data in the text field, so
+// invalid UTF-8 is stored as binary content.
 func (c *client) patchCommand(id wire.ConversationID, p *leanpb.PatchItem) (kernel.Command, *Error) {
 	if p.GetRecall() {
 		return &state.RecallMessage{Conversation: id, ID: wire.MessageID(p.GetMid())}, nil
 	}
 	edit := &state.EditMessage{
 		Conversation: id, ID: wire.MessageID(p.GetMid()), Body: []byte(p.GetData()),
-		Mentions: mentioned(p.GetMentionPids()), MentionAll: p.GetMentionAll(),
+		Mentions: validUsers(p.GetMentionPids()), MentionAll: p.GetMentionAll(),
 	}
 	switch {
 	case p.BinaryMsg != nil:
@@ -151,10 +152,10 @@ func (c *client) patchCommand(id wire.ConversationID, p *leanpb.PatchItem) (kern
 	return edit, nil
 }
 
-// pushPatch tells of a message that was changed.
+// pushPatch returns the push for a message that was edited or recalled, or has disappeared.
 func pushPatch(c *client, b *tail.Batch, e *state.Entry) []outgoing {
-	if e.Message == nil || !c.understands(bitPatch) || b.Log.Conversation == state.BroadcastLog {
-		return nil // broadcasts are changed for those who have not got them
+	if e.Message == nil || !c.supports(bitPatch) || b.Log.Conversation == state.BroadcastLog {
+		return nil // a change to a broadcast affects only users who have not received it yet
 	}
 	body := sharedPush(b, e, func() []byte {
 		return encode(patchPush(e.Message, shownID(b.Log.Conversation, c.presetOf(b.Log.Conversation)), c.host().Millis()))
@@ -162,7 +163,7 @@ func pushPatch(c *client, b *tail.Batch, e *state.Entry) []outgoing {
 	return []outgoing{{head: c.peer, body: body}}
 }
 
-// patchPush is a push of one changed message, but for whom it is to.
+// patchPush builds the push for one changed message, without its recipient.
 func patchPush(m *state.Message, cid string, millis int64) *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{
 		Cmd: leanpb.CommandType_patch.Enum(), Op: leanpb.OpType_modify.Enum(),

@@ -9,13 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// permanent says of a push that it is also told to who was away.
+// permanent is the notification type of an event that offline clients can also fetch later.
 const permanent = 1
 
-// conversationEntries are the pushes about conversations and their members: of
-// conversation logs, and of the user's own log.
+// conversationEntries returns the translators for entries about conversations and their members. These entries come
+// from conversation logs and from the user's own log.
 func conversationEntries() map[state.EntryKind]translator {
-	all := map[state.EntryKind]translator{state.EntryJoined: move, state.EntryLeft: move, state.EntryShutOut: move, state.EntryLetIn: move}
+	all := map[state.EntryKind]translator{state.EntryJoined: onMembership, state.EntryLeft: onMembership, state.EntryShutOut: onMembership, state.EntryLetIn: onMembership}
 	for _, kind := range []state.EntryKind{
 		state.EntryMembersAdded, state.EntryMembersRemoved, state.EntryRoleChanged, state.EntryUpdated,
 		state.EntryMuted, state.EntryUnmuted, state.EntryBanned, state.EntryUnbanned,
@@ -25,13 +25,13 @@ func conversationEntries() map[state.EntryKind]translator {
 	return all
 }
 
-// move follows the user; see [client.move].
-func move(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
-	c.queueMove(e)
+// membershipChanged queues a membership entry of the user's log. [client.applyMembership] pushes it later.
+func onMembership(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
+	c.queueMembership(e)
 	return nil
 }
 
-// conversationEvents says what an entry of a conversation's log is to a session.
+// conversationEvents returns a session's pushes for an entry of a conversation's log.
 func conversationEvents(c *client, b *tail.Batch, e *state.Entry) []outgoing {
 	id := b.Log.Conversation
 	preset := c.presetOf(id)
@@ -40,20 +40,20 @@ func conversationEvents(c *client, b *tail.Batch, e *state.Entry) []outgoing {
 	for i := range events {
 		out[i] = c.eventPush(&events[i], preset)
 		if e.Kind == state.EntryMembersAdded && slices.Contains(e.Users, c.user) {
-			c.orderMovePush(&out[i], ownMove{id: id, offset: e.Offset, in: true}, e.Actor)
+			c.orderMembershipPush(&out[i], membershipEvent{id: id, offset: e.Offset, joined: true}, e.Actor)
 		}
 	}
 	return out
 }
 
-// secondsLeft is how long something is that ends, in seconds that have begun.
+// secondsLeft returns the time from now to end in seconds, rounded up. Both arguments are in milliseconds.
 func secondsLeft(end, now int64) int32 { return int32((max(0, end-now) + 999) / 1000) }
 
 // eventPush encodes an event.
 func (c *client) eventPush(e *leandoc.Event, preset state.Preset) outgoing {
 	push := c.pushOf(leanpb.CommandType_conv, leanpb.OpType(leanpb.OpType_value[string(e.Op)]))
-	// The client asks for what it has missed since the newest time that it was
-	// told: that is the log's time, not this node's.
+	// The client fetches missed events starting from the newest timestamp that it has received. So this must be the
+	// log's time, not this node's.
 	push.ServerTs, push.NotificationType = new(e.Stamp), new(int32(permanent))
 	m := &leanpb.ConvCommand{Cid: new(shownID(e.Conversation, preset)), Udate: isoTime(e.Millis), M: names(e.Members)}
 	if e.By != "" {
@@ -62,7 +62,7 @@ func (c *client) eventPush(e *leandoc.Event, preset state.Preset) outgoing {
 	switch preset {
 	case state.PresetTemporary:
 		m.TempConv = new(true)
-		if end := c.moves.end(e.Conversation); end != 0 {
+		if end := c.memberships.expiry(e.Conversation); end != 0 {
 			m.TempConvTTL = new(secondsLeft(end, c.host().Millis()))
 		}
 	case state.PresetRoom:
@@ -77,5 +77,5 @@ func (c *client) eventPush(e *leandoc.Event, preset state.Preset) outgoing {
 	default:
 	}
 	push.ConvMessage = m
-	return pushed(push)
+	return encodePush(push)
 }

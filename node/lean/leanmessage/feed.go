@@ -10,61 +10,61 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// feed is what a session knows of the logs that it follows.
+// feed tracks a session's progress in the logs that it follows (subscribes to).
 type feed struct {
-	// turn is held while a log's batch is pushed, and while something is pushed
-	// that has its place between two entries of a log.
-	turn     sync.Mutex
-	removals []ownMove // the user's latest blocks and removals that were pushed; guarded by turn
+	// pushMu is held while a batch of a log is pushed, and while queuing any other push that must go between two
+	// specific entries of a log.
+	pushMu   sync.Mutex
+	removals []membershipEvent // the user's latest blocks and removals that were pushed; guarded by pushMu
 
-	inherited map[wire.ConversationID][]wire.Offset // its own entries whose origin is its previous node; constant
+	inherited map[wire.ConversationID][]wire.Offset // entries that the session made on its previous node; immutable
 
 	mu    sync.Mutex
 	byID  map[wire.ConversationID]*followed // guarded by mu; the empty id is the user's own log
-	owned []ownEntry                        // guarded by mu: a ring, once it is full
-	next  int                               // of owned, guarded by mu
+	owned []ownEntry                        // guarded by mu; used as a ring buffer once it is full
+	next  int                               // the index in owned to overwrite next; guarded by mu
 }
 
-// followed is what a session knows of one log. Its fields are guarded by the
-// feed's turn, but for the constant ones.
+// followed is a session's progress in one log. Its mutable fields are guarded by the feed's pushMu unless noted
+// otherwise.
 type followed struct {
 	id      wire.ConversationID
-	preset  state.Preset // 0 of the user's own log
-	fromEnd bool         // it is followed from wherever it ended
+	preset  state.Preset // 0 for the user's own log
+	fromEnd bool         // the subscription starts at the current end of the log
 
 	upto wire.Offset // everything up to here was pushed
 	seq  wire.Seq    // the last message up to here
-	time int64       // and its time, in milliseconds; 0: it is not known
-	read wire.Seq    // how far the user has read, as far as the session was told
+	time int64       // that message's time in milliseconds; 0 if unknown
+	read wire.Seq    // the user's read cursor, as last seen by this session
 
-	overtaken wire.Offset // the session's own changes up to here were answered before an older one was pushed
+	overtaken wire.Offset // the replies to the session's own changes up to here overtook the push of an older change
 
-	reading bool          // what was missed is being read; what comes meanwhile is left to be read, too
-	goal    wire.Offset   // how far, with reading
-	last    *tail.Batch   // that ended the subscription while reading
-	unread  *placedUnread // to be pushed when its place is reached
+	reading bool           // a catch-up is reading missed entries, and will also read any that arrive meanwhile
+	goal    wire.Offset    // the offset that the catch-up must reach
+	last    *tail.Batch    // the batch that ended the subscription during the catch-up
+	unread  *pendingUnread // an unread count to push once upto reaches its offset
 
-	ending bool // guarded by the feed's mu: the subscription has ended while reading
+	ending bool // guarded by the feed's mu; the subscription ended during the catch-up
 }
 
 // maxOwned is how many of its own entries a session remembers.
 const maxOwned = 256
 
-// ownEntry is an entry that a request of the session has made. One that is read
-// from the log does not say so itself.
+// ownEntry identifies an entry that one of the session's requests created. The session must remember it, because an
+// entry read from the log has no origin.
 type ownEntry struct {
 	id     wire.ConversationID
 	offset wire.Offset
 }
 
-// own remembers an entry that the session has made.
-func (f *feed) own(id wire.ConversationID, offset wire.Offset) {
+// markOwn remembers an entry that the session has made.
+func (f *feed) markOwn(id wire.ConversationID, offset wire.Offset) {
 	if offset == 0 {
 		return
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if len(f.owned) < maxOwned { // most sessions only listen
+	if len(f.owned) < maxOwned { // grow on demand, because most sessions only receive
 		f.owned = append(f.owned, ownEntry{id, offset})
 		return
 	}
@@ -83,8 +83,7 @@ func (f *feed) isOwn(id wire.ConversationID, offset wire.Offset) bool {
 	return false
 }
 
-// newestOwn returns the offset of the session's newest entry in a log that it was
-// answered about; 0: none is remembered.
+// newestOwn returns the offset of the newest entry that markOwn has recorded for a log, or 0 if there is none.
 func (f *feed) newestOwn(id wire.ConversationID) (newest wire.Offset) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -96,16 +95,16 @@ func (f *feed) newestOwn(id wire.ConversationID) (newest wire.Offset) {
 	return newest
 }
 
-// of returns what is known of a log; nil: it is not followed.
+// of returns the session's progress in a log, or nil if it does not follow the log.
 func (f *feed) of(id wire.ConversationID) *followed {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.byID[id]
 }
 
-// at returns what is known of a log, beginning with a batch that ends before an
+// getOrAdd returns the session's progress in a log. If there is none yet, it starts tracking the log after the given
 // offset.
-func (f *feed) at(id wire.ConversationID, after wire.Offset) *followed {
+func (f *feed) getOrAdd(id wire.ConversationID, after wire.Offset) *followed {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if l := f.byID[id]; l != nil {
@@ -116,8 +115,8 @@ func (f *feed) at(id wire.ConversationID, after wire.Offset) *followed {
 	return l
 }
 
-// put begins to know of a log. It returns false if it is known already; ending
-// says that it will not be soon.
+// put starts tracking a log. If the log is tracked already, fresh is false, and ending reports whether that
+// subscription is about to be dropped.
 func (f *feed) put(l *followed) (fresh, ending bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -128,16 +127,16 @@ func (f *feed) put(l *followed) (fresh, ending bool) {
 	return true, false
 }
 
-// started records where a log that is followed from its end has begun.
+// started records the starting offset of a subscription that began at the end of the log.
 func (f *feed) started(l *followed, after wire.Offset) {
 	if l.fromEnd {
-		f.turn.Lock()
-		defer f.turn.Unlock()
+		f.pushMu.Lock()
+		defer f.pushMu.Unlock()
 		l.upto = max(l.upto, after)
 	}
 }
 
-// end says that a log is not followed any more, once what was missed is read.
+// end marks a log to be dropped once its catch-up has finished.
 func (f *feed) end(l *followed) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -159,7 +158,7 @@ func (f *feed) drop(l *followed) {
 	}
 }
 
-// all returns what is known of conversations.
+// all returns the followed conversations, without the user's own log.
 func (f *feed) all() []*followed {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -183,8 +182,8 @@ func (f *feed) seqOf(p ask.PlaceIn) (wire.Seq, bool) {
 	if l == nil {
 		return 0, false
 	}
-	f.turn.Lock()
-	defer f.turn.Unlock()
+	f.pushMu.Lock()
+	defer f.pushMu.Unlock()
 	switch {
 	case l.time == 0 || p.Time < l.time:
 		return 0, false
@@ -204,11 +203,11 @@ func (f *feed) receiptTime(id wire.ConversationID, passed wire.Seq, stamp int64,
 	if l == nil {
 		return one.Timestamp
 	}
-	f.turn.Lock()
-	defer f.turn.Unlock()
+	f.pushMu.Lock()
+	defer f.pushMu.Unlock()
 	switch {
 	case l.reading || l.seq > passed+1:
-		return one.Timestamp // the next one's is not remembered
+		return one.Timestamp // the next message's time is unknown
 	case l.seq == passed+1:
 		return max(one.Timestamp, min(stamp, l.time-1))
 	default:
@@ -216,8 +215,7 @@ func (f *feed) receiptTime(id wire.ConversationID, passed wire.Seq, stamp int64,
 	}
 }
 
-// presetOf returns the kind of a conversation that the session follows; 0: it
-// does not.
+// presetOf returns the kind of a conversation that the session follows, or 0 if it does not follow it.
 func (c *client) presetOf(id wire.ConversationID) state.Preset {
 	if l := c.feed.of(id); l != nil {
 		return l.preset
@@ -227,9 +225,9 @@ func (c *client) presetOf(id wire.ConversationID) state.Preset {
 
 // Deliver implements tail.Sink.
 func (c *client) Deliver(b *tail.Batch) bool {
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
-	l := c.feed.at(b.Log.Conversation, b.After)
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
+	l := c.feed.getOrAdd(b.Log.Conversation, b.After)
 	switch {
 	case l.reading:
 		l.goal = max(l.goal, b.Upto)
@@ -239,7 +237,7 @@ func (c *client) Deliver(b *tail.Batch) bool {
 		}
 		return true
 	case b.Behind && b.Ended:
-		c.feed.drop(l) // and nobody may read any more what was missed
+		c.feed.drop(l) // the missed entries can no longer be read
 		return true
 	case b.Behind:
 		if l.id == "" {
@@ -258,13 +256,12 @@ func (c *client) Deliver(b *tail.Batch) bool {
 	return true
 }
 
-// pushesLocked appends what a batch is to the session, and whatever else has its
-// place there.
+// pushesLocked appends the session's pushes for a batch. It inserts a pending unread count at its offset among them.
 func (c *client) pushesLocked(out []outgoing, l *followed, b *tail.Batch) []outgoing {
 	unread := l.unread
 	for _, e := range b.Entries {
 		if e.Offset <= l.upto {
-			continue // it was read meanwhile: the edge began before what was read ended
+			continue // already pushed: the edge's batch overlaps what the catch-up read
 		}
 		if unread != nil && e.Offset > unread.offset {
 			out, unread = append(out, unread.push), nil
@@ -280,7 +277,7 @@ func (c *client) pushesLocked(out []outgoing, l *followed, b *tail.Batch) []outg
 	return out
 }
 
-// reachedLocked notes that a batch was pushed.
+// reachedLocked records that a batch was pushed.
 func (c *client) reachedLocked(l *followed, b *tail.Batch) {
 	for _, e := range b.Entries {
 		if e.Offset > l.upto {
@@ -299,8 +296,7 @@ func (c *client) reachedLocked(l *followed, b *tail.Batch) {
 	}
 }
 
-// unfollow ends following a conversation. It must not be called with a lock of
-// the edge held.
+// unfollow unsubscribes from a conversation. The caller must not hold a lock of the edge.
 func (c *client) unfollow(id wire.ConversationID) {
 	l := c.feed.of(id)
 	if l == nil || id == "" {

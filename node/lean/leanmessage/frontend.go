@@ -16,30 +16,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Conn is one connection of a client, as [transport.LeanSocket] is.
+// Conn is a client's connection. [transport.LeanSocket] implements it.
 type Conn interface {
-	// Subprotocol is what the two sides have agreed on.
+	// Subprotocol returns the negotiated WebSocket subprotocol.
 	Subprotocol() string
-	// Origin is where the web page is from that has opened it; empty: none has.
+	// Origin returns the origin of the web page that opened the connection. It is empty for other clients.
 	Origin() string
 	// ReadMessage returns the next message. It is valid until the next call.
 	ReadMessage() ([]byte, error)
 	// WriteMessages sends messages in one write.
 	WriteMessages(messages []transport.LeanMessage) error
-	// SetReadDeadline bounds reads, and SetSilence the time in which nothing
-	// comes, pings included; the one that was called last holds.
+	// SetReadDeadline sets a deadline for reads. SetSilence instead sets an idle timeout, which any incoming frame
+	// resets, including a ping. The later call takes effect.
 	SetReadDeadline(t time.Time) error
 	SetSilence(d time.Duration) error
-	// Ping asks the client for a sign of life, and tells whether one has come before
-	// ctx ended.
+	// Ping pings the client, and reports whether it responded before ctx ended.
 	Ping(ctx context.Context) bool
 	// SetWriteDeadline bounds writes.
 	SetWriteDeadline(t time.Time) error
-	// SignedIn says that the client is no stranger any more.
+	// SignedIn marks the connection as signed in.
 	SignedIn()
-	// RemoteAddr returns where the client is, for people.
+	// RemoteAddr returns the client's address in human-readable form.
 	RemoteAddr() string
-	// Close tells the client a status and why, and ends the connection.
+	// Close sends the client a status and a reason, and ends the connection.
 	Close(status int, reason string) error
 }
 
@@ -48,41 +47,41 @@ type Tunnel interface {
 	Conn
 	// Serves reports whether the edge serves an app.
 	Serves(app wire.AppID) bool
-	// OnMove sets what is called when the edge wants the client to move.
+	// OnMove sets the function to call when the edge asks the client to move to another node.
 	OnMove(f func())
 }
 
-// Host is the node that the door stands in.
+// Host is the node that the frontend runs in.
 type Host interface {
 	door.Host
-	// IsThere asks the node of a session that holds a user's tag whether its client is
-	// there, for a device that comes back. If not, the session counts as lost, and the
-	// tag is free in a moment.
+	// IsThere checks whether the session that holds a user's tag still has a live client, by querying that session's
+	// node. It is called for a reconnecting device. If the client is gone, the session counts as lost, and the tag is
+	// released shortly afterwards.
 	IsThere(ctx context.Context, h Holder) bool
-	// OnlineFor returns those of some users who are online, and let the reader know.
+	// OnlineFor returns which of the given users are online and allow the reader to see that.
 	OnlineFor(ctx context.Context, app wire.AppID, reader wire.UserID, users []wire.UserID) ([]wire.UserID, error)
-	// Link has a device get what a user is pushed who has signed in there, or not any more.
+	// Link subscribes a device to a user's push notifications, or unsubscribes it if l.Out is set.
 	Link(ctx context.Context, l Link) error
 }
 
-// Link is a device on which somebody signs in or out.
+// Link describes a user signing in or out on a device.
 type Link struct {
 	App    wire.AppID
 	User   wire.UserID
-	Device string // its token for push notifications, or what the app calls it
+	Device string // the device's push token, or the app's ID for it
 	Out    bool
 }
 
-// Holder is the session that holds a tag, and who wants to know of it.
+// Holder identifies the session that holds a tag, and the device that wants to take the tag.
 type Holder struct {
 	state.TagHolder
 
 	App    wire.AppID
 	User   wire.UserID
-	ByWhom string // the device that comes back; empty: it has no name
+	ByWhom string // the reconnecting device; empty if it has no name
 }
 
-// Door serves the clients of a node that speak LeanMessage.
+// Door is the protocol frontend that serves a node's LeanMessage clients.
 //
 // It only translates. Whatever LeanMessage needs of the data is a rule of the state machine, and so
 // applies to native clients too. Session tokens are signed and carry the tag, the device and the
@@ -108,7 +107,7 @@ type Door struct {
 	opts        Options
 	commands    commandTable
 	entries     translators
-	lastID      atomic.Uint64 // of sessions
+	lastID      atomic.Uint64 // the last session ID assigned
 	lastRequest atomic.Uint64
 	acks        *cursors.Batcher
 	rates       rates
@@ -120,20 +119,20 @@ type Door struct {
 	tenants map[wire.AppID]*tenant
 }
 
-// New makes the door of a node.
+// New returns a node's LeanMessage frontend.
 func New(host Host, opts Options) *Door {
 	return &Door{
 		host: host, opts: opts.withDefaults(), commands: newCommandTable(), entries: allTranslators(),
 		sockets: map[*socket]struct{}{}, tenants: map[wire.AppID]*tenant{},
-		acks: newAcks(host), paging: paging{places: make(chan struct{}, maxPaging)},
+		acks: newAcks(host), paging: paging{slots: make(chan struct{}, maxPaging)},
 	}
 }
 
-// foreignSessions is the first number of the door's sessions, so that they are
-// no numbers of native ones.
-const foreignSessions = 1 << 63
+// leanSessionBit is set in the ID of every LeanMessage session, so that these IDs never collide with those of native
+// sessions.
+const leanSessionBit = 1 << 63
 
-func (d *Door) nextID() uint64 { return foreignSessions | d.lastID.Add(1) }
+func (d *Door) nextID() uint64 { return leanSessionBit | d.lastID.Add(1) }
 
 // Serve serves one connection until it ends.
 func (d *Door) Serve(conn Conn) { d.serve(newSocket(d, conn)) }
@@ -173,9 +172,9 @@ func (d *Door) Len() int {
 	return len(d.sockets)
 }
 
-// Goaway asks all clients to go to another node, spread over the time given: they
-// do it at once, and all together would be a crowd there. It returns when the
-// time is over. It skips tunneled clients whose sessions are being handed over.
+// Goaway asks all clients to move to another node. Clients reconnect immediately, so it spreads the requests over the
+// given duration to avoid a reconnect storm. It returns when that time is over. It skips tunneled clients whose
+// sessions are being handed over.
 func (d *Door) Goaway(within time.Duration) {
 	all, began := d.all(), time.Now()
 	for i, s := range all {

@@ -21,15 +21,15 @@ import (
 // stateLife is how long a [socketState] can be resumed.
 const stateLife = time.Minute
 
-// inherit resumes the sessions that another node has run for this socket, if any. After a failure the client
-// connects again, and so learns in the usual way if it may no longer sign in.
+// inherit resumes the sessions that another node has handed over with this socket, if any. On failure it closes the
+// socket. The client then reconnects, and the normal sign-in reports whether it is still allowed in.
 func (s *socket) inherit() error {
 	if s.movable == nil {
 		return nil
 	}
 	encoded, err := s.movable.Inherited()
 	if err == nil && encoded != nil {
-		s.wait(func(ctx context.Context) { err = s.resumeAll(ctx, handover.Decode(encoded)) })
+		s.runStep(func(ctx context.Context) { err = s.resumeAll(ctx, handover.Decode(encoded)) })
 	}
 	if err != nil {
 		s.close(statusGoingAway, "the session could not move to another node: connect again")
@@ -59,14 +59,14 @@ func (s *socket) resumeAll(ctx context.Context, signed handover.Signed) error {
 	var resuming sync.WaitGroup
 	for i := range all.Sessions {
 		c := s.inheritedClient(&all.Sessions[i])
-		s.add(c) // in order, because a command without a peer is for the first
+		s.add(c) // in order, because a command without a peerId goes to the first session
 		resuming.Go(func() { failures[i] = c.takeOver(ctx, &all.Sessions[i]) })
 	}
 	resuming.Wait()
 	if err := errors.Join(failures...); err != nil {
 		return err
 	}
-	s.welcome()
+	s.markSignedIn()
 	return nil
 }
 
@@ -78,12 +78,12 @@ func (s *socket) inheritedClient(from *sessionState) *client {
 		issued: from.Issued, validAfter: from.ValidAfter, deviceLogin: from.DeviceLogin, signer: from.Signer, through: from.Through,
 		willBody: from.WillBody, hasWill: from.HasWill, inRoom: from.InRoom, back: from.Back,
 	}
-	c.moves.recent, c.moves.expires = from.Recent, from.Expires
-	c.moves.begin(from.UserLog)
+	c.memberships.recent, c.memberships.expires = from.Recent, from.Expires
+	c.memberships.begin(from.UserLog)
 	c.feed.inherited = from.Own
 	for id, offsets := range from.Own {
 		for _, offset := range offsets {
-			c.feed.own(id, offset)
+			c.feed.markOwn(id, offset)
 		}
 	}
 	return c
@@ -91,16 +91,16 @@ func (s *socket) inheritedClient(from *sessionState) *client {
 
 // takeOver is the sign-in of an inherited session. It counts against no limit, because the client has not caused it.
 func (c *client) takeOver(ctx context.Context, from *sessionState) error {
-	held, err := heldBy(ctx, c)
+	held, err := loadSessions(ctx, c)
 	if err != nil {
 		return err
 	}
-	if now := c.now(); held.Banned || held.ValidAfter > now.validAfter || now.loginEnded(held) != wire.NotEnded {
+	if now := c.snapshot(); held.Banned || held.ValidAfter > now.validAfter || now.loginEnded(held) != wire.NotEnded {
 		return errorf(CodeKickedByApp, "the user was logged out")
 	}
 	err = c.claim(ctx, held, from)
 	if registry, ok := c.host().(handover.Registry[door.Session]); ok {
-		registry.MovedIn(c.session()) // after a failure too, so that its end releases what it has claimed
+		registry.MovedIn(c.session()) // even after a failure, so that ending the session releases what it has claimed
 	}
 	c.reportToNode()
 	if err != nil {
@@ -110,14 +110,14 @@ func (c *client) takeOver(ctx context.Context, from *sessionState) error {
 	return c.followInherited(ctx, from)
 }
 
-// followInherited goes on with each log where the previous node has stopped. If that fails for one, the
-// session catches up as after a reconnect.
+// followInherited subscribes to each log at the offset where the previous node stopped. If that fails for any log, the
+// session catches up as it does after a reconnect.
 func (c *client) followInherited(ctx context.Context, from *sessionState) error {
 	logs := make([]*followed, len(from.Logs))
 	for i, l := range from.Logs {
 		logs[i] = &followed{id: l.ID, preset: l.Preset, fromEnd: l.FromEnd, upto: l.Upto, overtaken: l.Overtaken, seq: l.Seq, read: l.Read, time: l.Time}
 	}
-	following, cancel := context.WithTimeout(ctx, maxSettle)
+	following, cancel := context.WithTimeout(ctx, subscribeTimeout)
 	defer cancel()
 	incomplete := c.followAll(following, logs) != nil || from.Unsettled
 	for _, l := range logs {

@@ -18,19 +18,19 @@ import (
 // A handover waits up to settleTimeout for the sessions' background tasks, and checks every settleInterval.
 const settleTimeout, settleInterval = time.Second, 5 * time.Millisecond
 
-// socketState is what another node needs to go on with a tunneled socket. A goaway would be simpler, but
-// the SDKs then drop the socket at once, repeat no command, and refuse sends until they have a new one.
+// socketState is the state that another node needs to take over a tunneled socket. A goaway would be simpler, but the
+// SDKs then drop the socket at once, retry no command, and refuse sends until they have a new socket.
 //
-// Each log goes on from the offset that was pushed last, so no entry is lost or repeated. Transient
-// messages and receipts are in no log, and the client misses those that come during the move.
+// Each log resumes from the last offset that was pushed, so no entry is lost or repeated. Transient messages and
+// receipts are not in any log, so the client misses those that arrive during the handover.
 //
 // Nodes of different versions exchange it as JSON: add fields, and rename none.
 type socketState struct {
-	Millis   int64 // when it was taken
+	Millis   int64 // when the snapshot was taken
 	Sessions []sessionState
 }
 
-// sessionState has the fields of a [client] and its [session] that outlive a move.
+// sessionState holds the fields of a [client] and its [session] that survive a handover.
 type sessionState struct {
 	Name, Tag                       string
 	User                            wire.UserID
@@ -44,13 +44,13 @@ type sessionState struct {
 
 	UserLog   wire.Offset
 	Logs      []logState
-	Own       map[wire.ConversationID][]wire.Offset // its own entries that those logs have not reached
+	Own       map[wire.ConversationID][]wire.Offset // the session's own entries beyond the offsets in Logs
 	Recent    []wire.ConversationID
 	Expires   map[wire.ConversationID]int64
-	Unsettled bool // a background task was cut off, so it catches up as after a reconnect
+	Unsettled bool // a background task was interrupted, so the session must catch up as after a reconnect
 }
 
-// logState is the same for a [followed].
+// logState holds the fields of a [followed] that survive a handover.
 type logState struct {
 	ID              wire.ConversationID
 	Preset          state.Preset
@@ -67,11 +67,12 @@ func (s *socket) idle() bool {
 	return len(s.requests.open) == 0 && s.q.Unsent() == 0
 }
 
-// handOver answers the commands that were read, and passes the sessions on. They follow their users' logs
-// until the next node does, so the users stay online. If it fails, they count as lost.
+// handOver answers the commands that were already read, and then hands the sessions to another node. The sessions stay
+// subscribed to their users' logs until the next node subscribes, so the users stay online. If the handover fails, the
+// sessions count as lost.
 func (s *socket) handOver() {
-	s.wait(func(ctx context.Context) { s.requests.await(ctx, func(uint64, pending) bool { return true }) })
-	if s.signedOff { // the client waits for the close
+	s.runStep(func(ctx context.Context) { s.requests.await(ctx, func(uint64, pending) bool { return true }) })
+	if s.closing { // the client waits for the close
 		return
 	}
 	settling, cancel := context.WithTimeout(s.life, settleTimeout)
@@ -98,16 +99,16 @@ func (s *socket) handOver() {
 	}
 }
 
-// freeze ends the session's pushes, at a moment without background tasks unless ctx ends first. It takes
-// the place of finish, and returns false if that has come before.
+// freeze stops the session's pushes and returns its state. It first waits until no background task is running, or until
+// ctx ends. It replaces finish, and returns false if the session had already ended.
 func (c *client) freeze(ctx context.Context) (sessionState, bool) {
-	c.feed.turn.Lock()
+	c.feed.pushMu.Lock()
 	for c.running.Load() > 0 && ctx.Err() == nil {
-		c.feed.turn.Unlock()
+		c.feed.pushMu.Unlock()
 		_ = clock.Sleep(ctx, settleInterval) // the loop checks ctx
-		c.feed.turn.Lock()
+		c.feed.pushMu.Lock()
 	}
-	defer c.feed.turn.Unlock()
+	defer c.feed.pushMu.Unlock()
 	unsettled := c.running.Load() > 0
 	c.out.sendLast(c.socket, outgoing{})
 	c.mu.Lock()
@@ -120,12 +121,12 @@ func (c *client) freeze(ctx context.Context) (sessionState, bool) {
 		Issued: now.issued, ValidAfter: now.validAfter, DeviceLogin: now.deviceLogin, Signer: now.signer, Through: now.through,
 		WillBody: now.willBody, HasWill: now.hasWill, InRoom: now.inRoom, Back: now.back, Unsettled: unsettled,
 	}
-	c.moves.save(&one)
+	c.memberships.save(&one)
 	c.feed.save(&one)
 	return one, !ended
 }
 
-func (m *moves) save(into *sessionState) {
+func (m *membershipTracker) save(into *sessionState) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	into.Recent, into.Expires = slices.Clone(m.recent), maps.Clone(m.expires)
@@ -134,7 +135,7 @@ func (m *moves) save(into *sessionState) {
 	}
 }
 
-// save needs the feed's turn.
+// save copies the feed's state. The caller holds pushMu.
 func (f *feed) save(into *sessionState) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

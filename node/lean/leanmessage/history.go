@@ -12,11 +12,11 @@ import (
 
 const (
 	defaultLogs = 20
-	maxLogs     = 100  // of a page asked for with l
-	maxLogLimit = 1000 // of one asked for with limit
+	maxLogs     = 100  // maximum page size in the field l
+	maxLogLimit = 1000 // maximum page size in the field limit
 )
 
-// historyCodes is what refusals are for reading messages.
+// historyCodes maps refusals to error codes for reading history.
 //
 //nolint:gochecknoglobals // a lookup table
 var historyCodes = codes{
@@ -34,7 +34,7 @@ func logs(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.Ge
 	}
 	q := &ask.History{
 		Conversation: id, Newer: m.GetDirection() == leanpb.LogsCommand_NEW, Limit: logLimit(m),
-		Start: logPlace(m.GetMid(), m.GetT(), m.GetTIncluded()), End: logPlace(m.GetTmid(), m.GetTt(), m.GetTtIncluded()),
+		Start: logBound(m.GetMid(), m.GetT(), m.GetTIncluded()), End: logBound(m.GetTmid(), m.GetTt(), m.GetTtIncluded()),
 	}
 	if m.Lctype != nil {
 		kind := int64(m.GetLctype())
@@ -53,9 +53,9 @@ func logs(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.Ge
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_logs.Enum(), LogsMessage: out}, nil
 }
 
-// historyOf reads messages of a conversation, or of what is one to clients.
+// historyOf reads a page of a conversation's messages. For a service conversation, it merges the underlying logs.
 func (c *client) historyOf(ctx context.Context, q *ask.History) (*ask.HistoryPage, error) {
-	if c.knowsService(q.Conversation) {
+	if c.isKnownService(q.Conversation) {
 		return c.serviceHistory(ctx, q)
 	}
 	a, err := c.host().Ask(ctx, c.app, c.user, string(q.Conversation), &ask.Request{History: q})
@@ -77,8 +77,8 @@ func historyError(err error) *Error {
 	return e
 }
 
-// logLimit is how many messages a client wants: it says so in one of two fields,
-// and 0 is none.
+// logLimit returns the requested page size, which clients send in either of two fields. An explicit 0 requests no
+// messages.
 func logLimit(m *leanpb.LogsCommand) int {
 	switch {
 	case m.L != nil:
@@ -90,8 +90,8 @@ func logLimit(m *leanpb.LogsCommand) int {
 	}
 }
 
-// logPlace is an end of the page. Without a time it is open, and a message alone
-// says as much as one with its time.
-func logPlace(id string, millis int64, included bool) ask.Place {
+// logBound returns one bound of a history page. A message ID is enough without its time. With neither, that end of the
+// range is open.
+func logBound(id string, millis int64, included bool) ask.Place {
 	return ask.Place{Message: wire.MessageID(id), Time: millis, Included: included}
 }

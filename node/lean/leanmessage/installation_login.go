@@ -10,16 +10,16 @@ import (
 // loginInstallation accepts the login of an installation, for live queries or push.
 // Nothing is ever sent for either.
 func (s *socket) loginInstallation(in *leanpb.GenericCommand) {
-	s.wait(func(ctx context.Context) {
+	s.runStep(func(ctx context.Context) {
 		err := s.bind(ctx, in)
 		if err != nil {
 			s.refuseInstallation(in, err)
 			return
 		}
-		s.welcome()
-		out := installation(in, leanpb.CommandType_loggedin)
+		s.markSignedIn()
+		out := installationReply(in, leanpb.CommandType_loggedin)
 		if in.GetService() == servicePush {
-			// A client that only waits for pushes need not wait.
+			// Report that push is disabled, so that a client that only wants push notifications does not wait for them.
 			out.LoggedinMessage = &leanpb.LoggedinCommand{PushDisabled: new(true)}
 		}
 		s.queue(s.reply(in, "", out))
@@ -29,9 +29,9 @@ func (s *socket) loginInstallation(in *leanpb.GenericCommand) {
 	}
 }
 
-// refuseInstallation says why an installation is not let in. The socket stays: some clients
-// log in for pushes by themselves, and wait for no answer, before they open a session.
-// That is refused then, which is told to the app.
+// refuseInstallation sends the error for a failed installation login, and keeps the socket open. Some SDKs log in for
+// push notifications automatically, and open a session without waiting for the reply. That open then fails too, and the
+// SDK reports its error to the app.
 func (s *socket) refuseInstallation(in *leanpb.GenericCommand, err error) {
 	e := commonCodes.failed(err)
 	switch {
@@ -47,10 +47,10 @@ func (s *socket) refuseInstallation(in *leanpb.GenericCommand, err error) {
 
 // logoutInstallation acknowledges the logout of an installation.
 func (s *socket) logoutInstallation(in *leanpb.GenericCommand) {
-	s.queue(s.reply(in, "", installation(in, leanpb.CommandType_loggedout)))
+	s.queue(s.reply(in, "", installationReply(in, leanpb.CommandType_loggedout)))
 }
 
-// installation begins a reply to an installation, whose service it has.
-func installation(in *leanpb.GenericCommand, cmd leanpb.CommandType) *leanpb.GenericCommand {
+// installationReply builds a reply to an installation's command, with the same installation ID and service.
+func installationReply(in *leanpb.GenericCommand, cmd leanpb.CommandType) *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{Cmd: cmd.Enum(), InstallationId: in.InstallationId, Service: new(in.GetService())}
 }

@@ -10,17 +10,17 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// newAct begins what the gates are told of what the client does.
+// newAct returns the basic description of a client's action for the interceptors.
 func (c *client) newAct(kind gate.Kind, cid string) *gate.Act {
 	return &gate.Act{Kind: kind, App: c.app, By: c.user, Address: addressOf(c.socket.conn), Conversation: storedID(cid), Message: gate.Message{From: c.user}}
 }
 
-// interceptSend has a message pass the gates, and then sends it.
-func (c *client) interceptSend(ctx context.Context, line *gate.Line, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
+// interceptSend runs a message through the interceptors, and then sends it.
+func (c *client) interceptSend(ctx context.Context, interceptors *gate.Line, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	m := in.GetDirectMessage()
 	act := c.sendAct(m)
-	line.Pass(act, func(refusal *gate.Refusal) {
-		defer c.socket.mend(done)
+	interceptors.Pass(act, func(refusal *gate.Refusal) {
+		defer c.socket.recoverPanic(done)
 		if refusal != nil {
 			done(refusedAck(rejected(CodeMessageRejected, refusal)), nil)
 			return
@@ -30,8 +30,8 @@ func (c *client) interceptSend(ctx context.Context, line *gate.Line, in *leanpb.
 			c.beginSend(ctx, in, done)
 			return
 		}
-		m.Msg, m.BinaryMsg = replaced(act)
-		m.PushData = nil // it may say what was taken out
+		m.Msg, m.BinaryMsg = rewrittenBody(act)
+		m.PushData = nil // it may repeat content that an interceptor removed
 		c.beginSend(ctx, in, func(reply *leanpb.GenericCommand, err error) {
 			if a := reply.GetAckMessage(); a.GetUid() != "" && !m.GetTransient() {
 				act.Message.ID = wire.MessageID(a.GetUid())
@@ -42,32 +42,33 @@ func (c *client) interceptSend(ctx context.Context, line *gate.Line, in *leanpb.
 	})
 }
 
-// sendAct is what the gates are told of a message.
+// sendAct describes a message for the interceptors.
 func (c *client) sendAct(m *leanpb.DirectCommand) *gate.Act {
 	act := c.newAct(gate.Send, m.GetCid())
 	act.Message.Body, act.Message.ContentType = content(m)
-	act.Message.Mentions, act.Message.MentionAll = mentioned(m.GetMentionPids()), m.GetMentionAll()
+	act.Message.Mentions, act.Message.MentionAll = validUsers(m.GetMentionPids()), m.GetMentionAll()
 	act.Message.Transient, act.Message.Receipt = m.GetTransient(), m.GetR()
 	return act
 }
 
-// interceptWill has a will pass the gates when it is left: nobody could be told later.
-func (c *client) interceptWill(ctx context.Context, line *gate.Line, w *state.SetWill) error {
+// interceptWill runs a will through the interceptors when it is set. When the will is sent, the client is gone and
+// could not receive a refusal.
+func (c *client) interceptWill(ctx context.Context, interceptors *gate.Line, w *state.SetWill) error {
 	act := c.newAct(gate.Send, string(w.Conversation))
 	act.Message = gate.Message{
 		From: c.user, Body: w.Body, ContentType: w.ContentType, Mentions: w.Mentions, MentionAll: w.MentionAll, Transient: true, Will: true,
 	}
-	if refusal := line.Wait(ctx, act); refusal != nil {
+	if refusal := interceptors.Wait(ctx, act); refusal != nil {
 		return rejected(CodeMessageRejected, refusal)
 	}
 	w.Body, w.ContentType = act.Message.Body, act.Message.ContentType
 	return nil
 }
 
-// pushRewritten tells the sender, after the reply, that something else was stored than what
-// he has sent. To clients it is as if somebody had edited the message: they know no other way.
+// pushRewritten notifies the sender, after the reply, that an interceptor changed the message before it was stored. It
+// is pushed as an edit, because clients support no other way.
 func (c *client) pushRewritten(ctx context.Context, act *gate.Act, cid string, sent, at int64) {
-	if !c.understands(bitPatch) {
+	if !c.supports(bitPatch) {
 		return
 	}
 	m := &act.Message
@@ -79,10 +80,10 @@ func (c *client) pushRewritten(ctx context.Context, act *gate.Act, cid string, s
 	c.send([]outgoing{{head: c.peer, body: encode(push), cause: requestOf(ctx)}}, true)
 }
 
-// interceptPatch has the change of a message pass the gates, and returns what they have seen.
-func (c *client) interceptPatch(ctx context.Context, line *gate.Line, p *leanpb.PatchItem) (*gate.Act, error) {
+// interceptPatch runs an edit or a recall through the interceptors, and returns the resulting action.
+func (c *client) interceptPatch(ctx context.Context, interceptors *gate.Line, p *leanpb.PatchItem) (*gate.Act, error) {
 	act := c.newAct(gate.Edit, p.GetCid())
-	act.Message.ID, act.Message.Mentions, act.Message.MentionAll = wire.MessageID(p.GetMid()), mentioned(p.GetMentionPids()), p.GetMentionAll()
+	act.Message.ID, act.Message.Mentions, act.Message.MentionAll = wire.MessageID(p.GetMid()), validUsers(p.GetMentionPids()), p.GetMentionAll()
 	act.Message.Body = []byte(p.GetData())
 	switch {
 	case p.GetRecall():
@@ -90,25 +91,25 @@ func (c *client) interceptPatch(ctx context.Context, line *gate.Line, p *leanpb.
 	case p.BinaryMsg != nil:
 		act.Message.Body, act.Message.ContentType = p.GetBinaryMsg(), ask.BinaryContent
 	}
-	if refusal := line.Wait(ctx, act); refusal != nil {
+	if refusal := interceptors.Wait(ctx, act); refusal != nil {
 		return nil, rejected(CodeUpdateRejectedByApp, refusal)
 	}
 	if act.Change != nil {
-		p.Data, p.BinaryMsg = replaced(act)
+		p.Data, p.BinaryMsg = rewrittenBody(act)
 	}
 	return act, nil
 }
 
-// replaced is what gates have made of a message, as a command has it.
-func replaced(act *gate.Act) (text *string, binary []byte) {
+// rewrittenBody returns the message body after interception, as the text or the binary field of a command.
+func rewrittenBody(act *gate.Act) (text *string, binary []byte) {
 	if act.Message.ContentType == ask.BinaryContent {
 		return nil, act.Message.Body
 	}
 	return new(string(act.Message.Body)), nil
 }
 
-// rejected is what a client gets to know of a refusal. The JavaScript SDKs hand apps the
-// reason alone, so what the app says to people is that.
+// rejected converts an interceptor's refusal to an error for the client. The JavaScript SDKs expose only the reason, so
+// the app's human-readable text goes into that field too.
 func rejected(code int, r *gate.Refusal) *Error {
 	e := &Error{Code: code, Reason: r.Detail, Detail: r.Detail, AppMsg: r.Detail}
 	if r.Code != 0 {
@@ -117,15 +118,15 @@ func rejected(code int, r *gate.Refusal) *Error {
 	return e
 }
 
-// interceptConversation has what a user does with a conversation pass the app's gates.
+// interceptConversation runs a user's action on a conversation through the app's interceptors.
 func (c *client) interceptConversation(ctx context.Context, act gate.Act) (*gate.Act, error) {
-	line := c.host().Gates(c.app)
-	if line == nil {
+	interceptors := c.host().Gates(c.app)
+	if interceptors == nil {
 		return &act, nil
 	}
 	all := c.newAct(act.Kind, string(act.Conversation))
 	all.Users, all.Attributes, all.Quiet = act.Users, act.Attributes, act.Quiet
-	if refusal := line.Wait(ctx, all); refusal != nil {
+	if refusal := interceptors.Wait(ctx, all); refusal != nil {
 		return nil, rejected(CodeConvRejectedByApp, refusal)
 	}
 	return all, nil

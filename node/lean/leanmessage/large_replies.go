@@ -8,25 +8,25 @@ import (
 )
 
 const (
-	// socketPages is how many large replies a socket has made for it at once.
+	// socketPages is how many large replies can be built for one socket at a time.
 	socketPages = 2
-	// maxPaging is how many large replies the door makes at once.
+	// maxPaging is how many large replies the frontend builds at a time.
 	maxPaging = 32
-	// maxUnsent is how much may wait to be written, for all sockets together, when
-	// the door begins to make a large reply.
+	// maxUnsent is the number of unsent bytes, across all sockets, above which the frontend refuses to build a large
+	// reply.
 	maxUnsent = 256 << 20
 )
 
-// paging bounds what large replies take: pages of history and of conversations,
-// each of which may be megabytes that wait for a client that does not read.
+// paging bounds the memory used by large replies, which are pages of history or of conversations. Each can be
+// megabytes, and stays queued while its client does not read.
 type paging struct {
-	places chan struct{} // one for each that is being made
-	unsent atomic.Int64  // bytes that wait to be written, of whatever
+	slots  chan struct{} // semaphore with one slot for each reply being built
+	unsent atomic.Int64  // bytes of all kinds that are queued for writing
 }
 
-// reply has a large one made: few of a socket, and while the client takes what
-// was made before. done is for an error, when it is not made.
-func (p *paging) reply(ctx context.Context, s *socket, done func(*leanpb.GenericCommand, error), makes func()) {
+// reply calls build to produce a large reply. It first waits for one of the socket's slots, for space in its send
+// queue, and for one of the frontend's slots. If it cannot call build, it calls done with an error.
+func (p *paging) reply(ctx context.Context, s *socket, done func(*leanpb.GenericCommand, error), build func()) {
 	select {
 	case s.pages <- struct{}{}:
 	case <-ctx.Done():
@@ -34,20 +34,20 @@ func (p *paging) reply(ctx context.Context, s *socket, done func(*leanpb.Generic
 		return
 	}
 	defer func() { <-s.pages }()
-	if !s.awaitRoom() {
+	if !s.awaitSpace() {
 		done(nil, context.Canceled)
 		return
 	}
 	select {
-	case p.places <- struct{}{}:
+	case p.slots <- struct{}{}:
 	case <-ctx.Done():
 		done(nil, ctx.Err())
 		return
 	}
-	defer func() { <-p.places }()
+	defer func() { <-p.slots }()
 	if p.unsent.Load() > maxUnsent {
 		done(nil, errorf(CodeInternalError, "too much waits for others to read it, ask again"))
 		return
 	}
-	makes()
+	build()
 }

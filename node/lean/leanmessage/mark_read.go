@@ -14,83 +14,83 @@ import (
 // endOfTime is later than all messages, in milliseconds.
 const endOfTime = 1 << 47
 
-// read notes what the user has read. There is no reply: all his sessions are
-// pushed what is left.
+// read marks messages as read by the user. There is no reply. Instead, all the user's sessions are pushed the new
+// unread count.
 func read(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	done(nil, nil)
-	for _, p := range readPlaces(in.GetReadMessage()) {
+	for _, p := range readPositions(in.GetReadMessage()) {
 		preset := c.presetOf(p.Conversation)
 		if wire.ValidID(string(p.Conversation)) != nil || preset == state.PresetRoom {
 			continue
 		}
 		if preset == 0 || preset == state.PresetSystem {
-			c.later(&c.errands.services, errand{PlaceIn: p}, c.readServices)
+			c.queueAck(&c.pendingAcks.services, pendingAck{PlaceIn: p}, c.readServices)
 			continue
 		}
-		one := errand{PlaceIn: p}
+		one := pendingAck{PlaceIn: p}
 		one.seq, _ = c.feed.seqOf(p)
-		c.later(&c.errands.read, one, c.markAllRead)
+		c.queueAck(&c.pendingAcks.read, one, c.markAllRead)
 	}
 }
 
-// readServices notes what was read of services, and of what turns out to be none.
-func (c *client) readServices(ctx context.Context, some []errand) {
+// readServices marks positions as read in conversations that are, or may be, service conversations.
+func (c *client) readServices(ctx context.Context, some []pendingAck) {
 	for _, one := range some {
 		c.readService(ctx, one.PlaceIn)
 	}
 }
 
-// markAllRead notes what was read of conversations.
-func (c *client) markAllRead(ctx context.Context, some []errand) {
-	var asked []ask.PlaceIn
-	var known []placed
+// markAllRead marks positions as read in ordinary conversations.
+func (c *client) markAllRead(ctx context.Context, some []pendingAck) {
+	var unresolved []ask.PlaceIn
+	var known []resolvedPosition
 	for _, one := range some {
 		if one.seq > 0 {
-			known = append(known, placed{one.Conversation, one.seq})
+			known = append(known, resolvedPosition{one.Conversation, one.seq})
 		} else {
-			asked = append(asked, one.PlaceIn)
+			unresolved = append(unresolved, one.PlaceIn)
 		}
 	}
-	c.markRead(ctx, append(known, c.resolvePlaces(ctx, asked)...))
+	c.markRead(ctx, append(known, c.resolvePositions(ctx, unresolved)...))
 }
 
-// readPlaces is what a client says it has read, in whichever form.
-func readPlaces(m *leanpb.ReadCommand) []ask.PlaceIn {
-	var places []ask.PlaceIn
+// readPositions returns the positions that a read command marks as read, from any of its three forms.
+func readPositions(m *leanpb.ReadCommand) []ask.PlaceIn {
+	var positions []ask.PlaceIn
 	for _, t := range m.GetConvs() {
-		p := ask.PlaceIn{Conversation: storedID(t.GetCid()), Message: messageNamed(t.GetMid()), Time: t.GetTimestamp()}
+		p := ask.PlaceIn{Conversation: storedID(t.GetCid()), Message: validMessageID(t.GetMid()), Time: t.GetTimestamp()}
 		if p.Message == "" && t.Timestamp == nil {
 			p.Time = endOfTime
 		}
-		places = append(places, p)
+		positions = append(positions, p)
 	}
 	all := m.GetCids()
 	if m.Cid != nil {
 		all = append(all, m.GetCid())
 	}
 	for _, cid := range all {
-		places = append(places, ask.PlaceIn{Conversation: storedID(cid), Time: endOfTime})
+		positions = append(positions, ask.PlaceIn{Conversation: storedID(cid), Time: endOfTime})
 	}
-	return places
+	return positions
 }
 
-// messageNamed is the id of a message; empty: it can be none's. What is no id may
-// be of any length, and is not to be kept.
-func messageNamed(mid string) wire.MessageID {
+// validMessageID returns mid as a message ID, or an empty ID if mid is invalid. An invalid ID can be arbitrarily long,
+// so it must not be retained.
+func validMessageID(mid string) wire.MessageID {
 	if wire.ValidID(mid) != nil {
 		return ""
 	}
 	return wire.MessageID(mid)
 }
 
-// markRead moves the user's cursors. All his sessions are told by the cursor; the
-// one that asked is told also when nothing moved.
-func (c *client) markRead(ctx context.Context, places []placed) {
+// markRead moves the user's read cursors. A cursor that moves notifies all the user's sessions. This session gets its
+// unread counts even if no cursor moved.
+func (c *client) markRead(ctx context.Context, positions []resolvedPosition) {
 	ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 	defer cancel()
 	byRoot := map[string]wire.Seq{}
-	roots := make([]string, 0, len(places))
-	for _, p := range places {
+	roots := make([]string, 0, len(positions))
+	for _, p := range positions {
 		root := string(p.id)
 		if _, twice := byRoot[root]; !twice {
 			roots = append(roots, root)
@@ -125,12 +125,12 @@ func (c *client) markReadInShard(ctx context.Context, group []string, byRoot map
 		moved = int(r.Count)
 	}
 	if moved < len(group) || !followed {
-		c.askUnread(ctx, all)
+		c.refreshUnread(ctx, all)
 	}
 	return nil
 }
 
-// maxRead answers how far the others have read, and got, a conversation.
+// maxRead returns the times up to which the other members have received and read a conversation.
 func maxRead(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	id := storedID(m.GetCid())
@@ -150,12 +150,12 @@ func maxRead(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb
 			}
 			if m.GetQueryAllMembers() {
 				out.MaxReadTuples = append(out.MaxReadTuples, &leanpb.MaxReadTuple{
-					Pid: new(string(one.User)), MaxAckTimestamp: known(one.AckAt), MaxReadTimestamp: known(one.ReadAt),
+					Pid: new(string(one.User)), MaxAckTimestamp: optionalTime(one.AckAt), MaxReadTimestamp: optionalTime(one.ReadAt),
 				})
 			}
 			gotAt, readAt = max(gotAt, one.AckAt), max(readAt, one.ReadAt)
 		}
-		out.MaxAckTimestamp, out.MaxReadTimestamp = known(gotAt), known(readAt)
+		out.MaxAckTimestamp, out.MaxReadTimestamp = optionalTime(gotAt), optionalTime(readAt)
 	}
 	return &leanpb.GenericCommand{Cmd: leanpb.CommandType_conv.Enum(), Op: leanpb.OpType_max_read.Enum(), ConvMessage: out}, nil
 }

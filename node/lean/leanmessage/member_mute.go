@@ -12,32 +12,32 @@ import (
 )
 
 const (
-	defaultListed = 10  // users in a page of a list
-	maxListed     = 100 // at most
+	defaultListed = 10  // default number of users in a page of a list
+	maxListed     = 100 // maximum number of users in a page
 )
 
-// managed are what refusals are for what only owner and managers do.
+// managerCodes maps refusals to error codes for commands that only the owner and managers may run.
 //
 //nolint:gochecknoglobals // a lookup table
-var managed = codes{
+var managerCodes = codes{
 	kernel.NotMember: CodeOperationUnauth, kernel.Invalid: CodeConvNotAllowed, kernel.Limit: CodeSilencedListFull,
 	kernel.NeedOwner: CodeOperationUnauth, kernel.BlockListFull: CodeBlacklistFull, kernel.MuteListFull: CodeSilencedListFull,
 }
 
-// managedUsers are the same, for each of the users that such a command names.
+// managerTargetCodes maps refusals to error codes for the individual users that a manager's command names.
 //
 //nolint:gochecknoglobals // a lookup table
-var managedUsers = codes{
+var managerTargetCodes = codes{
 	kernel.NotMember: CodeMembershipRequired, kernel.NeedOwner: CodeOperationUnauth,
 	kernel.Limit: CodeSilencedListFull, kernel.BlockListFull: CodeBlacklistFull, kernel.MuteListFull: CodeSilencedListFull,
 }
 
-// silence keeps members from speaking.
+// silence mutes members, so that they cannot send messages.
 func silence(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.setSilence(ctx, in.GetConvMessage(), false)
 }
 
-// unsilence lets them speak again.
+// unsilence unmutes members.
 func unsilence(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	return c.setSilence(ctx, in.GetConvMessage(), true)
 }
@@ -63,20 +63,19 @@ func (c *client) setSilence(ctx context.Context, m *leanpb.ConvCommand, off bool
 	return convReply(o, &leanpb.ConvCommand{Cid: new(string(id)), AllowedPids: done.allowed, FailedPids: done.failed}), nil
 }
 
-// managedOutcome is what a command that only owner and managers may give has come
-// to.
+// managedOutcome returns the per-user result of a command that only the owner and managers may run.
 func (c *client) managedOutcome(users []wire.UserID, r kernel.Result, err error) (outcome, error) {
 	if err != nil {
-		return outcome{}, managed.failed(err)
+		return outcome{}, managerCodes.failed(err)
 	}
 	if r.Refusal != kernel.None {
-		return outcome{}, managed.refused(r.Refusal, r.Text)
+		return outcome{}, managerCodes.refused(r.Refusal, r.Text)
 	}
-	done := outcomeOf(users, r.Users, managedUsers, kernel.Exists)
+	done := outcomeOf(users, r.Users, managerTargetCodes, kernel.Exists)
 	return done, c.outcomeError(users, done)
 }
 
-// querySilenced lists who may not speak.
+// querySilenced lists a conversation's muted users.
 func querySilenced(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	page, err := c.listUsers(ctx, m.GetCid(), ask.Listed{List: ask.ListMuted}, listPage{m.GetLimit(), m.GetNext()})
@@ -86,7 +85,7 @@ func querySilenced(ctx context.Context, c *client, in *leanpb.GenericCommand) (*
 	return convReply(leanpb.OpType_shutup_result, &leanpb.ConvCommand{Cid: m.Cid, M: names(page.Users), Next: nextOf(page)}), nil
 }
 
-// checkSilenced tells which of some users may not speak.
+// checkSilenced returns which of the given users are muted.
 func checkSilenced(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	m := in.GetConvMessage()
 	users, err := usersOf(m.GetM())
@@ -102,13 +101,13 @@ func checkSilenced(ctx context.Context, c *client, in *leanpb.GenericCommand) (*
 	return convReply(leanpb.OpType_check_result, &leanpb.ConvCommand{Cid: m.Cid, M: names(page.Users)}), nil
 }
 
-// listPage is which page of a list a client wants.
+// listPage selects a page of a list.
 type listPage struct {
 	limit int32
-	next  string // a number, and nothing for the first page
+	next  string // the number of users to skip, in decimal; empty for the first page
 }
 
-// listUsers asks for users on one of a conversation's lists.
+// listUsers queries a page of a conversation's muted or banned users.
 func (c *client) listUsers(ctx context.Context, cid string, q ask.Listed, p listPage) (*ask.UserPage, error) {
 	id, err := conversationOf(cid)
 	if err != nil {
@@ -133,7 +132,7 @@ func (c *client) listUsers(ctx context.Context, cid string, q ask.Listed, p list
 	return a.Listed, nil
 }
 
-// nextOf is where the next page begins; nil: there is none.
+// nextOf returns the cursor of the next page, or nil after the last page.
 func nextOf(p *ask.UserPage) *string {
 	if p.Next == 0 {
 		return nil

@@ -16,41 +16,40 @@ import (
 )
 
 const (
-	// maxMoves is how many of a user's comings and goings may wait to be followed.
-	// A session that falls behind further is closed: it begins anew.
-	maxMoves = 4096
-	// moveLag is how long the answer to a move waits for the user's log, which mostly
-	// tells it some milliseconds later, and on a busy machine some hundred.
-	moveLag = time.Second
-	// maxRecent is how many conversations are remembered as just come into, and of
-	// how many it is remembered how the user came or went.
+	// maxQueuedMemberships is how many of a user's joins and leaves may wait to be applied. If a session falls further
+	// behind, its socket is closed and the client starts over.
+	maxQueuedMemberships = 4096
+	// userLogTimeout is how long the reply to a join or leave waits for the matching entry in the user's log. The entry
+	// usually takes a few milliseconds, or a few hundred on a busy machine.
+	userLogTimeout = time.Second
+	// maxRecent bounds the number of conversations in each of the tracker's lists: recent, answered and seen.
 	maxRecent = 64
 )
 
-// moves follows a user into conversations and out of them, as his log tells it: for
-// each conversation one move after another.
-type moves struct {
+// membershipTracker tracks a user's joins and leaves as they appear in the user's log. The entries of one conversation
+// are applied one at a time, in order.
+type membershipTracker struct {
 	mu      sync.Mutex
-	waiting map[wire.ConversationID][]*state.Entry // of those that are being followed, guarded by mu
-	count   int                                    // of waiting, guarded by mu
-	since   *wire.Offset                           // of the user's log: what comes later is told here; guarded by mu
+	waiting map[wire.ConversationID][]*state.Entry // queued entries; a key exists while a goroutine is applying them; guarded by mu
+	count   int                                    // number of entries in waiting; guarded by mu
+	since   *wire.Offset                           // the tracker handles the user's log after this offset; guarded by mu
 
-	recent  []wire.ConversationID         // just come into, guarded by mu
-	own     []ownMove                     // that the client has the answer of: the last one of each conversation, guarded by mu
-	told    []ownMove                     // that the user's log has told: the same, guarded by mu
-	news    chan struct{}                 // not nil: closed when it tells the next one; guarded by mu
-	expires map[wire.ConversationID]int64 // of temporary conversations, in milliseconds; guarded by mu
+	recent   []wire.ConversationID         // conversations that the client recently joined; guarded by mu
+	answered []membershipEvent             // each conversation's last event that the client got a reply for; guarded by mu
+	seen     []membershipEvent             // each conversation's last event seen in the user's log; guarded by mu
+	changed  chan struct{}                 // if not nil, closed when seen next changes; guarded by mu
+	expires  map[wire.ConversationID]int64 // expiry times of temporary conversations, in milliseconds; guarded by mu
 }
 
-// ownMove is a coming or going of the user that he has brought about himself.
-type ownMove struct {
+// membershipEvent records that the session's user joined or left a conversation.
+type membershipEvent struct {
 	id     wire.ConversationID
 	offset wire.Offset // in the conversation's log
-	in     bool        // he has come
+	joined bool        // true for a join, false for a leave
 }
 
-// begin says from where on in the user's log the moves are told.
-func (m *moves) begin(at wire.Offset) {
+// begin sets the offset in the user's log after which the tracker handles entries. Only the first call has an effect.
+func (m *membershipTracker) begin(at wire.Offset) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.since == nil {
@@ -58,16 +57,16 @@ func (m *moves) begin(at wire.Offset) {
 	}
 }
 
-// tells says whether an entry of the user's log is told here: then it is not for
-// who brings the session up to date.
-func (m *moves) tells(entry wire.Offset) bool {
+// covers reports whether the tracker handles the entry at this offset of the user's log. If so, [client.resume] must
+// not handle it too.
+func (m *membershipTracker) covers(entry wire.Offset) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.since != nil && entry > *m.since
 }
 
-// came remembers that the client has come into a conversation, by its own command.
-func (m *moves) came(id wire.ConversationID) {
+// noteJoined remembers that the client joined a conversation by its own command.
+func (m *membershipTracker) noteJoined(id wire.ConversationID) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if slices.Contains(m.recent, id) {
@@ -79,73 +78,74 @@ func (m *moves) came(id wire.ConversationID) {
 	}
 }
 
-func (m *moves) recently() []wire.ConversationID {
+func (m *membershipTracker) recently() []wire.ConversationID {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return slices.Clone(m.recent)
 }
 
-// answer remembers a move that the client is about to have the answer of.
-func (m *moves) answer(one ownMove) {
+// markAnswered records an event whose reply is about to be sent to the client.
+func (m *membershipTracker) markAnswered(one membershipEvent) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.own = lastMove(m.own, one)
+	m.answered = withLatest(m.answered, one)
 }
 
-// tell remembers a move that the user's log has told.
-func (m *moves) tell(one ownMove) {
+// markSeen records an event that has appeared in the user's log, and wakes callers of await.
+func (m *membershipTracker) markSeen(one membershipEvent) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.told = lastMove(m.told, one)
-	if m.news != nil {
-		close(m.news)
-		m.news = nil
+	m.seen = withLatest(m.seen, one)
+	if m.changed != nil {
+		close(m.changed)
+		m.changed = nil
 	}
 }
 
-// lastMove puts a move into a list that has the last one of each conversation.
-func lastMove(all []ownMove, one ownMove) []ownMove {
-	all = append(slices.DeleteFunc(all, func(o ownMove) bool { return o.id == one.id }), one)
+// withLatest adds an event to a list, replacing any earlier event of the same conversation. It keeps the newest
+// maxRecent events.
+func withLatest(all []membershipEvent, one membershipEvent) []membershipEvent {
+	all = append(slices.DeleteFunc(all, func(o membershipEvent) bool { return o.id == one.id }), one)
 	return all[max(0, len(all)-maxRecent):]
 }
 
-// await waits until the user's log has told a move, but not for long.
-func (m *moves) await(ctx context.Context, one ownMove) {
-	ctx, cancel := context.WithTimeout(ctx, moveLag)
+// await waits until an event has appeared in the user's log, for at most userLogTimeout.
+func (m *membershipTracker) await(ctx context.Context, one membershipEvent) {
+	ctx, cancel := context.WithTimeout(ctx, userLogTimeout)
 	defer cancel()
 	for ctx.Err() == nil {
 		m.mu.Lock()
-		if slices.ContainsFunc(m.told, func(o ownMove) bool { return o.id == one.id && o.offset >= one.offset }) {
+		if slices.ContainsFunc(m.seen, func(o membershipEvent) bool { return o.id == one.id && o.offset >= one.offset }) {
 			m.mu.Unlock()
 			return
 		}
-		if m.news == nil {
-			m.news = make(chan struct{})
+		if m.changed == nil {
+			m.changed = make(chan struct{})
 		}
-		news := m.news
+		changed := m.changed
 		m.mu.Unlock()
 		select {
-		case <-news:
+		case <-changed:
 		case <-ctx.Done():
 		}
 	}
 }
 
-// undone tells whether the client has the answer of a later move, the other way.
-func (m *moves) undone(one ownMove) bool {
+// undone reports whether the client already has the reply to a later event that reverses this one.
+func (m *membershipTracker) undone(one membershipEvent) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return slices.ContainsFunc(m.own, func(o ownMove) bool { return o.id == one.id && o.offset > one.offset && o.in != one.in })
+	return slices.ContainsFunc(m.answered, func(o membershipEvent) bool { return o.id == one.id && o.offset > one.offset && o.joined != one.joined })
 }
 
-// end is when a temporary conversation ends, in milliseconds; 0: it is not known.
-func (m *moves) end(id wire.ConversationID) int64 {
+// expiry returns when a temporary conversation expires, in milliseconds, or 0 if that is unknown.
+func (m *membershipTracker) expiry(id wire.ConversationID) int64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.expires[id]
 }
 
-func (m *moves) setEnd(id wire.ConversationID, millis int64) {
+func (m *membershipTracker) setExpiry(id wire.ConversationID, millis int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.expires == nil {
@@ -158,12 +158,12 @@ func (m *moves) setEnd(id wire.ConversationID, millis int64) {
 	}
 }
 
-// take queues a move, and tells whether nobody is following those of its
-// conversation. It is false when there are too many.
-func (m *moves) take(e *state.Entry) (start, ok bool) {
+// enqueue queues a membership entry. If start is true, the caller must start a goroutine to apply the entries of that
+// conversation. If the queue is full, ok is false.
+func (m *membershipTracker) enqueue(e *state.Entry) (start, ok bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.count >= maxMoves {
+	if m.count >= maxQueuedMemberships {
 		return false, false
 	}
 	if m.waiting == nil {
@@ -175,8 +175,9 @@ func (m *moves) take(e *state.Entry) (start, ok bool) {
 	return !busy, true
 }
 
-// next returns the next move of a conversation; nil: there is none any more.
-func (m *moves) next(id wire.ConversationID) *state.Entry {
+// next dequeues a conversation's next entry. It returns nil when none is left, and the calling goroutine must then
+// exit.
+func (m *membershipTracker) next(id wire.ConversationID) *state.Entry {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	waiting := m.waiting[id]
@@ -189,27 +190,27 @@ func (m *moves) next(id wire.ConversationID) *state.Entry {
 	return waiting[0]
 }
 
-// queueMove notes that the user's log says that he came or went. It is called with a
+// queueMembership queues a membership entry of the user's log, to be applied in the background. It is called with a
 // lock of the edge held.
-func (c *client) queueMove(e *state.Entry) {
-	start, ok := c.moves.take(e)
+func (c *client) queueMembership(e *state.Entry) {
+	start, ok := c.memberships.enqueue(e)
 	switch {
 	case !ok:
 		c.socket.close(statusSlow, "")
 	case start:
 		c.run(func(ctx context.Context) {
-			for e := c.moves.next(e.Conversation); e != nil; e = c.moves.next(e.Conversation) {
+			for e := c.memberships.next(e.Conversation); e != nil; e = c.memberships.next(e.Conversation) {
 				if ctx.Err() == nil {
-					c.applyMove(ctx, e)
+					c.applyMembership(ctx, e)
 				}
 			}
 		})
 	}
 }
 
-// applyMove follows the user into a conversation or out of it, and pushes that to the
-// session. What others are told begins where he came.
-func (c *client) applyMove(ctx context.Context, e *state.Entry) {
+// applyMembership pushes a join or leave to the session, and subscribes to or unsubscribes from the conversation. A new
+// subscription starts at the entry that added the user.
+func (c *client) applyMembership(ctx context.Context, e *state.Entry) {
 	l := &followed{id: e.Conversation, preset: c.presetOf(e.Conversation), upto: max(e.ConversationOffset, 1) - 1}
 	if e.Kind == state.EntryLeft {
 		c.awaitRemoval(ctx, e)
@@ -218,27 +219,26 @@ func (c *client) applyMove(ctx context.Context, e *state.Entry) {
 	if l.preset == 0 && !c.retry(ctx, func(ctx context.Context) error { return c.loadPreset(ctx, l) }) {
 		return
 	}
-	one := ownMove{id: e.Conversation, offset: e.ConversationOffset, in: e.Kind == state.EntryJoined}
-	if l.preset == 0 || l.preset == state.PresetTemporary && !c.understands(bitTemporary) {
-		c.moves.tell(one)
-		return // it is gone again, or the client would not understand it
+	one := membershipEvent{id: e.Conversation, offset: e.ConversationOffset, joined: e.Kind == state.EntryJoined}
+	if l.preset == 0 || l.preset == state.PresetTemporary && !c.supports(bitTemporary) {
+		c.memberships.markSeen(one)
+		return // the conversation is gone, or the client does not support its kind
 	}
 	c.pushMissedBlock(ctx, e)
 	for _, event := range leandoc.OfUser(l.preset, e) {
 		push := c.eventPush(&event, l.preset)
-		c.orderMovePush(&push, one, e.Actor)
+		c.orderMembershipPush(&push, one, e.Actor)
 		c.send([]outgoing{push}, true)
 	}
-	c.moves.tell(one)
+	c.memberships.markSeen(one)
 	if e.Kind != state.EntryJoined {
-		c.moves.setEnd(e.Conversation, 0)
+		c.memberships.setExpiry(e.Conversation, 0)
 		return
 	}
 	c.retry(ctx, func(ctx context.Context) error { return c.followAll(ctx, []*followed{l}) })
 }
 
-// retry does something again until it is done, or can never be. It returns false
-// if the session has ended before.
+// retry calls do until it succeeds or fails permanently. It returns false if ctx ends first.
 func (c *client) retry(ctx context.Context, do func(context.Context) error) bool {
 	for ctx.Err() == nil {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
@@ -248,15 +248,15 @@ func (c *client) retry(ctx context.Context, do func(context.Context) error) bool
 			return true
 		}
 		c.door().opts.Logger.Debug("a user is not followed yet", "app", c.app, "error", err)
-		if clock.Sleep(ctx, resumePause) != nil {
+		if clock.Sleep(ctx, resumeBackoff) != nil {
 			return false
 		}
 	}
 	return false
 }
 
-// loadPreset asks what a conversation is, that is to be followed. Nothing is learned of
-// one that is gone.
+// loadPreset queries a conversation's kind and expiry before the session subscribes to it. If the conversation is gone,
+// l.preset stays 0.
 func (c *client) loadPreset(ctx context.Context, l *followed) error {
 	kind, err := c.kindOf(ctx, l.id)
 	if e, ok := errors.AsType[*Error](err); ok && e.Code == CodeConvNotFound {
@@ -266,31 +266,30 @@ func (c *client) loadPreset(ctx context.Context, l *followed) error {
 		return err
 	}
 	l.preset = kind.Preset
-	c.moves.setEnd(l.id, kind.Expires)
+	c.memberships.setExpiry(l.id, kind.Expires)
 	return nil
 }
 
-// awaitOwnMove is called before a client gets the answer to a command that may have
-// brought him into a conversation, or out of it. If it has, the push of that is to come
-// with the answer: when it comes later, the client may have gone on, and takes it for
-// what somebody else has done since.
-func (c *client) awaitOwnMove(ctx context.Context, one ownMove, r *kernel.Result) {
+// awaitOwnMembership is called before replying to a command that may have added the user to a conversation or removed
+// them. If it did, this waits for the matching push, so that the push goes out together with the reply. If the push
+// came later, the client could mistake it for a newer change by somebody else.
+func (c *client) awaitOwnMembership(ctx context.Context, one membershipEvent, r *kernel.Result) {
 	if one.offset == 0 {
 		return
 	}
 	if !r.Existed && !slices.ContainsFunc(r.Users, func(u kernel.UserResult) bool { return u.User == c.user }) {
-		c.moves.await(ctx, one)
+		c.memberships.await(ctx, one)
 	}
-	c.moves.answer(one)
+	c.memberships.markAnswered(one)
 }
 
-// orderMovePush gives the push of a move its place among the answers: after that of the
-// request which may have caused it, and nowhere after that of a later move, which it
-// would undo. By is who has brought the user in or out: only what he did himself has
-// he been told by an answer.
-func (c *client) orderMovePush(push *outgoing, one ownMove, by wire.UserID) {
-	push.cause = c.socket.requests.mover(by, one.id)
+// orderMembershipPush orders the push of a join or leave relative to replies. The push waits for the reply to the
+// request that may have caused it. It is dropped if the client already has the reply to a later, opposite event,
+// because it would undo that event. The by argument is the user who made the change. Only the user's own changes can be
+// dropped, because only those were reported in a reply.
+func (c *client) orderMembershipPush(push *outgoing, one membershipEvent, by wire.UserID) {
+	push.cause = c.socket.requests.lastMembershipRequest(by, one.id)
 	if by == c.user {
-		push.stale = func() bool { return c.moves.undone(one) }
+		push.stale = func() bool { return c.memberships.undone(one) }
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// messageEntries are the pushes about messages.
+// messageEntries returns the translators for entries about changed messages and chat rooms.
 func messageEntries() map[state.EntryKind]translator {
 	return map[state.EntryKind]translator{
 		state.EntryEdited:      pushPatch,
@@ -20,7 +20,7 @@ func messageEntries() map[state.EntryKind]translator {
 	}
 }
 
-// messageCodes is what refusals are for commands about messages.
+// messageCodes maps refusals to error codes for commands about messages.
 //
 //nolint:gochecknoglobals // a lookup table
 var messageCodes = codes{
@@ -29,12 +29,11 @@ var messageCodes = codes{
 	kernel.Blocked: CodeConvBlacklisted, kernel.Limit: CodeFrameTooLong, kernel.Backlogged: CodeSendQuotaExceeded, kernel.TooSoon: CodeSendQuotaExceeded,
 }
 
-// encodedBatch is what this door has made of a batch, for all its sessions: the
-// pushes of entries but for whom they are to.
+// encodedBatch caches the encoded pushes of a batch's entries, without their recipient. All the frontend's sessions
+// share it.
 type encodedBatch map[wire.Offset][]byte
 
-// sharedPush returns the part of an entry's push that all sessions share. It
-// makes it once for a batch.
+// sharedPush returns the part of an entry's push that all sessions share. It encodes that part once per batch.
 func sharedPush(b *tail.Batch, e *state.Entry, encode func() []byte) []byte {
 	all, ok := b.Lean.(encodedBatch)
 	if !ok {
@@ -49,7 +48,7 @@ func sharedPush(b *tail.Batch, e *state.Entry, encode func() []byte) []byte {
 	return body
 }
 
-// pushMessage tells of a message, if it is for this session.
+// pushMessage returns the push for a message, or false if this session should not get it.
 func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) (outgoing, bool) {
 	if e.Message == nil || e.Origin.Session == door.NoEcho && e.Message.From == c.user {
 		return outgoing{}, false
@@ -65,7 +64,7 @@ func pushMessage(c *client, b *tail.Batch, e *state.Entry, preset state.Preset) 
 	return outgoing{head: c.peer, body: body}, body != nil
 }
 
-// transientPushes says what a session is pushed of a transient message.
+// transientPushes returns the session's pushes for a transient message.
 func (c *client) transientPushes(t *tail.Transient) []outgoing {
 	if c.isFrom(t.Origin) || t.Message == nil {
 		return nil
@@ -84,11 +83,10 @@ func (c *client) transientPushes(t *tail.Transient) []outgoing {
 	return []outgoing{{head: c.peer, body: body, cause: c.causeOf(t.Origin)}}
 }
 
-// urgentQueues is how many times more than other pushes may wait for a client
-// before urgent ones are dropped, too.
+// urgentQueues is the queue limit for urgent pushes, as a multiple of the usual limit. Above it, they are dropped too.
 const urgentQueues = 4
 
-// isCrowded tells whether more than so many times the usual bound waits.
-func isCrowded(s *socket, times int) bool {
+// isBacklogged reports whether the socket's unsent bytes exceed the given multiple of the usual queue limit.
+func isBacklogged(s *socket, times int) bool {
 	return s.q.Unsent() > times*s.door.opts.MaxQueueBytes
 }

@@ -15,15 +15,15 @@ import (
 const (
 	// replayBatch is how many messages are replayed at once.
 	replayBatch = 20
-	// replayPatience is how long the client may take to acknowledge them. Then the
-	// next ones are replayed, and these again when it comes back.
-	replayPatience = 20 * time.Second
-	// noDevice stands for the device of a client that names none.
+	// replayAckTimeout is how long the client has to acknowledge a batch. After that the next batch is sent anyway, and
+	// the unacknowledged messages are replayed again at the next reconnect.
+	replayAckTimeout = 20 * time.Second
+	// noDevice is the device name used for a client that sends none.
 	noDevice = "-"
 )
 
-// deviceName names the device for what was handed to it.
-func (c *client) deviceName() string { return cmp.Or(c.now().device, noDevice) }
+// deviceName returns the name under which the device's delivery cursors are stored.
+func (c *client) deviceName() string { return cmp.Or(c.snapshot().device, noDevice) }
 
 // missedMessage is a message to be replayed.
 type missedMessage struct {
@@ -32,8 +32,8 @@ type missedMessage struct {
 	preset state.Preset
 }
 
-// replayMissed pushes the messages that the device has missed, in the order of their
-// times: a batch, and the next when the client has got that.
+// replayMissed pushes the messages that the device has missed, in timestamp order. It sends one batch at a time, and
+// waits for the acknowledgement before the next.
 func (c *client) replayMissed(ctx context.Context, states []*ask.State) {
 	var all []missedMessage
 	for _, s := range states {
@@ -51,16 +51,15 @@ func (c *client) replayMissed(ctx context.Context, states []*ask.State) {
 			out = append(out, outgoing{head: c.peer, body: appendDirectPush(nil, one, c.host().Millis())})
 		}
 		done := c.replay.await(batch)
-		if !c.tell(ctx, out...) || len(all) > 0 && !awaitAcks(ctx, done) {
+		if !c.sendBlocking(ctx, out...) || len(all) > 0 && !awaitAcks(ctx, done) {
 			return
 		}
 	}
 }
 
-// awaitAcks waits until a batch is acknowledged, but not for ever. It returns
-// false if ctx has ended.
+// awaitAcks waits until a batch is acknowledged, for at most replayAckTimeout. It returns false if ctx has ended.
 func awaitAcks(ctx context.Context, done <-chan struct{}) bool {
-	timer := time.NewTimer(replayPatience)
+	timer := time.NewTimer(replayAckTimeout)
 	defer timer.Stop()
 	select {
 	case <-done:
@@ -71,8 +70,7 @@ func awaitAcks(ctx context.Context, done <-chan struct{}) bool {
 	return true
 }
 
-// replayWindow tracks what a client has not acknowledged of the batch being replayed.
-// The zero value waits for nothing.
+// replayWindow tracks the unacknowledged part of the batch being replayed. The zero value waits for nothing.
 type replayWindow struct {
 	mu   sync.Mutex
 	last map[wire.ConversationID]wire.Seq // the batch's last message in each conversation; guarded by mu

@@ -7,14 +7,14 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// queryOnline says who of some users is online.
+// queryOnline returns which of the given users are online.
 func queryOnline(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	online, err := onlineOf(ctx, c, in.GetSessionMessage().GetSessionPeerIds())
 	return sessionReply(leanpb.OpType_query_result, online), err
 }
 
-// watchPeers and unwatchPeers answer clients so old that they wanted to be told
-// who comes and goes. They are not.
+// watchPeers and unwatchPeers answer the presence subscriptions of very old clients. The commands succeed, but no
+// presence changes are ever pushed.
 func watchPeers(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	online, err := onlineOf(ctx, c, in.GetSessionMessage().GetSessionPeerIds())
 	return sessionReply(leanpb.OpType_added, online), err
@@ -25,7 +25,7 @@ func unwatchPeers(context.Context, *client, *leanpb.GenericCommand) (*leanpb.Gen
 }
 
 func onlineOf(ctx context.Context, c *client, peers []string) ([]string, error) {
-	peers = peers[:min(len(peers), c.tenant().settings.Limit.OnlineQuery)] // the rest is nobody's business
+	peers = peers[:min(len(peers), c.tenant().settings.Limit.OnlineQuery)] // IDs beyond the limit are ignored
 	var users []wire.UserID
 	for _, p := range peers {
 		if wire.ValidID(p) == nil {

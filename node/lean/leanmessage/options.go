@@ -18,28 +18,27 @@ type Options struct {
 	// LoginTimeout is how long a socket may be without a session and without a
 	// login before it is closed. Default 60s.
 	LoginTimeout time.Duration
-	// Silence is how long nothing may come from a client, pings included: they
-	// send one every three minutes. Default 6m.
+	// Silence is the idle timeout: how long a client may send nothing, not even a ping. Clients ping every three
+	// minutes. Default 6m.
 	Silence time.Duration
 	// WriteTimeout is how long one write may wait for a client that does not
 	// read. Default 30s.
 	WriteTimeout time.Duration
-	// RequestTimeout bounds one command. Default 10s, which is when the least
-	// patient clients give up.
+	// RequestTimeout bounds one command. Default 10s, which is the shortest timeout among the clients.
 	RequestTimeout time.Duration
-	// TokenLife is how long a session's token is good. Default 24h.
+	// TokenLife is how long a session token is valid. Default 24h.
 	TokenLife time.Duration
-	// MaxInFlight is how many commands of a socket may be without a reply; while
-	// there are so many, nothing more is read. Default 64.
+	// MaxInFlight is how many of a socket's commands may be awaiting a reply. At the limit, the frontend stops reading
+	// from the socket. Default 64.
 	MaxInFlight int
-	// MaxQueueBytes bounds the pushes of a socket that wait to be written, and
-	// those of a session that wait for a reply. Default 256 KiB.
+	// MaxQueueBytes bounds the size of a socket's unwritten pushes. It also bounds the pushes that a session holds back
+	// until a reply is sent. Default 256 KiB.
 	MaxQueueBytes int
 	// MaxSessions is how many sessions one socket may have. Default 256.
 	MaxSessions int
-	// RouteLife is how long clients keep what Discover told. Default 1h.
+	// RouteLife is how long clients may cache the response of Discover. Default 1h.
 	RouteLife time.Duration
-	// Logger takes the door's log. Default: nothing is logged.
+	// Logger receives the frontend's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 

@@ -83,7 +83,7 @@ func TestLM004_AnAnswerComesBeforeItsPushesToTheSocket(t *testing.T) {
 			if len(p.pushes) > 0 || answer.GetErrorMessage() != nil {
 				t.Errorf("%s is answered %s after %s", line(c.in), line(answer), p.settled())
 			}
-			time.Sleep(readApart)
+			time.Sleep(updateGap)
 			if got := p.settled(); !slices.Equal(slices.Sorted(slices.Values(got)), c.want) {
 				t.Errorf("%s: then there is %q, want %q", line(c.in), got, c.want)
 			}
@@ -110,7 +110,7 @@ func TestLM004_AChangeIsReadAfterItsAnswer(t *testing.T) {
 		if got := p.settled(); len(got) > 0 {
 			t.Errorf("with the next answer, which is not jerry's, there is %q", got)
 		}
-		time.Sleep(readApart)
+		time.Sleep(updateGap)
 		if got, want := p.settled(), []string{"conv/updated peer=jerry"}; !slices.Equal(got, want) {
 			t.Errorf("then there is %q, want %q", got, want)
 		}
@@ -123,7 +123,7 @@ func TestLM004_AChangeIsReadAfterItsAnswer(t *testing.T) {
 		if got, want := p.settled(), []string{"conv/updated peer=jerry", "conv/updated i=10 peer=jerry"}; !slices.Equal(got, want) {
 			t.Errorf("he is told %q, want %q", got, want)
 		}
-		time.Sleep(readApart)
+		time.Sleep(updateGap)
 		if got, want := p.settled(), []string{"conv/updated peer=tom"}; !slices.Equal(got, want) {
 			t.Errorf("then there is %q, want %q", got, want)
 		}
@@ -201,7 +201,7 @@ func TestLM040_AMoveIsAnsweredWithItsPush(t *testing.T) {
 			t.Errorf("then the client is told %q, want %q", got, want)
 		}
 		w.lag(send(leanpb.OpType_add, 11))
-		time.Sleep(moveLag)
+		time.Sleep(userLogTimeout)
 		if got, want := p.settled(), []string{"conv/added i=11 peer=tom"}; !slices.Equal(got, want) {
 			t.Errorf("if it does not, the client is told %q, want %q", got, want)
 		}
@@ -323,9 +323,9 @@ func TestLM040_SearchesAndChangesTakeTurns(t *testing.T) {
 		first, second  func() *leanpb.GenericCommand
 		want           string
 	}{
-		{turnLag / 2, 0, find, leave, `conv/results i=10 peer=tom found=1, conv/removed i=11 peer=tom`},
-		{turnLag * 3, 0, find, leave, `conv/removed i=11 peer=tom, conv/results i=10 peer=tom found=1`},
-		{0, turnLag / 2, leave, find, `conv/removed i=10 peer=tom, conv/results i=11 peer=tom found=0`},
+		{turnTimeout / 2, 0, find, leave, `conv/results i=10 peer=tom found=1, conv/removed i=11 peer=tom`},
+		{turnTimeout * 3, 0, find, leave, `conv/removed i=11 peer=tom, conv/results i=10 peer=tom found=1`},
+		{0, turnTimeout / 2, leave, find, `conv/removed i=10 peer=tom, conv/results i=11 peer=tom found=0`},
 	} {
 		virtual.Test(t, func(t *testing.T) {
 			w := newWorld(t, Options{})
@@ -338,7 +338,7 @@ func TestLM040_SearchesAndChangesTakeTurns(t *testing.T) {
 				in.I = new(int32(10 + i))
 				p.send(in)
 			}
-			time.Sleep(4 * turnLag)
+			time.Sleep(4 * turnTimeout)
 			synctest.Wait()
 			var got []string
 			for len(p.pushes)+len(p.conn.out) > 0 {
@@ -437,8 +437,8 @@ func TestLM047_AChangeKeepsApartFromASearchJustAnswered(t *testing.T) {
 		p.ask(convCommand(leanpb.OpType_query, "tea"))
 		found := time.Now()
 		p.ask(convCommand(leanpb.OpType_remove, "tea", "tom"))
-		if apart := time.Since(found); apart != readApart {
-			t.Errorf("the answers are %v apart, want %v", apart, readApart)
+		if apart := time.Since(found); apart != updateGap {
+			t.Errorf("the answers are %v apart, want %v", apart, updateGap)
 		}
 	})
 }

@@ -10,69 +10,66 @@ import (
 )
 
 const (
-	// maxErrands is how many conversations may wait in a list of errands. Beyond it
-	// they are dropped, for a client says them faster than they are done.
-	maxErrands = ask.MaxPlaces
-	// errandsAtOnce is how many errands are done in one go.
-	errandsAtOnce = 200
+	// maxPendingAcks is how many conversations may wait in one ackQueue. Acknowledgements for further conversations are
+	// dropped, because the client is sending them faster than they can be processed.
+	maxPendingAcks = ask.MaxPlaces
+	// ackBatchSize is how many acknowledgements are processed together.
+	ackBatchSize = 200
 )
 
-// errands are places of which a client has said that it has got them, or read
-// them, and that shards must be asked about. Nothing is answered to that, and it
-// is not counted, so nothing but this list keeps a client from having more done
-// than the node can: of each conversation the latest place waits, and one
-// goroutine of the session goes through them.
-type errands struct {
+// ackQueue holds a client's delivery or read acknowledgements that need a request to a shard. These commands have no
+// reply and are not rate limited, so only this queue keeps a client from overloading the node. It keeps only the latest
+// position of each conversation, and one goroutine drains it.
+type ackQueue struct {
 	mu      sync.Mutex
-	waiting map[wire.ConversationID]errand // guarded by mu
-	running bool                           // guarded by mu
+	waiting map[wire.ConversationID]pendingAck // guarded by mu
+	running bool                               // guarded by mu
 }
 
-// errand is a place, and the sequence that it stands for if that is known.
-type errand struct {
+// pendingAck is an acknowledged position, with its sequence number if that is known.
+type pendingAck struct {
 	ask.PlaceIn
 
 	seq wire.Seq
 }
 
-// before tells whether another errand in the same conversation says as much, and
-// more.
-func (e errand) before(other errand) bool {
+// before reports whether e is at an earlier position than other, which is in the same conversation.
+func (e pendingAck) before(other pendingAck) bool {
 	if e.seq > 0 && other.seq > 0 {
 		return e.seq < other.seq
 	}
 	return e.Time < other.Time
 }
 
-// errandLists are a session's errands, by what is to be done.
-type errandLists struct {
-	got, read errands
-	services  errands // read, of what is a service or may be one
+// ackQueues are a session's queues, one for each kind of acknowledgement.
+type ackQueues struct {
+	delivered, read ackQueue
+	services        ackQueue // reads in conversations that are, or may be, service conversations
 }
 
-// put has a place wait. It tells whether nobody is at the list.
-func (e *errands) put(one errand) (start bool) {
+// put queues an acknowledgement. It returns true if the caller must start a goroutine to drain the queue.
+func (e *ackQueue) put(one pendingAck) (start bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	old, there := e.waiting[one.Conversation]
 	switch {
-	case !there && len(e.waiting) >= maxErrands, there && one.before(old):
+	case !there && len(e.waiting) >= maxPendingAcks, there && one.before(old):
 		return false
 	case e.waiting == nil:
-		e.waiting = map[wire.ConversationID]errand{}
+		e.waiting = map[wire.ConversationID]pendingAck{}
 	}
 	e.waiting[one.Conversation] = one
 	start, e.running = !e.running, true
 	return start
 }
 
-// take returns some of what waits; nothing: it is not for the caller any more.
-func (e *errands) take() []errand {
+// take dequeues a batch. If the batch is empty, the calling goroutine must exit.
+func (e *ackQueue) take() []pendingAck {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	some := make([]errand, 0, min(len(e.waiting), errandsAtOnce))
+	some := make([]pendingAck, 0, min(len(e.waiting), ackBatchSize))
 	for id, one := range e.waiting {
-		if len(some) == errandsAtOnce {
+		if len(some) == ackBatchSize {
 			break
 		}
 		some = append(some, one)
@@ -84,10 +81,10 @@ func (e *errands) take() []errand {
 	return some
 }
 
-// later has an errand done, with others that wait. Nothing is answered to it, so the
-// client takes it for done, and may be gone the next moment: when the socket has ended,
-// it goes on for as long as a command may take.
-func (c *client) later(e *errands, one errand, do func(ctx context.Context, some []errand)) {
+// queueAck queues an acknowledgement, which do later processes in a batch. There is no reply, so the client assumes
+// success and may disconnect right away. Processing therefore continues for up to RequestTimeout after the socket has
+// closed.
+func (c *client) queueAck(e *ackQueue, one pendingAck, do func(ctx context.Context, some []pendingAck)) {
 	if !e.put(one) {
 		return
 	}
@@ -98,7 +95,7 @@ func (c *client) later(e *errands, one errand, do func(ctx context.Context, some
 		defer cancel()
 		defer context.AfterFunc(c.life, func() {
 			if c.socket.life.Err() == nil {
-				cancel() // the session alone has ended, and a logout waits before that
+				cancel() // only the session has ended, and a logout waits for this task first
 				return
 			}
 			time.AfterFunc(c.door().opts.RequestTimeout, cancel)

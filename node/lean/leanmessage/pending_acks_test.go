@@ -12,27 +12,27 @@ import (
 // TestErrandsAreBounded has a client say more than is done: nobody else is
 // started, and no more waits than may.
 func TestErrandsAreBounded(t *testing.T) {
-	var e errands
+	var e ackQueue
 	started := 0
-	for i := range 3 * maxErrands {
-		if e.put(errand{PlaceIn: ask.PlaceIn{Conversation: wire.ConversationID(fmt.Sprint(i % (2 * maxErrands))), Time: int64(i)}}) {
+	for i := range 3 * maxPendingAcks {
+		if e.put(pendingAck{PlaceIn: ask.PlaceIn{Conversation: wire.ConversationID(fmt.Sprint(i % (2 * maxPendingAcks))), Time: int64(i)}}) {
 			started++
 		}
 	}
-	if started != 1 || len(e.waiting) != maxErrands {
-		t.Fatalf("%d began and %d wait, want 1 and %d", started, len(e.waiting), maxErrands)
+	if started != 1 || len(e.waiting) != maxPendingAcks {
+		t.Fatalf("%d began and %d wait, want 1 and %d", started, len(e.waiting), maxPendingAcks)
 	}
 	done := 0
 	for some := e.take(); len(some) > 0; some = e.take() {
-		if len(some) > errandsAtOnce {
-			t.Fatalf("%d are done at once, want at most %d", len(some), errandsAtOnce)
+		if len(some) > ackBatchSize {
+			t.Fatalf("%d are done at once, want at most %d", len(some), ackBatchSize)
 		}
 		done += len(some)
 	}
-	if done != maxErrands {
-		t.Errorf("%d were done, want %d", done, maxErrands)
+	if done != maxPendingAcks {
+		t.Errorf("%d were done, want %d", done, maxPendingAcks)
 	}
-	if !e.put(errand{}) {
+	if !e.put(pendingAck{}) {
 		t.Error("nobody is to begin again, want whoever comes next")
 	}
 }
@@ -40,17 +40,17 @@ func TestErrandsAreBounded(t *testing.T) {
 // TestOfAConversationTheLatestErrandWaits: by the sequence where both have one,
 // else by the time.
 func TestOfAConversationTheLatestErrandWaits(t *testing.T) {
-	at := func(millis int64, seq wire.Seq) errand {
-		return errand{PlaceIn: ask.PlaceIn{Conversation: "c", Time: millis}, seq: seq}
+	at := func(millis int64, seq wire.Seq) pendingAck {
+		return pendingAck{PlaceIn: ask.PlaceIn{Conversation: "c", Time: millis}, seq: seq}
 	}
-	for _, c := range []struct{ first, second, want errand }{
+	for _, c := range []struct{ first, second, want pendingAck }{
 		{at(1, 0), at(2, 0), at(2, 0)},
 		{at(2, 0), at(1, 0), at(2, 0)},
 		{at(2, 3), at(1, 4), at(1, 4)},
 		{at(0, 4), at(endOfTime, 3), at(0, 4)},
 		{at(endOfTime, 0), at(1, 3), at(endOfTime, 0)},
 	} {
-		var e errands
+		var e ackQueue
 		e.put(c.first)
 		e.put(c.second)
 		if some := e.take(); len(some) != 1 || some[0] != c.want {
@@ -67,7 +67,7 @@ func TestManyReadsAreOneErrand(t *testing.T) {
 	defer c.end()
 	begun, release := make(chan struct{}, 100), make(chan struct{})
 	for i := range 100 {
-		c.later(&c.errands.got, errand{PlaceIn: ask.PlaceIn{Conversation: wire.ConversationID(fmt.Sprint(i))}}, func(context.Context, []errand) {
+		c.queueAck(&c.pendingAcks.delivered, pendingAck{PlaceIn: ask.PlaceIn{Conversation: wire.ConversationID(fmt.Sprint(i))}}, func(context.Context, []pendingAck) {
 			begun <- struct{}{}
 			<-release
 		})

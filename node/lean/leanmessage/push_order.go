@@ -6,20 +6,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// outbox keeps replies and pushes of a session in order: what a request has
-// caused is not pushed before the request is answered, and what comes after a
-// push that waits waits too. Everything but its requests is guarded by their lock.
+// outbox keeps a session's replies and pushes in order. A push that a request caused is held until that request is
+// answered, and so are all later pushes. The fields other than requests are guarded by requests.mu.
 type outbox struct {
-	requests *requests // of its socket
+	requests *requests // shared by all sessions of the socket
 
-	held  []outgoing // pushes that wait, and those after them
-	bytes int        // of held
-	late  bool       // a push was refused because of them
-	ended bool       // nothing is pushed any more
+	held    []outgoing // pushes that wait for a reply, and all later ones
+	bytes   int        // total size of held
+	refused bool       // a push was refused because held was full
+	ended   bool       // no more pushes are accepted
 }
 
-// begin numbers a request of a user. Before one that opens or closes his session is
-// answered, nothing at all is pushed.
+// begin registers a user's request, and returns its number. If opens is set, the request opens or closes the session,
+// and all pushes are held until it is answered.
 func (o *outbox) begin(by wire.UserID, opens bool) uint64 {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
@@ -30,14 +29,13 @@ func (o *outbox) begin(by wire.UserID, opens bool) uint64 {
 	return number
 }
 
-// answer queues the reply to a request, and then the pushes that waited for it. What
-// the session is yet to be told of an earlier change goes first: it would undo a later
-// one.
+// answer queues the reply to a request, and then the pushes that waited for it. A delayed push of an earlier
+// conversation update is released first, because after the reply it would undo the later change.
 func (o *outbox) answer(s *socket, number uint64, frame []byte) {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
 	if frame != nil && len(o.held) > 0 {
-		o.requests.tellLocked(s)
+		o.requests.releaseUpdateLocked(s)
 	}
 	s.queue(frame)
 	o.requests.answeredLocked(s, number, o)
@@ -54,7 +52,7 @@ func (o *outbox) send(s *socket, out []outgoing, always bool) bool {
 		return s.push(out, always)
 	}
 	if !always && o.bytes > 0 && o.bytes+sizeOf(out) > s.door.opts.MaxQueueBytes {
-		o.late = true
+		o.refused = true
 		return false
 	}
 	o.holdLocked(out)
@@ -70,8 +68,7 @@ func (o *outbox) holdLocked(out []outgoing) {
 	o.bytes += sizeOf(out)
 }
 
-// sendLast queues everything that waits, and then a push after which there are
-// none.
+// sendLast queues all held pushes and then a final one. Later pushes are dropped.
 func (o *outbox) sendLast(s *socket, last outgoing) {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
@@ -82,7 +79,7 @@ func (o *outbox) sendLast(s *socket, last outgoing) {
 	o.held, o.bytes, o.ended = nil, 0, true
 }
 
-// close has nothing pushed any more.
+// close drops the held pushes and all later ones.
 func (o *outbox) close() {
 	o.requests.mu.Lock()
 	defer o.requests.mu.Unlock()
@@ -97,10 +94,10 @@ func (o *outbox) isClosed() bool {
 
 func (o *outbox) waitsLocked(p outgoing) bool {
 	r := o.requests
-	return p.cause != 0 && (r.isOpenLocked(p.cause) || r.renamed == p.cause && r.renamer != o)
+	return p.cause != 0 && (r.isOpenLocked(p.cause) || r.lastUpdate == p.cause && r.updater != o)
 }
 
-// releaseLocked queues what does not have to wait any more.
+// releaseLocked queues the held pushes, up to the first that must still wait.
 func (o *outbox) releaseLocked(s *socket) {
 	n := 0
 	for n < len(o.held) && !o.waitsLocked(o.held[n]) {
@@ -112,12 +109,12 @@ func (o *outbox) releaseLocked(s *socket) {
 	o.bytes -= sizeOf(o.held[:n])
 	s.push(o.held[:n], true)
 	if n < len(o.held) {
-		o.held = slices.Clone(o.held[n:]) // what was sent is not kept
+		o.held = slices.Clone(o.held[n:]) // copy, so that the sent pushes can be freed
 		return
 	}
 	o.held = nil
-	if o.late {
-		o.late = false
+	if o.refused {
+		o.refused = false
 		s.catchUpLater()
 	}
 }

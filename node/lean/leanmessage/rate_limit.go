@@ -11,8 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// rateWindow is the time in which a user's commands are counted. It begins with
-// the first of them.
+// rateWindow is the period over which a user's commands are counted. It starts with their first command.
 const rateWindow = time.Minute
 
 // rateClass is a group of commands that share a rate limit. The zero value is no
@@ -20,26 +19,26 @@ const rateWindow = time.Minute
 type rateClass int
 
 const (
-	rateFree rateClass = iota + 1 // not counted: what clients send by themselves, such as acknowledgements
+	rateFree rateClass = iota + 1 // not counted: commands that SDKs send automatically, such as acknowledgements
 	rateSend
 	rateHistory
 	rateOther
-	rateReturn // reconnects of sessions
-	rateLookup // queries of conversations by id
+	rateReconnect // reconnects of sessions
+	rateLookup    // queries of conversations by id
 	rateClasses
 )
 
-// returnsPerOther is how often a user may come back, as a multiple of his other
-// commands: a network that comes and goes is not his doing.
-const returnsPerOther = 4
+// reconnectsPerOther is the limit on a user's reconnects, as a multiple of the rateOther limit. It is higher because an
+// unstable network is not the user's fault.
+const reconnectsPerOther = 4
 
-// lookupsPerOther is how many conversations he may look up by their ids: clients do
-// that by themselves, for each message of one that they do not have in memory, and
-// show no message of one that they cannot look up.
+// lookupsPerOther is the limit on a user's conversation lookups by ID, as a multiple of the rateOther limit. SDKs do a
+// lookup automatically for each message in a conversation that they have not cached, and do not show the message if the
+// lookup fails.
 const lookupsPerOther = 40
 
-// rates counts the commands of users on this node. Its zero value is empty. Who
-// has given none for a minute is forgotten.
+// rates counts each user's commands on this node. The zero value is ready to use. A user's counts are discarded after
+// their window has ended.
 type rates struct {
 	mu    sync.Mutex
 	users map[rateKey]*rateCount
@@ -56,7 +55,7 @@ type rateCount struct {
 	given [rateClasses]int
 }
 
-// isLookup tells whether a query names the conversations that it wants.
+// isLookup reports whether a query selects conversations only by ID.
 func isLookup(m *leanpb.ConvCommand) bool {
 	if len(m.GetTempConvIds()) > 0 {
 		return true
@@ -73,15 +72,15 @@ func isLookup(m *leanpb.ConvCommand) bool {
 	return one != nil && (json.Unmarshal(one, &id) == nil || json.Unmarshal(one, &some) == nil && some.In != nil)
 }
 
-// take counts a command of a user, or says how long he has to wait, if he gives
-// more than the settings allow.
+// take counts a user's command and returns 0. If the user is over the limit, it instead returns how long they must
+// wait.
 func (r *rates) take(key rateKey, kind rateClass, allowed *door.RateSettings) (wait time.Duration) {
 	if kind == rateFree {
 		return 0
 	}
 	most := [rateClasses]int{
 		rateSend: allowed.Send, rateHistory: allowed.History, rateOther: allowed.Other,
-		rateReturn: returnsPerOther * allowed.Other, rateLookup: lookupsPerOther * allowed.Other,
+		rateReconnect: reconnectsPerOther * allowed.Other, rateLookup: lookupsPerOther * allowed.Other,
 	}[kind]
 	if most == 0 {
 		return 0
@@ -102,7 +101,7 @@ func (r *rates) take(key rateKey, kind rateClass, allowed *door.RateSettings) (w
 	return 0
 }
 
-// sweepLocked forgets whose window has ended.
+// sweepLocked deletes the counts of users whose window has ended.
 func (r *rates) sweepLocked(now time.Time) {
 	if r.users == nil {
 		r.users, r.swept = map[rateKey]*rateCount{}, now
@@ -118,12 +117,12 @@ func (r *rates) sweepLocked(now time.Time) {
 	}
 }
 
-// errRestless closes a socket on which somebody comes back too often. An error would
-// end his session for good: so he waits, as clients do, and tries again.
-var errRestless = errors.New("leanmessage: a session comes back too often")
+// errReconnectLimit closes a socket whose user reconnects too often. An error reply would make the SDK end the session
+// permanently, whereas after a close it backs off and retries.
+var errReconnectLimit = errors.New("leanmessage: a session comes back too often")
 
-// tooMany is the error for a command that is one too many of its kind, or nil.
-func (s *socket) tooMany(user wire.UserID, kind rateClass) *Error {
+// checkRate counts a command, and returns an error if it exceeds the rate limit of its class.
+func (s *socket) checkRate(user wire.UserID, kind rateClass) *Error {
 	t := s.tenant.Load()
 	wait := s.door.rates.take(rateKey{t.ID, user}, kind, &t.settings.Rate)
 	if wait == 0 {

@@ -68,7 +68,7 @@ func TestLM063_WhoComesBackTooOften(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newWorld(t, Options{}, "rate.other=3")
 		token := w.dial().open("tom").GetSessionMessage().GetSt()
-		for i := range returnsPerOther * 3 {
+		for i := range reconnectsPerOther * 3 {
 			back := comesBack
 			if i%2 == 0 {
 				back = withToken(token)
@@ -78,9 +78,9 @@ func TestLM063_WhoComesBackTooOften(t *testing.T) {
 		p := w.dial()
 		p.send(opening1("tom", comesBack))
 		p.send(opening1("tom", comesBack))
-		time.Sleep(restlessPause - time.Millisecond) // who could come back at once would
+		time.Sleep(reconnectDelay - time.Millisecond) // who could come back at once would
 		p.wantSilence()
-		time.Sleep(2 * restlessPause)
+		time.Sleep(2 * reconnectDelay)
 		p.wantClosed(CodeInternalError)
 		if n := len(p.conn.out); n > 0 {
 			t.Errorf("%d messages before that", n)
@@ -88,7 +88,7 @@ func TestLM063_WhoComesBackTooOften(t *testing.T) {
 		q := w.dial()
 		q.open("jerry", comesBack) // the user is counted
 		q.send(opening1("tom", withToken(token)))
-		time.Sleep(3 * restlessPause)
+		time.Sleep(3 * reconnectDelay)
 		q.wantClosed(CodeInternalError)
 		w.dial().open("tom") // to open one is counted apart
 		time.Sleep(rateWindow)

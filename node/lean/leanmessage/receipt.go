@@ -6,9 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// receipts tells a sender who wants to know how far another member has got and
-// read his messages: of each that was delivered, and of the last one that was
-// read.
+// receipts returns the receipts that the session's user requested, after another member's cursor has moved. There is
+// one for each delivered message, and one for the last message that was read.
 func (c *client) receipts(m tail.Cursor) []outgoing {
 	var out []outgoing
 	var read *state.Asked
@@ -28,8 +27,8 @@ func (c *client) receipts(m tail.Cursor) []outgoing {
 	return out
 }
 
-// receipt is a push of one. What was delivered has no "read" at all: clients look
-// whether it is there.
+// receipt builds the push for one receipt. A delivery receipt omits the "read" field, because clients test for its
+// presence and not its value.
 func (c *client) receipt(m tail.Cursor, one *state.Asked) outgoing {
 	push := c.pushOf(leanpb.CommandType_rcp, 0)
 	push.RcpMessage = &leanpb.RcpCommand{
@@ -39,5 +38,5 @@ func (c *client) receipt(m tail.Cursor, one *state.Asked) outgoing {
 	if one.Read {
 		push.RcpMessage.T, push.RcpMessage.Read = new(c.feed.receiptTime(m.Log.Conversation, m.Read, m.ReadStamp, one)), new(true)
 	}
-	return pushed(push)
+	return encodePush(push)
 }

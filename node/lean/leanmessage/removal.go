@@ -12,26 +12,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A member's removal is in two logs, and only the conversation's says that they were blocked. A removed
-// user can neither subscribe to that log nor read it. So a session that was not subscribed at that
-// moment, for example during a failover, queries the block.
+// A member's removal appears in both the user's log and the conversation's log, but only the conversation's log records
+// that they were blocked. A removed user can neither subscribe to that log nor read it. So a session that was not
+// subscribed at that moment, for example during a failover, queries for the block.
 
 // blockQueryTimeout bounds how long the push of a removal waits for that query. It outlasts a failover.
 const blockQueryTimeout = 20 * time.Second
 
-// awaitRemoval waits until a conversation's log has been pushed up to the user's removal by somebody
-// else, for at most moveLag. Their own log may be faster.
+// awaitRemoval waits until a conversation's log has been pushed up to the user's removal by somebody else, for at most
+// userLogTimeout. The removal may arrive in the user's own log first.
 func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
-	ctx, cancel := context.WithTimeout(ctx, moveLag)
+	ctx, cancel := context.WithTimeout(ctx, userLogTimeout)
 	defer cancel()
 	behind := func() bool {
-		c.feed.turn.Lock()
-		defer c.feed.turn.Unlock()
+		c.feed.pushMu.Lock()
+		defer c.feed.pushMu.Unlock()
 		l := c.feed.of(left.Conversation)
 		return l != nil && l.upto+1 < left.ConversationOffset
 	}
 	for left.Actor != c.user && behind() {
-		if clock.Sleep(ctx, moveLag/100) != nil {
+		if clock.Sleep(ctx, userLogTimeout/100) != nil {
 			return
 		}
 	}
@@ -40,20 +40,20 @@ func (c *client) awaitRemoval(ctx context.Context, left *state.Entry) {
 // noteRemovalLocked records a pushed entry if it blocks or removes the session's user.
 func (c *client) noteRemovalLocked(id wire.ConversationID, e *state.Entry) {
 	if (e.Kind == state.EntryBanned || e.Kind == state.EntryMembersRemoved) && slices.Contains(e.Users, c.user) {
-		c.feed.removals = lastMove(c.feed.removals, ownMove{id: id, offset: e.Offset})
+		c.feed.removals = withLatest(c.feed.removals, membershipEvent{id: id, offset: e.Offset})
 	}
 }
 
-// sawRemoval reports whether the conversation's log has shown the session how the user was removed.
+// sawRemoval reports whether the session has already been pushed the removal or block from the conversation's log.
 func (f *feed) sawRemoval(left *state.Entry) bool {
-	f.turn.Lock()
-	defer f.turn.Unlock()
-	return slices.ContainsFunc(f.removals, func(r ownMove) bool {
+	f.pushMu.Lock()
+	defer f.pushMu.Unlock()
+	return slices.ContainsFunc(f.removals, func(r membershipEvent) bool {
 		return r.id == left.Conversation && r.offset+1 >= left.ConversationOffset
 	})
 }
 
-// pushMissedBlock pushes the block that caused an entry of the user's log, unless the session has had it.
+// pushMissedBlock pushes the block that caused an entry of the user's log, unless the session has already received it.
 func (c *client) pushMissedBlock(ctx context.Context, e *state.Entry) {
 	if e.Kind != state.EntryLeft || e.Actor == c.user || e.ConversationGone() || c.feed.sawRemoval(e) {
 		return

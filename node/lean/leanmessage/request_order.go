@@ -12,40 +12,42 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// requests are the commands of a socket's sessions that have no answer yet. What
-// one of them has caused is pushed to none of these sessions before it is answered:
-// an app that is two users at once sees things in the order in which it did them.
+// requests tracks the unanswered commands of all sessions on a socket. A push that a command caused is held back from
+// all these sessions until the command is answered. An app that is signed in as two users therefore sees events in the
+// order in which it caused them.
 type requests struct {
-	last *atomic.Uint64 // of the door, in which no two requests have one number
+	last *atomic.Uint64 // the frontend's request counter, which makes numbers unique across sockets
 
-	mu      sync.Mutex
-	open    map[uint64]pending // guarded by mu
-	waiting []*outbox          // that hold pushes back, guarded by mu
-	changed chan struct{}      // not nil: closed when the next one is answered; guarded by mu
-	renamed uint64             // answered just now: see readApart; 0: none; guarded by mu
-	renamer *outbox            // that had this answer; guarded by mu
-	found   time.Time          // when the last search was answered; guarded by mu
+	mu         sync.Mutex
+	open       map[uint64]pending // guarded by mu
+	waiting    []*outbox          // outboxes that hold pushes back; guarded by mu
+	changed    chan struct{}      // if not nil, closed when the next request is answered; guarded by mu
+	lastUpdate uint64             // the update answered within the last updateGap, or 0; guarded by mu
+	updater    *outbox            // the outbox that sent the reply to lastUpdate; guarded by mu
+	lastQuery  time.Time          // when the last conversation query was answered; guarded by mu
 }
 
-// readApart is how long the answer to a change of a conversation is ahead of what the
-// other sessions of the socket are told of it, and behind that to a search which did not
-// know of it. The SDK for JavaScript works on what it reads at once side by side: the
-// conversation would have changed in the other client's eyes before the app goes on after
-// its call, or be changed back in its own.
-const readApart = 50 * time.Millisecond
+// updateGap separates the reply to a conversation change from two other frames. The JavaScript SDK processes frames
+// concurrently if it reads them together.
+//
+//   - The push of an update to the socket's other sessions follows the reply by this gap. Otherwise those clients would
+//     see the change before the app's call returned.
+//   - A change waits for this gap after the reply to a conversation query. Otherwise the query's stale result could
+//     revert the change in the client's cache.
+const updateGap = 50 * time.Millisecond
 
 // pending is a request without an answer.
 type pending struct {
-	by    wire.UserID
-	opens bool // it opens a session or closes it, and changes nothing else
-	turn  turn
-	moves bool                // it brings users into a conversation, or out of it
-	in    wire.ConversationID // with moves; empty: it is not known which
+	by             wire.UserID
+	opens          bool // it opens a session or closes it, and changes nothing else
+	turn           turn
+	changesMembers bool                // it adds users to a conversation or removes them
+	in             wire.ConversationID // the conversation, if changesMembers is set; empty if unknown
 
-	renames bool // it changes what clients keep of a conversation
+	updates bool // it changes conversation attributes that clients cache
 }
 
-// beginLocked numbers a request.
+// beginLocked registers a request, and returns its number.
 func (r *requests) beginLocked(p pending) uint64 {
 	number := r.last.Add(1)
 	if r.open == nil {
@@ -55,15 +57,15 @@ func (r *requests) beginLocked(p pending) uint64 {
 	return number
 }
 
-// moving notes that a request brings users into a conversation, or out of it: what
-// their own logs tell of that has no origin.
-func (r *requests) moving(number uint64, id wire.ConversationID) {
-	r.note(number, func(p *pending) { p.moves, p.in = true, id })
+// noteMembership records that a request adds users to a conversation or removes them. The resulting entries in the
+// users' logs have no origin, so they are matched to the request this way.
+func (r *requests) noteMembership(number uint64, id wire.ConversationID) {
+	r.note(number, func(p *pending) { p.changesMembers, p.in = true, id })
 }
 
-// renaming notes that a request changes what clients keep of a conversation.
-func (r *requests) renaming(number uint64) {
-	r.note(number, func(p *pending) { p.renames = true })
+// noteUpdate records that a request changes conversation attributes that clients cache.
+func (r *requests) noteUpdate(number uint64) {
+	r.note(number, func(p *pending) { p.updates = true })
 }
 
 func (r *requests) note(number uint64, what func(*pending)) {
@@ -75,55 +77,54 @@ func (r *requests) note(number uint64, what func(*pending)) {
 	}
 }
 
-// turn says what a request waits for: a change of a conversation for the user's
-// searches that were begun before it, and a search for his changes. What was found
-// without a change must not come together with the answer to that: SDKs work on it more
-// slowly, and would put the old members and name back.
+// turn orders a user's conversation queries and changes. A change waits for the user's earlier queries, and a query
+// waits for their earlier changes. A query result from before a change must not arrive together with the reply to that
+// change. SDKs take longer to process the result, and would restore the old members and name.
 type turn uint8
 
 const (
-	finds turn = iota + 1
-	changes
+	turnQuery turn = iota + 1
+	turnChange
 )
 
-// turnLag is how long a request waits for its turn.
-const turnLag = time.Second
+// turnTimeout is how long a request waits for its turn.
+const turnTimeout = time.Second
 
-// awaitTurn waits for a request's turn, but not for long.
+// awaitTurn waits for a request's turn, for at most turnTimeout.
 func (r *requests) awaitTurn(ctx context.Context, number uint64) {
 	r.mu.Lock()
 	own := r.open[number]
 	r.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, turnLag)
+	ctx, cancel := context.WithTimeout(ctx, turnTimeout)
 	defer cancel()
 	r.await(ctx, func(other uint64, p pending) bool {
 		return other < number && p.by == own.by && p.turn != 0 && p.turn != own.turn
 	})
 	r.mu.Lock()
-	apart := time.Until(r.found.Add(readApart)) // also behind an answer that has crossed this request on its way
+	apart := time.Until(r.lastQuery.Add(updateGap)) // also covers a query reply that was in transit when the client sent this request
 	r.mu.Unlock()
-	if own.turn == changes && apart > 0 {
+	if own.turn == turnChange && apart > 0 {
 		_ = clock.Sleep(ctx, apart)
 	}
 }
 
-// mover returns the last request of a user that may bring somebody into a
-// conversation, or out of it, and has no answer; 0: there is none.
-func (r *requests) mover(by wire.UserID, id wire.ConversationID) (last uint64) {
+// lastMembershipRequest returns a user's latest unanswered request that may change the members of a conversation, or 0
+// if there is none.
+func (r *requests) lastMembershipRequest(by wire.UserID, id wire.ConversationID) (last uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for number, p := range r.open {
-		if p.moves && p.by == by && (p.in == id || p.in == "") {
+		if p.changesMembers && p.by == by && (p.in == id || p.in == "") {
 			last = max(last, number)
 		}
 	}
 	return last
 }
 
-// mayChange tells whether a request may change something.
-func mayChange(_ uint64, p pending) bool { return !p.opens && p.turn != finds }
+// mayChange reports whether a request may change stored state.
+func mayChange(_ uint64, p pending) bool { return !p.opens && p.turn != turnQuery }
 
-// await waits until some of the requests that are open now are answered, or ctx ends.
+// await waits until the currently open requests that match the filter are answered, or ctx ends.
 func (r *requests) await(ctx context.Context, which func(uint64, pending) bool) {
 	r.mu.Lock()
 	all := slices.Collect(maps.Keys(r.open))
@@ -149,19 +150,18 @@ func (r *requests) isOpenLocked(number uint64) bool {
 	return open
 }
 
-// answeredLocked forgets a request that o has answered, and has all sessions pushed
-// what waited for that.
+// answeredLocked removes a request that o has answered, and releases the pushes of all sessions that waited for it.
 func (r *requests) answeredLocked(s *socket, number uint64, o *outbox) {
-	if r.open[number].turn == finds {
-		r.found = time.Now()
+	if r.open[number].turn == turnQuery {
+		r.lastQuery = time.Now()
 	}
-	if r.open[number].renames {
-		r.renamed, r.renamer = number, o
-		time.AfterFunc(readApart, func() {
+	if r.open[number].updates {
+		r.lastUpdate, r.updater = number, o
+		time.AfterFunc(updateGap, func() {
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			if r.renamed == number {
-				r.tellLocked(s)
+			if r.lastUpdate == number {
+				r.releaseUpdateLocked(s)
 			}
 		})
 	}
@@ -173,15 +173,16 @@ func (r *requests) answeredLocked(s *socket, number uint64, o *outbox) {
 	r.releaseLocked(s)
 }
 
-// tellLocked has the other sessions told now of the change that was answered last.
-func (r *requests) tellLocked(s *socket) {
-	if r.renamed != 0 {
-		r.renamed, r.renamer = 0, nil
+// releaseUpdateLocked ends the updateGap delay, and releases the pushes of the last answered update to the other
+// sessions.
+func (r *requests) releaseUpdateLocked(s *socket) {
+	if r.lastUpdate != 0 {
+		r.lastUpdate, r.updater = 0, nil
 		r.releaseLocked(s)
 	}
 }
 
-// releaseLocked queues what does not have to wait any more.
+// releaseLocked queues the held pushes of all sessions that no longer have to wait.
 func (r *requests) releaseLocked(s *socket) {
 	for _, o := range r.waiting {
 		o.releaseLocked(s)

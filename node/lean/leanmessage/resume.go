@@ -20,19 +20,19 @@ import (
 )
 
 const (
-	// resumePause is between two tries to bring a session up to date.
-	resumePause = 500 * time.Millisecond
-	// maxFollowed is how many conversations a session follows: the newest.
+	// resumeBackoff is the delay between attempts to bring a session up to date.
+	resumeBackoff = 500 * time.Millisecond
+	// maxFollowed is how many conversations a session follows. Above it, only the newest are followed.
 	maxFollowed = tail.MaxSubscriptions - 10
-	// syncPart is how many conversations are asked about at once.
-	syncPart = 200
-	// syncsAtOnce is how many such questions a session has at once.
+	// syncBatchSize is how many conversations one sync query covers.
+	syncBatchSize = 200
+	// syncsAtOnce is how many sync queries a session runs concurrently.
 	syncsAtOnce = 4
 )
 
 // resumption is the progress of bringing a session up to date.
 type resumption struct {
-	requested     atomic.Int32  // runs that are due; the goroutine that requested the first does them all
+	requested     atomic.Int32  // number of runs requested; the goroutine that requested the first performs them all
 	lastBroadcast atomic.Uint64 // the last broadcast being replayed; 0: none
 	subscribed    chan struct{} // closed once the session follows its user's conversations
 	once          sync.Once     // closes subscribed
@@ -67,9 +67,9 @@ func (r *resumption) awaitSubscribed(ctx context.Context, timeout time.Duration)
 	}
 }
 
-// resume brings a session that has opened, or opened again, up to date: it
-// pushes what it has missed and follows what it has not followed yet. It runs in
-// a goroutine of its own, and ctx ends with the session.
+// resume brings a session up to date after it has opened or reopened. It pushes what the client has missed, and
+// subscribes to the conversations that the session does not follow yet. It runs in its own goroutine, and ctx ends with
+// the session.
 func (c *client) resume(ctx context.Context) {
 	c.resumption.run(func() bool { return c.resumeOnce(ctx) })
 }
@@ -87,7 +87,7 @@ func (c *client) resumeOnce(ctx context.Context) bool {
 			break
 		}
 		c.door().opts.Logger.Debug("a session is not up to date yet", "app", c.app, "error", err)
-		if clock.Sleep(ctx, resumePause) != nil {
+		if clock.Sleep(ctx, resumeBackoff) != nil {
 			return false
 		}
 	}
@@ -97,8 +97,8 @@ func (c *client) resumeOnce(ctx context.Context) bool {
 	return true
 }
 
-// tryResume is one attempt; with again, it skips what is followed already. It returns
-// the conversations with messages to replay. After an error, work is left.
+// tryResume makes one attempt to resume. If again is set, it skips the conversations that are followed already. It
+// returns the conversations with messages to replay. An error means that another attempt is needed.
 func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error) {
 	if err := c.rejoinRoom(ctx); err != nil {
 		return nil, err
@@ -109,18 +109,18 @@ func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error
 	}
 	ids := make([]wire.ConversationID, 0, len(in))
 	for i := range in {
-		// Where the user has come since the session is open, he is followed from his
-		// coming on.
-		if followed := c.feed.of(in[i].Conversation) != nil; followed && !again || !followed && !c.moves.tells(in[i].Entry) {
+		// Skip conversations that the user joined after the session opened. The membership tracker subscribes to those,
+		// starting at the join.
+		if followed := c.feed.of(in[i].Conversation) != nil; followed && !again || !followed && !c.memberships.covers(in[i].Entry) {
 			ids = append(ids, in[i].Conversation)
 		}
 	}
-	now := c.now()
+	now := c.snapshot()
 	q := ask.Sync{}
 	if c.socket.offline {
 		q.Missed = &ask.SyncMissed{Device: c.deviceName(), Limit: c.tenant().settings.Limit.Replay}
 	} else {
-		q.Unread = now.unreadOf()
+		q.Unread = now.unreadQuery()
 		q.Unread.Since = usableCursor(q.Unread.Since, c.host().Millis())
 	}
 	if now.bitmap&bitPatch != 0 && now.patchSince > 0 {
@@ -131,10 +131,10 @@ func (c *client) tryResume(ctx context.Context, again bool) ([]*ask.State, error
 	return missed, errors.Join(failed, err)
 }
 
-// unreadOf says what a client is to be told of what is not read. One that was
-// never told anything counts itself what it is pushed: when it comes back, it is
-// told what has changed since it had its token.
-func (s *session) unreadOf() *ask.SyncUnread {
+// unreadQuery returns the query for the unread counts to push to the client. A client that has never received counts
+// keeps its own, from the messages pushed to it. When it reconnects, it gets the counts that have changed since its
+// token was issued.
+func (s *session) unreadQuery() *ask.SyncUnread {
 	if s.unreadSince == 0 && s.back && s.issued != 0 {
 		return &ask.SyncUnread{Since: s.issued - unreadMargin.Milliseconds(), All: true}
 	}
@@ -152,17 +152,17 @@ func usableCursor(since, now int64) int64 {
 	return since
 }
 
-// answers is what the shards say of conversations, by what is to be done with it.
-type answers struct {
-	fresh  []*followed           // to be followed from where the answer ends
-	unread []*ask.State          // to be told
-	missed []*ask.State          // to be replayed
-	again  []wire.ConversationID // that are followed already, to be asked about again
-	parts  []ask.State           // of services
+// syncPlan groups the results of a sync query by the action that they need.
+type syncPlan struct {
+	fresh  []*followed           // to subscribe to, from the offset in the result
+	unread []*ask.State          // have unread counts to push
+	missed []*ask.State          // have messages to replay
+	again  []wire.ConversationID // already followed, so their unread counts must be queried again
+	parts  []ask.State           // the logs that make up service conversations
 }
 
-func (c *client) classifyStates(states []ask.State, bitmap int64) *answers {
-	a := &answers{}
+func (c *client) classifyStates(states []ask.State, bitmap int64) *syncPlan {
+	a := &syncPlan{}
 	for i := range states {
 		s := &states[i]
 		if s.Refusal != kernel.None || s.Preset == state.PresetTemporary && bitmap&bitTemporary == 0 {
@@ -185,9 +185,9 @@ func (c *client) classifyStates(states []ask.State, bitmap int64) *answers {
 	return a
 }
 
-// addMissedServices adds what a user has missed of services. When it is not the first
-// time, some of their parts were told: then they are asked for as a whole.
-func (c *client) addMissedServices(ctx context.Context, a *answers, again bool) error {
+// addMissedServices adds to the plan what the user has missed in service conversations. On a retry, some of a service's
+// logs may have been handled already, so each service's count is queried again as a whole.
+func (c *client) addMissedServices(ctx context.Context, a *syncPlan, again bool) error {
 	if again && c.feed.of(state.BroadcastLog) != nil {
 		for i := range a.parts {
 			a.again = append(a.again, a.parts[i].Conversation)
@@ -206,35 +206,36 @@ func (c *client) addMissedServices(ctx context.Context, a *answers, again bool) 
 	return nil
 }
 
-// pushMissed pushes what the answers say, and follows on from there.
+// pushMissed pushes the unread counts and patches from a sync query, and subscribes from the offsets in its results. It
+// returns the conversations with messages to replay.
 func (c *client) pushMissed(ctx context.Context, states []ask.State, bitmap int64, again bool) ([]*ask.State, error) {
 	a := c.classifyStates(states, bitmap)
 	if err := c.addMissedServices(ctx, a, again); err != nil {
 		return nil, err
 	}
-	if !c.tell(ctx, c.unreadPushes(a.unread)...) {
+	if !c.sendBlocking(ctx, c.unreadPushes(a.unread)...) {
 		return nil, nil
 	}
 	for i := range states {
 		for _, m := range states[i].Changed {
 			push := patchPush(m, shownID(states[i].Conversation, states[i].Preset), c.host().Millis())
-			if !c.tell(ctx, outgoing{head: c.peer, body: encode(push)}) {
+			if !c.sendBlocking(ctx, outgoing{head: c.peer, body: encode(push)}) {
 				return nil, nil
 			}
 		}
 	}
 	err := c.followAll(ctx, a.fresh)
 	if len(a.again) > 0 {
-		c.askUnread(ctx, a.again)
+		c.refreshUnread(ctx, a.again)
 	}
 	return a.missed, err
 }
 
-// unreadPart is how many conversations are in one push of what is unread: some clients
-// drop one that has more than a hundred.
-const unreadPart = 100
+// unreadPerPush is how many conversations one push of unread counts covers. Some clients drop a push with more than a
+// hundred.
+const unreadPerPush = 100
 
-// unreadPushes are the pushes of what is unread: of the newest conversations.
+// unreadPushes returns the pushes of unread counts for the most recently active conversations, up to the app's limit.
 func (c *client) unreadPushes(states []*ask.State) (out []outgoing) {
 	limits := &c.tenant().settings.Limit
 	newestFirst(states)
@@ -243,13 +244,13 @@ func (c *client) unreadPushes(states []*ask.State) (out []outgoing) {
 	for i, s := range states {
 		tuples[i] = unreadTuple(s, limits.UnreadMessages)
 	}
-	for part := range slices.Chunk(tuples, unreadPart) {
+	for part := range slices.Chunk(tuples, unreadPerPush) {
 		out = append(out, c.unreadPush(part...))
 	}
 	return out
 }
 
-// followedAt is a conversation as it is followed on from an answer.
+// followedAt returns the initial subscription state for a conversation from its sync result.
 func followedAt(s *ask.State) *followed {
 	l := &followed{id: s.Conversation, preset: s.Preset, upto: s.Offset, seq: s.Seq, read: s.Read}
 	if s.Newest != nil && s.Newest.Seq == s.Seq {
@@ -258,15 +259,15 @@ func followedAt(s *ask.State) *followed {
 	return l
 }
 
-// syncConversations asks about conversations, each at its shard.
+// syncConversations runs a sync query for the given conversations, grouped by shard.
 func (c *client) syncConversations(ctx context.Context, ids []wire.ConversationID, q ask.Sync) ([]ask.State, error) {
-	grouping := query.Grouping{Shards: c.host(), App: c.app, Size: syncPart, Parallel: syncsAtOnce}
+	grouping := query.Grouping{Shards: c.host(), App: c.app, Size: syncBatchSize, Parallel: syncsAtOnce}
 	return query.Collect(ctx, grouping, ids, func(ctx context.Context, group []wire.ConversationID) ([]ask.State, error) {
-		return c.syncPart(ctx, group, q)
+		return c.syncBatch(ctx, group, q)
 	})
 }
 
-func (c *client) syncPart(ctx context.Context, ids []wire.ConversationID, q ask.Sync) ([]ask.State, error) {
+func (c *client) syncBatch(ctx context.Context, ids []wire.ConversationID, q ask.Sync) ([]ask.State, error) {
 	q.Conversations = ids
 	a, err := c.host().Ask(ctx, c.app, c.user, string(ids[0]), &ask.Request{Sync: &q})
 	if err != nil {
@@ -283,8 +284,8 @@ func (c *client) syncPart(ctx context.Context, ids []wire.ConversationID, q ask.
 	return a.Sync.Conversations, nil
 }
 
-// fetchAllChanged asks on for changed messages where an answer did not have all: the
-// client takes the last one it is told as the last there is.
+// fetchAllChanged fetches the remaining pages of a conversation's changed messages. The client assumes that the last
+// patch it receives is the newest, so none may be left out.
 func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 	for s.MoreChanged {
 		q := &ask.Sync{
@@ -300,8 +301,7 @@ func (c *client) fetchAllChanged(ctx context.Context, s *ask.State) error {
 	return nil
 }
 
-// followAll follows conversations that are not followed yet. It must not be called
-// with a lock of the edge held.
+// followAll subscribes to the conversations that are not followed yet. The caller must not hold a lock of the edge.
 func (c *client) followAll(ctx context.Context, all []*followed) error {
 	fresh := all[:0:0]
 	for _, l := range all {
@@ -310,8 +310,8 @@ func (c *client) followAll(ctx context.Context, all []*followed) error {
 			fresh = append(fresh, l)
 		case ending:
 			c.run(func(ctx context.Context) {
-				if clock.Sleep(ctx, catchUpPause) == nil {
-					_ = c.followAll(ctx, []*followed{l}) // it is tried until it ends, and once
+				if clock.Sleep(ctx, catchUpBackoff) == nil {
+					_ = c.followAll(ctx, []*followed{l}) // repeats until the old subscription has ended, then makes a single attempt
 				}
 			})
 		}
@@ -327,7 +327,7 @@ func (c *client) followAll(ctx context.Context, all []*followed) error {
 					c.feed.drop(l)
 				} else {
 					c.feed.started(l, at.After)
-					c.readMeanwhile(l, at.Read)
+					c.syncReadCursor(l, at.Read)
 				}
 				started <- err
 			},

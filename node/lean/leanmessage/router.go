@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Path is where clients find the door's WebSocket.
+// Path is the URL path of the frontend's WebSocket.
 const Path = "/leanmessage/v1"
 
-// route is what clients are told of where to connect.
+// route is the discovery response, which tells clients where to connect.
 type route struct {
 	Server    string `json:"server"`
 	Secondary string `json:"secondary"`
@@ -22,8 +22,7 @@ type route struct {
 	GroupURL  string `json:"groupUrl"`
 }
 
-// Discover answers GET /v1/route: this node, and another one for when it is
-// gone, which is there as far as is known.
+// Discover answers GET /v1/route. It returns this node, and a fallback node that is believed to be up.
 func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
 	urls := d.clientURLs(request)
 	w.Header().Set("Content-Type", "application/json; charset=utf-8")
@@ -41,7 +40,8 @@ func (d *Door) Discover(w http.ResponseWriter, request *http.Request) {
 	_ = json.NewEncoder(w).Encode(r) // the client has gone if this fails
 }
 
-// clientURLs lists the nodes for the app that a request names, if the host tells apps apart.
+// clientURLs lists the nodes for the app that a request names, if the host has per-app URLs. Otherwise it returns the
+// host's general list.
 func (d *Door) clientURLs(request *http.Request) []string {
 	if host, ok := d.host.(capability.AppURLs); ok {
 		return host.ClientURLsFor(wire.AppID(request.URL.Query().Get("appId")))
@@ -49,7 +49,7 @@ func (d *Door) clientURLs(request *http.Request) []string {
 	return d.host.ClientURLs()
 }
 
-// socketURL is where the WebSocket of a node is, by the base URL of its HTTP.
+// socketURL returns a node's WebSocket URL, given its HTTP base URL.
 func socketURL(base string) string {
 	base = strings.TrimSuffix(base, "/")
 	if rest, ok := strings.CutPrefix(base, "http"); ok {

@@ -12,15 +12,14 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// direct sends a message: one to be stored, a transient one, or a will. A refusal
-// is an ack too, with a code.
+// direct sends a stored message, a transient message or a will. A refusal is also sent as an ack, with an error code.
 func direct(ctx context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	m := in.GetDirectMessage()
 	if e := c.checkDirect(m); e != nil {
 		done(refusedAck(e), nil)
 		return
 	}
-	m.ToPeerIds = nil // gates alone say whom a message is for
+	m.ToPeerIds = nil // only interceptors may set a message's recipients
 	if line := c.host().Gates(c.app); line != nil && !m.GetWill() {
 		c.interceptSend(ctx, line, in, done)
 		return
@@ -31,7 +30,7 @@ func direct(ctx context.Context, c *client, in *leanpb.GenericCommand, done func
 func (c *client) beginSend(ctx context.Context, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	switch m := in.GetDirectMessage(); {
 	case m.GetWill():
-		c.leaveWill(ctx, m, done)
+		c.registerWill(ctx, m, done)
 	case m.GetTransient():
 		c.sendTransient(ctx, in, done)
 	default:
@@ -39,7 +38,7 @@ func (c *client) beginSend(ctx context.Context, in *leanpb.GenericCommand, done 
 	}
 }
 
-// checkDirect says what is wrong with a message before anything is asked.
+// checkDirect validates a message's conversation ID and size, without querying a shard.
 func (c *client) checkDirect(m *leanpb.DirectCommand) *Error {
 	if wire.ValidID(string(storedID(m.GetCid()))) != nil {
 		return errorf(CodeInvalidTarget, "the conversation's id is none")
@@ -54,8 +53,8 @@ func (c *client) checkDirect(m *leanpb.DirectCommand) *Error {
 	return nil
 }
 
-// content is a message's body and content type. An SDK cannot own an uploaded or merged file, but may
-// send on a message that names one.
+// content returns a message's body and content type. It strips references to uploaded and merged files. An SDK client
+// cannot own such a file, but may forward a message that refers to one.
 func content(m *leanpb.DirectCommand) (body []byte, contentType string) {
 	if m.BinaryMsg != nil {
 		return m.GetBinaryMsg(), ask.BinaryContent
@@ -63,8 +62,8 @@ func content(m *leanpb.DirectCommand) (body []byte, contentType string) {
 	return protocol.WithoutFiles([]byte(m.GetMsg()), nil), ""
 }
 
-// mentioned are the users that a message mentions, without what is no user's id.
-func mentioned(pids []string) []wire.UserID {
+// validUsers converts client IDs to user IDs, and drops the invalid ones.
+func validUsers(pids []string) []wire.UserID {
 	var users []wire.UserID
 	for _, p := range pids {
 		if wire.ValidID(p) == nil {
@@ -79,8 +78,8 @@ func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priori
 	h := kernel.Header{App: c.app, Actor: c.user, Origin: c.origin(ctx), Token: kernel.Token{Random: resendToken(c.user, m.GetDt())}}
 	cid := storedID(m.GetCid())
 	send := &state.SendMessage{
-		Conversation: c.threadOrSelf(cid), Mentions: mentioned(m.GetMentionPids()), MentionAll: m.GetMentionAll(), Receipt: m.GetR(),
-		Targets: mentioned(m.GetToPeerIds()),
+		Conversation: c.threadOrSelf(cid), Mentions: validUsers(m.GetMentionPids()), MentionAll: m.GetMentionAll(), Receipt: m.GetR(),
+		Targets: validUsers(m.GetToPeerIds()),
 		Push:    []byte(m.GetPushData()),
 	}
 	send.SetPriority(priority)
@@ -93,7 +92,7 @@ func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priori
 			done(refusedAck(e), nil)
 			return
 		}
-		c.feed.own(send.Conversation, r.Offset)
+		c.feed.markOwn(send.Conversation, r.Offset)
 		done(ack(r.MessageID, r.Timestamp), nil)
 	}
 	c.host().Submit(h, send, func(r kernel.Result, err error) {
@@ -105,7 +104,7 @@ func (c *client) sendStored(ctx context.Context, m *leanpb.DirectCommand, priori
 	})
 }
 
-// messageError is why a message was not sent; nil: it was.
+// messageError returns the reason why a message was not sent, or nil if it was.
 func messageError(m *leanpb.DirectCommand, r kernel.Result, err error) *Error {
 	var e *Error
 	switch {
@@ -122,15 +121,15 @@ func messageError(m *leanpb.DirectCommand, r kernel.Result, err error) *Error {
 	return e
 }
 
-// ack says that a message was taken.
+// ack builds the reply for an accepted message.
 func ack(id wire.MessageID, millis int64) *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{
 		Cmd: leanpb.CommandType_ack.Enum(), AckMessage: &leanpb.AckCommand{Uid: new(string(id)), T: new(millis)},
 	}
 }
 
-// refusedAck says why it was not. Clients have a sentence for a conversation whose time
-// is over, in place of which they would show a reason.
+// refusedAck builds the reply for a refused message. It omits the reason for an expired temporary conversation, because
+// clients have their own text for that case, and a reason would replace it.
 func refusedAck(e *Error) *leanpb.GenericCommand {
 	m := &leanpb.AckCommand{Code: new(int32(e.Code)), AppCode: e.AppCode}
 	if e.Code != CodeTempConvExpired {

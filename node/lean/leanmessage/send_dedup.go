@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// resendToken recognises a message that a client sends again. Without a dt it
-// cannot be: the token is of this try alone.
+// resendToken derives a message's idempotency key from dt, the client's deduplication token. Without a dt a resend
+// cannot be recognized, so the key is random.
 func resendToken(user wire.UserID, dt string) string {
 	if dt == "" {
 		return rand.Text()

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// priorityOf converts a message's priority. The dialect has 1 for high, 2 for normal and 3 for low.
+// priorityOf converts a message's priority. The protocol uses 1 for high, 2 for normal and 3 for low.
 func priorityOf(in *leanpb.GenericCommand) state.Priority {
 	switch in.GetPriority() {
 	case 1:
@@ -25,23 +25,23 @@ func priorityOf(in *leanpb.GenericCommand) state.Priority {
 	}
 }
 
-// sendTransient sends a message that is told to who is there, and forgotten.
+// sendTransient sends a message that is delivered to online sessions and is not stored.
 func (c *client) sendTransient(ctx context.Context, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	m := in.GetDirectMessage()
 	one := &state.Message{
 		ID: newMessageID(), Imported: true, From: c.user, Timestamp: c.host().Millis(),
-		Mentions: mentioned(m.GetMentionPids()), MentionAll: m.GetMentionAll(),
+		Mentions: validUsers(m.GetMentionPids()), MentionAll: m.GetMentionAll(),
 	}
 	one.SetTransientPriority(priorityOf(in))
 	one.Body, one.ContentType = content(m)
 	c.host().Signal(door.Signal{
 		App: c.app, Conversation: storedID(m.GetCid()), From: c.user, Origin: c.origin(ctx), Message: one,
 	}, func(err error) {
-		if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeLimit { // the size was checked before, so this is a rate
+		if e, ok := errors.AsType[*wire.Error](err); ok && e.Code == wire.CodeLimit { // the size was already checked, so this is a rate limit
 			err = &kernel.RefusedError{Refusal: kernel.TooSoon, Text: e.Text}
 		}
 		switch e := messageError(m, kernel.Result{}, err); {
-		case !c.understands(bitTransientAck):
+		case !c.supports(bitTransientAck):
 			done(nil, nil)
 		case e != nil:
 			done(refusedAck(e), nil)
@@ -51,7 +51,7 @@ func (c *client) sendTransient(ctx context.Context, in *leanpb.GenericCommand, d
 	})
 }
 
-// newMessageID makes an id for a message that has no place in a log.
+// newMessageID returns a random ID for a message that has no position in a log.
 func newMessageID() wire.MessageID {
 	var b [16]byte
 	_, _ = rand.Read(b[:]) // it never fails

@@ -14,11 +14,10 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// What a client knows as one service conversation is stored in three logs: the
-// service's own, the user's thread with it, and the broadcasts of the app. See
-// [state.ThreadOf].
+// A client sees one service conversation, but it is stored in three logs: the service's own log, the user's thread with
+// the service, and the app's broadcast log. See [state.ThreadOf].
 
-// shownKind is the kind of a conversation as clients know it.
+// shownKind returns the kind of a conversation as clients see it.
 func shownKind(p state.Preset) state.Preset {
 	if p == state.PresetThread || p == state.PresetBroadcast {
 		return state.PresetSystem
@@ -26,16 +25,15 @@ func shownKind(p state.Preset) state.Preset {
 	return p
 }
 
-// isServicePart tells whether a conversation that the session follows is a part of a
-// service.
+// isServicePart reports whether a followed conversation is one of the logs of a service conversation.
 func (c *client) isServicePart(id wire.ConversationID) bool {
 	_, isThread := state.ServiceOf(id)
 	return isThread || c.presetOf(id) == state.PresetSystem
 }
 
-// knowsService tells whether the session knows that an id is a service's: the user has
-// subscribed to it, or has spoken with it.
-func (c *client) knowsService(id wire.ConversationID) bool {
+// isKnownService reports whether id is a service, judging only by the session's subscriptions. That recognizes a
+// service that the user has subscribed to or has a thread with.
+func (c *client) isKnownService(id wire.ConversationID) bool {
 	if c.presetOf(id) == state.PresetSystem {
 		return true
 	}
@@ -43,27 +41,27 @@ func (c *client) knowsService(id wire.ConversationID) bool {
 	return ok && c.feed.of(thread) != nil
 }
 
-// isService tells whether an id is a service's, and asks if it must.
+// isService reports whether id is a service. It queries the shard if the session's subscriptions do not settle that.
 func (c *client) isService(ctx context.Context, id wire.ConversationID) bool {
-	if c.knowsService(id) || c.presetOf(id) != 0 {
-		return c.knowsService(id)
+	if c.isKnownService(id) || c.presetOf(id) != 0 {
+		return c.isKnownService(id)
 	}
 	kind, err := c.kindOf(ctx, id)
 	return err == nil && kind.Preset == state.PresetSystem
 }
 
-// threadOrSelf returns where a message of a conversation is: of a service that the
-// session knows, in the user's thread.
+// threadOrSelf returns the conversation that stores the user's messages to id. That is the user's thread for a known
+// service, and id itself otherwise.
 func (c *client) threadOrSelf(id wire.ConversationID) wire.ConversationID {
-	if thread, ok := state.ThreadOf(id, c.user); ok && c.knowsService(id) {
+	if thread, ok := state.ThreadOf(id, c.user); ok && c.isKnownService(id) {
 		return thread
 	}
 	return id
 }
 
-// servicePlaces returns a place in each of the logs of a service, in which the user has
-// places; of what is no service, the one.
-func (c *client) servicePlaces(p ask.PlaceIn) []ask.PlaceIn {
+// servicePositions returns p. For a known service, it also returns the same position in the user's thread, which has
+// its own cursor.
+func (c *client) servicePositions(p ask.PlaceIn) []ask.PlaceIn {
 	all := []ask.PlaceIn{p}
 	if thread := c.threadOrSelf(p.Conversation); thread != p.Conversation {
 		all = append(all, ask.PlaceIn{Conversation: thread, Message: p.Message, Time: p.Time})
@@ -71,13 +69,13 @@ func (c *client) servicePlaces(p ask.PlaceIn) []ask.PlaceIn {
 	return all
 }
 
-// mayBeForService tells whether a refused message may have been for a service.
+// mayBeForService reports whether a refused message may have been addressed to a service.
 func mayBeForService(r kernel.Refusal) bool {
 	return r == kernel.NotFound || r == kernel.NotMember || r == kernel.Forbidden
 }
 
-// resendToService sends again what was refused, if it was for a service: into the thread,
-// which may have to be made. Else done is told what was said before.
+// resendToService retries a refused message if it was addressed to a service. It sends the message to the user's
+// thread, which is created if necessary. For any other conversation, it calls done with the original refusal.
 func (c *client) resendToService(h kernel.Header, service wire.ConversationID, send *state.SendMessage, refused kernel.Result, done func(kernel.Result, error)) {
 	c.run(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
@@ -90,17 +88,17 @@ func (c *client) resendToService(h kernel.Header, service wire.ConversationID, s
 	})
 }
 
-// serviceHistory returns a page of what the user sees of a service.
+// serviceHistory returns a page of the user's history with a service.
 func (c *client) serviceHistory(ctx context.Context, q *ask.History) (*ask.HistoryPage, error) {
 	return door.ServiceHistory(ctx, c.host(), c.app, c.user, *q)
 }
 
-// readService notes how far the user has read a service, or whatever else it is.
+// readService marks a position as read in a conversation that may be a service. It handles ordinary conversations too.
 func (c *client) readService(ctx context.Context, p ask.PlaceIn) {
 	ctx, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
 	defer cancel()
 	if !c.isService(ctx, p.Conversation) {
-		c.markRead(ctx, c.resolvePlaces(ctx, []ask.PlaceIn{p}))
+		c.markRead(ctx, c.resolvePositions(ctx, []ask.PlaceIn{p}))
 		return
 	}
 	at := ask.Place{Message: p.Message, Time: p.Time}
@@ -111,14 +109,14 @@ func (c *client) readService(ctx context.Context, p ask.PlaceIn) {
 	c.pushServicesUnread(ctx, []wire.ConversationID{p.Conversation})
 }
 
-// pushServicesUnread pushes what is unread of services, of which some ids are parts, and
-// returns the other ids.
+// pushServicesUnread pushes the unread counts of the services that any of the IDs belong to. It returns the IDs that do
+// not belong to a service.
 func (c *client) pushServicesUnread(ctx context.Context, ids []wire.ConversationID) []wire.ConversationID {
 	var of, others []wire.ConversationID
 	for _, id := range ids {
 		service, isThread := state.ServiceOf(id)
 		switch {
-		case !isThread && !c.knowsService(id):
+		case !isThread && !c.isKnownService(id):
 			others = append(others, id)
 			continue
 		case !isThread:
@@ -133,7 +131,7 @@ func (c *client) pushServicesUnread(ctx context.Context, ids []wire.Conversation
 	}
 	for err := c.tryPushServicesUnread(ctx, of); err != nil; err = c.tryPushServicesUnread(ctx, of) {
 		c.door().opts.Logger.Debug("a session is not told yet what is unread of services", "app", c.app, "error", err)
-		if clock.Sleep(ctx, resumePause) != nil {
+		if clock.Sleep(ctx, resumeBackoff) != nil {
 			break
 		}
 	}
@@ -168,9 +166,9 @@ func (c *client) tryPushServicesUnread(ctx context.Context, of []wire.Conversati
 	}
 }
 
-// pushUnreadIfCurrent pushes what is unread, if the session was pushed as many messages as
-// the answers know: a client counts itself what it is pushed. The last try pushes
-// in any case.
+// pushUnreadIfCurrent pushes the unread counts, and returns true, if the session has been pushed exactly the messages
+// that they cover. This matters because a client increments its own count for each pushed message. If last is set, it
+// pushes the counts regardless.
 func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.State, news *door.News, last bool) bool {
 	joined := door.JoinServices(states, news.Unread)
 	tuples := make([]*leanpb.UnreadTuple, len(of))
@@ -181,8 +179,8 @@ func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.Stat
 		}
 		tuples[i] = unreadTuple(one, c.tenant().settings.Limit.UnreadMessages)
 	}
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	for i := range states {
 		if l := c.feed.of(states[i].Conversation); l != nil && (l.reading || l.seq != states[i].Seq) && !last {
 			return false
@@ -192,16 +190,16 @@ func (c *client) pushUnreadIfCurrent(of []wire.ConversationID, states []ask.Stat
 	return true
 }
 
-// missedOfServices is what services have said while the user was away.
+// missedOfServices holds what services sent while the user was offline.
 type missedOfServices struct {
-	unread []ask.State // to be told, each of a service
+	unread []ask.State // unread counts to push, one for each service
 	missed []*ask.State
 	follow *followed
-	upto   wire.Seq // the last broadcast among them
+	upto   wire.Seq // the last broadcast in missed
 }
 
-// missedOfServices asks what the user has missed of broadcasts, and joins it to what he has
-// missed in the services' own logs and in his threads.
+// missedOfServices queries the broadcasts that the user has missed. It merges them with what the user has missed in the
+// services' own logs and in their threads.
 func (c *client) missedOfServices(ctx context.Context, parts []ask.State) (missedOfServices, error) {
 	news, err := door.OpenBroadcasts(ctx, c.host(), c.app, c.user, c.host().Millis())
 	if err != nil {
@@ -233,8 +231,8 @@ func (c *client) markBroadcastsReplayed(ctx context.Context, upto wire.Seq) {
 	}
 }
 
-// shownMessage returns a message of a log as clients are shown it, with the id of
-// its conversation; false: it says nothing to them.
+// shownMessage returns a log's message as clients see it, with its cid. It returns false for a broadcast that cannot be
+// unwrapped.
 func shownMessage(log wire.ConversationID, preset state.Preset, m *state.Message) (*state.Message, string, bool) {
 	if log != state.BroadcastLog {
 		return m, shownID(log, preset), true

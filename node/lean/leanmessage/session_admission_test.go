@@ -19,7 +19,7 @@ func TestSignInStorm(t *testing.T) {
 		for i := range 1000 { // far more than the node admits, and none ends by itself
 			storm.Go(func() {
 				time.Sleep(time.Duration(i) * time.Microsecond)
-				_, _ = signIns.AdmitUser(t.Context(), testApp, "", 2*overloadPatience)
+				_, _ = signIns.AdmitUser(t.Context(), testApp, "", 2*admissionTimeout)
 			})
 		}
 		time.Sleep(100 * time.Millisecond) // until the storm is queued: the sign-ins of one wave have no order
@@ -31,11 +31,11 @@ func TestSignInStorm(t *testing.T) {
 		if refused := signIns.Metrics().Refused; refused != 1 {
 			t.Errorf("%d refusals, want the first open to wait longer", refused)
 		}
-		time.Sleep(overloadPatience)
+		time.Sleep(admissionTimeout)
 		if e := first.next().GetErrorMessage(); e.GetCode() != CodeInternalError || !strings.Contains(e.GetDetail(), "try again") {
 			t.Errorf("a first open is refused with %v", e)
 		}
-		time.Sleep(2 * restlessPause)
+		time.Sleep(2 * reconnectDelay)
 		returning.wantClosed(CodeInternalError)
 		storm.Wait()
 		w.dial().open("tom", comesBack)

@@ -12,50 +12,50 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// credentials are what somebody opens a session with.
+// credentials hold the identity and options with which a client opens a session.
 type credentials struct {
 	user      wire.UserID
 	tag       string
-	device    string // of the token, if there is one: it is the same device, whatever its name is now
-	renamed   string // what it calls itself now, if that is something else
-	bitmap    int64  // what the client understands; unsaid: he does not say it
-	issued    int64  // milliseconds; 0: nothing was
-	login     int64  // of the token, if there is one
+	device    string // from the session token if there is one, so that a renamed device keeps its identity
+	renamed   string // the device's current name, if it differs
+	bitmap    int64  // the client's capabilities; bitmapUnset if it sent none
+	issued    int64  // issue time of the signature or token in milliseconds; 0 if there is neither
+	login     int64  // the device login in the session token, if there is one
 	byToken   bool
 	reconnect bool
-	signer    cluster.KeyID   // of the master key that allowed it; 0: none had to
-	through   []cluster.KeyID // the master keys that signed the tokens that count
+	signer    cluster.KeyID   // the master key that authorized the sign-in; 0 if none was required
+	through   []cluster.KeyID // the master keys that signed its session tokens, if the app requires signed logins
 }
 
-// check refuses who may not open a session, as his shard knows it.
+// check returns an error if the state in the user's shard forbids this sign-in.
 func (w *credentials) check(held *state.Sessions) error {
 	switch ended := held.Logins().Revokes(state.Credential{Device: w.device, Login: w.login, IssuedAt: w.issued}); {
 	case held.Banned:
 		return errorf(CodeBlacklisted, "the app does not let the user sign in")
 	case w.issued != 0 && w.issued < held.ValidAfter:
-		return w.voided()
+		return w.revokedError()
 	case ended != wire.NotEnded && w.byToken: // with "expired", the SDK would open a session without the token
 		return errorf(endCode(ended), "the device was logged out")
 	case ended != wire.NotEnded:
-		return w.voided()
+		return w.revokedError()
 	default:
 		return nil
 	}
 }
 
-// voided refuses what was made before the user was logged out.
-func (w *credentials) voided() error {
+// revokedError returns the error for a token or signature that was issued before the user was logged out.
+func (w *credentials) revokedError() error {
 	if w.byToken {
 		return errorf(CodeSessionTokenExpired, "the user was logged out after the token was made")
 	}
 	return errorf(CodeSignatureFailed, "the user was logged out after the signature was made")
 }
 
-// identify checks who opens a session. An error says 4112 only to who has shown
-// a token: others would try again at once, for ever.
+// identify authenticates a client that opens a session. It returns code 4112 (token expired) only if the client
+// presented a token, because any other client would retry immediately and forever.
 func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (credentials, error) {
 	m := orEmpty(in.GetSessionMessage())
-	who := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: unsaid, reconnect: m.GetR()}
+	who := credentials{user: wire.UserID(in.GetPeerId()), tag: m.GetTag(), device: m.GetDeviceId(), bitmap: bitmapUnset, reconnect: m.GetR()}
 	if who.device == "" {
 		who.device = m.GetDeviceToken()
 	}
@@ -63,7 +63,7 @@ func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (crede
 		who.bitmap = max(0, m.GetConfigBitmap())
 	}
 	if m.GetSt() != "" {
-		who.reconnect = m.R == nil || m.GetR() // old clients say only that they have a token
+		who.reconnect = m.R == nil || m.GetR() // old clients send a token without the reconnect flag
 		return s.identifyToken(ctx, who, m.GetSt())
 	}
 	if who.user == "" {
@@ -81,7 +81,7 @@ func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (crede
 			key, err = leansign.CheckAny(keys.MasterKeys(), action, given, leansign.Window{Now: s.door.host.Millis()})
 			return err
 		})
-		if isOut(err) {
+		if isRetryable(err) {
 			return who, err
 		}
 		if err != nil {
@@ -93,8 +93,8 @@ func (s *socket) identify(ctx context.Context, in *leanpb.GenericCommand) (crede
 	return who, who.checkNames()
 }
 
-// identifyToken checks who comes back. The token remembers what he does not say
-// again.
+// identifyToken authenticates a client by its session token. The token supplies the fields that a reconnecting client
+// omits.
 func (s *socket) identifyToken(ctx context.Context, who credentials, token string) (credentials, error) {
 	app := s.tenant.Load()
 	var held auth.LeanSession
@@ -102,10 +102,10 @@ func (s *socket) identifyToken(ctx context.Context, who credentials, token strin
 		held, err = auth.VerifyLean(app.ID, keys, token, time.UnixMilli(s.door.host.Millis()))
 		return err
 	})
-	if isOut(err) {
+	if isRetryable(err) {
 		return who, err
 	}
-	unsigned := app.settings.Sign.Login && held.Signer == 0 // it is from when anybody could sign in as this user
+	unsigned := app.settings.Sign.Login && held.Signer == 0 // the token predates the app's requirement for signed logins
 	if err == nil && (unsigned || who.user != "" && who.user != held.User) {
 		err = auth.ErrRefused
 	}
@@ -113,7 +113,7 @@ func (s *socket) identifyToken(ctx context.Context, who credentials, token strin
 		return who, errorf(CodeSessionTokenExpired, "the session's token is not good")
 	}
 	who.user, who.byToken, who.issued, who.signer = held.User, true, held.Issued.UnixMilli(), held.Signer
-	if app.settings.Sign.Login { // elsewhere he is let in without a token too
+	if app.settings.Sign.Login { // without signed logins the client needs no token, so its keys do not matter
 		who.through = held.Through
 	}
 	if who.tag == "" {
@@ -125,15 +125,15 @@ func (s *socket) identifyToken(ctx context.Context, who credentials, token strin
 	if held.Device == who.device {
 		who.login = held.Login
 	}
-	if who.bitmap == unsaid {
+	if who.bitmap == bitmapUnset {
 		who.bitmap = held.Bitmap
 	}
 	return who, who.checkNames()
 }
 
-// admit reads what the user's shard knows of their sessions, and checks the credentials against it.
+// admit reads the user's session state from their shard, and checks the credentials against it.
 func (c *client) admit(ctx context.Context, who credentials) (*state.Sessions, error) {
-	held, err := heldBy(ctx, c)
+	held, err := loadSessions(ctx, c)
 	if err != nil {
 		return nil, err
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// closeSession ends a session because its client wishes it. What he has asked for
-// before is done first, and answered; what comes now has no session any more.
+// closeSession ends a session at its client's request. Earlier commands are completed and answered first. Later
+// commands fail, because they have no session.
 func (s *socket) closeSession(in *leanpb.GenericCommand) {
 	c := s.sessionOf(in)
 	if c == nil {
@@ -23,7 +23,7 @@ func (s *socket) closeSession(in *leanpb.GenericCommand) {
 	s.lastLogout.Store(&loggedOut)
 	c.host().Go(func(ctx context.Context) {
 		defer close(loggedOut)
-		timer := time.AfterFunc(s.door.opts.RequestTimeout, c.end) // an errand may have no end in sight
+		timer := time.AfterFunc(s.door.opts.RequestTimeout, c.end) // a background task may retry indefinitely
 		c.tasks.Wait()
 		timer.Stop()
 		if err := c.logOutDevice(ctx); err != nil {
@@ -38,8 +38,8 @@ func (s *socket) closeSession(in *leanpb.GenericCommand) {
 	})
 }
 
-// awaitLogout waits for the last close on this socket. A session that opened before that was
-// recorded would belong to the login that it ends.
+// awaitLogout waits until the last session close on this socket is recorded. A session that opened any earlier would
+// belong to the login that the close ends.
 func (s *socket) awaitLogout(ctx context.Context) {
 	if loggedOut := s.lastLogout.Load(); loggedOut != nil {
 		select {

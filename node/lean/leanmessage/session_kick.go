@@ -12,12 +12,12 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// checkPause is between two questions about a session that got no answer.
-const checkPause = 500 * time.Millisecond
+// revalidateBackoff is the delay before a failed query about a session is retried.
+const revalidateBackoff = 500 * time.Millisecond
 
 // kicked ends a session that was logged out by its app.
 func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
-	now := c.now()
+	now := c.snapshot()
 	device := now.device
 	if now.isDevice(e.Device) {
 		device = e.Device
@@ -25,7 +25,7 @@ func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	switch {
 	case !e.EndsLogin(device, now.deviceLogin):
 	case c.leaving.Load() && e.EndReason() == wire.EndSignedOut: // its own logout
-	case e.Device == "" && e.Until <= now.validAfter: // before the session opened
+	case e.Device == "" && e.Until <= now.validAfter: // the kick predates the session
 	default:
 		c.run(func(context.Context) { c.expel(endCode(e.EndReason()), e.Reason) })
 	}
@@ -35,8 +35,8 @@ func kicked(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 // revalidateLater checks in the background that the session is still valid and holds its tag.
 func (c *client) revalidateLater() { c.run(c.revalidate) }
 
-// reportToNode tells the node that the session is there and what it holds. If it has ended
-// meanwhile, the node may have been told so before: then it is told again.
+// reportToNode reports the session's current state to the node. If the session has ended meanwhile, this report may
+// have arrived after the report of its end, so the end is reported again.
 func (c *client) reportToNode() {
 	c.host().Opened(c.session())
 	if c.hasEnded() {
@@ -44,38 +44,38 @@ func (c *client) reportToNode() {
 	}
 }
 
-// hasEnded tells whether finish was called.
+// hasEnded reports whether the session has ended.
 func (c *client) hasEnded() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.ended
 }
 
-// expel ends a session and tells its client why. The socket stays, for others.
+// expel ends a session and sends its client the reason. The socket stays open for other sessions.
 func (c *client) expel(code int, reason string) {
 	m := c.pushOf(leanpb.CommandType_session, leanpb.OpType_closed)
 	m.SessionMessage = &leanpb.SessionCommand{Code: new(int32(code)), Reason: new(reason)}
-	c.out.sendLast(c.socket, pushed(m))
+	c.out.sendLast(c.socket, encodePush(m))
 	c.finish(false)
 }
 
-// revalidate asks the user's shard whether the session may still be and holds its
-// tag, until there is an answer or the session ends.
+// revalidate checks with the user's shard that the session is still valid and holds its tag. It retries until it gets a
+// response or the session ends.
 func (c *client) revalidate(ctx context.Context) {
 	for ctx.Err() == nil {
 		one, cancel := context.WithTimeout(ctx, c.door().opts.RequestTimeout)
-		held, err := heldBy(one, c)
+		held, err := loadSessions(one, c)
 		cancel()
 		if err == nil {
 			c.applyValidity(ctx, held)
 			return
 		}
-		_ = clock.Sleep(ctx, checkPause) // the loop ends with ctx
+		_ = clock.Sleep(ctx, revalidateBackoff) // the loop ends with ctx
 	}
 }
 
 func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
-	now := c.now()
+	now := c.snapshot()
 	if held.ValidAfter > now.validAfter {
 		c.expel(CodeKickedByApp, "")
 		return
@@ -91,7 +91,7 @@ func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
 	holder, ok := ask.Holder(held, c.tag)
 	switch {
 	case !ok && now.login != 0 && now.taken.number > now.login:
-		c.lostTag(now.taken.device) // which is gone by now
+		c.lostTag(now.taken.device) // a later login took the tag, and has since ended
 	case !ok && ended != wire.NotEnded:
 		c.lostTag("")
 	case !ok:
@@ -101,7 +101,7 @@ func (c *client) applyValidity(ctx context.Context, held *state.Sessions) {
 	}
 }
 
-// retakeTag takes back a tag that nobody holds, because this node was taken for dead.
+// retakeTag reclaims a tag that was released because this node was presumed dead.
 func (c *client) retakeTag(ctx context.Context, device string) {
 	if c.hasEnded() { // a handover has freed the tag for the next node
 		return
@@ -109,7 +109,7 @@ func (c *client) retakeTag(ctx context.Context, device string) {
 	err := takeTag(ctx, c, credentials{tag: c.tag, device: device, reconnect: true})
 	switch {
 	case c.hasEnded():
-		c.reportToNode() // it may have taken the tag after it gave it back
+		c.reportToNode() // the session may have retaken the tag after its end released it
 	case err != nil:
 		c.expel(CodeSessionConflict, Reason(CodeSessionConflict))
 	}

@@ -18,12 +18,11 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// wait runs work in a goroutine of its own, and returns when it is done: what
-// changes the sessions of a socket is done one after another, and the reading
-// goroutine's stack stays small.
-func (s *socket) wait(work func(ctx context.Context)) {
+// runStep runs work in a separate goroutine, and waits for it. Waiting serializes the changes to a socket's sessions.
+// The separate goroutine keeps the reading goroutine's stack small.
+func (s *socket) runStep(work func(ctx context.Context)) {
 	s.steps.Go(func() {
-		defer s.mend(func(*leanpb.GenericCommand, error) {})
+		defer s.recoverPanic(func(*leanpb.GenericCommand, error) {})
 		ctx, cancel := context.WithTimeout(s.life, s.door.opts.RequestTimeout)
 		defer cancel()
 		work(ctx)
@@ -31,21 +30,21 @@ func (s *socket) wait(work func(ctx context.Context)) {
 	s.steps.Wait()
 }
 
-// loginLag is how long a session that names no app waits for the login that does. The SDK for Java
-// tells its app of a connection before it sends that, so the app may be faster.
-const loginLag = time.Second
+// earlyOpenTimeout is how long a session/open without an app ID waits for a login command that has one. The Java SDK
+// reports the connection to its app before it sends that login, so the app's open can arrive first.
+const earlyOpenTimeout = time.Second
 
 // open opens a session, or brings one that is open here up to date.
 func (s *socket) open(in *leanpb.GenericCommand) {
 	if in.GetAppId() == "" && s.tenant.Load() == nil && s.early.CompareAndSwap(nil, in) {
-		time.AfterFunc(loginLag, func() {
+		time.AfterFunc(earlyOpenTimeout, func() {
 			if s.early.CompareAndSwap(in, nil) && s.life.Err() == nil {
 				s.fatal(in, CodeAppNotAvailable)
 			}
 		})
 		return
 	}
-	s.wait(func(ctx context.Context) {
+	s.runStep(func(ctx context.Context) {
 		err := s.bind(ctx, in)
 		if err == nil {
 			err = s.openSession(ctx, in)
@@ -56,9 +55,9 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 			s.fatal(in, CodeAppNotAvailable)
 		case errors.Is(err, errOrigin):
 			s.fatal(in, CodeInvalidOrigin)
-		case errors.Is(err, errRestless):
-			s.closeLater("the user comes back too often", restlessPause+time.Duration(mathrand.Int64N(int64(2*restlessPause))))
-		case isOut(err) && in.GetSessionMessage().GetR():
+		case errors.Is(err, errReconnectLimit):
+			s.closeLater("the user comes back too often", reconnectDelay+time.Duration(mathrand.Int64N(int64(2*reconnectDelay))))
+		case isRetryable(err) && in.GetSessionMessage().GetR():
 			s.closeForRetry(err)
 		default:
 			s.refuse(in, sessionCodes.failed(err))
@@ -66,47 +65,48 @@ func (s *socket) open(in *leanpb.GenericCommand) {
 	})
 }
 
-// closeForRetry ends the socket of a returning client, which then tries again. It would take an error for the end of its session.
+// closeForRetry closes the socket of a reconnecting client, which then retries. The client would treat an error reply
+// as the end of its session.
 func (s *socket) closeForRetry(err error) {
 	if busy, ok := errors.AsType[*wire.Error](err); ok && busy.RetryAfter > 0 {
 		// The protocol has no retry-after, so the socket is held instead.
-		s.closeLater(busy.Text, min(busy.RetryAfter, restlessPause+time.Duration(mathrand.Int64N(int64(restlessPause/2)))))
+		s.closeLater(busy.Text, min(busy.RetryAfter, reconnectDelay+time.Duration(mathrand.Int64N(int64(reconnectDelay/2)))))
 		return
 	}
 	s.close(CodeInternalError, "the shard of the user does not answer")
 }
 
-// closeLater closes the socket after a pause in which the open has no answer:
-// many clients come back at once when a socket that they could open is closed.
+// closeLater leaves the open command unanswered, and closes the socket after a delay. The delay acts as a backoff,
+// because many clients reconnect immediately when an established socket closes.
 func (s *socket) closeLater(reason string, pause time.Duration) {
-	if s.signedOff {
+	if s.closing {
 		return
 	}
-	s.signedOff = true
+	s.closing = true
 	s.door.host.Go(func(context.Context) {
-		_ = clock.Sleep(s.life, pause) // the socket may end before
+		_ = clock.Sleep(s.life, pause) // returns early if the socket closes
 		s.close(CodeInternalError, reason)
 	})
 }
 
-// restlessPause is a third of how long a socket is kept open at most on which
-// somebody has come back too often.
-const restlessPause = 5 * time.Second
+// reconnectDelay is the base delay before closing the socket of a client that reconnects too often. With jitter, the
+// delay is up to three times as long.
+const reconnectDelay = 5 * time.Second
 
-// fatal ends a socket that its app will never want. Some clients give up because
-// of the error, and some because of the status.
+// fatal closes a socket that its app will never accept. It sends both an error reply and a close status, because
+// clients differ in which of the two stops their retries.
 func (s *socket) fatal(in *leanpb.GenericCommand, code int) {
 	s.refuse(in, &Error{Code: code})
 	s.close(code, Reason(code))
 }
 
-// isOut tells an error of what may work a little later.
-func isOut(err error) bool {
+// isRetryable reports whether an error is temporary.
+func isRetryable(err error) bool {
 	e, ok := errors.AsType[*wire.Error](err)
 	return ok && e.Code.Retryable() || errors.Is(err, context.DeadlineExceeded) || errors.Is(err, tail.ErrNoRoute)
 }
 
-// sessionCodes is what refusals are for opening sessions.
+// sessionCodes maps refusals to error codes for opening a session.
 //
 //nolint:gochecknoglobals // a lookup table
 var sessionCodes = codes{
@@ -114,10 +114,10 @@ var sessionCodes = codes{
 }
 
 const (
-	unsaid = -1
-	// usualBitmap is what the clients understand that say so only when they open
-	// their first session.
-	usualBitmap = bitPatch | bitTemporary | bitTransientAck | bitPartialFailure | bitOmitPeer
+	bitmapUnset = -1
+	// defaultBitmap holds the capabilities assumed for a reconnecting client that sends none. Some clients send their
+	// bitmap only when they open their first session.
+	defaultBitmap = bitPatch | bitTemporary | bitTransientAck | bitPartialFailure | bitOmitPeer
 )
 
 func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) error {
@@ -125,21 +125,21 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	if err != nil {
 		return err
 	}
-	patience := overloadPatience
-	if who.reconnect { // the SDKs retry that
-		patience = 0
+	timeout := admissionTimeout
+	if who.reconnect { // the SDKs retry a reconnect, so it need not wait
+		timeout = 0
 	}
-	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, who.user, patience)
+	permit, err := s.door.opts.SignIns.AdmitUser(ctx, s.tenant.Load().ID, who.user, timeout)
 	if err != nil {
 		return err
 	}
 	defer permit.Release()
 	kind := s.door.commands[opOpen].rate
 	if who.reconnect {
-		kind = rateReturn
+		kind = rateReconnect
 	}
-	if e := s.tooMany(who.user, kind); e != nil && who.reconnect {
-		return errRestless
+	if e := s.checkRate(who.user, kind); e != nil && who.reconnect {
+		return errReconnectLimit
 	} else if e != nil {
 		return e
 	}
@@ -162,8 +162,8 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	}
 	s.add(c)
 	c.Late() // a log that fell behind during the sign-in found no session on the socket to catch up
-	s.welcome()
-	c.checkSigner() // whoever looks for such sessions has not seen this one before
+	s.markSignedIn()
+	c.checkSigner() // a concurrent Renewed could not see this session before it was added
 	c.reportToNode()
 	c.run(c.resume)
 	c.awaitSubscribed(ctx)
@@ -172,10 +172,10 @@ func (s *socket) openSession(ctx context.Context, in *leanpb.GenericCommand) err
 	return nil
 }
 
-// linkDevice has the client's device get what the user is pushed.
+// linkDevice subscribes the client's device to the user's push notifications.
 func (c *client) linkDevice(m *leanpb.SessionCommand) {
 	device := m.GetDeviceToken()
-	if device == "" && c.understands(bitBindDevice) {
+	if device == "" && c.supports(bitBindDevice) {
 		device = m.GetDeviceId()
 	}
 	if device == "" {
@@ -191,12 +191,11 @@ func (c *client) linkDevice(m *leanpb.SessionCommand) {
 	})
 }
 
-// newClient makes a session, to which nothing is pushed before the request is
-// answered.
+// newClient creates a session. Its pushes are held until the returned request is answered.
 func (s *socket) newClient(in *leanpb.GenericCommand, who credentials) (*client, *request) {
 	c := s.blankClient(newName(), who.user, who.tag)
 	c.state = session{device: who.device, renamed: who.renamed, issued: who.issued, signer: who.signer, through: who.through}
-	c.state.say(in.GetSessionMessage(), who)
+	c.state.applyOpen(in.GetSessionMessage(), who)
 	return c, &request{number: c.out.begin(c.user, true), in: in}
 }
 
@@ -210,33 +209,32 @@ func (s *socket) blankClient(name string, user wire.UserID, tag string) *client 
 	return c
 }
 
-// say takes what a client says of itself when it opens.
-func (s *session) say(m *leanpb.SessionCommand, who credentials) {
+// applyOpen stores the capabilities and sync times that a client sends when it opens a session.
+func (s *session) applyOpen(m *leanpb.SessionCommand, who credentials) {
 	s.bitmap, s.back = max(0, who.bitmap), who.reconnect
 	s.unreadSince, s.patchSince = m.GetLastUnreadNotifTime(), m.GetLastPatchTime()
 }
 
-// maxSettle is how long the reply to an open waits for the session's places, and
-// maxReturn how long that to who comes back: he asks over HTTP at once what he has
-// missed, and not again if a shard does not answer that.
+// subscribeTimeout is how long the reply to an open waits for the session's subscriptions. A reconnect waits longer,
+// for reconnectSubscribeTimeout. After the reply, such a client immediately fetches what it has missed over HTTP, and
+// does not retry if a shard is unavailable.
 const (
-	maxSettle = 3 * time.Second
-	maxReturn = 7 * time.Second
+	subscribeTimeout          = 3 * time.Second
+	reconnectSubscribeTimeout = 7 * time.Second
 )
 
-// awaitSubscribed waits until the session follows what its user is in: whatever is said
-// after the reply is pushed then, rather than counted as unread. Where a shard does
-// not answer, the reply does not wait for it.
+// awaitSubscribed waits until the session has subscribed to its user's conversations. Messages sent after the reply are
+// then pushed, rather than counted as unread. The wait has a timeout, so that an unavailable shard does not block the
+// reply.
 func (c *client) awaitSubscribed(ctx context.Context) {
-	timeout := maxSettle
-	if c.now().back {
-		timeout = maxReturn
+	timeout := subscribeTimeout
+	if c.snapshot().back {
+		timeout = reconnectSubscribeTimeout
 	}
 	c.resumption.awaitSubscribed(ctx, timeout)
 }
 
-// beginSession begins to follow the user's log, takes the tag, and looks whether the
-// session may be.
+// beginSession subscribes to the user's log, takes the tag, and checks that the user may open the session.
 func (c *client) beginSession(ctx context.Context, who credentials, m *leanpb.SessionCommand) error {
 	if err := c.countSignIn(ctx, who); err != nil {
 		return err
@@ -252,7 +250,7 @@ func (c *client) beginSession(ctx context.Context, who credentials, m *leanpb.Se
 	if err := takeTag(ctx, c, who); err != nil {
 		return err
 	}
-	// It follows its log already: what happens from here on, it is pushed.
+	// The session already follows the user's log, so it is notified of any change after this check.
 	held, err := c.admit(ctx, who)
 	if err != nil {
 		return err
@@ -265,14 +263,14 @@ func (c *client) beginSession(ctx context.Context, who credentials, m *leanpb.Se
 	return c.recordLogin(ctx, who, devices, m)
 }
 
-// followAndWait follows a log, and waits until it does. Only Log, After and FromEnd are
-// to be set.
+// followAndWait subscribes to a log, and waits until the subscription has started. The caller sets only Log, After and
+// FromEnd in r.
 func (c *client) followAndWait(ctx context.Context, r tail.Request) error {
 	started := make(chan error, 1)
 	r.User, r.Sink, r.Set = c.user, c, &c.logs
 	r.Done = func(at tail.Started, err error) {
 		if err == nil && r.Log.Conversation == "" {
-			c.moves.begin(at.After)
+			c.memberships.begin(at.After)
 		}
 		started <- err
 	}
@@ -289,8 +287,8 @@ func (c *client) followAndWait(ctx context.Context, r tail.Request) error {
 	}
 }
 
-// reopen answers a client that opens a session which is open here: it is the
-// same one, and gets what it says it has missed.
+// reopen handles an open command for a session that is already open on this socket. It keeps the session, and pushes
+// what the client has missed since the times in the command.
 func (c *client) reopen(ctx context.Context, in *leanpb.GenericCommand, who credentials) error {
 	if _, err := c.admit(ctx, who); err != nil {
 		return err
@@ -300,21 +298,21 @@ func (c *client) reopen(ctx context.Context, in *leanpb.GenericCommand, who cred
 		if who.bitmap = cmp.Or(in.GetSessionMessage().GetConfigBitmap(), s.bitmap); who.renamed != "" {
 			s.renamed = who.renamed
 		}
-		s.say(in.GetSessionMessage(), who)
+		s.applyOpen(in.GetSessionMessage(), who)
 	})
 	c.answer(r, c.openedReply(), nil)
 	c.run(c.resume)
 	return nil
 }
 
-// openedReply is the reply to who has opened a session.
+// openedReply builds the reply to a successful open, with a new session token.
 func (c *client) openedReply() *leanpb.GenericCommand {
 	return &leanpb.GenericCommand{
 		Cmd: leanpb.CommandType_session.Enum(), Op: leanpb.OpType_opened.Enum(), SessionMessage: tokenOf(c),
 	}
 }
 
-// newName makes an id: of a session, or of a client that names none.
+// newName returns a random ID for a session, or for a client that sent no client ID.
 func newName() string {
 	var b [12]byte
 	_, _ = rand.Read(b[:]) // it never fails

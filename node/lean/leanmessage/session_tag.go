@@ -11,19 +11,19 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// noTag is a tag that is none.
+// noTag is the tag value that clients send to mean no tag.
 const noTag = "default"
 
-// tagPause is between two tries to take a tag whose holder is gone.
-const tagPause = 100 * time.Millisecond
+// tagBackoff is the delay between attempts to take a tag whose holder is gone.
+const tagBackoff = 100 * time.Millisecond
 
-// askHolderEach is after how many tries the holder is asked for again: it may be another.
-const askHolderEach = 10
+// recheckHolderEvery is the number of attempts between checks of the tag's holder, which may have changed.
+const recheckHolderEvery = 10
 
-// isHeld tells whether the client of the session that holds a tag is there. A phone
-// that has changed its network comes back while its old socket still looks open.
-func isHeld(ctx context.Context, c *client, who credentials) bool {
-	held, err := heldBy(ctx, c)
+// isHolderAlive reports whether the session that holds a tag still has a live client. A phone that has switched
+// networks reconnects while its old socket still looks open.
+func isHolderAlive(ctx context.Context, c *client, who credentials) bool {
+	held, err := loadSessions(ctx, c)
 	if err != nil {
 		return true
 	}
@@ -31,8 +31,8 @@ func isHeld(ctx context.Context, c *client, who credentials) bool {
 	return ok && c.host().IsThere(ctx, Holder{TagHolder: holder, App: c.app, User: c.user, ByWhom: who.device})
 }
 
-// takeTag takes the session's tag from whoever holds it. Who comes back does not
-// take it from another device, nor does who was logged out.
+// takeTag takes the session's tag from its current holder. A reconnecting client cannot take it from another device,
+// and neither can a client that was logged out.
 func takeTag(ctx context.Context, c *client, who credentials) error {
 	if who.tag == "" {
 		return nil
@@ -43,10 +43,10 @@ func takeTag(ctx context.Context, c *client, who credentials) error {
 	}
 	result, err := c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, login)
 	for tries := 0; err == nil && result.Refusal == kernel.Conflict; tries++ {
-		if tries%askHolderEach == 0 && isHeld(ctx, c, who) {
+		if tries%recheckHolderEvery == 0 && isHolderAlive(ctx, c, who) {
 			break
 		}
-		if err = clock.Sleep(ctx, tagPause); err == nil {
+		if err = clock.Sleep(ctx, tagBackoff); err == nil {
 			result, err = c.host().Change(ctx, kernel.Header{App: c.app, Actor: c.user}, login)
 		}
 	}
@@ -54,7 +54,7 @@ func takeTag(ctx context.Context, c *client, who credentials) error {
 		return err
 	}
 	if result.Refusal == kernel.SignedOut {
-		return who.voided()
+		return who.revokedError()
 	}
 	if result.Refusal != kernel.None {
 		return sessionCodes.refused(result.Refusal, result.Text)
@@ -65,8 +65,8 @@ func takeTag(ctx context.Context, c *client, who credentials) error {
 	return nil
 }
 
-// heldBy asks the user's shard what his sessions hold.
-func heldBy(ctx context.Context, c *client) (*state.Sessions, error) {
+// loadSessions queries the user's shard for the state of their sessions, such as tags, the chat room and the will.
+func loadSessions(ctx context.Context, c *client) (*state.Sessions, error) {
 	a, err := c.host().Ask(ctx, c.app, c.user, string(c.user), &ask.Request{Sessions: &ask.Sessions{}})
 	if err != nil {
 		return nil, err
@@ -77,8 +77,8 @@ func heldBy(ctx context.Context, c *client) (*state.Sessions, error) {
 	return a.Sessions, nil
 }
 
-// tagTaken ends a session whose tag a later login has. A client that comes back
-// before its old socket was found dead is not told of itself.
+// tagTaken ends a session whose tag a later login has taken. If the same device reconnected before its old socket was
+// found dead, no conflict is reported to it.
 func tagTaken(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	if c.tag == "" || e.Tag != c.tag {
 		return nil
@@ -87,17 +87,18 @@ func tagTaken(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	c.state.taken = lastLogin{e.Login, e.Device}
 	c.mu.Unlock()
 	c.run(func(ctx context.Context) {
-		// It may be the session's own login, of which the answer is still on its way.
-		if now := c.now(); e.Login > now.login {
+		// The entry may be this session's own login, whose response has not arrived yet.
+		if now := c.snapshot(); e.Login > now.login {
 			c.revalidate(ctx)
 		}
 	})
 	return nil
 }
 
-// lostTag ends a session whose tag is a device's now.
+// lostTag ends a session whose tag the given device has taken. It reports a conflict to the client unless that device
+// is the session's own.
 func (c *client) lostTag(device string) {
-	now := c.now()
+	now := c.snapshot()
 	c.mu.Lock()
 	c.state.replaced, c.state.resumed = true, now.isDevice(device)
 	c.mu.Unlock()
@@ -108,21 +109,21 @@ func (c *client) lostTag(device string) {
 	c.expel(CodeSessionConflict, Reason(CodeSessionConflict))
 }
 
-// pongPatience is how long a client may take for a sign of life.
-const pongPatience = 3 * time.Second
+// pongTimeout is how long a client has to answer a ping.
+const pongTimeout = 3 * time.Second
 
-// isThere says whether the client is there, to who wants its tag: the same device
-// under another name, or one without a name. One that has gone without a word ends
-// here, rather than when its silence has become too long.
+// isThere reports whether the session's client is still connected, on behalf of a device that wants its tag. If that is
+// the session's own device, possibly under another name, the session ends. If the device has no name, isThere pings the
+// client. A client that does not respond is disconnected now, rather than at the idle timeout.
 func (c *client) isThere(ctx context.Context, device string) bool {
-	if now := c.now(); now.isDevice(device) {
+	if now := c.snapshot(); now.isDevice(device) {
 		c.finish(false)
 		return false
 	}
 	if device != "" {
 		return true
 	}
-	ctx, cancel := context.WithTimeout(ctx, pongPatience)
+	ctx, cancel := context.WithTimeout(ctx, pongTimeout)
 	defer cancel()
 	if c.socket.conn.Ping(ctx) {
 		return true

@@ -10,9 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// tokenOf makes a fresh token of the session. An app without a master key has none.
+// tokenOf issues a new session token. If the app has no master key, the result has no token.
 func tokenOf(c *client) *leanpb.SessionCommand {
-	host, now := c.host(), c.now()
+	host, now := c.host(), c.snapshot()
 	life := min(c.door().opts.TokenLife, c.tenant().settings.Time.SessionToken)
 	token, err := auth.IssueLean(auth.LeanSession{
 		App: c.app, User: c.user, Tag: c.tag, Device: now.device, Login: now.deviceLogin, Bitmap: now.bitmap, Issued: time.UnixMilli(host.Millis()),
@@ -25,10 +25,9 @@ func tokenOf(c *client) *leanpb.SessionCommand {
 	return &leanpb.SessionCommand{St: new(token), StTtl: new(int32(life / time.Second))}
 }
 
-// refresh gives a session a fresh token. That it is open is proof enough, and one
-// that has expired is no reason against it. The user's shard is asked all the same:
-// this node may not have been told yet that the user was logged out, and a fresh
-// token would outlive that.
+// refresh issues a new token for a session. The open session is sufficient authentication, so an expired token is
+// accepted. It still queries the user's shard, because this node may not have learned of a logout yet, and a new token
+// would stay valid after that logout.
 func refresh(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb.GenericCommand, error) {
 	if st := in.GetSessionMessage().GetSt(); st != "" {
 		var held auth.LeanSession
@@ -36,18 +35,18 @@ func refresh(ctx context.Context, c *client, in *leanpb.GenericCommand) (*leanpb
 			held, err = auth.VerifyLean(c.app, keys, st, time.UnixMilli(c.host().Millis()))
 			return err
 		})
-		if isOut(err) {
+		if isRetryable(err) {
 			return nil, sessionCodes.failed(err)
 		}
 		if err == nil && held.User != c.user || err != nil && !errors.Is(err, auth.ErrExpired) {
 			return nil, errorf(CodeSessionTokenExpired, "the session's token is not good")
 		}
 	}
-	held, err := heldBy(ctx, c)
+	held, err := loadSessions(ctx, c)
 	if err != nil {
 		return nil, sessionCodes.failed(err)
 	}
-	if now := c.now(); held.Banned || held.ValidAfter > now.validAfter || now.loginEnded(held) != wire.NotEnded {
+	if now := c.snapshot(); held.Banned || held.ValidAfter > now.validAfter || now.loginEnded(held) != wire.NotEnded {
 		return nil, errorf(CodeSessionTokenExpired, "the user was logged out")
 	}
 	return &leanpb.GenericCommand{

@@ -7,12 +7,12 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// nothing is what some commands want, and no reply.
-func nothing(_ context.Context, _ *client, _ *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
+// ignore handles the commands that need no action and no reply.
+func ignore(_ context.Context, _ *client, _ *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	done(nil, nil)
 }
 
-// errNoSession refuses a command for a session that is not there.
+// errNoSession returns the error for a command whose session is not open.
 func errNoSession(in *leanpb.GenericCommand) *Error {
 	return errorf(CodeSessionRequired, "no session of %q is open here", in.GetPeerId())
 }
@@ -23,8 +23,8 @@ func sessionReply(o leanpb.OpType, online []string) *leanpb.GenericCommand {
 	}
 }
 
-// report takes what a client says of its device: the name that it has from a push
-// service comes late, and changes.
+// report records the device name that a client uploads. That name is a push token, which the client may get after the
+// session has opened, and which can change.
 func report(_ context.Context, c *client, in *leanpb.GenericCommand, done func(*leanpb.GenericCommand, error)) {
 	if name := in.GetReportMessage().GetData(); wire.ValidID(name) == nil {
 		c.change(func(s *session) { s.renamed = name })

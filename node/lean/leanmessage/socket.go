@@ -26,20 +26,20 @@ type socket struct {
 	door     *Door
 	tunnel   Tunnel         // nil if the client is connected to this node
 	movable  handover.Conn  // the same tunnel, or nil
-	offline  bool           // it wants the messages it has missed, not how many they are
-	places   chan struct{}  // one for each command that is being done
-	pages    chan struct{}  // one for each of them whose reply may be large
-	requests requests       // of its sessions
-	steps    sync.WaitGroup // what the reading goroutine has done elsewhere
+	offline  bool           // the client wants missed messages replayed, instead of unread counts
+	slots    chan struct{}  // semaphore with one slot for each command in flight
+	pages    chan struct{}  // semaphore for the commands whose reply may be large
+	requests requests       // the unanswered commands of its sessions
+	steps    sync.WaitGroup // goroutines started by runStep
 
-	early atomic.Pointer[leanpb.GenericCommand] // opens a session, and waits for a login to name the app
+	early atomic.Pointer[leanpb.GenericCommand] // a session/open that waits for a login command to name the app
 
 	life context.Context //nolint:containedctx // ends with the socket, for its steps and sessions
 	end  context.CancelFunc
 
-	// The reading goroutine's own, and its steps'.
-	signedIn  bool // there was a session or a login
-	signedOff bool // it closes in some seconds, because somebody comes back too often
+	// Owned by the reading goroutine and the steps that it waits for.
+	signedIn bool // a session has opened, or an installation has logged in
+	closing  bool // closeLater has scheduled the socket to close
 
 	waits admission.WaitBudget
 
@@ -52,7 +52,7 @@ type socket struct {
 
 func newSocket(d *Door, conn Conn) *socket {
 	s := &socket{
-		door: d, places: make(chan struct{}, d.opts.MaxInFlight), pages: make(chan struct{}, socketPages),
+		door: d, slots: make(chan struct{}, d.opts.MaxInFlight), pages: make(chan struct{}, socketPages),
 		offline: transport.LeanWantsMissed(conn.Subprotocol()),
 	}
 	s.requests.last = &d.lastRequest
@@ -77,7 +77,7 @@ func (s *socket) serve() error {
 	return err
 }
 
-// read hands commands on until the connection ends.
+// read reads and handles commands until the connection ends.
 func (s *socket) read() error {
 	if err := s.conn.SetReadDeadline(time.Now().Add(s.door.opts.LoginTimeout)); err != nil {
 		return fmt.Errorf("bound the sign-in: %w", err)
@@ -85,7 +85,7 @@ func (s *socket) read() error {
 	if err := s.inherit(); err != nil {
 		return fmt.Errorf("resume the sessions of another node: %w", err)
 	}
-	for s.awaitRoom() {
+	for s.awaitSpace() {
 		b, err := s.conn.ReadMessage()
 		if err != nil {
 			return err
@@ -96,21 +96,21 @@ func (s *socket) read() error {
 		}
 		if len(b) > commandBytes && !mayBeLarge(in) {
 			if in.I == nil {
-				return transport.ErrFrameTooLarge // nobody would learn of it otherwise
+				return transport.ErrFrameTooLarge // close the socket, because an error reply needs a request ID
 			}
 			s.refuse(in, errorf(CodeFrameTooLong, "the command has %d bytes, want at most %d", len(b), commandBytes))
 			continue
 		}
-		s.take(in)
+		s.handleCommand(in)
 	}
 	return transport.ErrClosed
 }
 
-// commandBytes is how large a command may be whose parts nobody bounds.
+// commandBytes is the size limit for commands that have no limit of their own.
 const commandBytes = 5 << 10
 
-// mayBeLarge tells the commands that bound what is in them themselves: messages,
-// as their app wants it, and what a client says of many messages.
+// mayBeLarge reports whether a command is exempt from commandBytes because its handler limits the contents. Messages
+// and patches have the app's size limit, and ack and read commands can cover many messages.
 func mayBeLarge(in *leanpb.GenericCommand) bool {
 	switch opOf(in).cmd {
 	case leanpb.CommandType_direct, leanpb.CommandType_patch, leanpb.CommandType_ack, leanpb.CommandType_read:
@@ -120,7 +120,7 @@ func mayBeLarge(in *leanpb.GenericCommand) bool {
 	}
 }
 
-// statusOf says what a socket is closed with when reading it has failed.
+// statusOf returns the close status for a read error.
 func (s *socket) statusOf(err error) int {
 	switch {
 	case errors.Is(err, transport.ErrFrameTooLarge):
@@ -138,8 +138,8 @@ func (s *socket) statusOf(err error) int {
 	}
 }
 
-// take does one command, on the reading goroutine.
-func (s *socket) take(in *leanpb.GenericCommand) {
+// handleCommand handles one command, on the reading goroutine.
+func (s *socket) handleCommand(in *leanpb.GenericCommand) {
 	if in.GetCmd() == leanpb.CommandType_ack && len(in.GetAckMessage().GetIds()) > 0 {
 		return // acknowledges notifications of a push service, with or without a session
 	}
@@ -158,8 +158,8 @@ func (s *socket) take(in *leanpb.GenericCommand) {
 	}
 }
 
-// welcome says that the client is no stranger any more.
-func (s *socket) welcome() {
+// markSignedIn marks the socket as signed in, and replaces the login deadline with the idle timeout.
+func (s *socket) markSignedIn() {
 	if s.signedIn {
 		return
 	}
@@ -170,8 +170,8 @@ func (s *socket) welcome() {
 	}
 }
 
-// sessionOf returns the session that a command is for: the one it names, or else
-// the first one that is open; nil: there is none.
+// sessionOf returns the session that a command names, or the first open session if it names none. It returns nil if
+// there is no such session.
 func (s *socket) sessionOf(in *leanpb.GenericCommand) *client {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -213,7 +213,7 @@ func (s *socket) forget(c *client) {
 	s.clients = slices.DeleteFunc(s.clients, func(o *client) bool { return o == c })
 }
 
-// catchUp has the sessions told of what they were not told for want of room.
+// catchUp makes the sessions catch up on the pushes that were refused while the send queue was full.
 func (s *socket) catchUp() {
 	for _, c := range s.sessions() {
 		c.logs.CatchUp()

@@ -9,20 +9,18 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// outgoing is one push: the frame, or its beginning and a rest that sessions
-// share.
+// outgoing is one push. Either head is the whole frame, or head is the session's own prefix and body is the remainder,
+// which sessions share.
 type outgoing struct {
 	head, body []byte
-	cause      uint64      // the request that caused it; 0: none of this door
-	stale      func() bool // asked when it is queued: it is not to be told any more; nil: it is
+	cause      uint64      // the request that caused the push; 0 if it did not come through this frontend
+	stale      func() bool // if set, called when the push is queued; true drops the push
 }
 
 func (o *outgoing) size() int { return len(o.head) + len(o.body) }
 
-// translator says what a session is pushed for an entry of a batch that is no
-// message. It is called
-// with a lock of the edge held, and the batch and its entries are shared with
-// other sessions: it changes none of them.
+// translator returns a session's pushes for a log entry that is not a message. It is called with a lock of the edge
+// held. It must not modify the batch or its entries, which other sessions share.
 type translator func(c *client, b *tail.Batch, e *state.Entry) []outgoing
 
 type translators map[state.EntryKind]translator
@@ -35,8 +33,8 @@ func allTranslators() translators {
 	return all
 }
 
-// translate appends what an entry of a log is to this session. Messages, which
-// are most of what is pushed, make no garbage here.
+// translate appends this session's pushes for a log entry. Most pushes are messages, so that path avoids allocating for
+// each session.
 func (c *client) translate(out []outgoing, l *followed, b *tail.Batch, e *state.Entry) []outgoing {
 	from := len(out)
 	if e.Kind == state.EntryMessage {
@@ -54,16 +52,15 @@ func (c *client) translate(out []outgoing, l *followed, b *tail.Batch, e *state.
 	return out
 }
 
-// causeOf returns the request of this door that a change comes from; 0: it comes
-// from elsewhere.
+// causeOf returns the number of the request that made a change, or 0 if the change did not come through this frontend.
 func (c *client) causeOf(o kernel.Origin) uint64 {
-	if o.Session&foreignSessions == 0 || o.Node != string(c.host().Self()) {
+	if o.Session&leanSessionBit == 0 || o.Node != string(c.host().Self()) {
 		return 0
 	}
 	return o.Request
 }
 
-// isFrom tells whether a change comes from this session.
+// isFrom reports whether a change comes from this session.
 func (c *client) isFrom(o kernel.Origin) bool {
 	return o.Session == c.id && o.Node == string(c.host().Self())
 }
@@ -76,15 +73,15 @@ func (c *client) DeliverCursor(cursor tail.Cursor) bool {
 
 // DeliverTransient implements tail.Sink.
 func (c *client) DeliverTransient(t *tail.Transient) {
-	urgent := t.Message != nil && t.Message.Receipt && !isCrowded(c.socket, urgentQueues)
+	urgent := t.Message != nil && t.Message.Receipt && !isBacklogged(c.socket, urgentQueues)
 	c.send(c.transientPushes(t), urgent)
 }
 
 // Late implements tail.Sink.
 func (c *client) Late() { c.socket.catchUpLater() }
 
-// pushOf begins a push to this session: with its cmd and op, to be completed and
-// handed to pushed.
+// pushOf starts a push to this session with the given cmd and op. The caller adds the payload, and passes the result to
+// encodePush.
 func (c *client) pushOf(cmd leanpb.CommandType, o leanpb.OpType) *leanpb.GenericCommand {
 	m := &leanpb.GenericCommand{
 		Cmd: cmd.Enum(), PeerId: new(string(c.user)), Service: new(int32(serviceConversations)),
@@ -96,5 +93,5 @@ func (c *client) pushOf(cmd leanpb.CommandType, o leanpb.OpType) *leanpb.Generic
 	return m
 }
 
-// pushed encodes a push.
-func pushed(m *leanpb.GenericCommand) outgoing { return outgoing{head: encode(m)} }
+// encodePush encodes a push as a single frame.
+func encodePush(m *leanpb.GenericCommand) outgoing { return outgoing{head: encode(m)} }

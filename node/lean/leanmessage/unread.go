@@ -16,35 +16,35 @@ import (
 )
 
 const (
-	// unreadMargin is how far the time that clients remember of a push of unread
-	// counts lies back: what changed before it was told, but may be lost on its way,
-	// or lie in the future of this node's clock. It is told again then.
+	// unreadMargin is subtracted from the timestamp in a push of unread counts. The client sends that timestamp back
+	// when it reconnects, and gets the changes within the margin again. This covers pushes that were lost in transit,
+	// and differences between the clocks of nodes.
 	unreadMargin = time.Minute
-	// unreadTries is how often a count is asked for that messages overtake.
+	// unreadTries is how many times a count is queried if new messages keep making it stale.
 	unreadTries = 5
-	// unreadPatience is how long a count waits for its place: what it waits for may
-	// be a message that is for somebody else.
-	unreadPatience = time.Second
+	// unreadTimeout is how long a count waits for the session to reach its offset. That may never happen if the entry
+	// there is a targeted message for somebody else.
+	unreadTimeout = time.Second
 )
 
-// placedUnread is a push of what is unread, as of an offset of a conversation's
-// log: a client counts messages itself, so it must come right after that.
-type placedUnread struct {
+// pendingUnread is the push of an unread count that is correct at one offset of a conversation's log. A client
+// increments its own count for each pushed message, so the push must come right after that offset.
+type pendingUnread struct {
 	offset wire.Offset
 	push   outgoing
 }
 
-// unreadPush is a push of what is unread in conversations.
+// unreadPush builds a push of the unread counts of conversations.
 func (c *client) unreadPush(convs ...*leanpb.UnreadTuple) outgoing {
 	m := c.pushOf(leanpb.CommandType_unread, 0)
 	m.UnreadMessage = &leanpb.UnreadCommand{
 		Convs: convs, NotifTime: new(c.host().Millis() - unreadMargin.Milliseconds()),
 	}
-	return pushed(m)
+	return encodePush(m)
 }
 
-// cursorMoved pushes what a member's cursor says that has moved: to himself what
-// is left, and receipts to others. It is called with a lock of the edge held.
+// cursorMoved handles the move of a member's cursor. For the session's own user it pushes the new unread count, and for
+// another member it pushes receipts. It is called with a lock of the edge held.
 func (c *client) cursorMoved(m tail.Cursor) {
 	if m.User != c.user {
 		c.send(c.receipts(m), true)
@@ -53,15 +53,15 @@ func (c *client) cursorMoved(m tail.Cursor) {
 	if c.socket.offline || m.Log.Conversation == state.BroadcastLog { // SDKs count broadcasts for each service
 		return
 	}
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	l := c.feed.of(m.Log.Conversation)
 	if l == nil || m.Read <= l.read {
 		return
 	}
 	l.read = m.Read
-	if m.Read != l.seq || l.reading || l.seq == 0 || c.isServicePart(l.id) { // past it, it has missed messages, too
-		c.run(func(ctx context.Context) { c.askUnread(ctx, []wire.ConversationID{l.id}) })
+	if m.Read != l.seq || l.reading || l.seq == 0 || c.isServicePart(l.id) { // a cursor beyond l.seq means that the session has missed messages
+		c.run(func(ctx context.Context) { c.refreshUnread(ctx, []wire.ConversationID{l.id}) })
 		return
 	}
 	l.unread = nil
@@ -70,35 +70,34 @@ func (c *client) cursorMoved(m tail.Cursor) {
 	})}, true)
 }
 
-// readMeanwhile notes how far the user had read when the session began to follow a
-// conversation: further than it was told, if he read on another device since. It is
-// called with a lock of the edge held.
-func (c *client) readMeanwhile(l *followed, read wire.Seq) {
-	c.feed.turn.Lock()
-	told := l.seq > 0 && !c.socket.offline // else nothing was counted for it before
-	if !told {
+// syncReadCursor records the user's read cursor at the start of a subscription. If the user has read further on another
+// device since the sync query, it pushes a new count. It is called with a lock of the edge held.
+func (c *client) syncReadCursor(l *followed, read wire.Seq) {
+	c.feed.pushMu.Lock()
+	counted := l.seq > 0 && !c.socket.offline // otherwise the client has no earlier count to correct
+	if !counted {
 		l.read = max(l.read, read)
 	}
-	c.feed.turn.Unlock()
-	if told {
+	c.feed.pushMu.Unlock()
+	if counted {
 		c.cursorMoved(tail.Cursor{Log: c.logKey(l), User: c.user, Read: read})
 	}
 }
 
-// askUnread asks what is unread in conversations, and pushes it: where a shard does
-// not answer, once it does, if ctx has not ended before.
-func (c *client) askUnread(ctx context.Context, ids []wire.ConversationID) {
+// refreshUnread queries the unread counts of conversations, and pushes them. It retries an unavailable shard until ctx
+// ends.
+func (c *client) refreshUnread(ctx context.Context, ids []wire.ConversationID) {
 	if c.socket.offline {
 		return
 	}
 	ids = c.pushServicesUnread(ctx, ids)
 	for try := 1; len(ids) > 0; try++ {
 		states, err := c.syncConversations(ctx, ids, ask.Sync{Unread: &ask.SyncUnread{}})
-		ids = c.placeAllUnread(ids, states, try >= unreadTries)
+		ids = c.scheduleAllUnread(ids, states, try >= unreadTries)
 		pause := time.Duration(try) * 20 * time.Millisecond
 		if err != nil {
 			c.door().opts.Logger.Debug("a session is not told yet what is unread", "app", c.app, "error", err)
-			pause = resumePause
+			pause = resumeBackoff
 		}
 		if len(ids) > 0 && clock.Sleep(ctx, pause) != nil {
 			return
@@ -106,29 +105,27 @@ func (c *client) askUnread(ctx context.Context, ids []wire.ConversationID) {
 	}
 }
 
-// placeAllUnread pushes what is unread of conversations. It returns those that are to be
-// asked about again.
-func (c *client) placeAllUnread(ids []wire.ConversationID, states []ask.State, last bool) []wire.ConversationID {
+// scheduleAllUnread calls scheduleUnread for each result. It returns the conversations that must be queried again.
+func (c *client) scheduleAllUnread(ids []wire.ConversationID, states []ask.State, last bool) []wire.ConversationID {
 	left := slices.Clone(ids)
 	for i := range states {
-		if s := &states[i]; s.Refusal != kernel.None || c.placeUnread(s, last) {
+		if s := &states[i]; s.Refusal != kernel.None || c.scheduleUnread(s, last) {
 			left = slices.DeleteFunc(left, func(id wire.ConversationID) bool { return id == s.Conversation })
 		}
 	}
 	return left
 }
 
-// placeUnread pushes what is unread of a conversation where it belongs: after
-// what it knows of, and before what it does not. It returns false if the session
-// was pushed more already, or told that he has read more, and then it is to be asked
-// again.
-func (c *client) placeUnread(s *ask.State, last bool) bool {
+// scheduleUnread pushes a conversation's unread count after the messages that it covers, and before any later ones. It
+// returns false if the count is stale and must be queried again. That is the case if the session has already been
+// pushed later messages, or has seen a later read cursor. If last is set, it pushes the count regardless.
+func (c *client) scheduleUnread(s *ask.State, last bool) bool {
 	push := c.unreadPush(unreadTuple(s, c.tenant().settings.Limit.UnreadMessages))
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	l := c.feed.of(s.Conversation)
 	if l != nil && s.Read < l.read && !last {
-		return false // it was asked before the user read on, and overtaken by the next answer
+		return false // the user has read further since this query
 	}
 	if l == nil || last || s.Seq == l.seq && !l.reading {
 		c.send([]outgoing{push}, true)
@@ -141,27 +138,27 @@ func (c *client) placeUnread(s *ask.State, last bool) bool {
 		c.send([]outgoing{push}, true)
 		return true
 	}
-	placed := &placedUnread{offset: s.Offset, push: push}
+	placed := &pendingUnread{offset: s.Offset, push: push}
 	l.unread = placed
 	c.run(func(ctx context.Context) {
-		if clock.Sleep(ctx, unreadPatience) == nil {
+		if clock.Sleep(ctx, unreadTimeout) == nil {
 			c.pushOverdueUnread(l, placed)
 		}
 	})
 	return true
 }
 
-// pushOverdueUnread pushes what still waits for its place.
-func (c *client) pushOverdueUnread(l *followed, placed *placedUnread) {
-	c.feed.turn.Lock()
-	defer c.feed.turn.Unlock()
+// pushOverdueUnread pushes a count that is still waiting for its offset after unreadTimeout.
+func (c *client) pushOverdueUnread(l *followed, placed *pendingUnread) {
+	c.feed.pushMu.Lock()
+	defer c.feed.pushMu.Unlock()
 	if l.unread == placed {
 		l.unread = nil
 		c.send([]outgoing{placed.push}, true)
 	}
 }
 
-// newestFirst sorts what is unread by its newest message.
+// newestFirst sorts conversations by the time of their newest message, in descending order.
 func newestFirst(states []*ask.State) {
 	slices.SortStableFunc(states, func(a, b *ask.State) int { return cmp.Compare(newestTime(b), newestTime(a)) })
 }

@@ -52,7 +52,7 @@ func testUnreadHasItsPlace(t *testing.T) {
 	place := func(offset wire.Offset, seq wire.Seq, unread uint64, want bool) {
 		t.Helper()
 		s := &ask.State{Conversation: "tea", Preset: state.PresetBasic, Offset: offset, Seq: seq, Unread: unread}
-		if got := c.placeUnread(s, false); got != want {
+		if got := c.scheduleUnread(s, false); got != want {
 			t.Fatalf("placed at %d: %t", offset, got)
 		}
 	}
@@ -96,7 +96,7 @@ func testReadPastWhatIsPushed(t *testing.T) {
 	c := w.session("tom")
 	l := c.feed.of("tea")
 	w.outage(true)
-	c.readMeanwhile(l, 3)
+	c.syncReadCursor(l, 3)
 	p.wantSilence() // two messages are not pushed, and how many more there are nobody says
 	for _, text := range []string{"two", "three", "four"} {
 		w.app(&state.SendMessage{Conversation: "tea", From: "jerry", Body: []byte(text)})
@@ -111,10 +111,10 @@ func testReadPastWhatIsPushed(t *testing.T) {
 	if convs := m.GetUnreadMessage().GetConvs(); len(convs) != 1 || convs[0].GetUnread() != 1 {
 		t.Fatalf("there is %v, want one unread", m)
 	}
-	c.readMeanwhile(l, 3) // he knows
+	c.syncReadCursor(l, 3) // he knows
 	p.wantSilence()
 	old := &ask.State{Conversation: "tea", Preset: state.PresetBasic, Offset: l.upto, Seq: 4, Read: 1, Unread: 3}
-	if c.placeUnread(old, false) {
+	if c.scheduleUnread(old, false) {
 		t.Error("an answer from before he has read on is pushed after the one from then")
 	}
 	p.wantSilence()

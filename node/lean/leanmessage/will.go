@@ -10,20 +10,21 @@ import (
 	"github.com/quorate/quorate/wire/leanpb"
 )
 
-// leaveWill leaves the message that is sent when the user is lost. The last one
-// that he leaves is it. The user's shard, which keeps it, does not know where he
-// may speak, and nobody could tell him once it is sent: so the conversation's is
-// asked first, while later wills wait for their turn.
-func (c *client) leaveWill(ctx context.Context, m *leanpb.DirectCommand, done func(*leanpb.GenericCommand, error)) {
+// registerWill stores a will: the message that is sent if the user's last session is lost. A later will replaces an
+// earlier one, so a session's wills are stored in order.
+//
+// The user's shard stores the will, but cannot check whether the user may send to the conversation. A refusal at send
+// time could not reach the client either. So the conversation's shard is queried first.
+func (c *client) registerWill(ctx context.Context, m *leanpb.DirectCommand, done func(*leanpb.GenericCommand, error)) {
 	before, left := c.will, make(chan struct{})
 	c.will = left
 	will := &state.SetWill{
 		User: c.user, Session: c.name, Node: c.host().Place(), Conversation: storedID(m.GetCid()),
-		ID: newMessageID(), Mentions: mentioned(m.GetMentionPids()), MentionAll: m.GetMentionAll(),
+		ID: newMessageID(), Mentions: validUsers(m.GetMentionPids()), MentionAll: m.GetMentionAll(),
 	}
 	will.Body, will.ContentType = content(m)
 	c.run(func(context.Context) {
-		defer c.socket.mend(done)
+		defer c.socket.recoverPanic(done)
 		defer close(left)
 		r, err := c.setWill(ctx, before, will)
 		if e := messageError(m, r, err); e != nil {
@@ -35,7 +36,8 @@ func (c *client) leaveWill(ctx context.Context, m *leanpb.DirectCommand, done fu
 	})
 }
 
-// setWill leaves a will after the one before, if the user may say it now.
+// setWill waits for the previous will to finish, and then stores this one if the user may currently send to the
+// conversation.
 func (c *client) setWill(ctx context.Context, before <-chan struct{}, will *state.SetWill) (kernel.Result, error) {
 	if before != nil {
 		select {
@@ -56,7 +58,7 @@ func (c *client) setWill(ctx context.Context, before <-chan struct{}, will *stat
 			return kernel.Result{}, err
 		}
 	}
-	if ctx.Err() != nil { // a will must not outlive the logout of who left it
+	if ctx.Err() != nil { // a will must not be stored after its user has logged out
 		return kernel.Result{}, ctx.Err()
 	}
 	return c.host().Change(ctx, c.header(ctx), will)

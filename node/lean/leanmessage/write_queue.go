@@ -10,11 +10,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The statuses of a close that are not the dialect's own.
+// The standard WebSocket close statuses, which are used alongside the protocol's own codes.
 const (
 	statusNormal    = 1000
 	statusGoingAway = 1001
-	statusSlow      = 1013 // too much waited to be read: come back later
+	statusSlow      = 1013 // the client reads too slowly, and should reconnect later
 )
 
 // writer connects a socket to its send queue. It implements [sendqueue.Socket].
@@ -22,14 +22,14 @@ type writer struct {
 	conn    Conn
 	opts    *Options
 	ended   context.CancelFunc // called when the socket closes
-	catchUp func()             // has the sessions catch up, once there is room
+	catchUp func()             // makes the sessions catch up once the queue has space
 	paging  *paging
-	tenant  atomic.Pointer[tenant] // the app that it is bound to, once it is
+	tenant  atomic.Pointer[tenant] // the app that the socket is bound to; nil until then
 	q       sendqueue.Queue[transport.LeanMessage]
 }
 
-// queue queues a message that always fits: what clients can have outstanding is
-// bounded otherwise. None is nothing.
+// queue queues a frame regardless of the queue limit, because the number of commands in flight is bounded separately. A
+// nil frame is ignored.
 func (w *writer) queue(frame []byte) {
 	if frame == nil {
 		return
@@ -39,9 +39,8 @@ func (w *writer) queue(frame []byte) {
 	w.queueLocked(transport.LeanMessage{Head: frame})
 }
 
-// push queues pushes, all or none. It returns false when there is no room: then
-// the sessions catch up once the queue is written. A closed socket takes and
-// drops everything.
+// push queues pushes, either all or none. It returns false if the queue is full, and the sessions then catch up once it
+// has been written. If always is set, the queue limit is ignored. A closed socket drops the pushes and returns true.
 func (w *writer) push(out []outgoing, always bool) bool {
 	size := sizeOf(out)
 	w.q.Lock()
@@ -52,7 +51,7 @@ func (w *writer) push(out []outgoing, always bool) bool {
 	}
 	for i := range out {
 		if out[i].size() == 0 || out[i].stale != nil && out[i].stale() {
-			continue // only something to wait for, or nothing any more
+			continue // an empty placeholder that only ordered other pushes, or a stale push
 		}
 		w.queueLocked(transport.LeanMessage{Head: out[i].head, Body: out[i].body})
 	}
@@ -65,16 +64,16 @@ func (w *writer) queueLocked(m transport.LeanMessage) {
 	}
 }
 
-// catchUpLater has the sessions catch up once the queue is written.
+// catchUpLater makes the sessions catch up once the queue has been written.
 func (w *writer) catchUpLater() {
 	w.q.Lock()
 	defer w.q.Unlock()
 	w.q.CatchUpLocked()
 }
 
-// awaitRoom waits while too much is unsent: who does not take what he asked for
-// is not listened to. It returns false when the socket is closing.
-func (w *writer) awaitRoom() bool { return w.q.AwaitRoom(w.opts.MaxQueueBytes) }
+// awaitSpace waits while the send queue is over its limit. This is the backpressure on a client that does not read its
+// replies. It returns false if the socket is closing.
+func (w *writer) awaitSpace() bool { return w.q.AwaitRoom(w.opts.MaxQueueBytes) }
 
 // close ends the socket after what is queued has been written. Only the first
 // call does anything.
