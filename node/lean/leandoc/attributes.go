@@ -16,28 +16,28 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// ErrAttributes is the cause when attributes cannot be stored as they stand.
+// ErrAttributes is wrapped by the errors for attributes that are invalid or exceed a limit.
 var ErrAttributes = errors.New("leandoc: invalid attributes")
 
-// Attributes is what a client gives a new conversation.
+// Attributes holds the name and the custom columns that a client sets on a new conversation.
 type Attributes struct {
 	Name       string
 	Properties []state.Property
 }
 
-// The limits of a conversation. The state refuses what is beyond them, too, but
-// not by name.
+// The limits on a conversation's columns. The state machine enforces them too, but its refusal does not say which limit
+// was exceeded.
 const (
 	MaxColumns     = 100
 	MaxColumnName  = 128      // bytes
-	MaxColumnBytes = 16 << 10 // of all columns together, with what they are called
+	MaxColumnBytes = 16 << 10 // total size of all columns, including their names
 )
 
-// ParseAttributes reads a document of columns. Those that clients may not set
-// are left out. An operation in the place of a value is done with nothing.
+// ParseAttributes parses a JSON object of columns, and omits those that clients may not set. An operation in place of a
+// value, such as Increment, is applied to a missing value.
 func ParseAttributes(text []byte) (Attributes, error) {
 	var a Attributes
-	columns, err := object(text)
+	columns, err := parseColumns(text)
 	if err != nil {
 		return a, err
 	}
@@ -48,12 +48,12 @@ func ParseAttributes(text []byte) (Attributes, error) {
 		if strings.HasPrefix(column, "$") || strings.Contains(column, ".") || column == "" {
 			return a, fmt.Errorf("%w: %q is no name of a column", ErrAttributes, column)
 		}
-		value, err := first(column, columns[column])
+		value, err := initialValue(column, columns[column])
 		if err != nil {
 			return a, err
 		}
 		if column == ColumnName {
-			err = a.rename(value)
+			err = a.setName(value)
 		} else if value != nil {
 			a.Properties = append(a.Properties, state.Property{Name: column, Value: value})
 		}
@@ -64,7 +64,7 @@ func ParseAttributes(text []byte) (Attributes, error) {
 	return a, a.check()
 }
 
-func (a *Attributes) rename(value []byte) error {
+func (a *Attributes) setName(value []byte) error {
 	if value == nil || string(value) == "null" {
 		return nil
 	}
@@ -79,7 +79,7 @@ func (a *Attributes) rename(value []byte) error {
 	return err
 }
 
-// check says which limit attributes are beyond.
+// check returns an error if the attributes exceed a limit.
 func (a *Attributes) check() error {
 	total := 0
 	for _, p := range a.Properties {
@@ -97,9 +97,9 @@ func (a *Attributes) check() error {
 	}
 }
 
-// first returns the value that a new column has: of an operation, what it comes to
-// where nothing was. Nil: none.
-func first(column string, value json.RawMessage) ([]byte, error) {
+// initialValue returns the value of a new column. For an operation, that is the result of applying it to a missing
+// value. It returns nil if the column gets no value.
+func initialValue(column string, value json.RawMessage) ([]byte, error) {
 	change, err := ParseChange(column, value)
 	if err != nil || change.Op == state.ChangeSet || change.Op == state.ChangeDelete {
 		return change.Value, err
@@ -108,18 +108,18 @@ func first(column string, value json.RawMessage) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %s: %w", ErrAttributes, column, err)
 	}
-	made, there, err := jsonop.Apply(nil, false, nil, change.Op, operand)
+	made, exists, err := jsonop.Apply(nil, false, nil, change.Op, operand)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %s: %w", ErrAttributes, column, err)
 	}
-	if !there {
+	if !exists {
 		return nil, nil
 	}
 	return jsonop.Encode(made)
 }
 
-// object reads the columns of a document that a client sends.
-func object(text []byte) (map[string]json.RawMessage, error) {
+// parseColumns validates a JSON object from a client, and splits it into columns.
+func parseColumns(text []byte) (map[string]json.RawMessage, error) {
 	text, err := jsontext.Clean(text)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrAttributes, err)
@@ -140,12 +140,12 @@ func object(text []byte) (map[string]json.RawMessage, error) {
 	return columns, nil
 }
 
-// maxDepth bounds how deep a document is: members are sent it, and there are
-// clients that end when they read a very deep one.
+// maxDepth bounds the nesting depth of a document. Documents are sent to all members, and some clients crash when
+// parsing a very deep one.
 const maxDepth = 64
 
-// UniqueID is the fingerprint of a member set that LeanCloud stores with unique
-// conversations. Nothing is found by it: two sets can have the same.
+// UniqueID returns the fingerprint of a member set that LeanCloud stores with unique conversations. It is never used
+// for lookups, because two sets can have the same fingerprint.
 func UniqueID(members []wire.UserID) string {
 	names := slices.Clone(members)
 	slices.Sort(names)

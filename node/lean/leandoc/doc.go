@@ -1,14 +1,13 @@
-// Package leandoc knows how LeanCloud writes down what Quorate stores: a
-// conversation as a document of columns, the attributes that a client sends to
-// create or change one, and what is told of it as events.
+// Package leandoc converts between Quorate's stored data and LeanCloud's representation of it. It covers conversations
+// as documents of columns, the attributes that a client sends to create or update a conversation, and conversation
+// events.
 //
-// It is pure: both doors of the dialect, the socket and the REST API, and the
-// questions that the shards answer for them share it.
+// The package is pure. It is shared by the two LeanCloud frontends (WebSocket and REST) and by the shard queries that
+// serve them.
 //
-// What always holds:
+// Invariants:
 //
-//   - A document is one conversation at one moment; its columns are valid JSON.
-//   - What a client may not set is left out of what it sends, never stored.
-//   - Ids of temporary conversations begin with [TemporaryPrefix] outside, and
-//     never inside.
+//   - A document is a snapshot of one conversation, and its columns are valid JSON.
+//   - Read-only columns are dropped from a client's input, and are never stored.
+//   - The IDs of temporary conversations have [TemporaryPrefix] on the wire, but never in storage.
 package leandoc

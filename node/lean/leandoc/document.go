@@ -12,11 +12,10 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// TemporaryPrefix begins the ids of temporary conversations, as clients know them:
-// what is stored has none.
+// TemporaryPrefix starts the IDs of temporary conversations as clients see them. Stored IDs have no prefix.
 const TemporaryPrefix = "_tmp:"
 
-// ShownID returns a conversation's id as clients know it.
+// ShownID returns a conversation's ID as clients see it.
 func ShownID(id wire.ConversationID, preset state.Preset) string {
 	if preset == state.PresetTemporary {
 		return TemporaryPrefix + string(id)
@@ -24,19 +23,18 @@ func ShownID(id wire.ConversationID, preset state.Preset) string {
 	return string(id)
 }
 
-// StoredID returns the id that is meant by what clients know, and whether it is
-// a temporary conversation's.
+// StoredID converts an ID from a client to the stored ID, and reports whether it names a temporary conversation.
 func StoredID(shown string) (id wire.ConversationID, temporary bool) {
 	stored, temporary := strings.CutPrefix(shown, TemporaryPrefix)
 	return wire.ConversationID(stored), temporary
 }
 
-// The columns that everybody knows.
+// The names of the standard columns.
 const (
 	ColumnID        = "objectId"
 	ColumnName      = "name"
 	ColumnMembers   = "m"
-	ColumnMuted     = "mu" // who gets no push
+	ColumnMuted     = "mu" // members who have muted push notifications
 	ColumnAttr      = "attr"
 	ColumnUniqueID  = "uniqueId"
 	ColumnKind      = "conv_type"
@@ -44,7 +42,7 @@ const (
 	ColumnLast      = "lm"
 )
 
-// ReadOnly tells whether a column is not for clients to set.
+// ReadOnly reports whether clients are forbidden to set a column.
 func ReadOnly(column string) bool {
 	switch column {
 	case ColumnID, "c", ColumnMembers, ColumnMuted, ColumnLast, "tr", "sys", "unique", ColumnUniqueID, "createdAt", "updatedAt", "ACL",
@@ -56,34 +54,34 @@ func ReadOnly(column string) bool {
 	}
 }
 
-// Time writes a time as texts do, in milliseconds since 1970.
+// Time formats milliseconds since 1970 as an ISO 8601 string in UTC.
 func Time(millis int64) string {
 	return time.UnixMilli(millis).UTC().Format("2006-01-02T15:04:05.000Z")
 }
 
-// Date writes a time as a value of its own type.
+// Date returns milliseconds since 1970 as a LeanCloud Date object.
 func Date(millis int64) map[string]any {
 	return map[string]any{"__type": "Date", "iso": Time(millis)}
 }
 
-// exactDigits is how many digits of a number a float keeps.
+// exactDigits is how many decimal digits a float64 always preserves.
 const exactDigits = 15
 
-// Decode reads a JSON value. A number is a float where that has all its digits, and
-// else, or beside one of that kind, a json.Number: most values have none, and floats
-// are read three times as fast.
+// Decode decodes a JSON value. Numbers become float64, unless the text has a run of digits too long for a float64 to
+// preserve. In that case all its numbers become json.Number. Few values need that, and floats decode three times as
+// fast.
 func Decode(text []byte) (any, error) {
-	digits, most := 0, 0
+	digits, longest := 0, 0
 	for _, c := range text {
 		switch {
 		case c >= '0' && c <= '9':
 			digits++
-			most = max(most, digits)
+			longest = max(longest, digits)
 		case c != '.':
 			digits = 0
 		}
 	}
-	if most <= exactDigits {
+	if longest <= exactDigits {
 		var v any
 		if err := json.Unmarshal(text, &v); err == nil {
 			return v, nil
@@ -92,11 +90,11 @@ func Decode(text []byte) (any, error) {
 	return jsonop.Decode(text)
 }
 
-// Columns returns the wanted columns of a conversation, values as [Decode] returns
-// them. Properties are left as JSON unless they are to be decoded.
+// Columns returns the wanted columns of a conversation. If decode is set, properties have the types that [Decode]
+// returns. Otherwise they are left as raw JSON.
 //
-// A property that clients could not read, or that has the name of a column that is
-// something else, is not shown: other dialects may store what this one cannot write.
+// Other protocols can store properties that this one cannot represent. So a property is omitted if clients could not
+// parse it, or if it has the name of a built-in column.
 func Columns(c *state.ConversationDetail, wanted func(column string) bool, decode bool) map[string]any {
 	all := map[string]any{}
 	for _, p := range c.Properties {
@@ -106,7 +104,7 @@ func Columns(c *state.ConversationDetail, wanted func(column string) bool, decod
 		value := jsontext.Readable(p.Value)
 		all[p.Name] = json.RawMessage(value)
 		if decode {
-			all[p.Name], _ = Decode(value) // it is valid
+			all[p.Name], _ = Decode(value) // showable has validated it
 		}
 	}
 	preset := c.Policy.Preset
@@ -134,8 +132,8 @@ func Columns(c *state.ConversationDetail, wanted func(column string) bool, decod
 	return all
 }
 
-// showable tells whether clients can read a property, whoever has stored it: one
-// that they cannot read would break a whole list.
+// showable reports whether a property can be shown to clients, whichever protocol stored it. One property that a client
+// cannot parse would break a whole list of results.
 func showable(p *state.Property) bool {
 	switch {
 	case ReadOnly(p.Name) && p.Name != ColumnUniqueID:
@@ -147,7 +145,7 @@ func showable(p *state.Property) bool {
 	}
 }
 
-// names lists users, where the conversation is about who is in it.
+// names returns users as a JSON list. The list is always empty for a service conversation.
 func names(c *state.ConversationDetail, users []wire.UserID) []any {
 	listed := make([]any, 0, len(users))
 	if c.Policy.Preset == state.PresetSystem {
@@ -159,10 +157,10 @@ func names(c *state.ConversationDetail, users []wire.UserID) []any {
 	return listed
 }
 
-// ObjectColumn returns a column of an object of an app's own class, as queries look at it: a
-// relation is a list of pointers to its objects.
+// ObjectColumn decodes a column of an object in one of the app's own classes, in the form that queries match against. A
+// relation becomes a list of pointers to its objects.
 func ObjectColumn(value []byte) any {
-	decoded, _ := Decode(value) // it is valid
+	decoded, _ := Decode(value) // stored values are valid JSON
 	r, ok := decoded.(map[string]any)
 	if !ok || r["__type"] != "Relation" {
 		return decoded

@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// Op names what an event tells.
+// Op is the type of an event.
 type Op string
 
-// The events of a conversation. Those that begin with "members" name who it is
-// about; the others are about their receiver.
+// The events of a conversation. Those that begin with "members" list the affected users. Their counterparts without
+// that prefix are about the recipient.
 const (
 	OpJoined           Op = "joined"
 	OpLeft             Op = "left"
@@ -30,49 +30,49 @@ const (
 	OpMembersUnmuted   Op = "members_unshutuped"
 )
 
-// Event is one thing that a client is told of a conversation.
+// Event is a notification to a client about a conversation.
 type Event struct {
 	Op           Op
 	Conversation wire.ConversationID
-	Offset       wire.Offset // in the conversation's log, of what is told
+	Offset       wire.Offset // the event's offset in the conversation's log
 	By           wire.UserID
-	Members      []wire.UserID // with the ops that name them
-	Millis       int64         // when it was: the conversation's time of update
-	Stamp        int64         // when the log told it that it was read from
+	Members      []wire.UserID // the affected users, for the ops that begin with "members"
+	Millis       int64         // when it happened, which is the conversation's update time
+	Stamp        int64         // timestamp of the log entry that the event was read from
 
-	Sent, Changed []byte      // of OpUpdated: JSON, what was asked for and what it came to
-	Member        wire.UserID // of OpMemberInfo
+	Sent, Changed []byte      // for OpUpdated: the requested update and its result, as JSON
+	Member        wire.UserID // for OpMemberInfo
 	Role          state.Role
 }
 
-// OfConversation returns what a user is told of an entry of a conversation's log.
-// Of his own coming and going his own log tells him, but for the list of all who
-// came with him.
+// OfConversation returns the events that a user gets for an entry of a conversation's log. The user's own joins and
+// leaves come from their own log instead (see [OfUser]). The exception is OpMembersJoined, which a new member also
+// gets, because it lists everybody who joined with them.
 func OfConversation(id wire.ConversationID, preset state.Preset, e *state.Entry, user wire.UserID) []Event {
 	event := Event{Conversation: id, Offset: e.Offset, By: e.Actor, Members: e.Users, Millis: e.Stamp, Stamp: e.Stamp}
-	concerned := slices.Contains(e.Users, user)
-	people := preset == state.PresetBasic || preset == state.PresetTemporary
+	affected := slices.Contains(e.Users, user)
+	hasMembers := preset == state.PresetBasic || preset == state.PresetTemporary
 	switch e.Kind {
 	case state.EntryMembersAdded:
-		return event.when(people, OpMembersJoined)
+		return event.when(hasMembers, OpMembersJoined)
 	case state.EntryMembersRemoved:
-		return event.when(people && !concerned, OpMembersLeft)
+		return event.when(hasMembers && !affected, OpMembersLeft)
 	case state.EntryUpdated, state.EntryRoleChanged:
 		return event.ofInfo(preset, e)
 	case state.EntryBanned:
-		return event.both(people, concerned, OpBlocked, OpMembersBlocked)
+		return event.targetAndMembers(hasMembers, affected, OpBlocked, OpMembersBlocked)
 	case state.EntryUnbanned:
-		return event.both(people, concerned, OpUnblocked, OpMembersUnblocked)
+		return event.targetAndMembers(hasMembers, affected, OpUnblocked, OpMembersUnblocked)
 	case state.EntryMuted:
-		return event.both(people && e.Until == 0 && len(e.Users) > 0, concerned, OpMuted, OpMembersMuted)
+		return event.targetAndMembers(hasMembers && e.Until == 0 && len(e.Users) > 0, affected, OpMuted, OpMembersMuted)
 	case state.EntryUnmuted:
-		return event.both(people && len(e.Users) > 0, concerned, OpUnmuted, OpMembersUnmuted)
+		return event.targetAndMembers(hasMembers && len(e.Users) > 0, affected, OpUnmuted, OpMembersUnmuted)
 	default:
 		return nil
 	}
 }
 
-// ofInfo returns what is told of a change of the conversation or of a member.
+// ofInfo returns the events for an update of the conversation or of a member's role.
 func (e Event) ofInfo(preset state.Preset, entry *state.Entry) []Event {
 	e.Members = nil
 	if entry.Kind == state.EntryRoleChanged {
@@ -83,29 +83,29 @@ func (e Event) ofInfo(preset state.Preset, entry *state.Entry) []Event {
 		return e.when(preset == state.PresetBasic, OpMemberInfo)
 	}
 	if len(entry.Changed) == 0 || jsontext.Depth(entry.Changed) > maxDepth {
-		return nil // of another dialect, or nothing that a client stores or can read
+		return nil // from another protocol, changed no column, or too deep for clients to parse
 	}
 	changed := Whole(entry.Sent, jsontext.Readable(entry.Changed))
 	e.Sent, e.Changed = Resolved(entry.Sent, changed), changed
 	return e.when(preset != state.PresetSystem, OpUpdated)
 }
 
-func (e Event) when(told bool, op Op) []Event {
-	if !told {
+func (e Event) when(deliver bool, op Op) []Event {
+	if !deliver {
 		return nil
 	}
 	e.Op = op
 	return []Event{e}
 }
 
-// both tells who is concerned that it is he, and everybody who it was. Who is
-// blocked is told the first alone: he is none of them.
-func (e Event) both(told, concerned bool, own, all Op) []Event {
-	if !told {
+// targetAndMembers returns the event "all", which lists the affected users. A recipient who is affected gets the event
+// "own" first. A blocked or unblocked recipient gets only "own", because they are not a member.
+func (e Event) targetAndMembers(deliver, affected bool, own, all Op) []Event {
+	if !deliver {
 		return nil
 	}
 	events := e.when(true, all)
-	if !concerned {
+	if !affected {
 		return events
 	}
 	e.Members = nil
@@ -115,22 +115,22 @@ func (e Event) both(told, concerned bool, own, all Op) []Event {
 	return append(e.when(true, own), events...)
 }
 
-// OfUser returns what a user is told of an entry of his own log.
+// OfUser returns the events that a user gets for an entry of their own log.
 func OfUser(preset state.Preset, e *state.Entry) []Event {
 	event := Event{Conversation: e.Conversation, Offset: e.ConversationOffset, By: e.Actor, Millis: e.Stamp, Stamp: e.Stamp}
 	if e.Until != 0 {
-		event.Millis = e.Until // the user's log has it from the conversation, a little later
+		event.Millis = e.Until // the time in the conversation, since the user's log is written slightly later
 	}
-	people := preset == state.PresetBasic || preset == state.PresetTemporary
+	hasMembers := preset == state.PresetBasic || preset == state.PresetTemporary
 	switch e.Kind {
 	case state.EntryJoined:
-		return event.when(people, OpJoined)
+		return event.when(hasMembers, OpJoined)
 	case state.EntryLeft:
-		return event.when(people && !e.ConversationGone(), OpLeft)
+		return event.when(hasMembers && !e.ConversationGone(), OpLeft)
 	case state.EntryShutOut:
-		return event.when(people, OpBlocked)
+		return event.when(hasMembers, OpBlocked)
 	case state.EntryLetIn:
-		return event.when(people, OpUnblocked)
+		return event.when(hasMembers, OpUnblocked)
 	default:
 		return nil
 	}

@@ -11,16 +11,16 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// storedNameBytes is how long a name can be as what is stored, and what clients of
-// other dialects see.
+// storedNameBytes is the maximum length of a conversation's stored name, which is the name that clients of other
+// protocols see.
 const storedNameBytes = 1024
 
-// A name that cannot be stored as it is, because it is longer or because it is empty,
-// which would be none, stands in full in a property that is called so. What is stored
-// is its beginning: if somebody has changed that since, the property means nothing.
+// Two kinds of names cannot be stored directly: one that is too long, and the empty name, which would read as no name.
+// Such a name is kept in full in a property called "name", and the stored name is its prefix. If the stored name no
+// longer matches that prefix, it has been changed since, and the property is ignored.
 
-// storeName returns what is stored of a name, and the property that has it in full;
-// nil: it needs none.
+// storeName returns the name to store, and the property that holds the full name. The property is nil if the name can
+// be stored directly.
 func storeName(name string) (stored string, full *state.Property, err error) {
 	if name != "" && len(name) <= storedNameBytes {
 		return name, nil, nil
@@ -29,11 +29,11 @@ func storeName(name string) (stored string, full *state.Property, err error) {
 	if err != nil {
 		return "", nil, err
 	}
-	return beginning(name), &state.Property{Name: ColumnName, Value: text}, nil
+	return truncateName(name), &state.Property{Name: ColumnName, Value: text}, nil
 }
 
-// beginning is as much of a name as is stored, in whole characters.
-func beginning(name string) string {
+// truncateName cuts a name to at most storedNameBytes, at a character boundary.
+func truncateName(name string) string {
 	if len(name) <= storedNameBytes {
 		return name
 	}
@@ -44,32 +44,32 @@ func beginning(name string) string {
 	return name[:end]
 }
 
-// nameOf returns a conversation's name in full; false: it has none.
+// nameOf returns a conversation's full name, or false if it has none.
 func nameOf(stored string, properties []state.Property) (string, bool) {
 	i := slices.IndexFunc(properties, func(p state.Property) bool { return p.Name == ColumnName })
 	if i >= 0 {
 		var full string
-		if value := properties[i].Value; len(value) > 0 && value[0] == '"' && json.Unmarshal(value, &full) == nil && beginning(full) == stored {
+		if value := properties[i].Value; len(value) > 0 && value[0] == '"' && json.Unmarshal(value, &full) == nil && truncateName(full) == stored {
 			return full, true
 		}
 	}
 	return stored, stored != ""
 }
 
-// Whole returns what a change came to, with the new name in full: sent is the change
-// as it was asked for.
+// Whole returns changed, the result of an update, with a truncated name replaced by the full one. It takes the full
+// name from sent, the update as the client requested it.
 func Whole(sent, changed []byte) []byte {
 	if len(changed) < storedNameBytes-utf8.UTFMax || !bytes.Contains(changed, []byte(`"name":`)) {
 		return changed
 	}
-	var asked, now map[string]json.RawMessage
+	var requested, now map[string]json.RawMessage
 	var full, stored string
-	if json.Unmarshal(sent, &asked) != nil || json.Unmarshal(changed, &now) != nil ||
-		json.Unmarshal(asked[ColumnName], &full) != nil || json.Unmarshal(now[ColumnName], &stored) != nil ||
+	if json.Unmarshal(sent, &requested) != nil || json.Unmarshal(changed, &now) != nil ||
+		json.Unmarshal(requested[ColumnName], &full) != nil || json.Unmarshal(now[ColumnName], &stored) != nil ||
 		len(full) == len(stored) || !strings.HasPrefix(full, stored) {
 		return changed
 	}
-	now[ColumnName] = asked[ColumnName]
+	now[ColumnName] = requested[ColumnName]
 	whole, err := json.Marshal(now)
 	if err != nil {
 		return changed

@@ -2,7 +2,7 @@ package leandoc
 
 import "github.com/quorate/quorate/shard/state"
 
-// RoleName returns the name that clients know a member's role by.
+// RoleName returns the protocol's name for a member's role.
 func RoleName(r state.Role) string {
 	switch r {
 	case state.RoleOwner:
@@ -14,7 +14,7 @@ func RoleName(r state.Role) string {
 	}
 }
 
-// RoleNamed returns the role of a name; false: there is none.
+// RoleNamed returns the role with the given name, or false if there is none.
 func RoleNamed(name string) (state.Role, bool) {
 	for _, r := range []state.Role{state.RoleMember, state.RoleManager, state.RoleOwner} {
 		if RoleName(r) == name {

@@ -2,18 +2,18 @@ package leandoc
 
 const columnACL = "ACL"
 
-// ColumnType is what a column has in it, as LeanCloud's schemas say it.
+// ColumnType is the type of a column, as it appears in LeanCloud's schemas.
 type ColumnType struct {
 	Type  string `json:"type"`
-	Class string `json:"className,omitempty"` // of what it points at
+	Class string `json:"className,omitempty"` // the target class of a pointer or a relation
 }
 
-// TypeOf returns the type of a column with a value; empty: the value is none.
+// TypeOf infers a column's type from a value. It returns the zero ColumnType for null or invalid JSON.
 func TypeOf(column string, value []byte) ColumnType {
 	if column == columnACL {
 		return ColumnType{Type: "ACL"}
 	}
-	if len(value) > 0 && (value[0] == '[' || value[0] == '"') { // a stored value is valid, and may be large
+	if len(value) > 0 && (value[0] == '[' || value[0] == '"') { // skip decoding: a stored value is valid, and may be large
 		return ColumnType{Type: map[byte]string{'[': "Array", '"': "String"}[value[0]]}
 	}
 	decoded, err := Decode(value)

@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// operation is a value that says what is to be done with what is there.
+// operation is a JSON object that modifies a column's current value instead of replacing it.
 type operation struct {
 	Op      string          `json:"__op"`
 	Objects json.RawMessage `json:"objects"`
@@ -21,8 +21,8 @@ type operation struct {
 	Value   json.RawMessage `json:"value"`
 }
 
-// Update reads a change of a conversation's columns as the command that does it. It
-// has no changes if nothing that is sent can be changed.
+// Update parses an update of a conversation's columns, and returns the command that applies it. The command has no
+// changes if the update names only read-only columns.
 func Update(id wire.ConversationID, text []byte) (*state.UpdateConversation, error) {
 	changes, err := ParseUpdate(text)
 	if err != nil {
@@ -36,7 +36,7 @@ func Update(id wire.ConversationID, text []byte) (*state.UpdateConversation, err
 		c.Unset = []string{ColumnName}
 		var name *string
 		if changes[i].Op != state.ChangeSet || json.Unmarshal(changes[i].Value, &name) != nil || name == nil {
-			continue // that there is none, or what the state will refuse
+			continue // the name is being removed, or the state machine will refuse the change
 		}
 		stored, full, err := storeName(*name)
 		if err != nil {
@@ -52,11 +52,10 @@ func Update(id wire.ConversationID, text []byte) (*state.UpdateConversation, err
 	return c, nil
 }
 
-// ParseUpdate reads a change of columns: values by column, or by path within one,
-// and operations in the place of values. Columns that clients may not set are
-// left out.
+// ParseUpdate parses an update of columns. Each key is a column or a dotted path within one, and maps to a new value or
+// an operation. Columns that clients may not set are omitted.
 func ParseUpdate(text []byte) ([]state.Change, error) {
-	columns, err := object(text)
+	columns, err := parseColumns(text)
 	if err != nil {
 		return nil, err
 	}
@@ -78,8 +77,8 @@ func ParseUpdate(text []byte) ([]state.Change, error) {
 	return changes, nil
 }
 
-// ParseChange reads what is to be done with a column, or with a place in one: a value that
-// is set, or an operation.
+// ParseChange parses the change of one column, or of a path within one. The value is either a new value or an
+// operation.
 func ParseChange(path string, value json.RawMessage) (state.Change, error) {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, value); err != nil {
@@ -137,10 +136,10 @@ func negative(amount json.RawMessage) json.RawMessage {
 	return append([]byte("-"), bytes.TrimSpace(amount)...)
 }
 
-// Resolved rewrites a change as it was sent, for those who take its values as
-// they stand: an operation becomes what it came to. What was deleted becomes null.
+// Resolved rewrites the update in sent for clients that do not evaluate operations. It replaces each operation with its
+// resulting value from changed. A deleted value becomes null.
 func Resolved(sent, changed []byte) []byte {
-	columns, err := object(sent)
+	columns, err := parseColumns(sent)
 	if err != nil {
 		return changed
 	}
@@ -154,7 +153,7 @@ func Resolved(sent, changed []byte) []byte {
 		if _, ok := asOperation(value); !ok {
 			continue
 		}
-		b, err := json.Marshal(at(now, strings.Split(path, ".")))
+		b, err := json.Marshal(valueAt(now, strings.Split(path, ".")))
 		if err != nil {
 			return changed
 		}
@@ -167,7 +166,7 @@ func Resolved(sent, changed []byte) []byte {
 	return b
 }
 
-func at(v any, path []string) any {
+func valueAt(v any, path []string) any {
 	for _, key := range path {
 		object, ok := v.(map[string]any)
 		if !ok {

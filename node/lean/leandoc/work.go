@@ -2,8 +2,8 @@ package leandoc
 
 import "bytes"
 
-// Parts is an upper bound of how many values and containers a JSON text has. Decoded, each takes
-// time and memory, however few bytes it has.
+// Parts returns an upper bound on the number of values and containers in a JSON text. Each one costs time and memory to
+// decode, however few bytes it has.
 func Parts(text []byte) int64 {
 	if len(text) == 0 || text[0] != '{' && text[0] != '[' {
 		return 1
