@@ -7,21 +7,21 @@ import (
 	"strings"
 )
 
-// Key is a value as an index knows it. Values that a query holds to be equal have
-// a key in common; values with a key in common need not be equal.
+// Key is the form of a value in an equality index. Values that a query treats as equal share a key, but values that
+// share a key need not be equal.
 type Key string
 
-// maxKey is how many bytes of a text a key has.
+// maxKey is how many bytes of a string go into its key.
 const maxKey = 64
 
-// Bound says what every match of a query has at one key of the document.
+// Bound restricts all matches of a query to certain index keys in one column.
 type Bound struct {
-	Column string // the key, with its dots
-	Keys   []Key  // a match is listed under one of these; none: there is no match
+	Column string // the dotted path
+	Keys   []Key  // every match is indexed under one of these; if empty, nothing matches
 }
 
-// Bounds returns what the query says of all its matches that an index can tell,
-// but for ids and members, of which [Query.Plan] knows better.
+// Bounds returns the query's restrictions that an index can look up. It omits IDs and members, which [Query.Plan]
+// handles more efficiently.
 func (q *Query) Bounds() []Bound {
 	return slices.DeleteFunc(q.all.bounds(), func(b Bound) bool { return b.Column == keyID || b.Column == keyMembers })
 }
@@ -47,7 +47,7 @@ func boundsOf(c condition) []Bound {
 	}
 }
 
-// bounds are those on columns that all branches bound: each adds its keys.
+// bounds returns a bound for each column that every branch restricts, with the keys of all branches.
 func (e either) bounds() []Bound {
 	var common []Bound
 	for i, c := range e {
@@ -83,7 +83,7 @@ func (f *field) bounds() []Bound {
 		if len(f.values) == 0 {
 			return nil
 		}
-		values = f.values[:1] // and more
+		values = f.values[:1] // a match has all the values, so the first is enough
 	default:
 		return nil
 	}
@@ -98,12 +98,12 @@ func (f *field) bounds() []Bound {
 	return []Bound{b}
 }
 
-// keysOf returns the keys of a value; nil: an index does not know it.
+// keysOf returns the index keys of a value, or nil if the value cannot be indexed.
 func keysOf(v any) []Key {
 	switch v := v.(type) {
 	case string:
 		keys := []Key{Key("s" + v[:min(len(v), maxKey)])}
-		if t, ok := parseTime(v); ok { // it equals the date
+		if t, ok := parseTime(v); ok { // a time string also equals the matching Date
 			keys = append(keys, keyOfTime(t))
 		}
 		return keys
@@ -125,8 +125,7 @@ func keysOf(v any) []Key {
 
 func keyOfTime(t instant) Key { return Key("t" + strconv.FormatInt(int64(t), 10)) }
 
-// KeysAt returns all keys that an index lists a document under for a column, each
-// once.
+// KeysAt returns the distinct keys under which a column's index lists a document.
 func KeysAt(column string, doc map[string]any) []Key {
 	var keys []Key
 	for _, v := range path(strings.Split(column, ".")).values(doc) {
@@ -142,9 +141,8 @@ func KeysAt(column string, doc map[string]any) []Key {
 	return slices.Compact(keys)
 }
 
-// Times says between which times, in milliseconds since 1970 and both included,
-// all matches have a column whose values are dates, or texts that write dates as
-// package leandoc does.
+// Times returns the inclusive range, in milliseconds since 1970, to which the query restricts a column. The column's
+// values must be dates, or time strings in the format of package leandoc.
 func (q *Query) Times(column string) (from, upto int64) {
 	return q.all.times(column, math.MinInt64, math.MaxInt64)
 }
@@ -184,15 +182,14 @@ func (f *field) times(from, upto int64) (int64, int64) {
 	}
 }
 
-// timeBound reads a value that is ordered as its time is: a date, or a text that
-// says one.
+// timeBound converts a date or a time string to milliseconds. It returns false for any other value.
 func timeBound(v any) (int64, bool) {
 	t, ok := timeOf(v)
 	return int64(t), ok
 }
 
-// First returns the column by which matches are sorted first, and whether the
-// greatest come first; no column: it is by something else.
+// First returns the primary sort column, and whether it is descending. The column is empty for an order by distance,
+// and for the zero Order.
 func (o Order) First() (column string, down bool) {
 	if o.near != nil || len(o.keys) == 0 {
 		return "", false

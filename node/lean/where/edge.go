@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// Edge returns what [Order.After] wants to go on after a document: one with the
-// same place in the order, and nothing else. False: the order has no such places.
+// Edge returns a pagination cursor, which [Order.After] uses to continue after doc. The cursor is a minimal document
+// with the same position in the order. It returns false if the order does not support cursors.
 func (o Order) Edge(doc map[string]any) (json.RawMessage, bool) {
 	if o.near != nil {
 		return nil, false
@@ -22,19 +22,19 @@ func (o Order) Edge(doc map[string]any) (json.RawMessage, bool) {
 		value := found[0]
 		switch normal(value).(type) {
 		case map[string]any:
-			value = map[string]any{} // they all have one place
+			value = map[string]any{} // all objects sort alike
 		case []any:
 			value = []any{}
 		}
 		if _, _, err := jsonop.Apply(edge, true, key.at, jsonop.Set, value); err != nil {
-			return nil, false // by a value, and by something in it
+			return nil, false // the order uses both a value and a path inside it
 		}
 	}
 	text, err := jsonop.Encode(edge)
 	return text, err == nil
 }
 
-// After returns the place that an edge stands for; nil: there is no edge.
+// After returns the sort position of a cursor from [Order.Edge], or nil if the cursor is empty.
 func (o Order) After(edge json.RawMessage) (*Place, error) {
 	if len(edge) == 0 {
 		return nil, nil
@@ -48,9 +48,9 @@ func (o Order) After(edge json.RawMessage) (*Place, error) {
 	return &place, nil
 }
 
-// Narrow returns a query that finds what another one finds after an edge, and
-// perhaps more: where the order is by a time that all have, an index then begins
-// at the edge.
+// Narrow adds a condition to a query so that an index can start at the cursor edge. It does so only if the order is by
+// createdAt or updatedAt, which every document has. The new query matches everything that the original matches after
+// the cursor, and possibly more.
 func (o Order) Narrow(query, edge json.RawMessage) json.RawMessage {
 	column, down := o.First()
 	if len(edge) == 0 || column != "createdAt" && column != "updatedAt" {

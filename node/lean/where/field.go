@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/node/internal/pcre"
 )
 
-// operation is what a condition asks of the value at a key.
+// operation is the test that a condition applies to the value at a key.
 type operation uint8
 
 const (
@@ -17,14 +17,14 @@ const (
 	lessEqual
 	greater
 	greaterEqual
-	in       // it is one of values
-	contains // it has all of values
-	size     // it is a list of count elements
-	present  // there is one
-	matches  // it is a text that regex matches
+	in       // the value is one of field.values
+	contains // the value contains all of field.values
+	size     // the value is a list of field.count elements
+	present  // the value exists
+	matches  // the value is a string that matches the regular expression
 )
 
-// path is a key, divided at its dots.
+// path is a key, split at its dots.
 type path []string
 
 // field is a condition on the value at a key.
@@ -34,21 +34,21 @@ type field struct {
 	value  any
 	values []any
 	count  int
-	text   func(string) bool // of a regular expression
+	text   func(string) bool // matches a string against the regular expression
 	regex  *pcre.Program     // in place of text, if the expression backtracks
-	prefix []Span            // the keys of the texts that the expression can match; nil: any
+	prefix []Span            // the index keys of the strings that the expression can match; nil if unrestricted
 
-	// A long list is searched by the keys of its values.
+	// The values of a long list, by index key. The values of a short list, and those without a key, are in unkeyed.
 	keyed   map[Key][]any
 	unkeyed []any
 	null    bool // null is among the values
 
-	compared int64 // with how many operands each value is compared, at most
-	partWork int64 // more work for each part of a value
-	byteWork int64 // and for each byte of its texts
+	compared int64 // maximum number of operands that each value is compared with
+	partWork int64 // extra work for each part of a value
+	byteWork int64 // extra work for each byte of its strings
 }
 
-// index makes a long list quick to search.
+// index prepares f.values for lookups, and builds a map if the list is long.
 func (f *field) index() {
 	f.null = slices.Contains(f.values, nil)
 	if len(f.values) < 8 {
@@ -73,8 +73,8 @@ func (f *field) index() {
 	f.weigh(slices.Concat(f.unkeyed, fullest))
 }
 
-// lists tells whether a value is one of the list's.
-func (f *field) lists(v any) bool {
+// inList reports whether v is one of f.values.
+func (f *field) inList(v any) bool {
 	equals := func(one any) bool { return same(v, one) }
 	if f.keyed != nil && slices.ContainsFunc(keysOf(v), func(key Key) bool { return slices.ContainsFunc(f.keyed[key], equals) }) {
 		return true
@@ -82,8 +82,8 @@ func (f *field) lists(v any) bool {
 	return slices.ContainsFunc(f.unkeyed, equals)
 }
 
-// match holds the condition against what is at the key. Absent is as good as
-// null for what asks for equality, and nothing for what asks for more.
+// match evaluates the condition against the value at the key. A missing value counts as null in equality tests, and
+// fails all other tests.
 func (f *field) match(doc map[string]any, m *budget.Meter) bool {
 	if m != nil && !m.Spend(f.work(doc[f.at[0]])) {
 		return false
@@ -109,8 +109,8 @@ func (f *field) absent() bool {
 	}
 }
 
-// holds tells whether the condition holds of one value; of a list, whether it
-// holds of the list or of one element.
+// holds reports whether the condition is true for one value. For a list, it must be true for the list itself or for one
+// of its elements.
 func (f *field) holds(v any) bool {
 	v = normal(v)
 	listed, isList := v.([]any)
@@ -144,7 +144,7 @@ func (f *field) holdsOne(v any) bool {
 	case equal:
 		return same(v, f.value)
 	case in:
-		return f.lists(v)
+		return f.inList(v)
 	case matches:
 		s, ok := v.(string)
 		return ok && f.text(s)
@@ -167,8 +167,8 @@ func (f *field) ordered(order int) bool {
 	}
 }
 
-// values returns what is at the key. A list on the way stands for each of its
-// elements, or for the one whose place the key names.
+// values returns the values at the path. If the path crosses a list, a numeric component selects one element, and any
+// other component applies to every element.
 func (p path) values(doc map[string]any) []any {
 	v, ok := doc[p[0]]
 	if !ok {

@@ -11,27 +11,27 @@ type FilterOp uint8
 
 // The kinds of filters.
 const (
-	FilterUnknown FilterOp = iota // only the document can tell
-	FilterAll                     // each of Of holds
-	FilterAny                     // one of Of holds
-	FilterNot                     // the only one of Of does not hold
+	FilterUnknown FilterOp = iota // the document must be read to decide
+	FilterAll                     // all filters in Of hold
+	FilterAny                     // at least one filter in Of holds
+	FilterNot                     // the single filter in Of does not hold
 	FilterSpans                   // the column's record has a key in Spans
 	FilterExists                  // the column's record is not empty
 )
 
-// Filter is a query as far as the records of an ordered index can decide it.
+// Filter is the part of a query that can be evaluated on the records of an ordered index.
 type Filter struct {
 	Op     FilterOp
 	Of     []Filter
-	Column string // with its dots
+	Column string // the dotted path
 	Spans  Spans
 }
 
-// Summaries returns the summary of a column, or nil if there are no records of it.
+// Summaries returns the summary of a column, or nil if the index has no records for it.
 type Summaries func(column string) *Summary
 
-// Filters returns filters that all hold exactly if the query matches. It asks for the summaries
-// of those columns whose records would help.
+// Filters converts the query to filters that all hold if and only if the query matches. It calls summaries for each
+// column whose records would be useful.
 func (q *Query) Filters(summaries Summaries) []Filter { return summaries.all(q.all) }
 
 func (s Summaries) filter(c condition) Filter {
@@ -49,7 +49,8 @@ func (s Summaries) filter(c condition) Filter {
 	}
 }
 
-// all flattens nested conjunctions, and makes one filter of those on a column with single keys.
+// all flattens nested conjunctions. It merges span filters on the same column if each record of that column has a
+// single key.
 func (s Summaries) all(conditions all) []Filter {
 	var out []Filter
 	for _, c := range conditions {
@@ -75,8 +76,8 @@ func spansOn(filters []Filter, column string) int {
 	return slices.IndexFunc(filters, func(f Filter) bool { return f.Op == FilterSpans && f.Column == column })
 }
 
-// either adds to a disjunction the spans of each column that all its branches are about, which an
-// index can search. They replace it if the branches say nothing else.
+// either converts a disjunction. For each column that every branch restricts, it adds a filter with the union of their
+// spans, which an index can search. If the branches test nothing else, that filter replaces the disjunction.
 func (s Summaries) either(conditions either) Filter {
 	whole, plain := Filter{Op: FilterAny}, true
 	for _, c := range conditions {
@@ -112,7 +113,7 @@ func commonSpans(branches []Filter, column string) (Spans, bool) {
 }
 
 func (s Summaries) field(f *field) Filter {
-	if !f.filters() {
+	if !f.filterable() {
 		return Filter{}
 	}
 	name := strings.Join(f.at, ".")
@@ -138,22 +139,23 @@ func (s Summaries) field(f *field) Filter {
 	return column.filter(name, spans)
 }
 
-// filters tells whether records can say anything about a condition.
-func (f *field) filters() bool {
+// filterable reports whether index records can help to evaluate the condition.
+func (f *field) filterable() bool {
 	switch f.op {
 	case equal, less, lessEqual, greater, greaterEqual, in, present:
 		return true
 	case contains:
 		return len(f.values) > 0
-	case matches: // an index may hold the times of a document as dates
+	case matches: // an index may store the time columns as dates, not strings
 		return f.prefix != nil && !slices.Contains(timeColumns, f.at[0])
 	default:
 		return false
 	}
 }
 
-// containsFilter looks for the first few values of $all. A record does not say which of its keys
-// are in the same list, and a missing value contains no null.
+// containsFilter builds the filter for $all from its first few values. The filter is inconclusive for a nested path,
+// because a record does not show which keys come from the same list. It is also inconclusive for null, because a
+// missing value has the null key but does not contain null.
 func (f *field) containsFilter(name string, column *Summary) Filter {
 	const few = 8
 	each := Filter{Op: FilterAll}
@@ -164,7 +166,7 @@ func (f *field) containsFilter(name string, column *Summary) Filter {
 	return each
 }
 
-// filter leaves out the spans that no key of the column can be in.
+// filter returns a span filter for the column, without the spans that cannot contain any of its keys.
 func (s *Summary) filter(name string, spans []Span) Filter {
 	spans = slices.DeleteFunc(spans, func(one Span) bool {
 		return one.From[0] != kindNull && s.keys[one.From[0]] == 0 || bytes.Equal(one.From, one.To)

@@ -12,11 +12,11 @@ const (
 	earthMiles      = 3958.8
 )
 
-// near is a condition that a place lies near another, but not too near.
+// near is the condition that a point's distance from center is between a minimum and a maximum.
 type near struct {
-	at          path
-	center      point
-	least, most float64 // radians
+	at                       path
+	center                   point
+	minDistance, maxDistance float64 // radians
 }
 
 func (n *near) match(doc map[string]any, m *budget.Meter) bool {
@@ -24,11 +24,10 @@ func (n *near) match(doc map[string]any, m *budget.Meter) bool {
 		return false
 	}
 	d := n.distance(doc)
-	return d >= n.least && d <= n.most
+	return d >= n.minDistance && d <= n.maxDistance
 }
 
-// distance is that of the document's nearest place, in radians; infinite where
-// there is none.
+// distance returns the distance to the document's nearest point in radians, or infinity if it has no point.
 func (n *near) distance(doc map[string]any) float64 {
 	nearest := math.Inf(1)
 	for _, v := range n.at.values(doc) {
@@ -47,7 +46,7 @@ func (p point) radiansTo(other point) float64 {
 	return 2 * math.Asin(math.Sqrt(min(1, h)))
 }
 
-// box is a condition that a place lies between two others.
+// box is the condition that a point is inside a rectangle.
 type box struct {
 	at                   path
 	southwest, northeast point
@@ -70,9 +69,9 @@ func (b *box) match(doc map[string]any, m *budget.Meter) bool {
 	return false
 }
 
-// distance reads an operator beside $nearSphere: whether it is the greatest or
-// the least distance, and its unit in radians.
-func distance(op string) (most bool, unit float64, ok bool) {
+// distance parses a distance operator that accompanies $nearSphere. It returns whether the operator sets the maximum
+// rather than the minimum, and the size of its unit in radians.
+func distance(op string) (isMax bool, unit float64, ok bool) {
 	kind, in, _ := strings.Cut(op, "In")
 	switch in {
 	case "", "Radians":
@@ -85,7 +84,7 @@ func distance(op string) (most bool, unit float64, ok bool) {
 	return kind == "$maxDistance", unit, unit != 0 && (kind == "$maxDistance" || kind == "$minDistance")
 }
 
-// geo parses the operators about places.
+// geo parses the geospatial operators.
 func (p *parser) geo(at path, op string, ops map[string]any) (condition, error) {
 	switch op {
 	case "$nearSphere":
@@ -122,9 +121,9 @@ func nearSphere(at path, ops map[string]any) (*near, error) {
 	if !ok {
 		return nil, invalid("$nearSphere wants a GeoPoint")
 	}
-	n := &near{at: at, center: center, most: math.MaxFloat64}
+	n := &near{at: at, center: center, maxDistance: math.MaxFloat64}
 	for op, arg := range ops {
-		most, unit, ok := distance(op)
+		isMax, unit, ok := distance(op)
 		if !ok {
 			continue
 		}
@@ -132,10 +131,10 @@ func nearSphere(at path, ops map[string]any) (*near, error) {
 		switch {
 		case !ok || v < 0:
 			return nil, invalid("%s wants a number", op)
-		case most:
-			n.most = min(n.most, v*unit)
+		case isMax:
+			n.maxDistance = min(n.maxDistance, v*unit)
 		default:
-			n.least = max(n.least, v*unit)
+			n.minDistance = max(n.minDistance, v*unit)
 		}
 	}
 	return n, nil

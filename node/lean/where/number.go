@@ -8,23 +8,23 @@ import (
 	"strings"
 )
 
-// number is a JSON number. Whole ones keep all their digits: ids of other systems
-// are often longer than a float holds.
+// number is a JSON number. Integers keep all their digits, because IDs from other systems often exceed the precision of
+// a float.
 type number struct {
-	near  float64 // the nearest float
-	whole int64   // the number itself, if it is exact
-	exact bool
-	large string // the digits of a whole number that 64 bits do not hold, without its sign
+	nearest float64 // the nearest float
+	whole   int64   // the integer value, if exact is set
+	exact   bool
+	large   string // the digits, without the sign, of an integer that overflows int64
 }
 
-// maxExact is up to where a float is exactly the whole number that it looks like.
+// maxExact is the bound up to which a float64 represents every integer exactly.
 const maxExact = 1 << 53
 
 func parseNumber(text json.Number) number {
 	if whole, err := strconv.ParseInt(string(text), 10, 64); err == nil {
-		return number{near: float64(whole), whole: whole, exact: true}
+		return number{nearest: float64(whole), whole: whole, exact: true}
 	}
-	near, _ := strconv.ParseFloat(string(text), 64) // infinite if it is beyond: that has its order, too
+	near, _ := strconv.ParseFloat(string(text), 64) // overflow gives an infinity, which still sorts correctly
 	n := numberOf(near)
 	if digits := strings.TrimPrefix(string(text), "-"); !strings.ContainsAny(digits, ".eE") {
 		n.large = digits
@@ -32,27 +32,27 @@ func parseNumber(text json.Number) number {
 	return n
 }
 
-// numberOf is the number that a float stands for.
+// numberOf converts a float to a number.
 func numberOf(near float64) number {
 	if near == math.Trunc(near) && math.Abs(near) <= maxExact {
-		return number{near: near, whole: int64(near), exact: true}
+		return number{nearest: near, whole: int64(near), exact: true}
 	}
-	return number{near: near}
+	return number{nearest: near}
 }
 
 func (n number) compare(other number) int {
 	if n.exact && other.exact {
 		return cmp.Compare(n.whole, other.whole)
 	}
-	if order := cmp.Compare(n.near, other.near); order != 0 {
+	if order := cmp.Compare(n.nearest, other.nearest); order != 0 {
 		return order
 	}
 	sign := 1
-	if n.near < 0 {
+	if n.nearest < 0 {
 		sign = -1
 	}
 	switch {
-	case n.exact: // the other one is beyond 64 bits, and nearest to the same float
+	case n.exact: // other overflows int64, but rounds to the same float
 		return -sign
 	case other.exact:
 		return sign
@@ -63,16 +63,16 @@ func (n number) compare(other number) int {
 	}
 }
 
-// key is the same for numbers that are equal.
+// key returns the index key, which is the same for equal numbers.
 func (n number) key() Key {
 	if n.exact {
 		return Key("n" + strconv.FormatInt(n.whole, 10))
 	}
-	return Key("n" + strconv.FormatFloat(n.near, 'g', -1, 64))
+	return Key("n" + strconv.FormatFloat(n.nearest, 'g', -1, 64))
 }
 
-// asFloat returns a value that is a number.
+// asFloat returns v as a float, or false if it is not a number.
 func asFloat(v any) (float64, bool) {
 	n, ok := normal(v).(number)
-	return n.near, ok
+	return n.nearest, ok
 }

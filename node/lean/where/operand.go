@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// operand reads a value that something is compared with. What looks like a time
-// and is none is refused: a search for it would find nothing, without a word.
+// operand parses the operand of a comparison. It rejects a malformed time, because the query would otherwise silently
+// match nothing.
 func operand(at path, v any) (any, error) {
 	if listed, ok := v.([]any); ok {
 		for _, one := range listed {
@@ -29,7 +29,7 @@ func operand(at path, v any) (any, error) {
 	}
 	text, _ := value.(string)
 	for _, form := range [...]string{"2006-01-02T15:04:05", "2006-01-02T15:04", "2006-01-02"} {
-		if t, err := time.Parse(form, text); err == nil { // as the column is written: in UTC
+		if t, err := time.Parse(form, text); err == nil { // a time without a zone is in UTC, like the column
 			return instant(t.UnixMilli()), nil
 		}
 	}
@@ -38,5 +38,5 @@ func operand(at path, v any) (any, error) {
 
 const sampleTime = "2026-01-02T03:04:05.000Z"
 
-// timeColumns are those of a conversation whose values are times.
+// timeColumns are the columns of a conversation that hold times.
 var timeColumns = []string{"createdAt", "updatedAt", "lm"} //nolint:gochecknoglobals // a lookup table

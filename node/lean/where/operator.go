@@ -1,7 +1,6 @@
 package where
 
-// operator parses one operator on a key; nil: it belongs to another one beside
-// it.
+// operator parses one operator on a key. It returns nil for an operator that only modifies a sibling, such as $options.
 func (p *parser) operator(at path, op string, ops map[string]any, depth int) (condition, error) {
 	arg := ops[op]
 	switch op {
@@ -64,7 +63,7 @@ func ordering(at path, op string, arg any) (*field, error) {
 
 func (p *parser) negated(at path, arg any, depth int) (condition, error) {
 	ops, ok := arg.(map[string]any)
-	if !ok || !operators(ops) || depth >= maxDepth {
+	if !ok || !hasOperators(ops) || depth >= maxDepth {
 		return nil, invalid("$not wants operators")
 	}
 	conditions, err := p.field(at, ops, depth+1)
@@ -105,7 +104,8 @@ func isRegex(ops map[string]any) bool {
 	return ops["$regex"] != nil && (len(ops) == 1 || len(ops) == 2 && ops["$options"] != nil)
 }
 
-// hasKnownOperator tells a condition from a value. Stored objects can have other keys with a $, such as $ref.
+// hasKnownOperator reports whether v is a condition rather than a value. Stored objects can have other keys with a $,
+// such as $ref.
 func hasKnownOperator(v any) bool {
 	object, _ := v.(map[string]any)
 	for key := range object {

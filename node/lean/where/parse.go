@@ -13,39 +13,39 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// The limits of a query. Beyond them it is refused with ErrInvalid.
+// The limits of a query. A query that exceeds one fails with ErrInvalid.
 const (
-	MaxQueryBytes = 1 << 20  // of the JSON text
-	MaxBytes      = 64 << 10 // of a text whose parts need no counting; the limit of earlier releases
-	maxDepth      = 8        // of $and, $or, $nor and $not
-	maxConditions = 128      // in all
-	maxParts      = 100_000  // values in all lists together; an object counts as two more than its members
+	MaxQueryBytes = 1 << 20  // size of the JSON text
+	MaxBytes      = 64 << 10 // up to this size maxParts is not checked; the limit of earlier releases
+	maxDepth      = 8        // nesting of $and, $or, $nor and $not
+	maxConditions = 128      // in the whole query
+	maxParts      = 100_000  // values in all lists together; an object counts as its members plus two
 	maxPath       = 256      // bytes of a key
 	maxRegex      = 4096     // bytes of a regular expression
-	maxSteps      = 2000     // of all regular expressions: each may be taken for each character of a text
+	maxSteps      = 2000     // instructions in all regular expressions; each may run for every input character
 )
 
-// ErrInvalid is the cause when a query cannot be answered as it stands.
+// ErrInvalid is wrapped by the errors for a query that is malformed, unsupported or too large.
 var ErrInvalid = errors.New("where: invalid query")
 
 func invalid(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", ErrInvalid, fmt.Sprintf(format, args...))
 }
 
-// Query is what documents are held against. The zero value matches all.
+// Query is a parsed query. The zero value matches every document.
 type Query struct {
 	all  all
-	near *near // the first $nearSphere: matches are sorted by it when nothing else is asked
+	near *near // the first $nearSphere, which sets the default sort order
 
 	backtracks bool
 }
 
-// condition is one thing that must hold of a document.
+// condition is a predicate on a document.
 type condition interface {
 	match(doc map[string]any, m *budget.Meter) bool
 }
 
-// all are conditions of which each must hold.
+// all is a conjunction: every condition must hold.
 type all []condition
 
 func (a all) match(doc map[string]any, m *budget.Meter) bool {
@@ -57,19 +57,19 @@ func (a all) match(doc map[string]any, m *budget.Meter) bool {
 	return true
 }
 
-// either are conditions of which one must hold.
+// either is a disjunction: at least one condition must hold.
 type either []condition
 
 func (e either) match(doc map[string]any, m *budget.Meter) bool {
 	return slices.ContainsFunc(e, func(c condition) bool { return c.match(doc, m) })
 }
 
-// not is a condition that must not hold.
+// not is the negation of a condition.
 type not struct{ condition }
 
 func (n not) match(doc map[string]any, m *budget.Meter) bool { return !n.condition.match(doc, m) }
 
-// Parse reads a query. No text and {} match all documents, and a list of queries is their $and.
+// Parse parses a query. An empty text and {} match all documents, and a list of queries means their $and.
 func Parse(text []byte) (*Query, error) {
 	if len(text) > MaxQueryBytes {
 		return nil, invalid("it has %d bytes, at most %d are read", len(text), MaxQueryBytes)
@@ -104,25 +104,24 @@ func Parse(text []byte) (*Query, error) {
 	return q, nil
 }
 
-// Empty tells whether the query has no condition.
+// Empty reports whether the query has no conditions.
 func (q *Query) Empty() bool { return len(q.all) == 0 }
 
-// Match tells whether a document is one of those asked for.
+// Match reports whether a document matches the query.
 func (q *Query) Match(doc map[string]any) bool { return q.MatchWithin(doc, nil) }
 
-// MatchWithin is Match for as much work as a meter allows. The result means nothing if the meter
-// is exceeded afterwards.
+// MatchWithin is like Match, but charges its work to a meter and stops at the meter's limit. The result is meaningless
+// if the meter is exceeded afterwards.
 func (q *Query) MatchWithin(doc map[string]any, m *budget.Meter) bool { return q.all.match(doc, m) }
 
 type parser struct {
 	q     *Query
 	count int
 	steps int
-	runes int // that the classes of regular expressions expand to
+	runes int // total characters that the classes of the regular expressions expand to
 }
 
-// document parses {key: condition, …}, in the order of the keys, so that the same
-// text is always the same query.
+// document parses {key: condition, …}. It sorts the keys, so that the same text always gives the same query.
 func (p *parser) document(doc map[string]any, depth int) (all, error) {
 	if depth > maxDepth {
 		return nil, invalid("conditions are nested more than %d deep", maxDepth)
@@ -158,7 +157,7 @@ func (p *parser) entry(key string, value any, depth int) ([]condition, error) {
 		if !ok {
 			return nil, invalid("%s wants a list of conditions", key)
 		}
-		if err := p.counted(); err != nil {
+		if err := p.countCondition(); err != nil {
 			return nil, err
 		}
 		branch, err := p.document(doc, depth+1)
@@ -177,19 +176,18 @@ func (p *parser) entry(key string, value any, depth int) ([]condition, error) {
 	}
 }
 
-func (p *parser) counted() error {
+func (p *parser) countCondition() error {
 	if p.count++; p.count > maxConditions {
 		return invalid("more than %d conditions", maxConditions)
 	}
 	return nil
 }
 
-// field parses the conditions on one key: a value that it must have, or
-// operators.
+// field parses the conditions on one key, which are either a value to equal or an object of operators.
 func (p *parser) field(at path, value any, depth int) ([]condition, error) {
 	ops, ok := value.(map[string]any)
-	if !ok || !operators(ops) {
-		if err := p.counted(); err != nil {
+	if !ok || !hasOperators(ops) {
+		if err := p.countCondition(); err != nil {
 			return nil, err
 		}
 		f, err := equality(at, value)
@@ -197,7 +195,7 @@ func (p *parser) field(at path, value any, depth int) ([]condition, error) {
 	}
 	var out []condition
 	for _, op := range slices.Sorted(maps.Keys(ops)) {
-		if err := p.counted(); err != nil {
+		if err := p.countCondition(); err != nil {
 			return nil, err
 		}
 		c, err := p.operator(at, op, ops, depth)
@@ -213,8 +211,8 @@ func (p *parser) field(at path, value any, depth int) ([]condition, error) {
 	return out, nil
 }
 
-// operators tells whether an object holds operators rather than being a value.
-func operators(object map[string]any) bool {
+// hasOperators reports whether an object holds operators rather than being a value.
+func hasOperators(object map[string]any) bool {
 	for key := range object {
 		if strings.HasPrefix(key, "$") {
 			return true

@@ -2,21 +2,21 @@ package where
 
 import "slices"
 
-// The keys of a conversation's document that make a search narrow.
+// The keys of a conversation's document that can narrow a search.
 const (
 	keyID      = "objectId"
 	keyMembers = "m"
 )
 
-// Plan says where all matches of a query are to be found.
+// Plan describes a set of conversations that contains all matches of a query.
 type Plan struct {
 	ByID   bool
-	IDs    []string // with ByID: a match has one of these ids; none: there is no match
-	Member string   // else, when not empty: this user is in every match
+	IDs    []string // if ByID is set, every match has one of these IDs; if empty, nothing matches
+	Member string   // otherwise, if not empty, this user is a member of every match
 }
 
-// Plan plans the search. Of several users who must be in a match it names the
-// one that is preferred, if he is among them, for his conversations are known.
+// Plan returns the plan for the query. If every match must have several members and prefer is one of them, the plan
+// uses prefer, whose conversations the caller already knows.
 func (q *Query) Plan(prefer string) Plan {
 	if ids, ok := q.all.among(keyID); ok {
 		slices.Sort(ids)
@@ -33,10 +33,10 @@ func (q *Query) Plan(prefer string) Plan {
 	}
 }
 
-// bounded is a condition that may bound the texts that are at a key.
+// bounded is a condition that may restrict the string at a key to a finite set.
 type bounded interface {
-	// among returns texts of which a match has one at the key, and false when the
-	// condition does not bound them.
+	// among returns a set of strings, one of which every match has at the key. It returns false if the condition
+	// implies no such set.
 	among(key string) ([]string, bool)
 }
 
@@ -96,7 +96,7 @@ func (f *field) among(key string) ([]string, bool) {
 			switch v := v.(type) {
 			case string:
 				texts = append(texts, v)
-			case instant: // it would equal a text
+			case instant: // a date can equal many different strings
 				return nil, false
 			}
 		}
@@ -106,7 +106,7 @@ func (f *field) among(key string) ([]string, bool) {
 	}
 }
 
-// required appends texts that each match has at the key, among others.
+// required appends the strings that every match must have at the key. A match may have others too.
 func (a all) required(key string, texts []string) []string {
 	for _, c := range a {
 		switch c := c.(type) {
@@ -128,7 +128,7 @@ func (f *field) required(key string, texts []string) []string {
 	case f.op == equal:
 		listed = []any{f.value}
 		if members, ok := f.value.([]any); ok {
-			listed = members // the list itself
+			listed = members // equality with a whole list requires each of its elements
 		}
 	case f.op == contains, f.op == in && len(f.values) == 1:
 	default:
@@ -142,8 +142,7 @@ func (f *field) required(key string, texts []string) []string {
 	return texts
 }
 
-// Uses tells whether a condition is about a column: about the first part of its
-// key.
+// Uses reports whether any condition refers to a column, which is the first component of the condition's key.
 func (q *Query) Uses(column string) bool { return uses(q.all, column) }
 
 func uses(c condition, column string) bool {

@@ -25,26 +25,27 @@ const (
 	kinds
 )
 
-// maxKeyText is how many bytes of a text a key holds exactly. A longer text is cut after one more.
+// maxKeyText is the length of the longest string that a key holds exactly. A longer string is cut to maxKeyText+1
+// bytes, which marks its key as inexact.
 const maxKeyText = 128
 
-// timeLayout is the form of times whose texts sort as the times do.
+// timeLayout is the time format whose strings sort chronologically.
 const timeLayout = "2006-01-02T15:04:05.000Z"
 
-// What follows kindObject in the key of a pointer or a file.
+// The byte that follows kindObject in the key of a pointer or a file.
 const (
-	exactReference = 'p' // its id and class
-	longReference  = 'q' // the beginning of its id
+	exactReference = 'p' // followed by the ID and the class
+	longReference  = 'q' // followed by a prefix of the ID
 )
 
-// Record is what an ordered index holds of one document at one column: the distinct keys that
-// conditions can match, each after a byte with its length. The document sorts by the first.
-// The record of a missing value is empty, and has the key of null.
+// Record is an ordered index's data for one column of one document. It holds the distinct keys that conditions can
+// match, each preceded by a length byte. The document sorts by the first key. The record of a missing value is empty,
+// and reads as the null key.
 type Record []byte
 
 var nullKey = []byte{kindNull} //nolint:gochecknoglobals // a constant
 
-// Key returns the key at an offset that [Record.Keys] has named. The first is at 0.
+// Key returns the key at an offset from [Record.Keys]. The first key is at offset 0.
 func (r Record) Key(at int) []byte {
 	if len(r) == 0 {
 		return nullKey
@@ -65,7 +66,7 @@ func (r Record) Keys() iter.Seq2[int, []byte] {
 	}
 }
 
-// AppendRecord appends the record of a column's decoded value, or of what is below it at a path.
+// AppendRecord appends the record of a column's decoded value, or of the values at a path within it.
 func AppendRecord(r Record, column any, below []string) Record {
 	var one [1]any
 	found := path(below).descend(column, one[:0])
@@ -111,7 +112,7 @@ func (r Record) appendValue(v any) Record {
 	return r
 }
 
-// distinct returns a copy that has each key once, and the same first key.
+// distinct returns a copy without duplicate keys. The first key stays first.
 func (r Record) distinct() Record {
 	var keys [][]byte
 	for _, key := range r.Keys() {
@@ -130,17 +131,17 @@ func (r Record) distinct() Record {
 
 func (t instant) text() string { return time.UnixMilli(int64(t)).UTC().Format(timeLayout) }
 
-// appendKey appends the key of a normal value.
+// appendKey appends the key of a value that [normal] has converted.
 func appendKey(b []byte, v any) []byte {
 	switch v := v.(type) {
 	case nil:
 		return append(b, kindNull)
 	case number:
-		return appendNumberKey(b, v.near)
+		return appendNumberKey(b, v.nearest)
 	case string:
 		return appendTextKey(b, v)
 	case bool:
-		return append(b, kindBool, byte(truth(v)))
+		return append(b, kindBool, byte(boolToInt(v)))
 	case instant:
 		return appendTimeKey(b, kindDate, v)
 	case point:
@@ -157,7 +158,7 @@ func appendNumberKey(b []byte, near float64) []byte {
 	if near < 0 {
 		bits = -bits
 	}
-	for b = append(b, kindNumber); bits != 0; bits <<= 8 { // small whole numbers end in zeros
+	for b = append(b, kindNumber); bits != 0; bits <<= 8 { // drop trailing zero bytes, which small integers have
 		b = append(b, byte(bits>>56))
 	}
 	return b
@@ -191,11 +192,11 @@ func SortKey(key []byte) []byte {
 	return key
 }
 
-// IsNull tells whether a key is that of null, or of a missing value.
+// IsNull reports whether a key stands for null or for a missing value.
 func IsNull(key []byte) bool { return key[0] == kindNull }
 
-// SortsExactly tells whether all values with a key sort alike. Long texts and numbers beyond 2^53
-// share keys with their neighbours.
+// SortsExactly reports whether all values with this key have the same sort position. Long strings and numbers beyond
+// 2^53 share keys with their neighbours.
 func SortsExactly(key []byte) bool {
 	switch key[0] {
 	case kindText:
@@ -208,7 +209,7 @@ func SortsExactly(key []byte) bool {
 	}
 }
 
-// matchesExactly tells whether all values with a key are equal.
+// matchesExactly reports whether all values with this key are equal.
 func matchesExactly(key []byte) bool {
 	switch key[0] {
 	case kindObject:
@@ -220,14 +221,14 @@ func matchesExactly(key []byte) bool {
 	}
 }
 
-// Summary counts what the records of a column hold. Its zero value is that of no records.
+// Summary holds statistics about a column's records. The zero value describes a column without records.
 type Summary struct {
 	keys                     [kinds]int
-	present, several         int // records
-	dates, timeTexts, points int // first keys
+	present, several         int // non-empty records, and records with more than one key
+	dates, timeTexts, points int // records whose first key has this type
 }
 
-// Add counts a record n times; -1 takes it back.
+// Add counts a record n times. An n of -1 removes it.
 func (s *Summary) Add(r Record, n int) {
 	if len(r) == 0 {
 		return
@@ -237,29 +238,29 @@ func (s *Summary) Add(r Record, n int) {
 	}
 	first := r.Key(0)
 	s.present += n
-	s.several += n * truth(len(r) > 1+len(first))
-	s.dates += n * truth(first[0] == kindDate)
-	s.points += n * truth(first[0] == kindPoint)
-	s.timeTexts += n * truth(first[0] == kindText && likeTime(string(first[1:])))
+	s.several += n * boolToInt(len(r) > 1+len(first))
+	s.dates += n * boolToInt(first[0] == kindDate)
+	s.points += n * boolToInt(first[0] == kindPoint)
+	s.timeTexts += n * boolToInt(first[0] == kindText && looksLikeTime(string(first[1:])))
 }
 
-// Empty tells whether no document has a value.
+// Empty reports whether no document has a value in the column.
 func (s *Summary) Empty() bool { return s.present == 0 }
 
-// Single tells whether each record has one key.
+// Single reports whether every record has only one key.
 func (s *Summary) Single() bool { return s.several == 0 }
 
-// Sortable tells whether the first keys are in the order of their values. Keys do not order points,
-// nor dates among texts that are times.
+// Sortable reports whether the records' first keys sort in the same order as their values. They do not if the column
+// has points, or mixes dates with time strings.
 func (s *Summary) Sortable() bool { return s.points == 0 && (s.dates == 0 || s.timeTexts == 0) }
 
 // SortColumn is one key of an order.
 type SortColumn struct {
-	Name string // with its dots
+	Name string // the dotted path
 	Down bool
 }
 
-// Columns returns what the order sorts by. The last is the id; none: it is by distance.
+// Columns returns the order's sort columns, the last of which is the ID. It returns nil for an order by distance.
 func (o Order) Columns() []SortColumn {
 	if o.near != nil {
 		return nil
@@ -274,8 +275,8 @@ func (o Order) Columns() []SortColumn {
 	return append(columns, SortColumn{Name: keyID})
 }
 
-// Key returns the [SortKey] of a place at one of [Order.Columns]; nil: it has none that sorts correctly
-// among the keys of that column. With dates, the column's texts are held as dates.
+// Key returns the position's [SortKey] for the i-th of [Order.Columns]. It returns nil if the value has no key that
+// sorts correctly among that column's keys. If dates is set, the column stores its time strings as dates.
 func (p *Place) Key(i int, column Summary, dates bool) []byte {
 	var v any = p.id
 	if i < len(p.values) {

@@ -12,9 +12,9 @@ import (
 // exhausted is more work than any meter allows.
 const exhausted = 1 << 50
 
-// Backtracks tells whether a regular expression of the query has lookaround, backreferences or atomic
-// groups. Such a query needs [Query.MatchWithin] and a meter. Without one, a text on which an
-// expression exceeds the work limit of a request counts as not matching.
+// Backtracks reports whether a regular expression of the query has lookaround, backreferences or atomic groups. Such a
+// query needs [Query.MatchWithin] and a meter. Without a meter, a string counts as not matching if matching it exceeds
+// a request's work limit.
 func (q *Query) Backtracks() bool { return q.backtracks }
 
 func (p *parser) regex(at path, arg, options any) (condition, error) {
@@ -69,7 +69,7 @@ func regexFlags(options any) (flags string, err error) {
 
 // compile chooses the cheapest way to match an expression.
 func (f *field) compile(e *pcre.Expression) (err error) {
-	if e.Backtracks { // it counts its own steps
+	if e.Backtracks { // the backtracking matcher meters its own steps
 		f.partWork = 2 * keyWork
 		f.regex, err = pcre.Compile(e)
 		return err
@@ -97,14 +97,15 @@ func isPrefix(re *syntax.Regexp) bool {
 	return re.Op == syntax.OpConcat && len(re.Sub) == 2 && re.Sub[0].Op == syntax.OpBeginText && re.Sub[1].Op == syntax.OpLiteral
 }
 
-// prefixMatcher matches the texts that start with a literal. [byteWork] does not pay for an NFA here.
+// prefixMatcher matches the strings that start with a literal. It avoids an NFA, whose cost [byteWork] does not include
+// for this case.
 func prefixMatcher(literal *syntax.Regexp) func(string) bool {
 	prefix := string(literal.Rune)
 	if literal.Flags&syntax.FoldCase == 0 {
 		return func(s string) bool { return strings.HasPrefix(s, prefix) }
 	}
 	return func(s string) bool {
-		characters := 0 // the cases of a character can differ in size
+		characters := 0 // count characters, because upper and lower case can differ in byte length
 		for end := range s {
 			if characters == len(literal.Rune) {
 				return strings.EqualFold(s[:end], prefix)
@@ -115,7 +116,8 @@ func prefixMatcher(literal *syntax.Regexp) func(string) bool {
 	}
 }
 
-// backtrack matches texts, and the texts in lists. A match that does not finish exceeds the meter.
+// backtrack reports whether program matches any string in values, including strings in lists. A match that does not
+// finish exhausts the meter.
 func backtrack(program *pcre.Program, values []any, m *budget.Meter) bool {
 	if m == nil {
 		m = budget.NewMeter(budget.MaxWork)

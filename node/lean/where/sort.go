@@ -9,8 +9,7 @@ import (
 // maxSortKeys is how many keys matches can be sorted by.
 const maxSortKeys = 8
 
-// Order is in which order matches are wanted. Its zero value is that of their
-// ids.
+// Order is the sort order of matches. The zero value sorts by ID.
 type Order struct {
 	keys []sortKey
 	near *near
@@ -21,9 +20,8 @@ type sortKey struct {
 	down bool
 }
 
-// ParseSort reads keys between commas, each with a minus sign for descending. No
-// text: the nearest first where the query asks for what is near, else what was
-// spoken in last.
+// ParseSort parses a comma-separated list of sort keys. A leading minus sign means descending. If the list is empty, a
+// $nearSphere query sorts by distance, and any other query puts the conversation with the newest message first.
 func ParseSort(text string, q *Query) (Order, error) {
 	var o Order
 	for name := range strings.SplitSeq(text, ",") {
@@ -46,18 +44,17 @@ func ParseSort(text string, q *Query) (Order, error) {
 	return Order{keys: []sortKey{{at: path{"lm"}, down: true}}}, nil
 }
 
-// Place is where a document belongs in an order. It keeps nothing of the document
-// but the values that it is sorted by.
+// Place is a document's position in an order. It retains only the values that the document is sorted by.
 type Place struct {
 	distance float64
 	values   []any
 	id       string
 }
 
-// unordered stands for a value that has no order among those of its rank.
+// unordered stands for an object or a list, and holds its [rank]. All such values of one rank sort alike.
 type unordered int
 
-// PlaceOf says where a document belongs.
+// PlaceOf returns a document's position in the order.
 func (o Order) PlaceOf(doc map[string]any) Place {
 	p := Place{}
 	p.id, _ = doc[keyID].(string)
@@ -82,8 +79,7 @@ func sortable(v any) any {
 	}
 }
 
-// Compare orders two places; of two that are equal, the one with the greater id
-// is the later.
+// Compare orders two positions. Ties are broken by ascending ID.
 func (o Order) Compare(a, b Place) int {
 	if order := cmp.Compare(a.distance, b.distance); order != 0 {
 		return order
@@ -110,7 +106,7 @@ func (p path) first(doc map[string]any) any {
 func compareAny(a, b any) int {
 	if one, ok := a.(string); ok {
 		if other, ok := b.(string); ok {
-			return strings.Compare(one, other) // also of two that say times: it is one order of all texts
+			return strings.Compare(one, other) // even for time strings, so that all strings have one total order
 		}
 	}
 	if order, ok := compare(a, b); ok {
@@ -119,7 +115,7 @@ func compareAny(a, b any) int {
 	return cmp.Compare(rank(a), rank(b))
 }
 
-// Uses tells whether the order is by a column, or by something in it.
+// Uses reports whether the order depends on a column, or on a path within it.
 func (o Order) Uses(column string) bool {
 	return column == keyID || o.near != nil && o.near.at[0] == column ||
 		slices.ContainsFunc(o.keys, func(k sortKey) bool { return k.at[0] == column })

@@ -9,15 +9,15 @@ import (
 // Span is a range of the keys of a [Record].
 type Span struct {
 	From, To []byte // From is included, To is not
-	Sure     bool   // each value with such a key matches; else only the value can tell
+	Sure     bool   // every value with a key in the span matches; if false, the value must be checked
 }
 
-// Point tells whether the span has one key.
+// Point reports whether the span contains exactly one key.
 func (s *Span) Point() bool {
 	return len(s.To) == len(s.From)+1 && s.To[len(s.From)] == 0 && bytes.HasPrefix(s.To, s.From)
 }
 
-// Sorts tells whether the span can be searched by [SortKey].
+// Sorts reports whether the span can be searched by [SortKey].
 func (s *Span) Sorts() bool { return s.From[0] != kindObject }
 
 // Compare returns -1 for a key before the span, 0 for one within it, and 1 for one after it.
@@ -25,13 +25,13 @@ func (s *Span) Compare(key []byte) int {
 	if bytes.Compare(key, s.From) < 0 {
 		return -1
 	}
-	return truth(bytes.Compare(key, s.To) >= 0)
+	return boolToInt(bytes.Compare(key, s.To) >= 0)
 }
 
-// Spans are sorted, and do not overlap. Each has keys of one kind.
+// Spans is a sorted list of spans that do not overlap. Each span covers keys of one kind.
 type Spans []Span
 
-// Find returns the index of the span that has a key, or -1.
+// Find returns the index of the span that contains a key, or -1.
 func (s Spans) Find(key []byte) int {
 	for lo, hi := 0, len(s); lo < hi; {
 		switch mid := (lo + hi) / 2; s[mid].Compare(key) {
@@ -46,12 +46,13 @@ func (s Spans) Find(key []byte) int {
 	return -1
 }
 
-// Points tells whether each span has one key.
+// Points reports whether every span contains exactly one key.
 func (s Spans) Points() bool {
 	return !slices.ContainsFunc(s, func(one Span) bool { return !one.Point() })
 }
 
-// TextsOrMissing returns the spans of some texts as [Record.AppendText] adds them, and of a missing value.
+// TextsOrMissing returns the spans that match a missing value or any of the given strings, as encoded by
+// [Record.AppendText].
 func TextsOrMissing(texts []string) Spans {
 	spans := keySpans(nullKey, equal)
 	for _, text := range texts {
@@ -60,7 +61,7 @@ func TextsOrMissing(texts []string) Spans {
 	return union(spans)
 }
 
-// TextsAfter returns the spans of the texts whose bytes sort after those of a text.
+// TextsAfter returns the spans of the strings that sort after text, bytewise.
 func TextsAfter(text string) Spans { return keySpans(appendTextKey(nil, text), greater) }
 
 // union sorts spans, and merges those that overlap.
@@ -98,7 +99,7 @@ func intersection(a, b Spans) Spans {
 	return out
 }
 
-// keySpans returns the keys of a kind that are equal to, less than or greater than a key.
+// keySpans returns the spans of the keys that have the same kind as key and compare to it as op requires.
 func keySpans(key []byte, op operation) []Span {
 	next := append(slices.Clip(key), 0)
 	below, above := Span{From: key[:1], To: key, Sure: true}, Span{From: next, To: []byte{key[0] + 1}, Sure: true}
@@ -139,19 +140,19 @@ func operandSpans(operand any, op operation, column *Summary) []Span {
 	case kind == kindPoint:
 		return keySpans(key, equal)
 	case op != equal && (kind == kindNull || kind == kindObject || kind == kindList):
-		return nil // they have no order
+		return nil // these kinds have no order
 	default:
 		return keySpans(key, op)
 	}
 }
 
-// timeSpans follows [compare]: a time is compared as one with dates and with texts that are times.
-// If it is a text, it is compared by its bytes with other texts.
+// timeSpans returns the spans for a time operand, following the rules of [compare]. The operand is compared
+// chronologically with dates and time strings. If it is a string, it is compared bytewise with all other strings.
 func timeSpans(operand any, t instant, op operation, column *Summary) []Span {
 	spans := keySpans(appendTimeKey(nil, kindDate, t), op)
 	spans = append(spans, sureIf(false, keySpans(appendTimeKey(nil, kindTimeText, t), op))...)
 	usual := t.text()
-	if len(usual) != len(timeLayout) { // its year has no four digits
+	if len(usual) != len(timeLayout) { // the year does not have four digits
 		return append(spans, Span{From: []byte{kindText}, To: []byte{kindText + 1}})
 	}
 	text, isText := operand.(string)
@@ -162,8 +163,8 @@ func timeSpans(operand any, t instant, op operation, column *Summary) []Span {
 	return spans
 }
 
-// prefixSpans returns the keys of the texts that an expression can match, if it begins with ^ and a
-// literal; else nil.
+// prefixSpans returns the keys of the strings that an expression can match, if it begins with ^ and a literal.
+// Otherwise it returns nil.
 func prefixSpans(re *syntax.Regexp) []Span {
 	if re.Op != syntax.OpConcat || len(re.Sub) < 2 || re.Sub[0].Op != syntax.OpBeginText ||
 		re.Sub[1].Op != syntax.OpLiteral || re.Sub[1].Flags&syntax.FoldCase != 0 {

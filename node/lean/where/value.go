@@ -10,11 +10,11 @@ import (
 // instant is a date, in milliseconds since 1970.
 type instant int64
 
-// point is a place on earth, in degrees.
+// point is a geographic location, in degrees.
 type point struct{ latitude, longitude float64 }
 
-// normal turns what JSON writes as an object, but is one value, into that value,
-// and numbers into what can be compared.
+// normal converts a decoded JSON value to its comparable form. A Date object becomes an instant, a GeoPoint becomes a
+// point, and a numeric value becomes a number.
 func normal(v any) any {
 	var object map[string]any
 	switch v := v.(type) {
@@ -42,10 +42,10 @@ func normal(v any) any {
 	return v
 }
 
-// parseTime reads a text that says a time, with its zone.
+// parseTime parses a time string that includes a zone.
 func parseTime(v any) (instant, bool) {
 	s, ok := v.(string)
-	if !ok || !likeTime(s) {
+	if !ok || !looksLikeTime(s) {
 		return 0, false
 	}
 	for _, form := range [...]string{time.RFC3339Nano, "2006-01-02T15:04:05Z0700", "2006-01-02T15:04Z07:00"} {
@@ -56,15 +56,15 @@ func parseTime(v any) (instant, bool) {
 	return 0, false
 }
 
-func likeTime(s string) bool {
+func looksLikeTime(s string) bool {
 	return len(s) >= len("2006-01-02T15:04Z") && len(s) <= maxTimeBytes && s[4] == '-' && s[7] == '-'
 }
 
-// maxTimeBytes is longer than any time. The error for a text that is none copies the text.
+// maxTimeBytes exceeds the length of any time string. Longer strings are not parsed, because a parse error would copy
+// them.
 const maxTimeBytes = 64
 
-// same tells whether two values are equal. A text that is a date equals the
-// date.
+// same reports whether two values are equal. A time string equals the date that it denotes.
 func same(a, b any) bool {
 	switch a := a.(type) {
 	case map[string]any:
@@ -108,8 +108,8 @@ func referenceOf(object map[string]any) (r reference, ok bool) {
 	}
 }
 
-// isFileLocation reports whether a key is the url or the key inside a reference to a file. Some SDKs
-// store a copy of them there. Queries must not see it, or they would reveal what the file's ACL hides.
+// isFileLocation reports whether key is the "url" or "key" field of a file reference. Some SDKs store a copy of these
+// fields there. Queries must not see them, or they would reveal what the file's ACL hides.
 func isFileLocation(object map[string]any, key string) bool {
 	if key != "url" && key != "key" {
 		return false
@@ -135,8 +135,7 @@ func sameObjects(a, b map[string]any) bool {
 	return true
 }
 
-// compare orders two values of one type, and false when they have none in
-// common.
+// compare orders two values. It returns false if their types are not comparable.
 func compare(a, b any) (int, bool) {
 	switch a := a.(type) {
 	case number:
@@ -144,7 +143,7 @@ func compare(a, b any) (int, bool) {
 		return a.compare(other), ok
 	case bool:
 		other, ok := b.(bool)
-		return cmp.Compare(truth(a), truth(other)), ok
+		return cmp.Compare(boolToInt(a), boolToInt(other)), ok
 	case point:
 		other, ok := b.(point)
 		return cmp.Or(cmp.Compare(a.latitude, other.latitude), cmp.Compare(a.longitude, other.longitude)), ok
@@ -158,8 +157,8 @@ func compare(a, b any) (int, bool) {
 	return cmp.Compare(at, other), ok1 && ok2
 }
 
-// compareTexts orders two texts as times, if both are: 10:00+08:00 is before
-// 09:00Z. Those that both end with Z and are as long as each other are in order.
+// compareTexts orders two strings chronologically if both are times, and bytewise otherwise. For example, 10:00+08:00
+// is before 09:00Z. Times of equal length that both end in Z already sort correctly bytewise.
 func compareTexts(a, b string) int {
 	if len(a) == len(b) && strings.HasSuffix(a, "Z") && strings.HasSuffix(b, "Z") {
 		return strings.Compare(a, b)
@@ -182,7 +181,7 @@ func timeOf(v any) (instant, bool) {
 	return parseTime(v)
 }
 
-func truth(b bool) int {
+func boolToInt(b bool) int {
 	if b {
 		return 1
 	}

@@ -11,34 +11,34 @@ import (
 	"github.com/quorate/quorate/shard/jsonop"
 )
 
-// What a query costs, in the units of package budget. Each figure is an upper bound.
+// The costs of a query's steps, in the units of package budget. Each figure is an upper bound.
 const (
 	conditionWork = 100  // to look a key up
 	valueWork     = 100  // to compare two values
 	timeWork      = 1000 // to parse a text that looks like a time
 	keyWork       = 150  // to look a value up in a list's index
-	stepWork      = 20   // of a regular expression, for one byte and one state
+	stepWork      = 20   // to run one state of a regular expression on one byte
 	textWork      = 100  // to parse one byte of a query
 	compileWork   = 200_000
 	patternWork   = 500 // to translate one byte of a regular expression
 	foldWork      = 50  // to fold the case of one character of a range
 
-	// maxFolded is how many characters the classes of a query's expressions may have to expand.
+	// maxFolded is how many characters the classes in a query's regular expressions may expand to.
 	maxFolded = 500_000
-	// tableRunes is what a Unicode table such as \pL counts as.
+	// tableRunes is how many characters a Unicode table such as \pL counts as.
 	tableRunes = 4000
 	// lastCased is the last character that has another case.
 	lastCased = 0x1E943
 )
 
-// ParseWork is the work of parsing a query once, the queries within it included. It holds for a
-// query that is refused, too.
+// ParseWork returns the work of parsing a query once, including its subqueries. It is also valid for a query that is
+// rejected.
 func ParseWork(text []byte) int64 {
 	work := int64(len(text)) * textWork
 	if len(text) == 0 || !strings.Contains(string(text), "regex") && !strings.Contains(string(text), `\u00`) {
 		return work
 	}
-	decoded, _ := jsonop.Decode(text) // then nothing is compiled
+	decoded, _ := jsonop.Decode(text) // invalid JSON compiles no regular expression
 	return work + regexWork(decoded)
 }
 
@@ -60,8 +60,8 @@ func regexWork(v any) (work int64) {
 	return work
 }
 
-// expanded is an upper bound of how many characters the parser goes through for the classes of an
-// expression. It folds the case of a range one character at a time, which takes milliseconds.
+// expanded returns an upper bound on the characters that the parser visits for an expression's character classes. The
+// parser folds the case of a range one character at a time, which can take milliseconds.
 func expanded(pattern string, fold bool) int {
 	runes := tableRunes * (strings.Count(pattern, `\p`) + strings.Count(pattern, `\P`))
 	_, classes, _ := strings.Cut(pattern, "[")
@@ -73,7 +73,7 @@ func expanded(pattern string, fold bool) int {
 		upto := uint64(last)
 		if hex, ok := strings.CutPrefix(end, `\x{`); ok {
 			hex, _, _ = strings.Cut(hex, "}")
-			upto, _ = strconv.ParseUint(hex, 16, 32) // else the parser refuses it
+			upto, _ = strconv.ParseUint(hex, 16, 32) // the parser rejects a malformed escape
 		} else if last == '\\' {
 			upto = escapedBound(end[1:])
 		}
@@ -96,8 +96,8 @@ func escapedBound(escape string) uint64 {
 	return lastOctal
 }
 
-// stepsOf is about how many instructions an expression compiles to: a short one can repeat what
-// repeats something.
+// stepsOf estimates how many instructions an expression compiles to. Nested repetition can make a short expression very
+// large.
 func stepsOf(re *syntax.Regexp) int {
 	return measure(re, func(leaf *syntax.Regexp) int {
 		if leaf.Op == syntax.OpLiteral {
@@ -107,26 +107,26 @@ func stepsOf(re *syntax.Regexp) int {
 	})
 }
 
-// statesOf is how many states of an expression can be active at one character. Within a literal
-// one is active for each place at which the literal could begin again. A state that searches a
-// table, of a large class or for the cases of a character beyond ASCII, counts several times.
+// statesOf returns how many states of an expression can be active at one input character. A literal has one active
+// state for each position at which it could start again. A state counts several times if it searches a table, as it
+// does for a large class or for case folding beyond ASCII.
 func statesOf(re *syntax.Regexp) int {
-	const smallClass, tableStates = 8, 3 // the ends of four ranges are compared one by one
+	const smallClass, tableStates = 8, 3 // a class of up to four ranges (8 bounds) is scanned linearly
 	return measure(re, func(leaf *syntax.Regexp) (states int) {
 		if leaf.Op == syntax.OpCharClass {
-			return 1 + (tableStates-1)*truth(len(leaf.Rune) > smallClass)
+			return 1 + (tableStates-1)*boolToInt(len(leaf.Rune) > smallClass)
 		}
 		folded := func(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
 		for _, r := range leaf.Rune {
 			if folded(r) == folded(leaf.Rune[0]) {
-				states += 1 + (tableStates-1)*truth(r > unicode.MaxASCII && leaf.Flags&syntax.FoldCase != 0)
+				states += 1 + (tableStates-1)*boolToInt(r > unicode.MaxASCII && leaf.Flags&syntax.FoldCase != 0)
 			}
 		}
 		return states
 	})
 }
 
-// measure adds up the literals and classes of an expression, as often as they are repeated.
+// measure sums the cost of an expression's literals and classes, multiplied by their repeat counts.
 func measure(re *syntax.Regexp, leaf func(*syntax.Regexp) int) int {
 	inner := 0
 	for _, sub := range re.Sub {
@@ -155,11 +155,11 @@ func byteWork(re *syntax.Regexp) int64 {
 	return stepWork * int64(statesOf(re)+2)
 }
 
-// weight is how much there is to compare in a value.
+// weight measures the cost of comparing a value.
 type weight struct {
-	work  int64 // of comparing each part of it once
+	work  int64 // work to compare each of its parts once
 	parts int64
-	bytes int64 // of its texts
+	bytes int64 // total length of its strings
 }
 
 func (w *weight) add(v any) {
@@ -167,7 +167,7 @@ func (w *weight) add(v any) {
 	switch v := v.(type) {
 	case string:
 		w.work, w.bytes = w.work+int64(len(v))/16, w.bytes+int64(len(v))
-		if likeTime(v) {
+		if looksLikeTime(v) {
 			w.work += timeWork
 		}
 	case json.Number:
@@ -184,7 +184,7 @@ func (w *weight) add(v any) {
 	}
 }
 
-// work is an upper bound of what it takes to hold the condition against a column.
+// work returns an upper bound on the cost of evaluating the condition against a column.
 func (f *field) work(column any) int64 {
 	if len(f.at) == 1 && (f.op == present || f.op == size) {
 		return conditionWork
@@ -194,30 +194,31 @@ func (f *field) work(column any) int64 {
 	return conditionWork + w.work + w.work*f.compared + w.parts*f.partWork + w.bytes*f.byteWork
 }
 
-// weigh notes what the condition's operands add to the work of each comparison.
+// weigh records the work that the condition's operands add to each comparison.
 func (f *field) weigh(operands []any) {
 	f.compared += int64(len(operands))
 	for _, operand := range operands {
-		f.partWork += parsing(operand)
+		f.partWork += operandWork(operand)
 	}
 }
 
-// parsing is the work of the most expensive part of an operand, which is parsed for each comparison.
-func parsing(v any) (work int64) {
+// operandWork returns the cost of parsing the most expensive part of an operand. That parsing is repeated for each
+// comparison.
+func operandWork(v any) (work int64) {
 	switch v := v.(type) {
 	case string:
-		if likeTime(v) {
+		if looksLikeTime(v) {
 			return timeWork
 		}
 	case json.Number:
 		return valueWork + 4*int64(len(v))
 	case map[string]any:
 		for _, one := range v {
-			work = max(work, parsing(one))
+			work = max(work, operandWork(one))
 		}
 	case []any:
 		for _, one := range v {
-			work = max(work, parsing(one))
+			work = max(work, operandWork(one))
 		}
 	}
 	return work
