@@ -13,17 +13,17 @@ import (
 )
 
 const (
-	// maxClassColumns and maxClassIndexes bound a table, with what is permanent. At the bound, a
-	// part that no search has needed for replaceAfter makes way for another.
+	// maxClassColumns and maxClassIndexes bound a table's columns and indexes, including the permanent ones. At the
+	// limit, a new one can replace one that no search has used for replaceAfter.
 	maxClassColumns = 32
 	maxClassIndexes = 32
 	replaceAfter    = time.Minute
 
-	// A build passes its processor on after turnWork. The unit is about a nanosecond.
+	// A build yields its processor after turnWork units of work. A unit is about a nanosecond.
 	turnWork = 10_000_000
-	readWork = 2500 // of an object, beside byteWork for each of its bytes
+	readWork = 2500 // to read one object, plus byteWork for each of its bytes
 	byteWork = 4
-	sortWork = 200 // of an entry, in one pass
+	sortWork = 200 // to sort one entry in one pass
 )
 
 var (
@@ -31,14 +31,14 @@ var (
 	errNoSlot   = errors.New("the class has too many indexes in use")
 )
 
-// needs is what searches lack of a table.
+// needs lists the parts of a table that searches need and that are not built yet.
 type needs struct {
 	table   bool
 	columns []string
 	indexes []indexSpec
 }
 
-// loads tells whether objects must be read for it.
+// loads reports whether meeting the needs requires reading objects from the store.
 func (n *needs) loads() bool { return n.table || len(n.columns) > 0 }
 
 func (n *needs) none() bool { return !n.loads() && len(n.indexes) == 0 }
@@ -57,7 +57,7 @@ func (n *needs) add(more needs) {
 	}
 }
 
-// request has something built in the background, and returns false if that cannot be done now.
+// request queues a background build of n. It returns false if the build cannot be queued now.
 func (c *class) request(n needs) bool {
 	c.set.mu.Lock()
 	defer c.set.mu.Unlock()
@@ -67,7 +67,7 @@ func (c *class) request(n needs) bool {
 		return false
 	}
 	if !q.building {
-		if !c.set.room.admit() {
+		if !c.set.room.admitBuild() {
 			return false
 		}
 		q.building = true
@@ -77,14 +77,14 @@ func (c *class) request(n needs) bool {
 	return true
 }
 
-// buildAll builds until nothing is wanted. Columns come first: searches can do without an index.
+// buildAll runs build steps until the queue is empty. Columns come first, because searches can do without an index.
 func (c *class) buildAll() {
 	for {
 		step, ok := c.nextStep()
 		if !ok {
 			return
 		}
-		b := &build{ctx: c.ctx, room: c.set.room, spares: c.spares(step)}
+		b := &build{ctx: c.ctx, room: c.set.room, evictAfter: c.evictAfter(step)}
 		err := b.start()
 		switch {
 		case err != nil:
@@ -100,10 +100,10 @@ func (c *class) buildAll() {
 	}
 }
 
-// spares returns how long an index must have been unused to make room for a step. Any makes room for
-// columns: a search without its index is slow, but one without its columns may be refused. That does not
-// hold for a class that has proved too large, which would evict all indexes with each try.
-func (c *class) spares(step needs) time.Duration {
+// evictAfter returns how long an index must have been unused before a step may evict it. A column load may evict any
+// index, because a search without its index is only slow, while one without its columns may be refused. The exception
+// is a class that has already proved too large, which would otherwise evict all indexes on every attempt.
+func (c *class) evictAfter(step needs) time.Duration {
 	c.set.mu.Lock()
 	defer c.set.mu.Unlock()
 	if step.loads() && !c.queue.full {
@@ -119,12 +119,12 @@ func (c *class) nextStep() (step needs, ok bool) {
 	switch w := &q.wanted; {
 	case c.ctx.Err() != nil || w.none():
 		q.building = false
-		c.set.room.dismiss()
+		c.set.room.endBuild()
 		return needs{}, false
 	case w.loads():
 		step, *w = needs{table: w.table, columns: w.columns}, needs{indexes: w.indexes}
 		if q.pending == nil {
-			q.pending = map[string]struct{}{} // before anything is read
+			q.pending = map[string]struct{}{} // track changes from before the first read
 		}
 	default:
 		step, w.indexes = needs{indexes: w.indexes[:1]}, w.indexes[1:]
@@ -136,9 +136,9 @@ func (c *class) finishStep(step needs, err error) {
 	c.set.mu.Lock()
 	defer c.set.mu.Unlock()
 	q, full := &c.queue, errors.Is(err, errNoMemory)
-	after := time.Now().Add(pause)
+	after := time.Now().Add(rebuildBackoff)
 	if full {
-		after = time.Now().Add(fullPause)
+		after = time.Now().Add(fullBackoff)
 	}
 	switch {
 	case err == nil:
@@ -189,15 +189,15 @@ func (c *class) load(b *build, columns []string) error {
 func (c *class) loadColumns(b *build, names []string) error {
 	var ids *values
 	var added []*values
-	var crowded error
+	var slotErr error
 	defer c.forgetSnapshot()
 	err := c.change(func() {
-		if added, crowded = c.table.newColumns(names); len(added) > 0 {
+		if added, slotErr = c.table.newColumns(names); len(added) > 0 {
 			ids, c.table.changed = c.table.ids.snapshot(), map[uint32]struct{}{}
 		}
 	})
 	if err != nil || len(added) == 0 {
-		return cmp.Or(err, crowded)
+		return cmp.Or(err, slotErr)
 	}
 	if err := b.reserve(int64(4 * len(ids.starts))); err != nil {
 		return err
@@ -217,12 +217,12 @@ func (c *class) loadColumns(b *build, names []string) error {
 		return err
 	}
 	b.endTurn()
-	return cmp.Or(c.write(c.ctx, func() error { return c.addColumns(b, added) }), crowded)
+	return cmp.Or(c.write(c.ctx, func() error { return c.addColumns(b, added) }), slotErr)
 }
 
-// scanRows goes through the class, and calls f with the objects that have a row, until it fails.
+// scanRows scans the class, and calls f for each object that has a row. It stops at the first error.
 func (c *class) scanRows(ids *values, f func(row uint32, d *document.Document) error) (failed error) {
-	var next uint32 // most objects come in the order in which they were first read
+	var next uint32 // most objects come in row order
 	err := c.set.st.Documents.Each(c.app, c.name, func(d *document.Document) bool {
 		row, known := next, string(ids.record(next).Key(0)[1:]) == d.ID
 		if known {
@@ -231,7 +231,7 @@ func (c *class) scanRows(ids *values, f func(row uint32, d *document.Document) e
 			c.mu.RLock()
 			row, known = c.table.find(d.ID)
 			c.mu.RUnlock()
-			if known && row > next && row-next < someRows { // those between are gone
+			if known && row > next && row-next < readBatch { // the rows in between were deleted
 				next = row + 1
 			}
 		}
@@ -243,7 +243,8 @@ func (c *class) scanRows(ids *values, f func(row uint32, d *document.Document) e
 	return cmp.Or(failed, err)
 }
 
-// newColumns returns those of some columns that the table lacks and has a slot for.
+// newColumns creates empty columns for the names that the table lacks. It evicts unused columns to free slots, and
+// stops with errNoSlot if it cannot.
 func (t *objectTable) newColumns(names []string) (added []*values, err error) {
 	for _, name := range names {
 		if t.columns[name] != nil {
@@ -261,7 +262,7 @@ func (t *objectTable) newColumns(names []string) (added []*values, err error) {
 	return added, nil
 }
 
-// readRows calls f with the objects of some rows, or with nil for one that is gone, until it fails.
+// readRows calls f with the object of each row, or with nil if it was deleted. It stops at the first error.
 func (c *class) readRows(ids *values, all iter.Seq[uint32], f func(row uint32, d *document.Document) error) (failed error) {
 	var rows []uint32
 	var names []string
@@ -276,7 +277,7 @@ func (c *class) readRows(ids *values, all iter.Seq[uint32], f func(row uint32, d
 	for row := range all {
 		if len(ids.record(row)) == 0 {
 			failed = f(row, nil)
-		} else if rows, names = append(rows, row), append(names, ids.text(row)); len(rows) == someRows {
+		} else if rows, names = append(rows, row), append(names, ids.text(row)); len(rows) == readBatch {
 			flush()
 		}
 		if failed != nil {
@@ -287,8 +288,8 @@ func (c *class) readRows(ids *values, all iter.Seq[uint32], f func(row uint32, d
 	return failed
 }
 
-// addColumns reads the rows again that were written during a build, and puts its columns into the
-// table. The caller is the writer.
+// addColumns rereads the rows that were written during a build, and adds the new columns to the table. The caller holds
+// c.writer.
 func (c *class) addColumns(b *build, added []*values) error {
 	t := c.table
 	err := c.readRows(t.ids, maps.Keys(t.changed), func(row uint32, d *document.Document) error {
@@ -313,7 +314,7 @@ func (c *class) addColumns(b *build, added []*values) error {
 // sort adds an index to the table.
 func (c *class) sort(b *build, spec indexSpec) error {
 	var live, s *sorted
-	var crowded error
+	var slotErr error
 	snapshots := map[string]*values{}
 	defer c.forgetSnapshot()
 	err := c.change(func() {
@@ -321,7 +322,7 @@ func (c *class) sort(b *build, spec indexSpec) error {
 		if live = newSorted(spec, t.columns); live == nil || t.index(spec) != nil {
 			return
 		}
-		if crowded = t.makeIndexSlot(); crowded != nil {
+		if slotErr = t.makeIndexSlot(); slotErr != nil {
 			return
 		}
 		for name, v := range t.columns {
@@ -332,7 +333,7 @@ func (c *class) sort(b *build, spec indexSpec) error {
 		s, t.changed = newSorted(spec, snapshots), map[uint32]struct{}{}
 	})
 	if err != nil || s == nil {
-		return cmp.Or(err, crowded)
+		return cmp.Or(err, slotErr)
 	}
 	ids := s.columns[len(s.columns)-1]
 	if err := b.reserve(int64(4 * len(snapshots) * len(ids.starts))); err != nil {
@@ -357,7 +358,8 @@ func (t *objectTable) makeIndexSlot() error {
 	return nil
 }
 
-// addIndex puts an index of snapshots into the table, as one of the columns that live has.
+// addIndex adds s, an index built from snapshots, to the table. It switches s to the columns of live, and reindexes the
+// rows that changed since the snapshots.
 func (t *objectTable) addIndex(s, live *sorted) {
 	if now := newSorted(s.indexSpec, t.columns); now == nil || now.zone != live.zone || !slices.Equal(now.columns, live.columns) {
 		return // a column was evicted meanwhile
@@ -377,7 +379,7 @@ func (t *objectTable) addIndex(s, live *sorted) {
 	t.indexes = append(t.indexes, s)
 }
 
-// change runs f as the writer of the table and under its lock, and then catches up with writes.
+// change runs f while holding both c.writer and c.mu, and then applies the pending changes.
 func (c *class) change(f func()) error {
 	return c.write(c.ctx, func() error {
 		c.mu.Lock()
@@ -393,17 +395,17 @@ func (c *class) forgetSnapshot() {
 	c.table.changed = nil
 }
 
-// build is one step of a class's build. It has a share of the node's memory, and takes turns with
-// other builds at the processors that they may use.
+// build is one step of building a class's table. It reserves part of the node's index memory, and takes turns with
+// other builds on the processors available to them.
 type build struct {
-	ctx  context.Context //nolint:containedctx // of the class
+	ctx  context.Context //nolint:containedctx // the class's context
 	room *Room
-	// spares is how long an index must have been unused to make room for it.
-	spares time.Duration
+	// evictAfter is how long an index must have been unused before this build may evict it.
+	evictAfter time.Duration
 
 	running bool
-	work    int64 // in this turn
-	bytes   int64 // reserved
+	work    int64 // work done in this turn
+	bytes   int64 // memory reserved
 	encoder encoder
 }
 
@@ -425,12 +427,12 @@ func (b *build) endTurn() {
 
 func (b *build) end() {
 	b.endTurn()
-	b.room.build(-entriesFor(b.bytes))
+	b.room.reserve(-entriesFor(b.bytes))
 	b.bytes = 0
 }
 
-// worked counts work that was done, and lets waiting builds go first once the turn is over.
-func (b *build) worked(work int64) error {
+// addWork counts completed work, and yields to waiting builds once the turn is used up.
+func (b *build) addWork(work int64) error {
 	if b.work += work; b.work < turnWork {
 		return nil
 	}
@@ -438,11 +440,11 @@ func (b *build) worked(work int64) error {
 	return b.start()
 }
 
-// reserve takes more of the room.
+// reserve reserves more index memory, evicting unused data if necessary.
 func (b *build) reserve(bytes int64) error {
 	before := entriesFor(b.bytes)
 	b.bytes += bytes
-	fits := b.room.build(entriesFor(b.bytes)-before) || b.room.forgetIdle() || b.room.forgetSorted(b.spares)
+	fits := b.room.reserve(entriesFor(b.bytes)-before) || b.room.evictIdle() || b.room.evictSorted(b.evictAfter)
 	if !fits || b.bytes > maxClassBytes {
 		return errNoMemory
 	}
@@ -466,5 +468,5 @@ func (b *build) setRow(row uint32, d *document.Document, columns []*values) erro
 			return err
 		}
 	}
-	return b.worked(work)
+	return b.addWork(work)
 }

@@ -15,32 +15,33 @@ import (
 )
 
 const (
-	// drainAt is how many changed objects wait for the next search. More are read in the background.
+	// drainAt is how many changed objects may wait for the next search. From that number on, they are read in the
+	// background.
 	drainAt = 256
-	// maxPending is how many changed objects wait at most, as while the class is first read. With more
-	// its table is dropped, and the next search starts another.
+	// maxPending is the maximum number of changed objects that may wait, for example during the first load of the
+	// class. Above it, the table is dropped, and the next search starts a new one.
 	maxPending = 250_000
 	// maxClassBytes bounds one table, whose offsets have 32 bits.
 	maxClassBytes = 3 << 30
-	// manyRows is from how many objects on a column is loaded faster by going through the class, which
-	// takes time for each slot of the shard, than by reading objects by their ids.
-	manyRows = 200_000
-	// someRows is how many objects are read through one view of the store.
-	someRows = 256
+	// scanThreshold is the number of objects from which scanning the class loads a column faster than reading the
+	// objects by ID. A scan has a fixed cost for each slot of the shard.
+	scanThreshold = 200_000
+	// readBatch is how many objects are read through one view of the store.
+	readBatch = 256
 )
 
-// classSet has the tables of one replica's classes.
+// classSet holds the tables of one replica's classes.
 type classSet struct {
 	st     *state.State
 	room   *Room
 	builds *sync.WaitGroup
 
-	scanFrom int // see [manyRows]
+	scanFrom int // see [scanThreshold]
 
-	// mu guards what follows, and the queue of each class. No other lock of a class is taken under it.
-	mu           sync.Mutex
-	of           map[className]*class
-	away, closed bool
+	// mu guards the fields below, and the queue of each class. No other lock of a class may be taken while it is held.
+	mu               sync.Mutex
+	of               map[className]*class
+	follower, closed bool
 }
 
 type className struct {
@@ -48,25 +49,25 @@ type className struct {
 	name string
 }
 
-// class keeps the table of one class up to date, and builds what searches need of it.
+// class keeps the table of one class up to date, and builds the columns and indexes that searches need.
 type class struct {
 	className
 
-	set    *classSet
-	life   uint64          // which rows it is of: see [state.State.Reloads]
-	ctx    context.Context //nolint:containedctx // ends when the class is dropped
-	cancel context.CancelFunc
-	used   lastUse
-	queue  classQueue
+	set        *classSet
+	generation uint64          // the generation of the state that it indexes: see [state.State.Reloads]
+	ctx        context.Context //nolint:containedctx // ends when the class is dropped
+	cancel     context.CancelFunc
+	used       lastUse
+	queue      classQueue
 
-	// writer is full while somebody changes the table, or reads objects in order to. Its holder may
-	// read the table without mu.
+	// writer is a lock, held while changing the table or reading objects in order to change it. Its holder may read the
+	// table without mu.
 	writer chan struct{}
 	mu     sync.RWMutex // never held over a read of the store
 	table  *objectTable // nil until the class has been read
 }
 
-// classQueue is the work that waits for a class.
+// classQueue is the pending work of a class.
 type classQueue struct {
 	pending  map[string]struct{} // ids of the objects that have changed since the table read them
 	draining bool
@@ -75,40 +76,41 @@ type classQueue struct {
 	building bool
 	progress chan struct{} // closed and replaced after each step of a build
 
-	loadsAfter time.Time    // a load has failed: none starts before
+	loadsAfter time.Time    // after a failed load, no load starts before this time
 	failed     []failedSort // at most maxClassIndexes
-	full       bool         // memory was lacking for the table or a column
-	held       int          // of the room
+	full       bool         // the last load of the table or a column ran out of memory
+	held       int          // the table's share of the Room, in entries
 }
 
-// failedSort is an index that found no memory or no slot.
+// failedSort is an index that could not be built for lack of memory or of a slot.
 type failedSort struct {
 	spec  indexSpec
 	after time.Time // when it may be tried again
 }
 
-// postpone keeps an index from being tried before a time. Others go on, since a smaller one may fit.
+// postpone delays the next attempt to build an index. Other indexes are still built, since a smaller one may fit.
 func (q *classQueue) postpone(spec indexSpec, after time.Time) {
 	q.failed = append(q.failed, failedSort{spec, after})
 	q.wanted.indexes = slices.DeleteFunc(q.wanted.indexes, q.postponed)
 }
 
-// postponed tells whether an index must not be tried now. After many failures that holds for all.
+// postponed reports whether an index must not be built now. After maxClassIndexes recent failures, all indexes are
+// postponed.
 func (q *classQueue) postponed(spec indexSpec) bool {
 	q.failed = slices.DeleteFunc(q.failed, func(f failedSort) bool { return !time.Now().Before(f.after) })
 	return len(q.failed) >= maxClassIndexes || slices.ContainsFunc(q.failed, func(f failedSort) bool { return spec.serves(f.spec) })
 }
 
-// get returns a class, or nil if the replica is not searched.
+// get returns a class, and creates it if necessary. It returns nil if the replica is closed or is not the leader.
 func (s *classSet) get(name className) *class {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.away || s.closed {
+	if s.follower || s.closed {
 		return nil
 	}
-	life := s.st.Reloads()
+	generation := s.st.Reloads()
 	c := s.of[name]
-	if c != nil && c.life != life {
+	if c != nil && c.generation != generation {
 		c.dropLocked()
 		c = nil
 	}
@@ -116,7 +118,7 @@ func (s *classSet) get(name className) *class {
 		if len(s.of) >= maxGroups {
 			s.cheapest().dropLocked()
 		}
-		c = &class{className: name, set: s, life: life, writer: make(chan struct{}, 1), queue: classQueue{progress: make(chan struct{})}}
+		c = &class{className: name, set: s, generation: generation, writer: make(chan struct{}, 1), queue: classQueue{progress: make(chan struct{})}}
 		c.ctx, c.cancel = context.WithCancel(context.Background())
 		s.of[name] = c
 	}
@@ -124,8 +126,8 @@ func (s *classSet) get(name className) *class {
 	return c
 }
 
-// cheapest returns the class that loses least by being dropped, so that searches of many made-up
-// names evict no large table. The caller holds the lock.
+// cheapest returns the class that costs least to drop, so that searches for many made-up class names cannot evict a
+// large table. The caller holds s.mu.
 func (s *classSet) cheapest() *class {
 	cost := func(c *class) int {
 		if c.queue.building {
@@ -144,11 +146,11 @@ func (s *classSet) all() []*class {
 	return slices.Collect(maps.Values(s.of))
 }
 
-// lead drops all classes of a replica that does not lead.
+// lead records whether the replica is the leader, and drops all classes if it is not.
 func (s *classSet) lead(leads bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.away = !leads; s.away {
+	if s.follower = !leads; s.follower {
 		for _, c := range s.of {
 			c.dropLocked()
 		}
@@ -188,7 +190,7 @@ func (c *class) noteLocked(id string) {
 	}
 }
 
-// drain keeps a table up to date that is written more often than it is searched.
+// drain applies pending changes in the background, for a table that is written more often than it is searched.
 func (c *class) drain() {
 	for more := true; more; {
 		err := c.catchUp(c.ctx)
@@ -211,10 +213,10 @@ func (c *class) write(ctx context.Context, f func() error) error {
 	return f()
 }
 
-// catchUp makes the table show all that was applied before the call.
+// catchUp updates the table with all changes that were applied before the call.
 func (c *class) catchUp(ctx context.Context) error { return c.write(ctx, c.readPending) }
 
-// readPending reads the changed objects into the table. The caller is the writer.
+// readPending reads the changed objects into the table. The caller holds c.writer.
 func (c *class) readPending() error {
 	if c.table == nil {
 		return c.ctx.Err()
@@ -225,7 +227,7 @@ func (c *class) readPending() error {
 		c.queue.pending = map[string]struct{}{}
 	}
 	c.set.mu.Unlock()
-	for some := range slices.Chunk(ids, someRows) {
+	for some := range slices.Chunk(ids, readBatch) {
 		err := c.read(some, func(i int, d *document.Document) {
 			c.mu.Lock()
 			defer c.mu.Unlock()
@@ -240,7 +242,7 @@ func (c *class) readPending() error {
 	return c.ctx.Err()
 }
 
-// read calls f with each of some objects in turn, or with nil for one that is gone.
+// read calls f for each ID in order, with its object or with nil if it does not exist.
 func (c *class) read(ids []string, f func(i int, d *document.Document)) error {
 	if err := c.ctx.Err(); err != nil {
 		return err
@@ -260,7 +262,7 @@ func (c *class) read(ids []string, f func(i int, d *document.Document)) error {
 	return err
 }
 
-// account tells the room how large the table is. The caller is the writer.
+// account charges the table's current size to the Room. The caller holds c.writer.
 func (c *class) account() {
 	if c.table == nil {
 		return
@@ -276,7 +278,7 @@ func (c *class) account() {
 	}
 	more := entriesFor(size) - c.queue.held
 	c.queue.held += more
-	if room.take(more); more > 0 && room.over() {
+	if room.add(more); more > 0 && room.over() {
 		c.set.builds.Go(room.shrink)
 	}
 }
@@ -287,18 +289,19 @@ func (c *class) drop() {
 	c.dropLocked()
 }
 
-// dropLocked forgets the class. A search that has begun goes on with the table as it is.
+// dropLocked discards the class. A running search continues with the table as it is. The caller holds c.set.mu.
 func (c *class) dropLocked() {
 	if c.ctx.Err() != nil {
 		return
 	}
 	c.cancel()
 	delete(c.set.of, c.className)
-	c.set.room.take(-c.queue.held)
+	c.set.room.add(-c.queue.held)
 	c.queue.held, c.queue.pending = 0, nil
 }
 
-// oldest returns the class that has the part which searches have needed longest ago, or nil.
+// oldest returns the class with the least recently used column, index or table, and the time of that use. It returns
+// nil if no class has a table.
 func (s *classSet) oldest() (oldest *class, used time.Time) {
 	for _, c := range s.all() {
 		c.mu.RLock()
@@ -312,10 +315,11 @@ func (s *classSet) oldest() (oldest *class, used time.Time) {
 	return oldest, used
 }
 
-// removeOldest removes the part that searches have needed longest ago, if that was before a time, and
-// tells whether it did. The last part is the table itself.
+// removeOldest removes the least recently used column or index, if it was last used before the given time. If only
+// permanent ones are left, it drops the whole table instead. It returns true if it removed something and the class
+// still exists.
 func (c *class) removeOldest(before time.Time) (removed bool) {
-	_ = c.write(c.ctx, func() error { // it fails only if all is gone
+	_ = c.write(c.ctx, func() error { // fails only if the class was dropped
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		if c.table == nil {
@@ -333,10 +337,10 @@ func (c *class) removeOldest(before time.Time) (removed bool) {
 	return removed && c.ctx.Err() == nil
 }
 
-// evict makes room for what searches have needed later.
+// evict removes the class's least recently used part, however recently it was used.
 func (c *class) evict() { c.removeOldest(time.Now().Add(time.Hour)) }
 
-// oldestIndex returns when the class's index was needed last that has been unused for longest.
+// oldestIndex returns when the class's least recently used index was last used.
 func (c *class) oldestIndex() (used time.Time, ok bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -346,16 +350,16 @@ func (c *class) oldestIndex() (used time.Time, ok bool) {
 	return c.table.oldestIndex().used.time(), true
 }
 
-// removeOldestIndex removes that index.
+// removeOldestIndex removes the class's least recently used index.
 func (c *class) removeOldestIndex() {
-	_ = c.change(func() { c.table.removeIndex(c.table.oldestIndex()) }) // it fails only if all is gone
+	_ = c.change(func() { c.table.removeIndex(c.table.oldestIndex()) }) // fails only if the class was dropped
 }
 
-// forgetIdle removes what no search has needed in a while.
-func (s *classSet) forgetIdle() {
+// evictIdle removes the columns, indexes and tables that no search has used for idleTimeout.
+func (s *classSet) evictIdle() {
 	for _, c := range s.all() {
 		for more := true; more; {
-			more = c.removeOldest(time.Now().Add(-idle))
+			more = c.removeOldest(time.Now().Add(-idleTimeout))
 		}
 	}
 }

@@ -180,7 +180,7 @@ func TestBuildsWait(t *testing.T) {
 func TestClassSlots(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		w := newClassWorld(t)
-		w.fill("Tea", 0, fewRows+1, 1)
+		w.fill("Tea", 0, smallTableRows+1, 1)
 		var v *View
 		for i := range 2 * maxClassColumns {
 			w.mustOpen("Tea", "", fmt.Sprint("c", i))
@@ -191,7 +191,7 @@ func TestClassSlots(t *testing.T) {
 		}
 		time.Sleep(2 * replaceAfter) // of the bubble's clock
 		v = w.mustOpen("Tea", "", "-score")
-		if w.top(v, fewRows); len(v.needs().indexes) > 0 {
+		if w.top(v, smallTableRows); len(v.needs().indexes) > 0 {
 			t.Error("nothing makes way for an index")
 		}
 	})
@@ -210,7 +210,7 @@ func TestClassRoom(t *testing.T) {
 			time.Sleep(time.Second) // of the bubble's clock
 			tea = w.mustOpen("Tea", "", sort)
 		}
-		room.most = room.held.Load() * 8 / 7
+		room.capacity = room.held.Load() * 8 / 7
 
 		// Indexes make room for a table, and the search without its index finds the same.
 		w.top(w.mustOpen("Cup", "", "-score"), 99)
@@ -223,14 +223,14 @@ func TestClassRoom(t *testing.T) {
 		if _, err := w.open("Pot", "", "score", nil); !errors.Is(err, ErrNoIndex) || !w.x.OutOfMemory("app", "Pot") {
 			t.Errorf("a table without room: %v", err)
 		}
-		time.Sleep(2 * idle)
+		time.Sleep(2 * idleTimeout)
 		w.top(w.mustOpen("Pot", "", "score"), 0)
 
 		// What outgrows the room is evicted.
 		w.fill("Pot", 1000, 2500, 1)
 		w.x.Await()
 		if room.over() {
-			t.Errorf("%d of %d are held", room.held.Load(), room.most)
+			t.Errorf("%d of %d are held", room.held.Load(), room.capacity)
 		}
 	})
 }
@@ -242,7 +242,7 @@ func TestLaterColumn(t *testing.T) {
 }
 
 func testLaterColumn(t *testing.T) {
-	for _, scanFrom := range []int{0, manyRows} {
+	for _, scanFrom := range []int{0, scanThreshold} {
 		w := newClassWorld(t)
 		w.x.classes.scanFrom = scanFrom
 		w.fill("Tea", 0, 600, 1)
@@ -289,7 +289,7 @@ func TestIndexRoom(t *testing.T) {
 		indexed("createdAt")
 
 		// A sort takes 4 bytes a row for each of its columns: there is room for two, the id included.
-		room.most = (room.held.Load() + int64(entriesFor(objects*(sortItemBytes+10)))) * 8 / 7
+		room.capacity = (room.held.Load() + int64(entriesFor(objects*(sortItemBytes+10)))) * 8 / 7
 		const large = "-score,createdAt"
 		if indexed(large) {
 			t.Fatal("an index in use has made room")

@@ -232,7 +232,7 @@ func TestTakenChangesStay(t *testing.T) {
 	w := newWorld(t)
 	w.x.watch("app")
 	for round := range 3 {
-		taken, ok := w.x.changed("app")
+		taken, ok := w.x.takeChanges("app")
 		w.create(rand.New(rand.NewPCG(5, 6)))
 		if !ok || len(taken) != min(round, 1) {
 			t.Errorf("round %d: %d changes were taken (%v), want %d", round, len(taken), ok, min(round, 1))
@@ -315,7 +315,7 @@ func TestGivesUp(t *testing.T) {
 			}
 		},
 		"too large": func(w *world) {
-			w.x.room.most = int64(w.x.held)
+			w.x.room.capacity = int64(w.x.held)
 			w.create(rand.New(rand.NewPCG(5, 6)))
 		},
 	} {
@@ -358,7 +358,7 @@ func TestRoom(t *testing.T) {
 		t.Error("there is no bound")
 	}
 	one := w.x.apps["app"].columns["column3"]
-	one.asked = one.asked.Add(-2 * idle)
+	one.lastUsed = one.lastUsed.Add(-2 * idleTimeout)
 	if !ask("another") || w.x.apps["app"].columns["column3"] != nil {
 		t.Error("it does not take the place of one that nobody asks for")
 	}
@@ -396,7 +396,7 @@ func TestSharedRoom(t *testing.T) {
 		t.Fatal("there is no index")
 	}
 	room := one.x.room
-	room.most = room.held.Load() * 3 / 2 // for one of them
+	room.capacity = room.held.Load() * 3 / 2 // for one of them
 	other.x.room = room
 	if ask(other) || !other.x.Full("app") {
 		t.Error("there is room for two")
@@ -404,7 +404,7 @@ func TestSharedRoom(t *testing.T) {
 	if held := room.held.Load(); held != int64(one.x.held) {
 		t.Errorf("%d values are held, of them %d are there", held, one.x.held)
 	}
-	one.x.apps["app"].columns["color"].asked = time.Now().Add(-2 * idle)
+	one.x.apps["app"].columns["color"].lastUsed = time.Now().Add(-2 * idleTimeout)
 	q, o := parse(t, `{"level":1}`, "") // any search of the shard looks
 	one.candidates(q, o)
 	one.x.Await()
@@ -412,7 +412,7 @@ func TestSharedRoom(t *testing.T) {
 		t.Error("what nobody asks for has its room still")
 	}
 	one.x.Close()
-	other.x.apps["app"].failed = time.Now().Add(-2 * fullPause)
+	other.x.apps["app"].failed = time.Now().Add(-2 * fullBackoff)
 	if !ask(other) || other.x.Full("app") {
 		t.Error("there is still no room")
 	}
@@ -428,7 +428,7 @@ func TestOthersMakeRoom(t *testing.T) {
 		return w.x.apps["app"].columns["color"] != nil
 	}
 	for name, leave := range map[string]func(x *Index){
-		"nobody asks":    func(x *Index) { x.apps["app"].columns["color"].asked = time.Now().Add(-2 * idle) },
+		"nobody asks":    func(x *Index) { x.apps["app"].columns["color"].lastUsed = time.Now().Add(-2 * idleTimeout) },
 		"another leads":  func(x *Index) { x.Lead(false) },
 		"another closes": func(x *Index) { x.Close() },
 	} {
@@ -441,7 +441,7 @@ func TestOthersMakeRoom(t *testing.T) {
 				t.Fatal("there is no index")
 			}
 			room := one.x.room
-			room.most = room.held.Load() * 3 / 2 // for one of them
+			room.capacity = room.held.Load() * 3 / 2 // for one of them
 			other.x.room = room
 			leave(one.x)
 			one.x.Await()
@@ -460,7 +460,7 @@ func TestOthersMakeRoom(t *testing.T) {
 func TestOutgrown(t *testing.T) {
 	one, other := newWorld(t), newWorld(t)
 	other.x.room = one.x.room
-	one.x.room.enter(other.x)
+	one.x.room.register(other.x)
 	r := rand.New(rand.NewPCG(7, 8))
 	red, o := parse(t, `{"color":"red"}`, "")
 	level, _ := parse(t, `{"level":1}`, "")
@@ -473,7 +473,7 @@ func TestOutgrown(t *testing.T) {
 		w.candidates(red, o)
 		w.x.Await()
 	}
-	one.x.room.most = one.x.room.held.Load()
+	one.x.room.capacity = one.x.room.held.Load()
 	for range 10 { // less than a column
 		other.create(r)
 	}

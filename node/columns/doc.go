@@ -1,20 +1,20 @@
-// Package columns indexes a shard's conversations and objects by what searches ask for.
+// Package columns indexes a shard's conversations and objects by the columns that searches use.
 //
-// An index is in memory only, and is derived from the shard's state. The first search that needs
-// a column starts it. Changes are noted as they are applied, and read into the index before the next
-// search, so a search finds what was there when it began. Callers read what an index names from the
-// state, and check it against their query.
+// An index is in memory only, and is derived from the shard's state. The first search that needs a column starts to
+// build it. Changes are recorded as they are applied, and are read into the index before the next search. A search
+// therefore sees everything that was applied before it began. An index returns only candidates: callers read each one
+// from the state, and check it against their query.
 //
-// Conversations are indexed by values and by times, in B-trees: see [Index.Visit]. Such an index
-// is given up if it changes faster than it is searched.
+// Conversations are indexed by value and by time, in B-trees: see [Index.Visit]. Such an index is dropped if too many
+// conversations change between two searches.
 //
-// A class of objects has a table: see [Index.Open]. It holds each searched column as keys that sort
-// as the values do, and who may read each object. An index is the table's row numbers in sorted runs,
-// in the order of some columns. So a page is a walk of an index, and a count is the distance between
-// two positions. Where keys cannot decide a condition or an order, the caller reads the objects.
-// Tables follow writes in the background. Builds work on snapshots, and block no search.
+// Each class of objects has a table: see [Index.Open]. The table holds each searched column as keys that sort in the
+// same order as the values, and it records who may read each object. An index of the table is a list of row numbers,
+// sorted by some columns and stored in runs. So a page is a walk along an index, and a count is the distance between
+// two positions. If the keys cannot decide a condition or an order, the caller reads the objects. Tables apply writes
+// in the background. Builds work on snapshots, and do not block searches.
 //
-// The indexes of a node share a bounded memory, the [Room]. When they outgrow it, what was needed
-// longest ago goes first. An index lives as long as its replica leads, since nobody searches the
-// others. What nobody has needed in a while, in any of them, makes room for what is built.
+// All indexes of a node share one memory budget, the [Room]. When they exceed it, the least recently used data is
+// evicted first. A new build can also evict idle data from any index. Only leaders are searched, so an index is dropped
+// when its replica loses leadership.
 package columns

@@ -12,19 +12,18 @@ import (
 )
 
 const (
-	// maxColumns is how many columns of one app are indexed. One that nobody has
-	// asked for in idle makes room for another.
-	maxColumns = 16
-	idle       = 10 * time.Minute
-	// maxGroups is how many groups have an index, or may soon have one.
+	// maxColumns is how many columns of one app can be indexed. A new column can replace one that no search has used
+	// for idleTimeout.
+	maxColumns  = 16
+	idleTimeout = 10 * time.Minute
+	// maxGroups is how many groups can have an index, including indexes not yet built.
 	maxGroups = 4096
-	// maxChanged is how many changed conversations wait for the next search. With
-	// more of them the app's index is given up.
+	// maxChanged is how many changed conversations may wait for the next search. Above it, the app's index is dropped.
 	maxChanged = 20_000
-	// pause is how long after an index was given up another one may begin.
-	pause = 10 * time.Second
-	// fullPause is the same if there was no room for it.
-	fullPause = time.Minute
+	// rebuildBackoff is how long to wait before rebuilding an index that failed or was dropped.
+	rebuildBackoff = 10 * time.Second
+	// fullBackoff replaces rebuildBackoff if the index ran out of memory.
+	fullBackoff = time.Minute
 )
 
 // Index is the index of one replica. Its methods may be called from any goroutine.
@@ -36,40 +35,40 @@ const (
 type Index struct {
 	rows   rows
 	room   *Room
-	ctx    context.Context //nolint:containedctx // ends what is being built, at Close
+	ctx    context.Context //nolint:containedctx // canceled by Close, which stops the builds
 	stop   context.CancelFunc
 	builds sync.WaitGroup
 
-	classes classSet // what [Index.Open] searches
+	classes classSet // the tables that [Index.Open] searches
 
-	watching atomic.Bool // some app's changes are noted
-	away     atomic.Bool // the replica does not lead, so nobody searches it
+	watching atomic.Bool // changes are being recorded for at least one app
+	follower atomic.Bool // the replica is not the leader, so it is not searched
 
-	mu   sync.RWMutex // held for reading while a search goes through an index
-	apps map[Group]*table
-	held int    // entries of all
-	life uint64 // which rows the index is of: see [state.State.Reloads]
+	mu         sync.RWMutex // read-locked while a search walks an index
+	apps       map[Group]*table
+	held       int    // total entries of all apps
+	generation uint64 // the generation of the state that is indexed: see [state.State.Reloads]
 
 	changes struct {
 		sync.Mutex
-		of map[Group]*changes // of the apps that have an index, or will
+		of map[Group]*changes // for each app whose index exists or is being built
 	}
 }
 
-// changes are conversations of an app that were changed since the last search.
+// changes holds the conversations of an app that have changed since the last search.
 type changes struct {
 	ids  map[string]struct{}
-	lost bool // there were too many
+	lost bool // there were more than maxChanged, so the IDs were discarded
 }
 
 // table is the index of one app.
 type table struct {
-	columns  map[string]*column
-	building bool
-	built    chan struct{}       // closed when what is being built is there, or given up
-	late     map[string]struct{} // changed while columns are built, and taken since
-	failed   time.Time           // when it was given up
-	full     bool                // because there was no room
+	columns            map[string]*column
+	building           bool
+	built              chan struct{}       // closed when the current build has finished or failed
+	changedDuringBuild map[string]struct{} // changes that searches consumed during the build, which the new columns still need
+	failed             time.Time           // when the index last failed or was dropped
+	full               bool                // that failure was for lack of memory
 }
 
 // New returns an empty index of a state's conversations.
@@ -80,48 +79,48 @@ func NewObjects(st *state.State, in *Room) *Index { return newIndex(st, objects{
 
 func newIndex(st *state.State, of rows, in *Room) *Index {
 	x := &Index{rows: of, room: in, apps: map[Group]*table{}}
-	x.classes = classSet{st: st, room: in, builds: &x.builds, scanFrom: manyRows, of: map[className]*class{}}
+	x.classes = classSet{st: st, room: in, builds: &x.builds, scanFrom: scanThreshold, of: map[className]*class{}}
 	x.ctx, x.stop = context.WithCancel(context.Background())
 	x.changes.of = map[Group]*changes{}
-	in.enter(x)
+	in.register(x)
 	return x
 }
 
-// Lead says whether the replica leads. One that does not is never searched: its index gives back its room,
-// soon after. It must not be called after Close.
+// Lead records whether the replica is the leader. Only leaders are searched, so the index of any other replica frees
+// its memory shortly afterwards. Lead must not be called after Close.
 func (x *Index) Lead(leads bool) {
-	x.away.Store(!leads)
+	x.follower.Store(!leads)
 	x.classes.lead(leads)
 	if leads {
 		return
 	}
-	x.builds.Go(func() { // a search may take long
+	x.builds.Go(func() { // in the background, because a search may hold the lock for a long time
 		x.mu.Lock()
 		defer x.mu.Unlock()
-		if x.away.Load() {
+		if x.follower.Load() {
 			x.dropAll()
 		}
 	})
 }
 
-// Close ends what is being built, and gives up the rest. A closed index begins nothing more.
+// Close stops running builds, and drops all index data. A closed index starts no more builds.
 func (x *Index) Close() {
 	x.mu.Lock()
 	x.stop()
 	x.mu.Unlock()
 	x.classes.close()
 	x.Await()
-	x.room.leave(x)
+	x.room.unregister(x)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.dropAll()
 }
 
-// Await waits until nothing is being built, while nobody searches.
+// Await waits until all builds have finished. No search may run concurrently.
 func (x *Index) Await() { x.builds.Wait() }
 
-// Applied notes what an entry has changed. It must be told of each one, after the
-// entry can be read and before anybody is told that it is applied.
+// Applied records the changes of a log entry. It must be called for every entry, after its changes can be read and
+// before it is reported as applied.
 func (x *Index) Applied(a state.Applied) {
 	x.classes.applied(a.Documents)
 	if !x.watching.Load() {
@@ -132,7 +131,7 @@ func (x *Index) Applied(a state.Applied) {
 	x.rows.changed(new(a), x.note) // &a would move it to the heap in every call
 }
 
-// note notes a change. The caller holds the lock.
+// note records a change. The caller holds the lock of x.changes.
 func (x *Index) note(g Group, id string) {
 	c := x.changes.of[g]
 	if c == nil || c.lost || id == "" {
@@ -143,7 +142,7 @@ func (x *Index) note(g Group, id string) {
 	}
 }
 
-// watch has the changes of an app noted from now on.
+// watch starts recording the changes of an app.
 func (x *Index) watch(app Group) {
 	x.changes.Lock()
 	defer x.changes.Unlock()
@@ -158,9 +157,9 @@ func (x *Index) unwatch(app Group) {
 	x.watching.Store(len(x.changes.of) > 0)
 }
 
-// changed returns what was changed since it was asked last; false: that is not
-// known.
-func (x *Index) changed(app Group) (map[string]struct{}, bool) {
+// takeChanges returns and clears the IDs that have changed since the last call. It returns false if the changes were
+// not recorded, or were too many.
+func (x *Index) takeChanges(app Group) (map[string]struct{}, bool) {
 	x.changes.Lock()
 	defer x.changes.Unlock()
 	c := x.changes.of[app]
@@ -168,34 +167,37 @@ func (x *Index) changed(app Group) (map[string]struct{}, bool) {
 		return nil, false
 	}
 	if len(c.ids) == 0 {
-		return nil, true // not the map itself: entries go on to write there
+		return nil, true // do not return the map, because Applied still writes to it
 	}
 	ids := c.ids
 	c.ids = map[string]struct{}{}
 	return ids, true
 }
 
-// Visit calls f with all conversations of an app that may match a query, in any
-// order but where they say so, until it returns false. It returns false, and calls
-// f with none, if there is no index that helps; there may be for a later search.
-// The limit is how many matches are wanted, the first ones in the order: for a few of
-// many, that order is gone through. Columns that an asker may not see must not be in the query's bounds: of those
-// this is only the one of who is quiet, which no index has.
+// Visit calls f for each conversation of an app that may match a query, until f returns false. The order is unspecified
+// unless Candidate.Ordered is set. If no index helps, Visit returns false without calling f. A later search may find
+// that an index has been built.
+//
+// The limit is the number of matches wanted from the start of the order. If it is small compared with the number of
+// candidates, Visit walks the index of the sort column.
+//
+// The query's bounds must not use columns that the caller may not see. The only such column is the list of members who
+// muted notifications, and it is never indexed.
 func (x *Index) Visit(app Group, q *where.Query, o where.Order, limit int, f func(Candidate) bool) bool {
-	a := x.askedBy(q, o)
+	a := x.planVisit(q, o)
 	a.limit = limit
 	indexed := x.refresh(app, a)
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	if x.room.over() && x.wanted() {
+	if x.room.over() && x.searchable() {
 		// Eviction waits for running searches. It starts under the lock, so that it waits for this one too.
 		x.builds.Go(x.room.shrink)
 	}
 	t := x.apps[app]
-	return indexed && t != nil && a.visit(t, f) // else it had to make room for another group
+	return indexed && t != nil && a.visit(t, f) // t is nil if it was evicted for another group
 }
 
-// Built waits until nothing is being built for a group, and tells whether it may have an index now.
+// Built waits for a group's running build, if any, and reports whether the group may now have an index.
 func (x *Index) Built(ctx context.Context, g Group) bool {
 	x.mu.RLock()
 	var built chan struct{}
@@ -216,7 +218,7 @@ func (x *Index) Built(ctx context.Context, g Group) bool {
 	}
 }
 
-// Full tells whether a group was too large for the room that there is.
+// Full reports whether a group's index did not fit into the memory budget.
 func (x *Index) Full(g Group) bool {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -224,38 +226,38 @@ func (x *Index) Full(g Group) bool {
 	return t != nil && t.full
 }
 
-// hold notes that so many more values are held.
-func (x *Index) hold(more int) {
+// account adds to the number of entries held, in both the index and the Room. The number may be negative.
+func (x *Index) account(more int) {
 	x.held += more
-	x.room.take(more)
+	x.room.add(more)
 }
 
-// refresh brings an app's index up to date, and begins what it lacks. It returns
-// false if there is none.
-func (x *Index) refresh(app Group, a *asked) bool {
+// refresh brings an app's index up to date, and starts to build the missing columns. It returns false if no column is
+// indexed yet.
+func (x *Index) refresh(app Group, a *visitPlan) bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if life := x.rows.reloads(); life != x.life {
+	if generation := x.rows.reloads(); generation != x.generation {
 		x.dropAll()
-		x.life = life
+		x.generation = generation
 	}
 	t := x.apps[app]
 	if t == nil {
-		x.forgetSome()
+		x.evictGroups()
 		t = &table{columns: map[string]*column{}}
 		x.apps[app] = t
 	}
-	if len(t.columns) > 0 && !x.take(app, t) {
+	if len(t.columns) > 0 && !x.applyChanges(app, t) {
 		x.drop(app, t)
 		t.failed = time.Now()
 	}
-	x.forgetIdle()
+	x.evictIdle()
 	x.begin(app, t, a.wants(t))
 	return len(t.columns) > 0
 }
 
-// forgetSome makes room for another group, where somebody has asked for very many.
-func (x *Index) forgetSome() {
+// evictGroups drops all groups without a running build, once there are maxGroups of them.
+func (x *Index) evictGroups() {
 	if len(x.apps) < maxGroups {
 		return
 	}
@@ -267,46 +269,47 @@ func (x *Index) forgetSome() {
 	}
 }
 
-// take looks at what was changed since the last search.
-func (x *Index) take(app Group, t *table) bool {
-	ids, ok := x.changed(app)
+// applyChanges reindexes the conversations that have changed since the last search. It returns false if the index can
+// no longer be kept up to date.
+func (x *Index) applyChanges(app Group, t *table) bool {
+	ids, ok := x.takeChanges(app)
 	if !ok {
 		return false
 	}
 	if t.building {
-		maps.Copy(t.late, ids)
+		maps.Copy(t.changedDuringBuild, ids)
 	}
-	return x.lookAll(app, t, ids)
+	return x.reindexAll(app, t, ids)
 }
 
-func (x *Index) lookAll(app Group, t *table, ids map[string]struct{}) bool {
+func (x *Index) reindexAll(app Group, t *table, ids map[string]struct{}) bool {
 	for id := range ids {
-		if !x.look(app, t, id) {
+		if !x.reindex(app, t, id) {
 			return false
 		}
 	}
 	return true
 }
 
-// look lists a conversation anew.
-func (x *Index) look(app Group, t *table, id string) bool {
+// reindex reads a conversation, and updates its entries in all columns. It returns false if the read fails.
+func (x *Index) reindex(app Group, t *table, id string) bool {
 	d, err := x.rows.read(app, id)
 	if err != nil {
 		return false
 	}
 	for _, c := range t.columns {
-		x.hold(-c.remove(id))
+		x.account(-c.remove(id))
 		if d != nil {
-			x.hold(c.add(d))
+			x.account(c.add(d))
 		}
 	}
 	return true
 }
 
-// drop gives up an app's columns, but not those that are being built.
+// drop discards an app's columns, except those that are still being built.
 func (x *Index) drop(app Group, t *table) {
 	for _, c := range t.columns {
-		x.hold(-c.size)
+		x.account(-c.size)
 	}
 	clear(t.columns)
 	if !t.building {
@@ -320,11 +323,11 @@ func (x *Index) dropAll() {
 	}
 }
 
-// oldest returns the column for which nobody has asked for longest; nil: there is none.
+// oldest returns the least recently used column, or nil if there is none.
 func (x *Index) oldest() (of Group, oldest *column) {
 	for g, t := range x.apps {
 		for _, c := range t.columns {
-			if oldest == nil || c.asked.Before(oldest.asked) {
+			if oldest == nil || c.lastUsed.Before(oldest.lastUsed) {
 				of, oldest = g, c
 			}
 		}
@@ -332,8 +335,8 @@ func (x *Index) oldest() (of Group, oldest *column) {
 	return of, oldest
 }
 
-// endOldest gives up that column, since there is no room for it.
-func (x *Index) endOldest() {
+// evictOldest drops the least recently used column to free memory.
+func (x *Index) evictOldest() {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	g, c := x.oldest()
@@ -341,7 +344,7 @@ func (x *Index) endOldest() {
 		return
 	}
 	t := x.apps[g]
-	x.hold(-c.size)
+	x.account(-c.size)
 	delete(t.columns, c.name)
 	t.full, t.failed = true, time.Now()
 	if len(t.columns) == 0 {
@@ -349,58 +352,58 @@ func (x *Index) endOldest() {
 	}
 }
 
-// begin starts to build the columns that are wanted and not there.
+// begin starts to build the wanted columns that are not indexed yet.
 func (x *Index) begin(app Group, t *table, wants []string) {
 	missing := map[string]*column{}
 	for _, name := range wants {
 		if c := t.columns[name]; c != nil {
-			c.asked = time.Now()
+			c.lastUsed = time.Now()
 		} else if len(missing) < maxColumns {
 			missing[name] = newColumn(name, x.rows.times(name))
 		}
 	}
-	wait := pause
+	wait := rebuildBackoff
 	if t.full {
-		wait = fullPause
+		wait = fullBackoff
 	}
-	if len(missing) == 0 || t.building || !x.wanted() || time.Since(t.failed) < wait || !x.makeRoom(t, len(missing)) {
+	if len(missing) == 0 || t.building || !x.searchable() || time.Since(t.failed) < wait || !x.freeColumnSlots(t, len(missing)) {
 		return
 	}
 	if len(t.columns) == 0 {
-		x.watch(app) // before anything is read
+		x.watch(app) // record changes from before the first read
 	}
-	t.building, t.late = true, map[string]struct{}{}
+	t.building, t.changedDuringBuild = true, map[string]struct{}{}
 	t.built = make(chan struct{})
-	life := x.life
+	generation := x.generation
 	x.builds.Go(func() {
 		ok, fits := x.build(app, missing)
-		x.finish(app, t, missing, ok && fits && life == x.rows.reloads(), !fits)
+		x.finish(app, t, missing, ok && fits && generation == x.rows.reloads(), !fits)
 	})
 }
 
-// wanted tells whether anybody may search.
-func (x *Index) wanted() bool { return x.ctx.Err() == nil && !x.away.Load() }
+// searchable reports whether the index is open and its replica is the leader.
+func (x *Index) searchable() bool { return x.ctx.Err() == nil && !x.follower.Load() }
 
-// makeRoom gives up columns that nobody asks for, where there are too many.
-func (x *Index) makeRoom(t *table, more int) bool {
+// freeColumnSlots drops idle columns until the new ones fit within maxColumns, and reports whether they do.
+func (x *Index) freeColumnSlots(t *table, more int) bool {
 	for name, c := range t.columns {
-		if len(t.columns)+more > maxColumns && time.Since(c.asked) > idle {
-			x.hold(-c.size)
+		if len(t.columns)+more > maxColumns && time.Since(c.lastUsed) > idleTimeout {
+			x.account(-c.size)
 			delete(t.columns, name)
 		}
 	}
 	return len(t.columns)+more <= maxColumns
 }
 
-// forgetIdle gives up what nobody asks for, if others may want the room.
-func (x *Index) forgetIdle() {
+// evictIdle drops the columns that no search has used for idleTimeout, if memory is scarce.
+func (x *Index) evictIdle() {
 	if !x.room.scarce() {
 		return
 	}
 	for g, t := range x.apps {
 		for name, c := range t.columns {
-			if time.Since(c.asked) > idle {
-				x.hold(-c.size)
+			if time.Since(c.lastUsed) > idleTimeout {
+				x.account(-c.size)
 				delete(t.columns, name)
 			}
 		}
@@ -410,8 +413,8 @@ func (x *Index) forgetIdle() {
 	}
 }
 
-// build goes through all conversations of an app, as far as there is room. What nobody asks for in any
-// index of the node makes room.
+// build adds all conversations of an app to the new columns. If memory runs short, it evicts idle data from all of the
+// node's indexes. If that is not enough, it stops, and fits is false.
 func (x *Index) build(app Group, columns map[string]*column) (ok, fits bool) {
 	fits = true
 	err := x.rows.each(app, func(d row) bool {
@@ -419,25 +422,24 @@ func (x *Index) build(app Group, columns map[string]*column) (ok, fits bool) {
 		for _, c := range columns {
 			more += c.add(d)
 		}
-		fits = x.room.build(more) || x.room.forgetIdle()
-		return fits && x.wanted()
+		fits = x.room.reserve(more) || x.room.evictIdle()
+		return fits && x.searchable()
 	})
-	return err == nil && x.wanted(), fits
+	return err == nil && x.searchable(), fits
 }
 
-// finish puts columns that were built in their places, and looks at what was
-// changed meanwhile.
+// finish adds the newly built columns to the app's index, and applies the changes made during the build.
 func (x *Index) finish(app Group, t *table, columns map[string]*column, ok, full bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	late := t.late
-	t.building, t.late = false, nil
+	changed := t.changedDuringBuild
+	t.building, t.changedDuringBuild = false, nil
 	defer close(t.built)
 	t.full = full
 	for _, c := range columns {
-		x.room.build(-c.size)
+		x.room.reserve(-c.size)
 	}
-	if !ok || x.away.Load() {
+	if !ok || x.follower.Load() {
 		t.failed = time.Now()
 		if len(t.columns) == 0 {
 			x.drop(app, t)
@@ -445,10 +447,10 @@ func (x *Index) finish(app Group, t *table, columns map[string]*column, ok, full
 		return
 	}
 	for _, c := range columns {
-		x.hold(c.size)
+		x.account(c.size)
 	}
 	maps.Copy(t.columns, columns)
-	if !x.lookAll(app, t, late) || !x.take(app, t) {
+	if !x.reindexAll(app, t, changed) || !x.applyChanges(app, t) {
 		x.drop(app, t)
 		t.failed = time.Now()
 	}

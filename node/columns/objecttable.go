@@ -10,37 +10,41 @@ import (
 	"github.com/quorate/quorate/shard/document"
 )
 
-// objectTable is what is in memory of one class in one shard: a numbered row for each object, the
-// columns that searches have needed, and indexes of them.
+// objectTable is the in-memory data of one class in one shard. It has a numbered row for each object, the columns that
+// searches have needed, and indexes of those columns.
 //
-// A row takes about 62 bytes with its id, createdAt and the index by id. A number adds 9 to 15 bytes, a
-// date 15, a text 7 and its length (137 at most), and a pointer 9 and the lengths of its id and class.
-// A list takes 7, and 5 less than those for each element. An ACL that is not public takes the readers'
-// names and 2 or 3 bytes for each. An index adds 8 bytes for each row, element or reader, and three
-// times that while it is sorted. Spare capacity adds up to an eighth, or half in a column that changes
-// often.
+// Approximate memory use:
+//
+//   - A row takes 62 bytes, including its ID, createdAt and the index by ID.
+//   - A number adds 9 to 15 bytes, and a date adds 15.
+//   - A string adds 7 plus its length, and 137 at most.
+//   - A pointer adds 9 plus the lengths of its ID and class.
+//   - A list adds 7. Each element adds 5 less than it would as a single value.
+//   - An ACL that is not public adds the readers' names, plus 2 or 3 bytes for each.
+//   - An index adds 8 bytes for each row, element or reader, and three times that during its build.
+//   - Spare capacity adds up to an eighth, or half in a column that changes often.
 //
 // Only a new column needs a read of the class. A new order of known columns is sorted from memory: a
 // search waits half a second for that, and then filters the rows without the index.
 type objectTable struct {
-	ids      *values // missing where a row is free
+	ids      *values // has no value for a free row
 	columns  map[string]*values
 	versions []uint32 // by row: the low bits of its object's version
 	free     []uint32
 	live     int
 	indexes  []*sorted // the first is by id
 
-	// changed has the rows that were written since a build took its snapshot; nil: none has.
+	// changed holds the rows written since a build took its snapshot. It is nil if no build has a snapshot.
 	changed map[uint32]struct{}
 	encoder encoder
 }
 
-// permanent tells whether every table has a column. Nearly all searches need these.
+// permanent reports whether a column is one that every table always has. Nearly all searches need these.
 func permanent(column string) bool {
 	return column == leandoc.ColumnID || column == columnCreated || column == columnReaders
 }
 
-// newObjectTable returns a table without rows, and as yet without its index by id.
+// newObjectTable returns an empty table. The caller adds the index by ID.
 func newObjectTable(columns []string) *objectTable {
 	t := &objectTable{columns: map[string]*values{}}
 	for _, name := range append([]string{leandoc.ColumnID, columnCreated, columnReaders}, columns...) {
@@ -51,7 +55,7 @@ func newObjectTable(columns []string) *objectTable {
 }
 
 func (t *objectTable) bytes() int64 {
-	const overhead = 256 // of the table, and of each of its parts
+	const overhead = 256 // bytes for the table itself, and for each column and index
 	size := int64(4*(cap(t.versions)+cap(t.free)) + cap(t.encoder.buffer) + overhead*(1+len(t.columns)+len(t.indexes)))
 	for _, v := range t.columns {
 		size += v.bytes()
@@ -94,7 +98,7 @@ func (t *objectTable) newRow() uint32 {
 	return uint32(len(t.versions) - 1)
 }
 
-// put makes the table show an object as it is now; nil: it is gone.
+// put updates the table with an object's current state. A nil d deletes the object.
 func (t *objectTable) put(id string, d *document.Document) {
 	row, known := t.find(id)
 	if !known && d == nil {
@@ -117,8 +121,9 @@ func (t *objectTable) put(id string, d *document.Document) {
 	}
 }
 
-// write sets the records of a row. It takes a row that is indexed out of the indexes in which it may
-// move, and returns those. Each index has the id, which changes when an object comes or goes.
+// write sets the records of a row, and returns the indexes that use a changed column. If the row is already indexed, it
+// is removed from those indexes first. Every index uses the ID column, so all are returned when an object is created or
+// deleted.
 func (t *objectTable) write(row uint32, d *document.Document, indexed bool) (moved []*sorted) {
 	t.encoder.reset(d)
 	defer t.encoder.reset(nil)
@@ -139,7 +144,7 @@ func (t *objectTable) write(row uint32, d *document.Document, indexed bool) (mov
 	return moved
 }
 
-// oldestColumn returns the column that searches have needed longest ago, or nil if all are permanent.
+// oldestColumn returns the least recently used column, or nil if all columns are permanent.
 func (t *objectTable) oldestColumn() (oldest *values) {
 	for name, v := range t.columns {
 		if !permanent(name) && (oldest == nil || v.used.time().Before(oldest.used.time())) {
@@ -149,7 +154,7 @@ func (t *objectTable) oldestColumn() (oldest *values) {
 	return oldest
 }
 
-// oldestIndex returns the index that searches have needed longest ago, or nil if there is only that by id.
+// oldestIndex returns the least recently used index, or nil if only the index by ID is left.
 func (t *objectTable) oldestIndex() *sorted {
 	if len(t.indexes) == 1 {
 		return nil
@@ -157,8 +162,8 @@ func (t *objectTable) oldestIndex() *sorted {
 	return slices.MinFunc(t.indexes[1:], func(a, b *sorted) int { return a.used.time().Compare(b.used.time()) })
 }
 
-// oldest returns when the part was needed last that has been unused for longest, and a function that
-// removes it; nil: only what is permanent is left.
+// oldest returns when the least recently used column or index was last used, and a function that removes it. The
+// function is nil if only permanent parts are left.
 func (t *objectTable) oldest() (used time.Time, remove func()) {
 	v, s := t.oldestColumn(), t.oldestIndex()
 	switch {

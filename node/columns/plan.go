@@ -11,28 +11,28 @@ import (
 )
 
 const (
-	// fewRows is up to how many rows a table is filtered without any index.
-	fewRows = 256
-	// What one search uses at most: columns, equalities and ranges that it looks up,
-	// and combinations of their values. Other conditions filter what these find.
+	// smallTableRows is the size up to which a table is filtered without an index.
+	smallTableRows = 256
+	// The limits of one search: the columns that it uses, the equalities and ranges that it looks up in an index, and
+	// the combinations of their values. Any further conditions filter the results.
 	maxSearchColumns = 12
 	maxEqualities    = 6
 	maxRanges        = 2
 	maxProbes        = 4096
 )
 
-// What a search costs, in the units of package budget.
+// The costs of a search's steps, in the units of package budget.
 const (
-	planWork      = 2000 // to plan it
+	planWork      = 2000 // to plan the search
 	stepWork      = 50   // to look at one key
-	jumpWork      = 200  // to go to a row that an index names, which is not in the processor's cache
+	jumpWork      = 200  // to follow an index entry to its row, which is a cache miss
 	runWork       = 4    // to count a run, or to skip it
 	probeWork     = 4000 // to find both ends of a range in an index
 	spanWork      = 300  // to plan for one value of a query
-	candidateWork = 200  // to name an object
+	candidateWork = 200  // to return one candidate
 )
 
-// verdict is what the records of a row say about a condition.
+// verdict is the result of evaluating a condition on a row's records alone.
 type verdict uint8
 
 const (
@@ -48,7 +48,7 @@ func verdictOf(s *where.Span) verdict {
 	return maybe
 }
 
-// test is a [where.Filter] with the columns of a table.
+// test is a [where.Filter] bound to the columns of a table.
 type test struct {
 	op     where.FilterOp
 	of     []*test
@@ -56,27 +56,27 @@ type test struct {
 	spans  where.Spans
 }
 
-// plan is how one search uses a table. It lives only while the table is locked.
+// plan describes how one search uses a table. It is valid only while the table is locked.
 //
-// An index for a search sorts first by the columns that it wants equal to something, and then by
-// its order or by a column that it wants in a range.
+// An index for a search sorts first by the columns with equality conditions. After those, it sorts by the search's
+// order or by a column with a range condition.
 type plan struct {
 	t     *objectTable
 	meter *budget.Meter
-	work  int64 // that the meter has not been told of
+	work  int64 // work not yet charged to the meter
 
-	columns []string // that help, other than the permanent ones
-	missing []string // those that the table lacks
+	columns []string // the columns that the search uses, other than the permanent ones
+	missing []string // the used columns that the table lacks
 	tests   []*test  // all must hold
-	none    bool     // one of them cannot
+	none    bool     // a test can never hold, so nothing matches
 
-	order      []indexKey // as far as the table can sort; all of it if that ends in the id
+	order      []indexKey // the prefix of the order that the table can sort by; complete if it ends in the ID
 	orderBy    []*values
-	edge       [][]byte // its keys in that order; nil: the page is the first
+	edge       [][]byte // the cursor's keys in that order; nil for the first page
 	equalities []*test
-	probes     int     // combinations of their values
+	probes     int     // number of combinations of the equalities' values
 	bound      *test   // a range on the first column of the order
-	ranges     []*test // others
+	ranges     []*test // the other ranges
 }
 
 func newPlan(t *objectTable, s *Search) *plan {
@@ -107,7 +107,8 @@ func (t *test) name() string {
 	return t.values.name
 }
 
-// summary returns that of a column which the search can use, and notes one that is missing.
+// summary returns a column's summary, or nil if the search cannot use the column. It records columns that the table
+// lacks in p.missing.
 func (p *plan) summary(column string) *where.Summary {
 	if !permanent(column) && !slices.Contains(p.columns, column) {
 		if len(p.columns) == maxSearchColumns {
@@ -170,7 +171,7 @@ func (t *test) key() indexKey {
 	}
 }
 
-// fits tells whether an index that begins with the equalities can go on with a test.
+// fits reports whether a test can be looked up in an index as the next key after the equalities.
 func (p *plan) fits(t *test) bool {
 	several := func(t *test) bool { return !t.values.summary.Single() }
 	return t.op == where.FilterSpans && p.probes*len(t.spans) <= maxProbes && !slices.Contains(p.equalities, t) &&
@@ -198,7 +199,7 @@ func (p *plan) planRanges() {
 	}
 }
 
-// spec returns that of an index by the equalities, and then by more keys.
+// spec returns the spec of an index that sorts by the equalities, and then by the given keys.
 func (p *plan) spec(more ...indexKey) indexSpec {
 	var spec indexSpec
 	for _, t := range p.equalities {
@@ -216,12 +217,13 @@ func (p *plan) orderSpec() indexSpec {
 	return spec
 }
 
-// needs returns what the table lacks for the search. Which indexes help depends on what the columns hold.
+// needs returns the columns or indexes that the table lacks for the search. Columns come first, because their contents
+// determine which indexes are useful.
 func (p *plan) needs() needs {
 	if p.none {
 		return needs{}
 	}
-	if len(p.missing) > 0 || p.t.live <= fewRows {
+	if len(p.missing) > 0 || p.t.live <= smallTableRows {
 		return needs{columns: p.missing}
 	}
 	var specs []indexSpec
@@ -237,25 +239,25 @@ func (p *plan) needs() needs {
 	return needs{indexes: slices.DeleteFunc(specs, func(spec indexSpec) bool { return p.t.index(spec) != nil })}
 }
 
-// spend tells the meter of the work so far, and returns false if the search must stop.
+// spend charges the accumulated work to the meter, and returns false if the search must stop.
 func (p *plan) spend() bool {
 	work := p.work
 	p.work = 0
 	return p.meter.Spend(work)
 }
 
-// all returns what a row's records say about tests that must all hold.
+// all evaluates a conjunction of tests on a row's records.
 func (p *plan) all(tests []*test, row uint32) verdict {
 	v := yes
 	for _, t := range tests {
-		if v = min(v, p.judge(t, row)); v == no {
+		if v = min(v, p.evaluate(t, row)); v == no {
 			break
 		}
 	}
 	return v
 }
 
-func (p *plan) judge(t *test, row uint32) verdict {
+func (p *plan) evaluate(t *test, row uint32) verdict {
 	v := no
 	switch t.op {
 	case where.FilterUnknown:
@@ -263,10 +265,10 @@ func (p *plan) judge(t *test, row uint32) verdict {
 	case where.FilterAll:
 		return p.all(t.of, row)
 	case where.FilterNot:
-		return yes - p.judge(t.of[0], row)
+		return yes - p.evaluate(t.of[0], row)
 	case where.FilterAny:
 		for i := 0; i < len(t.of) && v != yes; i++ {
-			v = max(v, p.judge(t.of[i], row))
+			v = max(v, p.evaluate(t.of[i], row))
 		}
 	case where.FilterExists:
 		if p.work += stepWork; len(t.values.record(row)) > 0 {
@@ -282,7 +284,7 @@ func (p *plan) judge(t *test, row uint32) verdict {
 	return v
 }
 
-// find returns the index of the test's span that has a key, or -1.
+// find returns the index of the test's span that contains a key, or -1.
 func (p *plan) find(t *test, key []byte) int {
 	const longList = 16
 	if p.work += stepWork; len(t.spans) > longList {
@@ -291,7 +293,7 @@ func (p *plan) find(t *test, key []byte) int {
 	return t.spans.Find(key)
 }
 
-// compare orders two rows as the search does. It returns 0 where only their objects can tell.
+// compare orders two rows by the search's order. It returns 0 if the keys cannot decide and the objects must be read.
 func (p *plan) compare(a, b uint32) int {
 	for i, v := range p.orderBy {
 		p.work += stepWork
@@ -306,7 +308,7 @@ func (p *plan) compare(a, b uint32) int {
 	return 0
 }
 
-// passed tells whether a row is known not to come after the edge.
+// passed reports whether a row is known to be at or before the cursor.
 func (p *plan) passed(row uint32) bool {
 	for i, key := range p.edge {
 		p.work += stepWork

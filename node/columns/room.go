@@ -9,83 +9,83 @@ import (
 	"time"
 )
 
-// entryBytes is about how much memory one value of a conversation or object takes.
+// entryBytes is the approximate memory size of one indexed value. The Room counts memory in entries of this size.
 const entryBytes = 250
 
-// entriesFor returns how much of the room some bytes take.
+// entriesFor converts bytes to entries, rounding up.
 func entriesFor(bytes int64) int { return int((bytes + entryBytes - 1) / entryBytes) }
 
-// maxBuilds is for how many classes a node builds at once. Others are searched with what they have.
+// maxBuilds is how many classes a node builds for at a time. Other classes are searched with the columns and indexes
+// that they already have.
 const maxBuilds = 64
 
-// Room is the memory that indexes have together: those of all replicas of a node.
+// Room is the memory budget that the indexes of all of a node's replicas share.
 //
-// Builds are charged to no request, and anyone with an app's key can start one. So they share half of
-// the node's cores, and may fill only seven eighths of the room. When it is short, what no search has
-// used for ten minutes goes first. Then indexes make way for columns, since a search without its index
-// still runs in memory, while one without its column reads the class. What does not fit is tried again
-// after a minute.
+// Builds are not charged to any request, and anyone with an app's key can start one. So they share half of the node's
+// cores, and may fill only seven eighths of the budget. When memory is short, data that no search has used for ten
+// minutes is evicted first. Then indexes are evicted in favor of columns, since a search without its index still runs
+// in memory, while one without its column reads the whole class. A build that does not fit is retried after a minute.
 type Room struct {
-	most int64 // values
-	held atomic.Int64
+	capacity int64 // in entries
+	held     atomic.Int64
 
 	mu      sync.Mutex
-	indexes map[*Index]struct{} // that are open
+	indexes map[*Index]struct{} // the open indexes
 
-	building atomic.Int64 // beside held: an index that may not fit ends none that is in use
-	shrinks  atomic.Bool  // somebody sees to it
+	building  atomic.Int64 // reserved by builds; separate from held, so that a build that may not fit does not trigger shrink
+	shrinking atomic.Bool  // a call of shrink is running
 
-	builds atomic.Int32  // classes that are being built for
-	turns  chan struct{} // has a value for each of those builds that runs: half of the processors at most
+	builds atomic.Int32  // number of classes with an active build
+	turns  chan struct{} // semaphore for running builds, limited to half of the processors
 }
 
-// NewRoom returns room of so many bytes.
+// NewRoom returns a memory budget of the given size in bytes.
 func NewRoom(bytes uint64) *Room {
-	return &Room{most: int64(bytes / entryBytes), indexes: map[*Index]struct{}{}, turns: make(chan struct{}, max(runtime.GOMAXPROCS(0)/2, 1))}
+	return &Room{capacity: int64(bytes / entryBytes), indexes: map[*Index]struct{}{}, turns: make(chan struct{}, max(runtime.GOMAXPROCS(0)/2, 1))}
 }
 
 // Bytes returns how much memory the indexes take.
 func (r *Room) Bytes() int64 { return r.held.Load() * entryBytes }
 
-// admit tells whether the build of another class may start. If so, dismiss must be called at its end.
-func (r *Room) admit() bool {
+// admitBuild reports whether the build of another class may start. If so, the caller must call endBuild when it ends.
+func (r *Room) admitBuild() bool {
 	if r.builds.Add(1) > maxBuilds {
-		r.dismiss()
+		r.endBuild()
 		return false
 	}
 	return true
 }
 
-func (r *Room) dismiss() { r.builds.Add(-1) }
+func (r *Room) endBuild() { r.builds.Add(-1) }
 
-func (r *Room) enter(x *Index) {
+func (r *Room) register(x *Index) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.indexes[x] = struct{}{}
 }
 
-func (r *Room) leave(x *Index) {
+func (r *Room) unregister(x *Index) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.indexes, x)
 }
 
-// forgetIdle gives up what nobody asks for in any index, and tells whether one may be built further. The
-// caller holds the lock of none.
-func (r *Room) forgetIdle() bool {
+// evictIdle evicts idle data from all indexes, and reports whether builds now have enough memory to continue. The
+// caller must not hold the lock of any index.
+func (r *Room) evictIdle() bool {
 	for _, x := range r.open() {
 		x.mu.Lock()
-		x.forgetIdle()
+		x.evictIdle()
 		x.mu.Unlock()
-		x.classes.forgetIdle()
+		x.classes.evictIdle()
 	}
-	return r.build(0)
+	return r.reserve(0)
 }
 
-// forgetSorted removes indexes of classes that no search has needed for some time, the least recently
-// used first, until a build has room, and tells whether it has.
-func (r *Room) forgetSorted(unused time.Duration) bool {
-	for !r.build(0) {
+// evictSorted evicts sorted indexes that have been unused for the given time, least recently used first, until builds
+// have enough memory. It reports whether they do.
+func (r *Room) evictSorted(unused time.Duration) bool {
+	for !r.reserve(0) {
 		var in *class
 		var oldest time.Time
 		for _, x := range r.open() {
@@ -109,21 +109,21 @@ func (r *Room) open() []*Index {
 	return slices.Collect(maps.Keys(r.indexes))
 }
 
-// shrink ends those columns for which nobody has asked for longest, in any index, until the others have
-// room. The caller holds the lock of none.
+// shrink evicts the least recently used data from all indexes until they fit into the budget. The caller must not hold
+// the lock of any index.
 func (r *Room) shrink() {
-	if !r.shrinks.CompareAndSwap(false, true) {
+	if !r.shrinking.CompareAndSwap(false, true) {
 		return
 	}
-	defer r.shrinks.Store(false)
+	defer r.shrinking.Store(false)
 	for r.over() {
 		var evict func()
 		var oldest time.Time
 		for _, x := range r.open() {
 			x.mu.RLock()
 			_, c := x.oldest()
-			if c != nil && (evict == nil || c.asked.Before(oldest)) {
-				evict, oldest = x.endOldest, c.asked
+			if c != nil && (evict == nil || c.lastUsed.Before(oldest)) {
+				evict, oldest = x.evictOldest, c.lastUsed
 			}
 			x.mu.RUnlock()
 			if c, used := x.classes.oldest(); c != nil && (evict == nil || used.Before(oldest)) {
@@ -137,17 +137,17 @@ func (r *Room) shrink() {
 	}
 }
 
-// take takes room for more values, or gives it back. What is there may grow past the room, until
-// somebody shrinks it.
-func (r *Room) take(more int) { r.held.Add(int64(more)) }
+// add adjusts the number of entries held, by a positive or negative amount. Existing indexes may grow beyond the budget
+// until shrink runs.
+func (r *Room) add(more int) { r.held.Add(int64(more)) }
 
-func (r *Room) over() bool { return r.held.Load() > r.most }
+func (r *Room) over() bool { return r.held.Load() > r.capacity }
 
-// build takes room for an index that begins, and tells whether there was enough: it leaves some for
-// those that are there, which grow with what they are of.
-func (r *Room) build(more int) bool {
-	return r.building.Add(int64(more))+r.held.Load() <= r.most-r.most/8
+// reserve adjusts the number of entries reserved for builds, and reports whether they fit. It leaves an eighth of the
+// budget free, because existing indexes grow with their data.
+func (r *Room) reserve(more int) bool {
+	return r.building.Add(int64(more))+r.held.Load() <= r.capacity-r.capacity/8
 }
 
-// scarce tells whether what nobody asks for should go.
-func (r *Room) scarce() bool { return r.held.Load()+r.building.Load() > r.most/2 }
+// scarce reports whether more than half of the budget is in use. Idle conversation indexes are evicted only then.
+func (r *Room) scarce() bool { return r.held.Load()+r.building.Load() > r.capacity/2 }

@@ -7,34 +7,37 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// route is a way to all rows that may match a search: stretches of an index, or the whole table.
+// route is an access path to all rows that may match a search. It is either some stretches of an index, or the whole
+// table.
 type route struct {
-	index     *sorted // nil: the whole table
-	ordered   bool    // each stretch is in the order of the search, and begins after its edge
+	index     *sorted // nil for a scan of the whole table
+	ordered   bool    // each stretch is in the search's order, and starts after its cursor
 	stretches []stretch
-	size      int     // entries
-	rest      []*test // that the index has not decided
+	size      int     // number of entries
+	rest      []*test // the tests that the index has not decided
 
-	// several is the test by which a row can be in more than one stretch; nil: there is none. Such a row
-	// belongs to the span main if it has a key there, and else to its first key in any span.
-	several *test
-	main    int // -1: no span is preferred
+	// multiKey is the test that can put a row into more than one stretch, or nil. To be visited only once, such a row
+	// is assigned to the span main if it has a key there. Otherwise it is assigned to its first key that is in any
+	// span.
+	multiKey *test
+	main     int // index of the preferred span of multiKey, or -1
 }
 
+// stretch is a contiguous range of index entries.
 type stretch struct {
 	from, to position
 	size     int
 	verdict  verdict
-	span     int // of the route's several
+	span     int // index into the spans of the route's multiKey
 }
 
 func (p *plan) wholeTable() *route { return &route{size: p.t.live, rest: p.tests} }
 
-// wide tells whether it is faster to look at all rows in their own order than at those of a route.
+// wide reports whether scanning the whole table sequentially is faster than following a route.
 func (p *plan) wide(r *route) bool { return r.size*(jumpWork+stepWork) > p.t.live*stepWork }
 
-// route returns the way through an index that begins with the equalities and, unless that is nil, a
-// range. It returns nil if the table has no such index.
+// route returns the access path through an index that starts with the equalities, followed by ranged if that is not
+// nil. It returns nil if the table has no such index.
 func (p *plan) route(spec indexSpec, ranged *test, ordered bool) *route {
 	index := p.t.index(spec)
 	if index == nil {
@@ -48,12 +51,12 @@ func (p *plan) route(spec indexSpec, ranged *test, ordered bool) *route {
 	r.rest = slices.DeleteFunc(slices.Clone(p.tests), func(t *test) bool { return slices.Contains(leading, t) })
 	for _, t := range leading {
 		if !t.values.summary.Single() && (len(t.spans) > 1 || !t.spans.Points()) {
-			r.several = t
+			r.multiKey = t
 		}
 	}
 	p.probe(r, leading, make([]*where.Span, 0, len(leading)), stretch{verdict: yes})
-	if r.several != nil && r.several.spans.Points() {
-		sizes := make([]int, len(r.several.spans))
+	if r.multiKey != nil && r.multiKey.spans.Points() {
+		sizes := make([]int, len(r.multiKey.spans))
 		for _, s := range r.stretches {
 			if !r.public(&s) {
 				sizes[s.span] += s.size
@@ -77,24 +80,26 @@ func (p *plan) probe(r *route, tests []*test, spans []*where.Span, s stretch) {
 	t := tests[0]
 	for i := range t.spans {
 		next := s
-		if next.verdict = min(s.verdict, verdictOf(&t.spans[i])); t == r.several {
+		if next.verdict = min(s.verdict, verdictOf(&t.spans[i])); t == r.multiKey {
 			next.span = i
 		}
 		p.probe(r, tests[1:], append(spans, &t.spans[i]), next)
 	}
 }
 
-// public tells whether a stretch has the objects that everybody may read. They have no other readers.
-func (r *route) public(s *stretch) bool { return r.several.name() == columnReaders && s.span == 0 }
+// public reports whether a stretch holds the objects that everybody may read. These have no other reader keys, so they
+// are in no other stretch.
+func (r *route) public(s *stretch) bool { return r.multiKey.name() == columnReaders && s.span == 0 }
 
-// owns tells whether all rows of a stretch belong to it, and each is there once.
-func (r *route) owns(s *stretch) bool { return r.several == nil || s.span == r.main || r.public(s) }
+// owns reports whether every row in a stretch is assigned to that stretch and appears in it only once.
+func (r *route) owns(s *stretch) bool { return r.multiKey == nil || s.span == r.main || r.public(s) }
 
-// belongs tells whether an entry of a stretch that does not own all its rows stands for its row.
+// belongs reports whether e is the one entry that its row is assigned to. It is for stretches that do not own all their
+// rows.
 func (p *plan) belongs(r *route, e entry) bool {
 	first := -1
-	for at, key := range r.several.values.record(e.row).Keys() {
-		switch span := p.find(r.several, key); {
+	for at, key := range r.multiKey.values.record(e.row).Keys() {
+		switch span := p.find(r.multiKey, key); {
 		case span < 0:
 		case span == r.main:
 			return false
@@ -105,7 +110,7 @@ func (p *plan) belongs(r *route, e entry) bool {
 	return first == int(e.at)
 }
 
-// narrowest returns the shortest route that has no regard for the order.
+// narrowest returns the route with the fewest entries, ignoring the sort order.
 func (p *plan) narrowest() *route {
 	var best *route
 	consider := func(r *route) {
@@ -128,7 +133,7 @@ func (p *plan) narrowest() *route {
 	return best
 }
 
-// zone returns the abbreviated keys that a run must reach to have a match.
+// zone returns the range of abbreviated keys that a run must overlap to contain a match.
 func (r *route) zone() (least, greatest uint64, ok bool) {
 	greatest = math.MaxUint64
 	for _, t := range r.rest {
@@ -139,8 +144,8 @@ func (r *route) zone() (least, greatest uint64, ok bool) {
 	return least, greatest, ok
 }
 
-// walk calls visit with the rows of a stretch in their order, until it returns false or the work
-// limit is reached. It leaves out runs that can have no match.
+// walk calls visit for the rows of a stretch in order, until visit returns false or the work limit is reached. It skips
+// runs that cannot contain a match.
 func (p *plan) walk(r *route, s *stretch, visit func(row uint32) bool) {
 	least, greatest, zoned := r.zone()
 	owns := r.owns(s)
@@ -173,8 +178,9 @@ func (p *plan) walkTable(visit func(row uint32) bool) {
 	}
 }
 
-// count returns how many rows match for sure, and those that may. It stops when these are more than most.
-func (p *plan) count(most int) (sure int, unsure []uint32) {
+// count returns the number of rows that certainly match, and the rows that may match. It stops early once there are
+// more than maxRows of the latter.
+func (p *plan) count(maxRows int) (sure int, unsure []uint32) {
 	if p.none {
 		return 0, nil
 	}
@@ -190,7 +196,7 @@ func (p *plan) count(most int) (sure int, unsure []uint32) {
 			unsure = append(unsure, row)
 		case no:
 		}
-		return len(unsure) <= most
+		return len(unsure) <= maxRows
 	}
 	if r.index == nil || len(r.rest) > 0 && p.wide(r) {
 		r = p.wholeTable()
@@ -212,8 +218,8 @@ type firstRows struct {
 	n       int
 	rows    []uint32
 	pruneAt int
-	full    bool   // n have been found
-	last    uint32 // with full: rows after it are not wanted
+	full    bool   // n rows have been found
+	last    uint32 // if full is set, rows that sort after this one are not needed
 	more    bool   // there may be other matches
 }
 
@@ -229,11 +235,11 @@ func (p *plan) prune(f *firstRows) {
 	f.pruneAt = 2 * len(f.rows)
 }
 
-// collect goes along a route for at most so many rows, and returns nil if that was not enough.
-func (p *plan) collect(r *route, n, most, patience int) *firstRows {
+// collect gathers the first n rows of the order from a route. It returns nil if that takes more than maxVisits visits.
+func (p *plan) collect(r *route, n, maxRows, maxVisits int) *firstRows {
 	f := &firstRows{n: n, pruneAt: n}
 	visit := func(row uint32) bool {
-		if patience--; patience < 0 {
+		if maxVisits--; maxVisits < 0 {
 			return false
 		}
 		if f.full && p.compare(row, f.last) > 0 {
@@ -247,26 +253,26 @@ func (p *plan) collect(r *route, n, most, patience int) *firstRows {
 			return true
 		}
 		p.prune(f)
-		return len(f.rows) <= most
+		return len(f.rows) <= maxRows
 	}
 	if r.index == nil {
 		p.walkTable(visit)
 	}
-	for i := 0; i < len(r.stretches) && f.pruneAt <= 2*most; i++ {
+	for i := 0; i < len(r.stretches) && f.pruneAt <= 2*maxRows; i++ {
 		p.walk(r, &r.stretches[i], visit)
 	}
-	if patience < 0 {
+	if maxVisits < 0 {
 		return nil
 	}
 	p.prune(f)
 	return f
 }
 
-// first returns the first n rows that may match. It stops when more than most tie with them.
+// first returns the first n rows that may match. It stops early if ties bring the result above maxRows.
 //
-// With a range on another column than the order's first there are two ways: to sort the m rows of the
-// range, or to go through all t rows in order, of which about n·t/m are needed.
-func (p *plan) first(n, most int) *firstRows {
+// If there is a range on a column other than the first sort column, two plans are possible. One sorts the m rows of the
+// range. The other walks the t rows of the ordered index, and needs about n·t/m of them.
+func (p *plan) first(n, maxRows int) *firstRows {
 	if p.none {
 		return &firstRows{}
 	}
@@ -275,16 +281,16 @@ func (p *plan) first(n, most int) *firstRows {
 		ordered = p.route(p.orderSpec(), p.bound, true)
 	}
 	if ordered != nil && len(p.ranges) == 0 {
-		return p.collect(ordered, n, most, math.MaxInt)
+		return p.collect(ordered, n, maxRows, math.MaxInt)
 	}
 	narrow := p.narrowest()
 	if m := int64(narrow.size); ordered != nil && (narrow.size >= ordered.size || m*m > int64(n)*int64(ordered.size)) {
-		if f := p.collect(ordered, n, most, 2*narrow.size); f != nil {
+		if f := p.collect(ordered, n, maxRows, 2*narrow.size); f != nil {
 			return f
 		}
 	}
 	if p.wide(narrow) {
 		narrow = p.wholeTable()
 	}
-	return p.collect(narrow, n, most, math.MaxInt)
+	return p.collect(narrow, n, maxRows, math.MaxInt)
 }

@@ -12,39 +12,39 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Group is what is searched together: the conversations of an app, or a class of objects.
+// Group is the scope of one search: the conversations of an app, or a class of objects.
 type Group string
 
 // ClassOf returns the group of a class.
 func ClassOf(app wire.AppID, class string) Group { return Group(app) + "\x00" + Group(class) }
 
-// rows is what an index is of.
+// rows is the data source of an index.
 type rows interface {
 	// reloads counts how often all rows were replaced.
 	reloads() uint64
-	// read reads one; nil: it is not there.
+	// read returns one row, or nil if it does not exist.
 	read(g Group, id string) (row, error)
-	// each calls f with all of a group, until it returns false.
+	// each calls f for every row of a group, until f returns false.
 	each(g Group, f func(row) bool) error
-	// changed calls note with what an entry has changed.
+	// changed calls note for each row that a log entry has changed.
 	changed(a *state.Applied, note func(g Group, id string))
-	// times tells whether a column is a time.
+	// times reports whether a column holds times.
 	times(column string) bool
-	// hides tells whether nobody may find anything by the values of a column.
+	// hides reports whether a column must not be searchable by its values.
 	hides(column string) bool
-	// all is a column of times that all have, by which a group is gone through if nothing
-	// else helps; empty: it is not.
+	// all returns a time column that every row has, whose index is scanned if no other index helps. It is empty if
+	// there is no such fallback.
 	all() string
 }
 
-// row is what an index lists.
+// row is one indexed conversation or object.
 type row interface {
 	id() string
 	time(column string) int64
 	keys(column string) []where.Key
 }
 
-// conversations are rows.
+// conversations implements rows for a state's conversations.
 type conversations struct{ st *state.State }
 
 type conversation struct{ *state.ConversationDetail }
@@ -78,7 +78,7 @@ func (conversations) times(column string) bool {
 	return column == columnCreated || column == columnUpdated || column == leandoc.ColumnLast
 }
 
-func (conversations) hides(column string) bool { return column == leandoc.ColumnMuted } // members know who is quiet
+func (conversations) hides(column string) bool { return column == leandoc.ColumnMuted } // only members may see who has muted notifications
 func (conversations) all() string              { return "" }
 
 func (c conversation) id() string { return string(c.ID) }
@@ -101,7 +101,7 @@ func (c conversation) keys(column string) []where.Key {
 	return where.KeysAt(column, leandoc.Columns(c.ConversationDetail, func(column string) bool { return column == top }, true))
 }
 
-// objects are rows, for callers of [Index.Visit]. Nodes search objects with [Index.Open].
+// objects implements rows for objects, for callers of [Index.Visit]. Nodes search objects with [Index.Open] instead.
 type objects struct{ st *state.State }
 
 type object struct{ *document.Document }

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Why a search has no view of its class.
+// The errors with which [Index.Open] reports that it has no view of a class.
 var (
 	ErrBuilding = errors.New("the class is being indexed")
 	ErrNoIndex  = errors.New("the class has no index")
@@ -23,11 +23,11 @@ type Search struct {
 	By    *document.Asker
 	Query *where.Query
 	Order where.Order
-	After string        // an id: only objects with greater ones match
-	Edge  *where.Place  // only objects after it in the order are wanted; it has no effect on a count
-	Page  bool          // objects are wanted, not only their count
-	Meter *budget.Meter // the results mean nothing once it is exceeded
-	Most  int           // candidates that the caller can read
+	After string        // if set, only objects with a greater ID match
+	Edge  *where.Place  // cursor: only objects that sort after it are returned; ignored for a count
+	Page  bool          // the caller wants objects, not only their count
+	Meter *budget.Meter // the results are meaningless once it is exceeded
+	Most  int           // maximum number of candidates that the caller can read
 }
 
 // View answers a search from the table of its class. It holds no lock between calls, and each
@@ -41,16 +41,18 @@ type View struct {
 // Match is an object that may match a search. The caller reads it, and checks its ACL and the query.
 type Match struct {
 	ID      string
-	Tied    bool // only the objects can tell whether it comes after the one before it
+	Tied    bool // the objects must be read to order this match relative to the previous one
 	version uint32
 }
 
-// Current tells whether an object was at a version when it was given its place in the order.
+// Current reports whether the match was sorted using the given version of its object.
 func (m *Match) Current(version uint64) bool { return m.version == uint32(version) }
 
-// Open returns a view for a search of objects. It starts to build what the search needs, and waits for
-// that until wait is done. Then a view without its indexes goes through the table in memory; one
-// without its columns is [ErrBuilding], unless the others leave few objects to read.
+// Open returns a view for a search of objects. It starts to build the columns and indexes that the search needs, and
+// waits for them until the wait channel fires.
+//
+// If indexes are still missing then, the view scans the table in memory. If columns are missing, Open returns
+// [ErrBuilding], unless the available columns leave few objects to read.
 func (x *Index) Open(ctx context.Context, s *Search, wait <-chan struct{}) (*View, error) {
 	for ctx.Err() == nil {
 		c := x.classes.get(className{s.App, s.Class})
@@ -61,7 +63,7 @@ func (x *Index) Open(ctx context.Context, s *Search, wait <-chan struct{}) (*Vie
 		progress := c.queue.progress
 		c.set.mu.Unlock()
 		if c.catchUp(ctx) != nil {
-			continue // the class was dropped, or the time is up
+			continue // the class was dropped, or ctx has ended
 		}
 		v := &View{search: s, class: c}
 		n := v.needs()
@@ -82,7 +84,7 @@ func (x *Index) Open(ctx context.Context, s *Search, wait <-chan struct{}) (*Vie
 	return nil, ErrBuilding
 }
 
-// OutOfMemory tells whether a class, or a column of it, was too large for the memory that indexes have.
+// OutOfMemory reports whether a class, or one of its columns, did not fit into the memory budget.
 func (x *Index) OutOfMemory(app wire.AppID, name string) bool {
 	x.classes.mu.Lock()
 	defer x.classes.mu.Unlock()
@@ -117,7 +119,7 @@ func (v *View) plan(f func(*plan)) {
 	p.spend()
 }
 
-// narrow tells whether the indexes that are there leave few objects to read.
+// narrow reports whether the existing indexes leave few objects to read.
 func (v *View) narrow() (narrow bool) {
 	const few = 1000
 	v.plan(func(p *plan) { narrow = p.narrowest().size <= few })
@@ -131,8 +133,8 @@ func (v *View) Objects() int {
 	return v.table.live
 }
 
-// Count returns how many objects match for sure, and the others that may; false: these are more than
-// the caller can read.
+// Count returns the number of objects that certainly match, and the other objects that may match. If there are more
+// than Search.Most of the latter, ok is false.
 func (v *View) Count() (sure int, unsure []Match, ok bool) {
 	v.plan(func(p *plan) {
 		var rows []uint32
@@ -144,8 +146,8 @@ func (v *View) Count() (sure int, unsure []Match, ok bool) {
 	return sure, unsure, ok
 }
 
-// First returns the first n objects of the order that may match, with those that tie with the last, and
-// whether there may be more after them; false: they are more than the caller can read.
+// First returns the first n objects of the order that may match, plus any that tie with the last. It also reports
+// whether more may follow. If the result would exceed Search.Most, ok is false.
 func (v *View) First(n int) (first []Match, more, ok bool) {
 	v.plan(func(p *plan) {
 		f := p.first(n, v.search.Most)

@@ -16,10 +16,10 @@ import (
 type keyMode uint8
 
 const (
-	ascending  keyMode = iota // as an order does
-	descending                // likewise
-	wholeKey                  // ascending, and pointers by what they point to
-	eachKey                   // likewise, with an entry for each key of a record; one column at most
+	ascending  keyMode = iota // by [where.SortKey], as a query's order sorts
+	descending                // the reverse of ascending
+	wholeKey                  // ascending by the full key, which also orders pointers by their target
+	eachKey                   // like wholeKey, with an entry for each key of a record; at most one such column
 )
 
 type indexKey struct {
@@ -30,29 +30,29 @@ type indexKey struct {
 // indexSpec describes an index that a search can use.
 type indexSpec struct {
 	keys  []indexKey
-	zoned string // a column whose least and greatest key each run knows; empty: none
+	zoned string // a column whose minimum and maximum key each run records (a zone map); empty if none
 }
 
-// serves tells whether an index with this spec can be used in place of another.
+// serves reports whether an index with this spec can be used in place of one with the spec want.
 func (s indexSpec) serves(want indexSpec) bool {
 	n := len(want.keys)
 	return len(s.keys) >= n && slices.Equal(s.keys[:n], want.keys) && (want.zoned == "" || want.zoned == s.zoned) &&
 		!slices.ContainsFunc(s.keys[n:], func(k indexKey) bool { return k.mode == eachKey })
 }
 
-// maxRun is how many entries a run has. A write moves half of them.
+// maxRun is the maximum number of entries in a run. A write shifts half of them on average.
 const maxRun = 512
 
-// sorted is an index: the rows of a class in the order of some columns and their id. An entry
-// holds no key, only where to find it, so an index takes 8 bytes a row whatever it sorts by.
-// A row must be removed before its records change, and inserted afterwards.
+// sorted is an index: the rows of a class, ordered by some columns and then by ID. An entry holds only the location of
+// its key, so an index takes 8 bytes per entry whatever it sorts by. A row must be removed before its records change,
+// and inserted again afterwards.
 type sorted struct {
 	indexSpec
 
-	columns  []*values // of keys
-	zone     *values   // of zoned
+	columns  []*values // the column of each of keys
+	zone     *values   // the column that zoned names
 	runs     []run     // none is empty
-	capacity int       // entries of all runs
+	capacity int       // total capacity of the runs, in entries
 	used     lastUse
 }
 
@@ -61,14 +61,14 @@ type entry struct {
 	at  uint32 // the offset of its key in the record of the eachKey column
 }
 
-// run is consecutive entries.
+// run is a block of consecutive entries.
 type run struct {
 	entries []entry
-	// The abbreviated keys of the zoned column, other than null, are within these.
+	// The bounds of the zoned column's abbreviated keys in this run, excluding null.
 	least, greatest uint64
 }
 
-// position is that of an entry, or of the end: the run after the last.
+// position locates an entry. At the end of the index, run equals the number of runs.
 type position struct{ run, at int }
 
 // newSorted returns an empty index, or nil if a column is missing.
@@ -109,7 +109,7 @@ func (k indexKey) directed(order int) int {
 	return order
 }
 
-// compare orders two entries by the keys from the first-th on.
+// compare orders two entries by their keys, starting at the key with index first.
 func (s *sorted) compare(a, b entry, first int) int {
 	for i := first; i < len(s.keys); i++ {
 		if order := bytes.Compare(s.key(i, a), s.key(i, b)); order != 0 {
@@ -141,8 +141,8 @@ func (s *sorted) seek(reached func(entry) bool) position {
 	return position{r, sort.Search(len(entries), func(i int) bool { return reached(entries[i]) })}
 }
 
-// within returns where the entries are whose leading keys are in a span each. All spans but the last
-// are points. It leaves out the first of them, as long as skip holds.
+// within returns the range of entries whose leading keys are in the corresponding spans. All spans but the last must be
+// points. Entries at the start of the range are omitted as long as skip returns true.
 func (s *sorted) within(spans []*where.Span, skip func(row uint32) bool) (from, to position) {
 	side := func(e entry) int {
 		for i, span := range spans {
@@ -227,14 +227,15 @@ func (s *sorted) widen(r *run, row uint32) {
 	}
 }
 
-// abbreviate returns the first 8 bytes of a key. A lesser key never has greater ones.
+// abbreviate returns the first 8 bytes of a key as an integer. It preserves order, except that different keys can
+// become equal.
 func abbreviate(key []byte) uint64 {
 	var b [8]byte
 	copy(b[:], key)
 	return binary.BigEndian.Uint64(b[:])
 }
 
-// sortItem is an entry while its index is built, with a piece of the key that it is being sorted by.
+// sortItem is an entry during the build of its index, with the piece of its key that is currently being sorted.
 type sortItem struct {
 	entry
 
@@ -273,8 +274,8 @@ func (s *sorted) fill(ids *values, b *build) error {
 	return nil
 }
 
-// sortItems sorts items that are equal before an offset of the i-th key. It reads each key once for
-// every 7 bytes that it needs, where comparisons would miss the processor's cache 20 times as often.
+// sortItems sorts items whose keys are equal up to an offset in the i-th key. It sorts by one 7-byte piece of the key
+// at a time, and reads each piece only once. Comparing the keys directly would cause 20 times as many cache misses.
 func (s *sorted) sortItems(items []sortItem, i, offset int, b *build) error {
 	const few, pieceBytes = 8, 7
 	if len(items) <= few || i == len(s.keys) {
@@ -290,7 +291,7 @@ func (s *sorted) sortItems(items []sortItem, i, offset int, b *build) error {
 		items[j].piece = (abbreviate(rest)&^0xff | uint64(min(len(rest), pieceBytes+1))) ^ flip
 	}
 	slices.SortFunc(items, func(a, b sortItem) int { return cmp.Compare(a.piece, b.piece) })
-	err := b.worked(int64(len(items)) * sortWork)
+	err := b.addWork(int64(len(items)) * sortWork)
 	for len(items) > 0 && err == nil {
 		n, piece := 1, items[0].piece
 		for n < len(items) && items[n].piece == piece {

@@ -16,8 +16,8 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// columnReaders is the column of who may read an object. It is missing where everybody may.
-// No query can name it: keys that begin with $ are operators, and a search leaves out such sort keys.
+// columnReaders is the column that lists who may read an object. It has no value if everybody may. No query can name
+// it, because keys that begin with $ are operators, and a search ignores such sort keys.
 const columnReaders = "$readers"
 
 // values is one column of a class: the record of each row. It holds no pointers, so it costs
@@ -25,14 +25,14 @@ const columnReaders = "$readers"
 type values struct {
 	name    string
 	path    []string
-	starts  []uint32 // by row: where its record is in data, after its length
+	starts  []uint32 // by row: the offset in data of the length prefix of its record
 	data    []byte   // only ever appended to, so snapshots share it; it begins with the empty record
 	garbage int      // bytes of data that no row refers to
 	summary where.Summary
 	used    lastUse
 }
 
-// lastUse is when a search needed something last.
+// lastUse is the time when a search last used a class, a column or an index.
 type lastUse struct{ nanos atomic.Int64 }
 
 func (u *lastUse) touch()          { u.nanos.Store(time.Now().UnixNano()) }
@@ -83,7 +83,7 @@ func (v *values) set(row uint32, r where.Record) {
 	if v.starts[row] = v.store(r); len(old) > 0 {
 		v.garbage += 1 + len(old)
 	}
-	if v.garbage > len(v.data)/4+len(v.starts)/4 { // the second term pays for the walk over all rows
+	if v.garbage > len(v.data)/4+len(v.starts)/4 { // the second term amortizes the walk over all rows
 		v.compact()
 	}
 }
@@ -109,7 +109,7 @@ func (v *values) compact() {
 // snapshot returns the records as they are now, to be read without a lock.
 func (v *values) snapshot() *values { return &values{starts: slices.Clone(v.starts), data: v.data} }
 
-// grown returns a slice with capacity for n more. It wastes an eighth at most, where append may waste half.
+// grown returns a slice with capacity for n more elements. It wastes an eighth at most, whereas append may waste half.
 func grown[T any](s []T, n int) []T {
 	if len(s)+n <= cap(s) {
 		return s
@@ -117,10 +117,10 @@ func grown[T any](s []T, n int) []T {
 	return append(make([]T, 0, len(s)+n+len(s)/8), s...)
 }
 
-// encoder makes the records of one document after another.
+// encoder encodes the records of one document at a time.
 type encoder struct {
 	doc     *document.Document
-	decoded map[string]any // its columns that have paths in use
+	decoded map[string]any // cache of decoded columns, for those accessed by nested paths
 	buffer  where.Record
 }
 
@@ -166,7 +166,7 @@ func (e *encoder) append(r where.Record, v *values) where.Record {
 	return where.AppendRecord(r, value, v.path[1:])
 }
 
-// decodeColumn is [leandoc.ObjectColumn], several times as fast for the usual values.
+// decodeColumn is equivalent to [leandoc.ObjectColumn], but several times as fast for common values.
 func decodeColumn(text []byte) any {
 	if text[0] == '-' || text[0] >= '0' && text[0] <= '9' {
 		return json.Number(text)
@@ -187,7 +187,7 @@ func decodeColumn(text []byte) any {
 	return leandoc.ObjectColumn(text)
 }
 
-// plainText returns what is between a prefix and a suffix, if that is one JSON text without escapes.
+// plainText returns the string between a prefix and a suffix, if it contains no quotes or escapes.
 func plainText(text []byte, prefix, suffix string) (string, bool) {
 	text, ok1 := bytes.CutPrefix(text, []byte(prefix))
 	text, ok2 := bytes.CutSuffix(text, []byte(suffix))
@@ -197,7 +197,7 @@ func plainText(text []byte, prefix, suffix string) (string, bool) {
 	return string(text), true
 }
 
-// appendReaders appends the record of an ACL, which follows [document.Document.Allows].
+// appendReaders appends the record of an ACL's readers. It follows the same rules as [document.Document.Allows].
 func appendReaders(r where.Record, acl []byte) where.Record {
 	if acl == nil {
 		return r
@@ -218,7 +218,7 @@ func appendReaders(r where.Record, acl []byte) where.Record {
 		}
 	}
 	if len(r) == start {
-		return where.AppendRecord(r, false, nil) // no caller has this key
+		return where.AppendRecord(r, false, nil) // nobody may read it, so use a key that matches no caller
 	}
 	return r
 }
@@ -232,7 +232,7 @@ func mayRead(rights []byte) bool {
 	return false
 }
 
-// readerSpans returns the keys of the objects that a caller may read.
+// readerSpans returns the keys in columnReaders that allow a caller to read an object.
 func readerSpans(by *document.Asker) where.Spans {
 	names := make([]string, 0, 1+len(by.Roles))
 	if by.User != "" {

@@ -8,36 +8,36 @@ import (
 	"github.com/quorate/quorate/node/lean/where"
 )
 
-// many is how many conversations of one value are gone through, rather than all
-// in the order that is wanted until there are enough.
-const many = 2000
+// manyCandidates is the number of candidates from which a search walks the index of its sort column until it has enough
+// matches, instead of visiting every candidate.
+const manyCandidates = 2000
 
 // Candidate is a conversation that may match.
 type Candidate struct {
 	ID      string
-	Ordered bool  // candidates come in the order of the column that is sorted by first
-	Rank    int64 // with Ordered: its place in that; several can have one
+	Ordered bool  // candidates arrive in the order of the primary sort column
+	Rank    int64 // if Ordered is set, the value in that column; not unique
 }
 
-// asked is what a search asks of an index.
-type asked struct {
+// visitPlan holds the parts of a query that [Index.Visit] can look up.
+type visitPlan struct {
 	bounds     []where.Bound
-	ranges     []span
-	order      string // the column of times that matches are sorted by first, or none
+	ranges     []timeRange
+	order      string // the primary sort column if it is a time column; otherwise empty
 	down       bool
-	from, upto int64  // of the order
-	limit      int    // matches that are wanted
-	all        string // a column that lists all, if nothing else helps; empty: there is none
+	from, upto int64  // the query's range on that column
+	limit      int    // number of matches wanted
+	all        string // the fallback column that lists every row; empty if there is none
 }
 
-// span is a column of times that all matches have between two times.
-type span struct {
+// timeRange is an inclusive range to which a query restricts a time column.
+type timeRange struct {
 	column     string
 	from, upto int64
 }
 
-func (x *Index) askedBy(q *where.Query, o where.Order) *asked {
-	a := &asked{all: x.rows.all()}
+func (x *Index) planVisit(q *where.Query, o where.Order) *visitPlan {
+	a := &visitPlan{all: x.rows.all()}
 	for _, b := range q.Bounds() {
 		if !x.rows.times(b.Column) && !x.rows.hides(b.Column) {
 			a.bounds = append(a.bounds, b)
@@ -48,7 +48,7 @@ func (x *Index) askedBy(q *where.Query, o where.Order) *asked {
 			continue
 		}
 		if from, upto := q.Times(name); from != math.MinInt64 || upto != math.MaxInt64 {
-			a.ranges = append(a.ranges, span{name, from, upto})
+			a.ranges = append(a.ranges, timeRange{name, from, upto})
 		}
 	}
 	first, down := o.First()
@@ -59,13 +59,13 @@ func (x *Index) askedBy(q *where.Query, o where.Order) *asked {
 	return a
 }
 
-// wants lists the columns that would help, as far as is known.
-func (a *asked) wants(t *table) []string {
+// wants lists the columns whose indexes would help, judging by the indexes that exist so far.
+func (a *visitPlan) wants(t *table) []string {
 	var names []string
 	for i := range a.bounds {
 		names = append(names, a.bounds[i].Column)
 	}
-	if best, n := a.bound(t); a.order != "" && (len(a.bounds) == 0 || best != nil && a.ordered(t, best, n)) {
+	if best, n := a.bound(t); a.order != "" && (len(a.bounds) == 0 || best != nil && a.preferOrder(t, best, n)) {
 		names = append(names, a.order)
 	}
 	for _, s := range a.ranges {
@@ -79,55 +79,54 @@ func (a *asked) wants(t *table) []string {
 	return names
 }
 
-// bound returns what has the fewest candidates of what the query asks for, as far
-// as many are told apart; nil: there is no index of any.
-func (a *asked) bound(t *table) (best *where.Bound, count int) {
+// bound returns the indexed bound with the fewest candidates, or nil if no bound's column is indexed. Counting stops at
+// about manyCandidates.
+func (a *visitPlan) bound(t *table) (best *where.Bound, count int) {
 	for i := range a.bounds {
 		c := t.columns[a.bounds[i].Column]
 		if c == nil {
 			continue
 		}
-		if n := c.count(a.bounds[i].Keys, many); best == nil || n < count {
+		if n := c.count(a.bounds[i].Keys, manyCandidates); best == nil || n < count {
 			best, count = &a.bounds[i], n
 		}
 	}
 	return best, count
 }
 
-// ordered tells whether it is better to go through the order than through the so many
-// candidates of a bound: there are many, or they are much of what there is and few of
-// them are wanted.
-func (a *asked) ordered(t *table, best *where.Bound, count int) bool {
-	const much, few = 4, 8 // one in so many
-	return count >= many || a.limit*few < count && count*much >= len(t.columns[best.Column].of)
+// preferOrder reports whether walking the sort column's index is better than visiting the count candidates of a bound.
+// That is the case if there are at least manyCandidates. It is also the case if they are a large share of all rows and
+// only a few of them are wanted.
+func (a *visitPlan) preferOrder(t *table, best *where.Bound, count int) bool {
+	const much, few = 4, 8 // at least 1/4 of all rows, and less than 1/8 of them wanted
+	return count >= manyCandidates || a.limit*few < count && count*much >= len(t.columns[best.Column].listings)
 }
 
-// visit calls f with the candidates, and returns false if there is no index that
-// names them.
-func (a *asked) visit(t *table, f func(Candidate) bool) bool {
+// visit calls f for each candidate. It returns false if no index can supply the candidates.
+func (a *visitPlan) visit(t *table, f func(Candidate) bool) bool {
 	best, count := a.bound(t)
 	order := t.columns[a.order]
-	if best != nil && (order == nil || !a.ordered(t, best, count)) {
+	if best != nil && (order == nil || !a.preferOrder(t, best, count)) {
 		t.columns[best.Column].visit(best.Keys, f)
 		return true
 	}
 	narrow := a.narrow(t)
 	switch {
 	case order != nil && narrow == nil:
-		order.between(a.from, a.upto, a.down, func(p place) bool { return f(Candidate{ID: p.id, Ordered: true, Rank: p.at}) })
+		order.between(a.from, a.upto, a.down, func(p treeItem) bool { return f(Candidate{ID: p.id, Ordered: true, Rank: p.at}) })
 	case narrow != nil:
-		t.columns[narrow.column].between(narrow.from, narrow.upto, false, func(p place) bool { return f(Candidate{ID: p.id}) })
-	case t.columns[a.all] != nil && (len(a.bounds) == 0 || !t.building): // else there is soon something better
-		t.columns[a.all].between(math.MinInt64, math.MaxInt64, false, func(p place) bool { return f(Candidate{ID: p.id}) })
+		t.columns[narrow.column].between(narrow.from, narrow.upto, false, func(p treeItem) bool { return f(Candidate{ID: p.id}) })
+	case t.columns[a.all] != nil && (len(a.bounds) == 0 || !t.building): // no full scan while a better index is being built
+		t.columns[a.all].between(math.MinInt64, math.MaxInt64, false, func(p treeItem) bool { return f(Candidate{ID: p.id}) })
 	default:
 		return false
 	}
 	return true
 }
 
-// narrow returns a span of times, of another column than the order, that does not
-// hold many conversations; any if there is no order.
-func (a *asked) narrow(t *table) *span {
+// narrow returns an indexed time range that is not on the sort column, and that holds fewer than manyCandidates
+// conversations. If the sort column has no index, a range of any size qualifies.
+func (a *visitPlan) narrow(t *table) *timeRange {
 	for i := range a.ranges {
 		s := &a.ranges[i]
 		c := t.columns[s.column]
@@ -135,18 +134,18 @@ func (a *asked) narrow(t *table) *span {
 			continue
 		}
 		n := 0
-		c.between(s.from, s.upto, false, func(place) bool {
+		c.between(s.from, s.upto, false, func(treeItem) bool {
 			n++
-			return n < many
+			return n < manyCandidates
 		})
-		if n < many || t.columns[a.order] == nil {
+		if n < manyCandidates || t.columns[a.order] == nil {
 			return s
 		}
 	}
 	return nil
 }
 
-// visit calls f once with each conversation under some keys.
+// visit calls f once for each conversation that is indexed under any of the keys.
 func (c *column) visit(keys []where.Key, f func(Candidate) bool) {
 	var seen map[string]bool
 	if len(keys) > 1 {
@@ -157,7 +156,7 @@ func (c *column) visit(keys []where.Key, f func(Candidate) bool) {
 		if !more {
 			return
 		}
-		c.under(key, func(p place) bool {
+		c.under(key, func(p treeItem) bool {
 			if seen[p.id] {
 				return true
 			}
