@@ -25,7 +25,7 @@ func conversationEntries() map[state.EntryKind]translator {
 	return all
 }
 
-// membershipChanged queues a membership entry of the user's log. [client.applyMembership] pushes it later.
+// onMembership queues a membership entry of the user's log. [client.applyMembership] pushes it later.
 func onMembership(c *client, _ *tail.Batch, e *state.Entry) []outgoing {
 	c.queueMembership(e)
 	return nil
