@@ -18,25 +18,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// How long certificates are good for, when the caller does not say. They begin
-// an hour early, so that a node whose clock is behind accepts them.
+// Default certificate lifetimes. Certificates are backdated by an hour, so that a node with a slow clock accepts them.
 const (
 	caLife   = 10 * 365 * 24 * time.Hour
 	nodeLife = 90 * 24 * time.Hour
-	early    = time.Hour
+	backdate = time.Hour
 )
 
-// A certificate opens connections between nodes only with one of these roles.
+// A certificate needs one of these roles for connections between nodes.
 const (
 	RoleNode = "node"      // a storage node
-	RoleEdge = "edge-node" // an edge node, which others trust less
+	RoleEdge = "edge-node" // an edge node, which has fewer privileges
 )
 
-// ErrIdentity is the cause when a certificate is good and is not for this: of
-// another cluster, of another node, or without the role.
+// ErrIdentity means that a certificate has the wrong identity: it belongs to another cluster or node, or lacks the
+// required role.
 var ErrIdentity = errors.New("transport: certificate is not for this")
 
-// Identity is who a certificate says the other side is.
+// Identity is the cluster, node and roles that a certificate names.
 //
 // In the certificate's subject, CN is the node, O the cluster, and each OU a
 // role.
@@ -51,7 +50,7 @@ func (id Identity) IsEdge() bool {
 	return slices.Contains(id.Roles, RoleEdge) && !slices.Contains(id.Roles, RoleNode)
 }
 
-// identityOf reads the identity out of a certificate that was verified.
+// identityOf extracts the identity from a certificate's subject. It does not verify the certificate.
 func identityOf(cert *x509.Certificate) (Identity, error) {
 	subject := cert.Subject
 	if len(subject.Organization) != 1 || wire.ValidID(subject.CommonName) != nil {
@@ -64,16 +63,15 @@ func identityOf(cert *x509.Certificate) (Identity, error) {
 	}, nil
 }
 
-// CA is the cluster's own certificate authority. It issues the certificates of
-// nodes and those that clients see, all with P-256 keys, which every client
-// can verify.
+// CA is the cluster's own certificate authority. It issues node certificates and client-facing server certificates. All
+// use P-256 keys, which every client supports.
 type CA struct {
 	cluster string
 	wall    clock.Wall
 	pair    *KeyPair
 }
 
-// NewCA makes an authority for the cluster with that id, good for ten years.
+// NewCA creates a CA for the given cluster id, valid for ten years.
 func NewCA(cluster string, wall clock.Wall) (*CA, error) {
 	if err := wire.ValidID(cluster); err != nil {
 		return nil, fmt.Errorf("create a CA: cluster id %w", err)
@@ -93,7 +91,7 @@ func NewCA(cluster string, wall clock.Wall) (*CA, error) {
 	return &CA{cluster: cluster, wall: wall, pair: pair}, nil
 }
 
-// OpenCA returns the authority whose key pair was stored.
+// OpenCA returns the CA for a stored key pair.
 func OpenCA(pair *KeyPair, wall clock.Wall) (*CA, error) {
 	if !pair.Leaf.IsCA || len(pair.Leaf.Subject.Organization) != 1 {
 		return nil, fmt.Errorf("%w: not a CA certificate", ErrIdentity)
@@ -101,16 +99,16 @@ func OpenCA(pair *KeyPair, wall clock.Wall) (*CA, error) {
 	return &CA{cluster: pair.Leaf.Subject.Organization[0], wall: wall, pair: pair}, nil
 }
 
-// Cluster returns the id of the cluster the authority is for.
+// Cluster returns the id of the CA's cluster.
 func (ca *CA) Cluster() string { return ca.cluster }
 
-// Pair returns the authority's own certificate and key, to store them.
+// Pair returns the CA's own certificate and key, for storage.
 func (ca *CA) Pair() *KeyPair { return ca.pair }
 
-// Pool returns what verifies the certificates of this authority.
+// Pool returns a certificate pool that trusts only this CA.
 func (ca *CA) Pool() *x509.CertPool { return PoolOf(ca.pair.Leaf) }
 
-// PoolOf returns what verifies the certificates of these authorities.
+// PoolOf returns a certificate pool with the given certificates.
 func PoolOf(certs ...*x509.Certificate) *x509.CertPool {
 	pool := x509.NewCertPool()
 	for _, c := range certs {
@@ -119,8 +117,8 @@ func PoolOf(certs ...*x509.Certificate) *x509.CertPool {
 	return pool
 }
 
-// IssueNode makes the certificate a node shows to other nodes. The role
-// RoleNode is always among the roles. A life of 0 is 90 days.
+// IssueNode issues the certificate that a node presents to other nodes. It always includes RoleNode in the roles. A
+// life of 0 means 90 days.
 func (ca *CA) IssueNode(id wire.NodeID, roles []string, life time.Duration) (*KeyPair, error) {
 	if !slices.Contains(roles, RoleNode) {
 		roles = append([]string{RoleNode}, roles...)
@@ -146,9 +144,8 @@ func (ca *CA) issuePeer(id wire.NodeID, roles []string, life time.Duration) (*Ke
 	}, life)
 }
 
-// IssueServer makes the certificate that clients see, on QUIC and HTTPS, good
-// for the host names and IP addresses. It has no role, so it opens nothing
-// between nodes. A life of 0 is 90 days.
+// IssueServer issues a client-facing certificate for QUIC and HTTPS, valid for the given host names and IP addresses.
+// It has no role, so it cannot authenticate a node. A life of 0 means 90 days.
 func (ca *CA) IssueServer(hosts []string, life time.Duration) (*KeyPair, error) {
 	if len(hosts) == 0 {
 		return nil, errors.New("issue a server's certificate: no host names")
@@ -181,8 +178,7 @@ func (ca *CA) issueLeaf(template *x509.Certificate, life time.Duration) (*KeyPai
 	return pair, nil
 }
 
-// issue makes a key and the certificate for it; one without a parent signs
-// itself.
+// issue generates a key and its certificate. If parent is nil, the certificate is self-signed.
 func issue(template *x509.Certificate, parent *KeyPair, wall clock.Wall) (*KeyPair, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -192,7 +188,7 @@ func issue(template *x509.Certificate, parent *KeyPair, wall clock.Wall) (*KeyPa
 	if err != nil {
 		return nil, fmt.Errorf("make a serial number: %w", err)
 	}
-	template.NotBefore = wall().Add(-early)
+	template.NotBefore = wall().Add(-backdate)
 	signer, signed := crypto.Signer(key), template
 	if parent != nil {
 		signer, signed = parent.Key, parent.Leaf

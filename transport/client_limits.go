@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Proxies recognises the addresses that stand for many clients.
+// Proxies identifies proxy addresses, which many clients share.
 type Proxies interface {
 	IsProxy(remote string) bool
 }
@@ -18,41 +18,37 @@ type EdgeOptions struct {
 	// MaxConns bounds all connections. More are refused. Default 100,000.
 	MaxConns int
 
-	// MaxPending bounds the connections that have not signed in, handshakes
-	// included. More are refused; above half of it, QUIC clients must prove
-	// their address first. Default 4,096.
+	// MaxPending bounds the connections that have not signed in, including handshakes. More are refused. Above half of
+	// this limit, QUIC clients must pass address validation first. Default 4,096.
 	MaxPending int
 
-	// MaxPendingPerPrefix bounds those of one IPv4 address or IPv6 /64. More
-	// are refused. Default 200.
+	// MaxPendingPerPrefix bounds the pending connections from one IPv4 address or IPv6 /64. More are refused. Default
+	// 200.
 	MaxPendingPerPrefix int
 
 	// Proxies are exempt from MaxPendingPerPrefix. Default: none.
 	Proxies Proxies
 
-	// SignInTimeout bounds the time from the first byte to SignedIn. Reads fail
-	// with a deadline after it. Default 10s.
+	// SignInTimeout bounds the time from the first byte to SignedIn. After it, reads fail with a deadline error.
+	// Default 10s.
 	SignInTimeout time.Duration
 
-	// HelloBytes bounds a frame, and SignInBytes all frames together, of who
-	// has not signed in; beyond it, reads fail with ErrFrameTooLarge. Default
-	// wire.MaxHelloBytes and 16 KiB.
+	// HelloBytes bounds each frame before sign-in, and SignInBytes bounds their total size. Beyond either, reads fail
+	// with ErrFrameTooLarge. The defaults are wire.MaxHelloBytes and 16 KiB.
 	HelloBytes, SignInBytes int
 
-	// FrameBytes bounds a frame of who has signed in. Default
-	// wire.MaxFrameBytes.
+	// FrameBytes bounds each frame after sign-in. Default wire.MaxFrameBytes.
 	FrameBytes int
 
-	// HandshakeRate is how many QUIC handshakes a second are begun with
-	// addresses that were not proved. Beyond it clients are sent a Retry first.
-	// Default 500 for each processor.
+	// HandshakeRate is how many QUIC handshakes per second may start from unvalidated addresses. Beyond it, clients are
+	// sent a Retry first. Default 500 per processor.
 	HandshakeRate int
 
 	// WebTransport serves browsers on the port of ListenQUIC. Default: they are
 	// refused in the handshake.
 	WebTransport WebTransportServer
 
-	// Logger takes the edge's log. Default: nothing is logged.
+	// Logger receives the edge's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 

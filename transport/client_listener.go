@@ -13,93 +13,89 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// ClientConn is a connection from a client. Until SignedIn it accepts frames of
-// up to EdgeOptions.HelloBytes and no read deadline later than its sign-in may
-// take, so that a stranger costs little.
+// ClientConn is a connection from a client. Until SignedIn is called, frames are limited to EdgeOptions.HelloBytes, and
+// the read deadline cannot exceed the sign-in timeout. This bounds the cost of an unauthenticated client.
 type ClientConn interface {
 	Conn
 
-	// SignedIn says that the client has proved who it is: the deadlines are
-	// cleared, the limits become those of a session, and the place among the
-	// strangers is free again. The reading goroutine calls it.
+	// SignedIn marks the client as authenticated. It clears the deadlines, raises the frame limit to
+	// EdgeOptions.FrameBytes, and releases the connection's pending slot. Call it from the reading goroutine.
 	SignedIn()
 
-	// Kind returns what carries the connection, "quic", "webtransport",
-	// "websocket" or "memory", for logs and metrics.
+	// Kind returns the transport's name for logs and metrics: "quic", "webtransport", "websocket" or "memory".
 	Kind() string
 
-	// Continue has the connection served on by f, in a fresh goroutine, once
-	// serve, which calls it, has returned. A goroutine that has worked hard
-	// keeps a large stack, also when it only waits from then on.
+	// Continue keeps the connection open after the serving function returns, and runs f in a new goroutine to serve it.
+	// Only the serving function may call it. Use it to drop a stack that has grown large, which an idle goroutine would
+	// otherwise keep.
 	Continue(f func())
 }
 
-// Edge is the door for clients: whatever carries a connection, it counts it,
-// bounds what it may cost before the sign-in, and hands it to one function.
+// Edge accepts client connections on all transports. It counts them, limits their resource use before sign-in, and
+// passes each to one serve function.
 type Edge struct {
-	serve   func(ClientConn)
-	opts    EdgeOptions
-	gate    *gate
-	web     *gate // of HTTP connections that have not become WebSockets
-	rate    *rate.Limiter
-	stats   edgeStats
-	running sync.WaitGroup
-	mu      struct {
+	serve       func(ClientConn)
+	opts        EdgeOptions
+	pending     *pendingLimit
+	pendingHTTP *pendingLimit // limits HTTP connections that have not upgraded to WebSocket
+	rate        *rate.Limiter
+	stats       edgeStats
+	running     sync.WaitGroup
+	mu          struct {
 		sync.Mutex
-		closed bool
-		conns  map[uint64]traveller // by number
-		number uint64               // of the last one
-		stops  []func()             // each makes a listener accept no more
-		ends   []func()             // each frees what a listener's connections needed
+		closed   bool
+		conns    map[uint64]goAwayCloser // by number
+		number   uint64                  // the last number assigned
+		stops    []func()                // each stops a listener from accepting
+		cleanups []func()                // each frees a listener's resources, after all connections have ended
 	}
 }
 
-// traveller is a connection that can be told to go elsewhere, which closes it.
-type traveller interface{ goAway() }
+// goAwayCloser is a connection that can be closed with a "going away" status, so that the client reconnects elsewhere.
+type goAwayCloser interface{ goAway() }
 
 type edgeStats struct {
 	accepted, refused, retries atomic.Int64
 }
 
-// EdgeMetrics counts what an Edge did and has.
+// EdgeMetrics holds an Edge's counters and gauges.
 type EdgeMetrics struct {
 	Accepted int64 // connections handed to serve
-	Refused  int64 // connections over a limit
-	Retries  int64 // QUIC handshakes that had to prove their address
-	Open     int   // connections now
-	Pending  int   // of them, and of handshakes, those not signed in
+	Refused  int64 // connections refused by a limit
+	Retries  int64 // QUIC handshakes that were sent a Retry for address validation
+	Open     int   // currently open connections
+	Pending  int   // connections and handshakes that have not signed in
 }
 
-// NewEdge returns an edge without listeners. serve is called in a goroutine of
-// its own for each connection, and reads it; when it returns, the connection
-// is closed.
+// NewEdge returns an edge without listeners. It calls serve in a separate goroutine for each connection. When serve
+// returns, the connection is closed, unless serve called [ClientConn.Continue].
 func NewEdge(serve func(ClientConn), opts EdgeOptions) *Edge {
 	opts = opts.withDefaults()
 	e := &Edge{
 		serve: serve, opts: opts,
-		gate: newGate(opts.MaxPending, opts.MaxPendingPerPrefix),
-		web:  newGate(opts.MaxPending, opts.MaxPendingPerPrefix),
-		rate: rate.NewLimiter(rate.Limit(opts.HandshakeRate), opts.HandshakeRate),
+		pending:     newPendingLimit(opts.MaxPending, opts.MaxPendingPerPrefix),
+		pendingHTTP: newPendingLimit(opts.MaxPending, opts.MaxPendingPerPrefix),
+		rate:        rate.NewLimiter(rate.Limit(opts.HandshakeRate), opts.HandshakeRate),
 	}
-	e.gate.proxies, e.web.proxies = opts.Proxies, opts.Proxies
-	e.mu.conns = make(map[uint64]traveller)
+	e.pending.proxies, e.pendingHTTP.proxies = opts.Proxies, opts.Proxies
+	e.mu.conns = make(map[uint64]goAwayCloser)
 	return e
 }
 
-// Metrics returns the present numbers.
+// Metrics returns the current metrics.
 func (e *Edge) Metrics() EdgeMetrics {
 	e.mu.Lock()
 	open := len(e.mu.conns)
 	e.mu.Unlock()
 	return EdgeMetrics{
 		Accepted: e.stats.accepted.Load(), Refused: e.stats.refused.Load(), Retries: e.stats.retries.Load(),
-		Open: open, Pending: e.gate.pending(),
+		Open: open, Pending: e.pending.count(),
 	}
 }
 
-// enter takes a place for a stranger.
-func (e *Edge) enter(remote string) (*ticket, error) {
-	t, err := e.gate.enter(remote)
+// acquireSlot reserves a pending slot for a new connection, and counts and logs a refusal.
+func (e *Edge) acquireSlot(remote string) (*pendingSlot, error) {
+	t, err := e.pending.acquire(remote)
 	if err != nil {
 		e.stats.refused.Add(1)
 		e.opts.Logger.Debug("client refused", "remote", remote, "error", err)
@@ -108,44 +104,44 @@ func (e *Edge) enter(remote string) (*ticket, error) {
 }
 
 // run serves one connection on this goroutine, which the edge waits for.
-func (e *Edge) run(base Conn, kind string, t *ticket) {
-	conn := &clientConn{Conn: base, kind: kind, edge: e, ticket: t, until: time.Now().Add(e.opts.SignInTimeout)}
+func (e *Edge) run(base Conn, kind string, t *pendingSlot) {
+	conn := &clientConn{Conn: base, kind: kind, edge: e, slot: t, signInDeadline: time.Now().Add(e.opts.SignInTimeout)}
 	number, err := e.add(conn)
 	if err != nil {
 		e.stats.refused.Add(1)
-		_ = base.Close(closeOf(err), "")
-		t.leave()
+		_ = base.Close(refusalCode(err), "")
+		t.release()
 		return
 	}
 	conn.number = number
 	e.stats.accepted.Add(1)
 	base.SetReadLimit(e.opts.HelloBytes)
-	_ = base.SetReadDeadline(conn.until)
-	_ = base.SetWriteDeadline(conn.until)
+	_ = base.SetReadDeadline(conn.signInDeadline)
+	_ = base.SetWriteDeadline(conn.signInDeadline)
 	e.serve(conn)
-	e.proceed(conn)
+	e.continueOrClose(conn)
 }
 
-// proceed begins what was left to a fresh goroutine, which the edge waits for
-// too, or closes the connection when there is nothing.
-func (e *Edge) proceed(conn *clientConn) {
+// continueOrClose runs the function passed to Continue in a new goroutine, which [Edge.Close] waits for. If there is no
+// such function, it closes the connection.
+func (e *Edge) continueOrClose(conn *clientConn) {
 	if next := conn.next; next != nil {
 		conn.next = nil
 		e.running.Go(func() {
 			next()
-			e.proceed(conn)
+			e.continueOrClose(conn)
 		})
 		return
 	}
 	_ = conn.Close(CloseNormal, "")
 	e.remove(conn.number)
-	if conn.ticket != nil {
-		conn.ticket.leave()
+	if conn.slot != nil {
+		conn.slot.release()
 	}
 }
 
-// add notes a connection, and returns its number.
-func (e *Edge) add(conn traveller) (uint64, error) {
+// add registers a connection and returns its number.
+func (e *Edge) add(conn goAwayCloser) (uint64, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	switch {
@@ -159,8 +155,8 @@ func (e *Edge) add(conn traveller) (uint64, error) {
 	return e.mu.number, nil
 }
 
-// closeOf says why an edge does not take a connection.
-func closeOf(err error) CloseCode {
+// refusalCode returns the close code for an error from [Edge.add].
+func refusalCode(err error) CloseCode {
 	if errors.Is(err, ErrClosed) {
 		return CloseGoingAway
 	}
@@ -173,8 +169,7 @@ func (e *Edge) remove(number uint64) {
 	delete(e.mu.conns, number)
 }
 
-// start runs work in a goroutine that Close waits for. It is ErrClosed after
-// Close.
+// start runs work in a goroutine that Close waits for. It returns ErrClosed after Close.
 func (e *Edge) start(work func()) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -185,10 +180,9 @@ func (e *Edge) start(work func()) error {
 	return nil
 }
 
-// listen runs a listener's loop in a goroutine, with a context that ends when
-// it is to accept no more. end, which may be nil, runs when the last connection
-// is gone.
-func (e *Edge) listen(loop func(context.Context), end func()) error {
+// listen runs a listener's accept loop in a goroutine. Close cancels the loop's context. If cleanup is not nil, Close
+// calls it after the last connection has ended.
+func (e *Edge) listen(loop func(context.Context), cleanup func()) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.mu.closed {
@@ -196,15 +190,14 @@ func (e *Edge) listen(loop func(context.Context), end func()) error {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	e.mu.stops = append(e.mu.stops, cancel)
-	if end != nil {
-		e.mu.ends = append(e.mu.ends, end)
+	if cleanup != nil {
+		e.mu.cleanups = append(e.mu.cleanups, cleanup)
 	}
 	e.running.Go(func() { loop(ctx) })
 	return nil
 }
 
-// Serve accepts connections of a listener in memory until one of the two is
-// closed.
+// Serve accepts connections from an in-memory listener in the background, until the listener or the edge is closed.
 func (e *Edge) Serve(l NodeListener) error {
 	return e.listen(func(ctx context.Context) {
 		for {
@@ -212,25 +205,25 @@ func (e *Edge) Serve(l NodeListener) error {
 			if err != nil {
 				return
 			}
-			t, err := e.enter(conn.RemoteAddr())
+			t, err := e.acquireSlot(conn.RemoteAddr())
 			if err != nil {
 				_ = conn.Close(CloseOverloaded, "too many connections")
 				continue
 			}
 			if e.start(func() { e.run(conn, "memory", t) }) != nil {
-				t.leave()
+				t.release()
 				_ = conn.Close(CloseGoingAway, "")
 			}
 		}
 	}, nil)
 }
 
-// Close stops the listeners, closes all connections, telling the clients to go
-// elsewhere, and waits until serve has returned for each.
+// Close stops the listeners, closes all connections with a "going away" status, and waits until serve has returned for
+// each.
 func (e *Edge) Close() error {
 	e.mu.Lock()
-	conns, stops, ends := slices.Collect(maps.Values(e.mu.conns)), e.mu.stops, e.mu.ends
-	e.mu.closed, e.mu.stops, e.mu.ends = true, nil, nil
+	conns, stops, cleanups := slices.Collect(maps.Values(e.mu.conns)), e.mu.stops, e.mu.cleanups
+	e.mu.closed, e.mu.stops, e.mu.cleanups = true, nil, nil
 	e.mu.Unlock()
 
 	for _, stop := range stops {
@@ -242,8 +235,8 @@ func (e *Edge) Close() error {
 	}
 	closing.Wait()
 	e.running.Wait()
-	for _, end := range ends {
-		end()
+	for _, cleanup := range cleanups {
+		cleanup()
 	}
 	return nil
 }
@@ -251,14 +244,14 @@ func (e *Edge) Close() error {
 // clientConn is a Conn under the limits of an Edge.
 type clientConn struct {
 	Conn
-	kind     string
-	edge     *Edge
-	number   uint64
-	ticket   *ticket   // nil after the sign-in; the serving goroutine's own
-	until    time.Time // when the sign-in is late
-	spent    int       // bytes read before the sign-in
-	next     func()    // what serves it on; the serving goroutine's own
-	signedIn atomic.Bool
+	kind           string
+	edge           *Edge
+	number         uint64
+	slot           *pendingSlot // nil after sign-in; owned by the serving goroutine
+	signInDeadline time.Time    // the sign-in deadline
+	spent          int          // bytes read before the sign-in
+	next           func()       // set by Continue; owned by the serving goroutine
+	signedIn       atomic.Bool
 }
 
 func (c *clientConn) goAway() { _ = c.Close(CloseGoingAway, "the node stops") }
@@ -280,8 +273,8 @@ func (c *clientConn) ReadFrame() ([]byte, error) {
 }
 
 func (c *clientConn) SetReadDeadline(t time.Time) error {
-	if !c.signedIn.Load() && (t.IsZero() || t.After(c.until)) {
-		t = c.until
+	if !c.signedIn.Load() && (t.IsZero() || t.After(c.signInDeadline)) {
+		t = c.signInDeadline
 	}
 	return c.Conn.SetReadDeadline(t)
 }
@@ -296,8 +289,8 @@ func (c *clientConn) SignedIn() {
 	if c.signedIn.Swap(true) {
 		return
 	}
-	c.ticket.signIn()
-	c.ticket = nil // there may be many sessions, and none needs it any more
+	c.slot.signIn()
+	c.slot = nil // free its memory, since sessions are numerous and long-lived
 	c.Conn.SetReadLimit(c.edge.opts.FrameBytes)
 	_ = c.Conn.SetReadDeadline(time.Time{})
 	_ = c.SetWriteDeadline(time.Time{})

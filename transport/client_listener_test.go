@@ -523,9 +523,9 @@ func TestPrefixes(t *testing.T) {
 }
 
 func TestGate(t *testing.T) {
-	g := newGate(4, 2)
-	enter := func(remote string) *ticket {
-		tk, _ := g.enter(remote)
+	g := newPendingLimit(4, 2)
+	enter := func(remote string) *pendingSlot {
+		tk, _ := g.acquire(remote)
 		return tk
 	}
 	a := enter("192.0.2.1:1")
@@ -540,9 +540,9 @@ func TestGate(t *testing.T) {
 	if !g.busy() {
 		t.Error("a full gate is not busy")
 	}
-	a.leave()
-	a.leave() // counts once
-	if g.pending() != 3 || enter("192.0.2.1:4") == nil || enter("192.0.2.9:1") != nil {
-		t.Errorf("after one left: %d", g.pending())
+	a.release()
+	a.release() // counts once
+	if g.count() != 3 || enter("192.0.2.1:4") == nil || enter("192.0.2.9:1") != nil {
+		t.Errorf("after one left: %d", g.count())
 	}
 }

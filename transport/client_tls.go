@@ -6,10 +6,9 @@ import (
 	"errors"
 )
 
-// ServerTLS returns the TLS configuration of a listener for clients, for
-// QUIC and for HTTPS. current returns the certificate to show now, so that it
-// can be renewed without a restart. HTTPS goes down to TLS 1.2, for Android 9 and
-// older; QUIC has nothing below 1.3.
+// ServerTLS returns the TLS configuration for client-facing QUIC and HTTPS listeners. It calls current for each
+// handshake, so the certificate can be renewed without a restart. HTTPS allows TLS 1.2 for Android 9 and older. QUIC
+// always uses TLS 1.3.
 func ServerTLS(current func() *KeyPair) *tls.Config {
 	return &tls.Config{
 		MinVersion:                  tls.VersionTLS12,
@@ -24,8 +23,7 @@ func ServerTLS(current func() *KeyPair) *tls.Config {
 	}
 }
 
-// ClientTLS returns the TLS configuration of a client that trusts the pool;
-// nil is the system's.
+// ClientTLS returns the TLS configuration of a client that trusts pool. A nil pool means the system's roots.
 func ClientTLS(pool *x509.CertPool) *tls.Config {
 	return &tls.Config{MinVersion: tls.VersionTLS13, RootCAs: pool}
 }

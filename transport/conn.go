@@ -13,41 +13,38 @@ import (
 // reads and one writes; everything but ReadFrame and WriteFrames may be called
 // from any goroutine at any time.
 type Conn interface {
-	// ReadFrame returns the next frame, of at least one byte. It is valid until
-	// the next call. After an error, a passed deadline included, the connection
-	// can not be read any more.
+	// ReadFrame returns the next frame, which has at least one byte and is valid until the next call. After any error,
+	// including a timeout, the connection cannot be read again.
 	//
-	// The error is a [*CloseError] when the other side closed and said why,
-	// [ErrClosed] after a Close on this side, [ErrFrameTooLarge] or
-	// [ErrMalformed] when the other side breaks the rules, an error that is
-	// os.ErrDeadlineExceeded after the deadline, and something else when the
-	// connection is lost.
+	// The error is one of these:
+	//
+	//   - a [*CloseError] if the peer closed the connection with a code;
+	//   - [ErrClosed] after a local Close;
+	//   - [ErrFrameTooLarge] or [ErrMalformed] if the peer violated the protocol;
+	//   - an error that matches os.ErrDeadlineExceeded after the deadline;
+	//   - any other error if the connection was lost.
 	ReadFrame() ([]byte, error)
 
-	// WriteFrames sends the frames, in order, in one write. It waits while the
-	// other side does not read, until the write deadline. The frames are not
-	// kept after it returns. After an error some of them may have been sent,
-	// and the connection can not be written any more.
+	// WriteFrames sends the frames, in order, in one write. If the peer is not reading, it blocks until the write
+	// deadline. It does not retain the frames. After an error, some frames may have been sent, and the connection
+	// cannot be written again.
 	WriteFrames(frames [][]byte) error
 
-	// SetReadDeadline bounds the present and later ReadFrames. The zero time
-	// is no bound.
+	// SetReadDeadline sets the deadline for current and future ReadFrame calls. The zero time means no deadline.
 	SetReadDeadline(t time.Time) error
 
-	// SetWriteDeadline bounds later WriteFrames, and where the transport can do
-	// it the present one. The zero time is no bound.
+	// SetWriteDeadline sets the deadline for future WriteFrames calls, and for the current one if the transport
+	// supports that. The zero time means no deadline.
 	SetWriteDeadline(t time.Time) error
 
-	// SetReadLimit sets the largest frame that ReadFrame accepts, in bytes. It
-	// holds from the next frame on.
+	// SetReadLimit sets the largest frame that ReadFrame accepts, in bytes. It applies from the next frame on.
 	SetReadLimit(bytes int)
 
-	// RemoteAddr returns where the other side is, for people and for limits.
+	// RemoteAddr returns the peer's address, for logs and per-address limits.
 	RemoteAddr() string
 
-	// Close sends what was written, tells the other side why, and ends the
-	// connection; reads and writes that wait return. It takes at most
-	// CloseLinger. Only the first call does anything.
+	// Close flushes pending writes, sends the code and reason to the peer, and closes the connection. Blocked reads and
+	// writes return. It takes at most CloseLinger. Only the first call has an effect.
 	Close(code CloseCode, reason string) error
 }
 
@@ -55,15 +52,13 @@ type Conn interface {
 type NodeConn interface {
 	Conn
 
-	// Peer returns the id of the node on the other side, as its certificate
-	// has it.
+	// Peer returns the node id from the peer's certificate.
 	Peer() wire.NodeID
 }
 
 // NodeListener accepts the connections of other nodes.
 type NodeListener interface {
-	// Accept waits for the next connection whose other side has proved which
-	// node it is. It returns ErrClosed after Close.
+	// Accept waits for the next connection from an authenticated node. It returns ErrClosed after Close.
 	Accept(ctx context.Context) (NodeConn, error)
 
 	// Addr returns the address that others dial.
@@ -73,8 +68,7 @@ type NodeListener interface {
 	Close() error
 }
 
-// CloseLinger is how long a Close waits, at most, for the other side to take
-// what was sent to it.
+// CloseLinger is the longest that Close waits for the peer to read the remaining data.
 const CloseLinger = time.Second
 
 // DefaultReadLimit is the largest frame a Conn accepts until SetReadLimit is
@@ -90,38 +84,34 @@ var ErrClosed = errors.New("transport: connection closed")
 // ErrFrameTooLarge is the cause when a frame is larger than the read limit.
 var ErrFrameTooLarge = errors.New("transport: frame too large")
 
-// ErrMalformed is the cause when what came is not a frame.
+// ErrMalformed is the cause when the received bytes are not a valid frame.
 var ErrMalformed = errors.New("transport: malformed frame")
 
-// ErrLost is the cause when a connection ended and the other side did not say
-// why.
+// ErrLost is the cause when a connection ended without a close code from the peer.
 var ErrLost = errors.New("transport: connection lost")
 
-// ErrRefused is the cause when nobody listens at an address, or somebody does
-// and wants no more connections.
+// ErrRefused is the cause when nothing listens at an address, or the listener is at its connection limit.
 var ErrRefused = errors.New("transport: connection refused")
 
-// CloseCode is the class of a close. What to do next depends on the code
-// alone; the reason is for people.
+// CloseCode classifies why a connection was closed. Programs act on the code alone; the reason text is only for humans.
 //
-// Codes are part of the protocol: add at the end, never renumber. On QUIC it is
-// the application's error code; on WebSocket it is the standard status where
-// there is one, and else 4000 + code.
+// Codes are part of the protocol: add at the end, never renumber. QUIC sends the code as its application error code.
+// WebSocket sends the matching standard status if there is one, and otherwise 4000 + code.
 type CloseCode uint16
 
-// The codes, each with what the other side should make of it.
+// The close codes, each with the action that the peer should take.
 const (
 	CloseNormal          CloseCode = iota // done; nothing is wrong
-	CloseInternal                         // our bug or our disk: connect again, later
-	CloseGoingAway                        // the node stops: connect to another
-	CloseProtocol                         // what came is not our protocol: a bug of the other side
-	CloseTooLarge                         // a frame was larger than allowed now
-	CloseTimeout                          // nothing came in time: the sign-in or the heartbeat is late
-	CloseUnauthenticated                  // the sign-in was refused: connect again with another token
-	CloseOverloaded                       // too many connections: connect again, later or elsewhere
-	CloseSlow                             // too much waited to be read: connect again and resume
-	CloseReplaced                         // another session took this one's place: do not connect again by itself
-	closeEnd                              // below it are all codes
+	CloseInternal                         // a bug or a disk failure: reconnect later
+	CloseGoingAway                        // the node is shutting down: connect to another
+	CloseProtocol                         // the peer violated the protocol
+	CloseTooLarge                         // a frame exceeded the current limit
+	CloseTimeout                          // the sign-in or a heartbeat timed out
+	CloseUnauthenticated                  // the sign-in was refused: reconnect with another access token
+	CloseOverloaded                       // too many connections: reconnect later, or to another node
+	CloseSlow                             // the peer read too slowly: reconnect and resume
+	CloseReplaced                         // another session replaced this one: do not reconnect automatically
+	closeEnd                              // the number of codes
 )
 
 func (c CloseCode) String() string {
@@ -134,11 +124,10 @@ func (c CloseCode) String() string {
 	return fmt.Sprintf("close_%d", uint16(c))
 }
 
-// CloseError is what reads and writes return once the other side has closed
-// the connection and said why.
+// CloseError is returned by reads and writes after the peer has closed the connection with a code.
 type CloseError struct {
 	Code   CloseCode
-	Reason string // for people; never parsed
+	Reason string // human-readable; never parsed
 }
 
 func (e *CloseError) Error() string {
@@ -148,8 +137,7 @@ func (e *CloseError) Error() string {
 	return fmt.Sprintf("transport: closed by the other side (%s): %s", e.Code, e.Reason)
 }
 
-// CodeFor returns the code to close a connection with after ReadFrame returned
-// the error, so that the other side learns what it did wrong.
+// CodeFor returns the close code that reports a ReadFrame error to the peer.
 func CodeFor(err error) CloseCode {
 	var timeout interface{ Timeout() bool }
 	switch {

@@ -1,34 +1,28 @@
-// Package transport moves whole frames between two processes and knows nothing
-// of what they mean.
+// Package transport carries opaque frames between two processes.
 //
-// Everything above it speaks through [Conn]. Behind it stand:
+// Higher layers use only [Conn]. Its implementations are:
 //
-//   - for clients, QUIC (ALPN "quorate/1", the first bidirectional stream),
-//     WebTransport (ALPN "h3", see [WebTransportServer]) and WebSocket
-//     (subprotocol "quorate.v1"), all accepted by one [Edge], which
-//     bounds what somebody who has not signed in can make a node hold;
-//   - between nodes, TLS 1.3 over TCP in which both ends show a certificate of
-//     the cluster's own [CA];
-//   - for tests and the simulator, queues in memory ([Pipe], [Network]), which
-//     wait on channels and timers only, so that virtual time moves them.
+//   - For clients: QUIC (ALPN "quorate/1", on the first bidirectional stream), WebTransport (ALPN "h3", see
+//     [WebTransportServer]) and WebSocket (subprotocol "quorate.v1"). One [Edge] accepts all three, and limits the
+//     resources that unauthenticated clients can use.
+//   - Between nodes: mutual TLS 1.3 over TCP, with certificates from the cluster's own [CA].
+//   - For tests and the simulator: in-memory queues ([Pipe], [Network]). They block only on channels and timers, so
+//     they work in virtual time.
 //
-// QUIC between nodes was measured and costs more for each command; the room
-// transport/mux speaks only to [Conn], so the choice stays in node_conn.go.
+// Nodes use TCP because QUIC measured as more expensive per command. Package transport/mux depends only on [Conn], so
+// that choice is confined to node_conn.go.
 //
-// On every byte stream a frame is its length as a uvarint, then its bytes:
+// On every byte stream, a frame is its length as a uvarint, followed by its bytes:
 //
 //	| length, 1–5 | frame, length bytes |   a length of 0 is never a frame
 //
-// What always holds:
+// Invariants:
 //
-//   - A length is checked against the read limit before anything is allocated
-//     for it, and memory grows with the bytes that came, not with the bytes
-//     that were announced.
-//   - One call of WriteFrames is one write, however many frames it has (up to
-//     64 KiB; beyond, one for each 64 KiB).
-//   - Close tells the other side why, after what was written before it, and
-//     takes at most [CloseLinger].
-//   - A goroutine started here is waited for by the Close of what started it.
+//   - A length is checked against the read limit before anything is allocated for it. Buffers grow with the bytes
+//     received, not with the announced length.
+//   - One WriteFrames call is one write for each 64 KiB, regardless of the number of frames.
+//   - Close sends its code after all earlier writes, and takes at most [CloseLinger].
+//   - Each Close waits for the goroutines that its object started.
 //
 // # Costs
 //

@@ -11,55 +11,52 @@ import (
 )
 
 const (
-	// firstBuffer is how much a read asks for: a message of the largest size
-	// with its head. Buffers of this size are shared by all connections, and one
-	// that has nothing to read holds none.
-	firstBuffer = 8 << 10
+	// pooledBufferBytes is the size of the pooled read buffers. It fits the largest chat message plus its header. An
+	// idle connection returns its buffer to the pool.
+	pooledBufferBytes = 8 << 10
 
-	// nodeBuffer is what a connection between nodes, or a client's, may keep
-	// while it has nothing to read. There are few of them, and they read much.
-	nodeBuffer = 256 << 10
+	// retainedBufferBytes is the largest read buffer that an idle connection may keep, if it is between nodes or on the
+	// client's side. Such connections are few and carry a lot of traffic.
+	retainedBufferBytes = 256 << 10
 
-	// maxWrite bounds what one write takes from a batch; a larger frame goes
-	// alone.
+	// maxWrite bounds the size of one write. A larger frame is written by itself.
 	maxWrite = 64 << 10
 
-	// maxPrefix is the longest length that is accepted: 5 bytes hold 32 bits.
+	// maxPrefix is the maximum size of a length prefix: 5 bytes hold 32 bits.
 	maxPrefix = 5
 )
 
-// errBoundary is returned by a source where no frame may cross: the end of a
-// WebSocket message.
+// errBoundary is returned by a source at the end of a WebSocket message. A frame must not span this boundary.
 var errBoundary = errors.New("transport: end of message")
 
-// errEndRecord tells that a length of 0 was read where that is the last record.
+// errEndRecord reports a length of 0 on a transport where that starts the end record; see tlsConn.
 var errEndRecord = errors.New("transport: end record")
 
 // source is a stream of bytes that frames are read from.
 type source interface {
-	// ready waits until Read has something to say, and needs no memory for it.
+	// ready blocks until Read has data or an error. It needs no buffer.
 	ready() error
 	io.Reader
 }
 
-// frameReader cuts a source into frames. One goroutine uses it.
+// frameReader splits a source into frames. Only one goroutine may use it.
 //
-//	buf: | taken | waits, [r:w] | free |
+//	buf: | consumed | unread, [r:w] | free |
 type frameReader struct {
-	src   source
-	limit atomic.Int64 // of a frame, in bytes
-	ends  bool         // a length of 0 is no mistake: errEndRecord tells of it
-	hold  int          // a grown buffer up to this size is kept while there is nothing to read
-	buf   []byte
-	r, w  int
-	err   error  // the first; it stays
-	tail  []byte // what came behind the 0 of an end record
+	src            source
+	limit          atomic.Int64 // maximum frame size in bytes
+	allowEndRecord bool         // a length of 0 yields errEndRecord instead of ErrMalformed
+	keepBytes      int          // a grown buffer up to this size is kept while idle
+	buf            []byte
+	r, w           int
+	err            error  // the first error; sticky
+	tail           []byte // the buffered bytes after the 0 of an end record
 }
 
 // next returns the next frame, which is valid until the next call.
 func (f *frameReader) next() ([]byte, error) {
 	for f.err == nil {
-		need, frame, err := f.cut()
+		need, frame, err := f.parse()
 		if frame != nil {
 			return frame, nil
 		}
@@ -74,18 +71,18 @@ func (f *frameReader) next() ([]byte, error) {
 	return nil, f.err
 }
 
-// cut takes a frame out of the buffer, or says how many bytes, from r on, it
-// needs to know more.
-func (f *frameReader) cut() (need int, frame []byte, err error) {
-	waits := f.buf[f.r:f.w]
-	length, n := binary.Uvarint(waits)
+// parse removes and returns the next frame in the buffer. If the frame is incomplete, it returns how many bytes,
+// counted from r, it needs to continue.
+func (f *frameReader) parse() (need int, frame []byte, err error) {
+	unread := f.buf[f.r:f.w]
+	length, n := binary.Uvarint(unread)
 	switch {
-	case n < 0 || n > maxPrefix || n == 0 && len(waits) >= maxPrefix:
+	case n < 0 || n > maxPrefix || n == 0 && len(unread) >= maxPrefix:
 		return 0, nil, fmt.Errorf("%w: its length has more than %d bytes", ErrMalformed, maxPrefix)
 	case n == 0:
-		return len(waits) + 1, nil, nil
-	case length == 0 && f.ends:
-		f.tail = bytes.Clone(waits[n:])
+		return len(unread) + 1, nil, nil
+	case length == 0 && f.allowEndRecord:
+		f.tail = bytes.Clone(unread[n:])
 		return 0, nil, errEndRecord
 	case length == 0:
 		return 0, nil, fmt.Errorf("%w: empty", ErrMalformed)
@@ -94,16 +91,15 @@ func (f *frameReader) cut() (need int, frame []byte, err error) {
 		return 0, nil, fmt.Errorf("%w: %d bytes, expected at most %d", ErrFrameTooLarge, length, limit)
 	}
 	whole := n + int(length)
-	if whole > len(waits) {
+	if whole > len(unread) {
 		return whole, nil, nil
 	}
 	f.r += whole
-	return 0, waits[n:whole:whole], nil
+	return 0, unread[n:whole:whole], nil
 }
 
-// fill reads more into the buffer, which is to hold need bytes from r on in
-// the end. It grows with what came and not with what was announced: to twice
-// of what is there, at most.
+// fill reads once into the buffer, working toward need bytes from r on. The buffer grows only with the bytes received,
+// never with the announced length, and at most doubles at a time.
 func (f *frameReader) fill(need int) error {
 	if f.r == f.w {
 		f.release()
@@ -111,17 +107,17 @@ func (f *frameReader) fill(need int) error {
 			return err
 		}
 		if f.buf == nil {
-			f.buf = readBuffers.Get().(*[firstBuffer]byte)[:]
+			f.buf = readBuffers.Get().(*[pooledBufferBytes]byte)[:]
 		}
 	}
 	if f.r+need > len(f.buf) {
-		f.makeRoom(need)
+		f.compactOrGrow(need)
 	}
 	n, err := f.src.Read(f.buf[f.w:])
 	f.w += n
 	switch {
 	case n > 0:
-		return nil // an error comes again with the next read
+		return nil // the next read repeats any error
 	case errors.Is(err, errBoundary) && f.r == f.w:
 		return nil
 	case errors.Is(err, errBoundary):
@@ -132,8 +128,10 @@ func (f *frameReader) fill(need int) error {
 	return err
 }
 
-func (f *frameReader) makeRoom(need int) {
-	waits := f.w - f.r
+// compactOrGrow moves the unread bytes to the start of the buffer. It also grows the buffer if need exceeds it and it
+// is more than half full.
+func (f *frameReader) compactOrGrow(need int) {
+	unread := f.w - f.r
 	into := f.buf
 	if need > len(f.buf) && f.w-f.r > len(f.buf)/2 {
 		into = make([]byte, min(need, 2*len(f.buf)))
@@ -142,13 +140,13 @@ func (f *frameReader) makeRoom(need int) {
 	if len(into) != len(f.buf) {
 		putReadBuffer(f.buf)
 	}
-	f.buf, f.r, f.w = into, 0, waits
+	f.buf, f.r, f.w = into, 0, unread
 }
 
-// release gives the buffer back, unless it may be kept.
+// release returns the buffer to the pool, unless it has grown and is within keepBytes.
 func (f *frameReader) release() {
 	f.r, f.w = 0, 0
-	if f.err == nil && len(f.buf) > firstBuffer && len(f.buf) <= f.hold {
+	if f.err == nil && len(f.buf) > pooledBufferBytes && len(f.buf) <= f.keepBytes {
 		return
 	}
 	putReadBuffer(f.buf)
@@ -188,18 +186,18 @@ func writeBatch(frames [][]byte, write func([]byte) error) error {
 	return write(buf)
 }
 
-// Returning a buffer must not allocate. A goroutine that allocates during a garbage collection does
-// 64 KiB of marking in advance, and an idle connection's reader would never use that credit.
+// Putting a buffer back must not allocate. A goroutine that allocates during a garbage collection must first do 64 KiB
+// of mark assist work, which is wasted on a connection that is about to go idle.
 //
 //nolint:gochecknoglobals // shared by all connections of the process, which is their point
 var (
-	readBuffers  = sync.Pool{New: func() any { return new([firstBuffer]byte) }}
-	writeBuffers = sync.Pool{New: func() any { return new(make([]byte, 0, firstBuffer)) }}
+	readBuffers  = sync.Pool{New: func() any { return new([pooledBufferBytes]byte) }}
+	writeBuffers = sync.Pool{New: func() any { return new(make([]byte, 0, pooledBufferBytes)) }}
 )
 
-// putReadBuffer leaves a buffer that has grown to the collector.
+// putReadBuffer returns a buffer to the pool. A grown buffer is left to the garbage collector.
 func putReadBuffer(buf []byte) {
-	if len(buf) == firstBuffer {
-		readBuffers.Put((*[firstBuffer]byte)(buf))
+	if len(buf) == pooledBufferBytes {
+		readBuffers.Put((*[pooledBufferBytes]byte)(buf))
 	}
 }

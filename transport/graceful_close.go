@@ -9,29 +9,28 @@ import (
 	"time"
 )
 
-// ending is how a connection over a socket ends without losing what was sent
-// last: Close says why and shuts the sending half, then waits until the other
-// side has answered in kind. To close a socket with unread bytes in it would
-// make the kernel throw away what is under way in the other direction too.
+// closeState implements a graceful close that does not lose the last data sent. Close sends the close code, shuts down
+// the write side, and then reads until the peer has done the same. Closing a socket with unread bytes would make the
+// kernel discard the outgoing data too.
 //
-// Who waits reads the socket: the reader, if it is in a read, else Close.
-type ending struct {
-	closed atomic.Bool                // Close was called
-	over   atomic.Bool                // the socket has nothing more to read
-	told   atomic.Pointer[CloseError] // what the other side closed with
-	turn   turn                       // of who reads the socket
+// Only the holder of readLock reads the socket: the reader while it is in a read, and otherwise Close.
+type closeState struct {
+	closed    atomic.Bool                // Close was called
+	readDone  atomic.Bool                // the socket has nothing more to read
+	peerClose atomic.Pointer[CloseError] // the peer's close code and reason
+	readLock  timedMutex                 // held while reading the socket
 }
 
-// turn is a lock that can be waited for with a timeout. It has a channel only
-// while it is waited for: each connection has a turn, and few ever wait.
-type turn struct {
+// timedMutex is a mutex whose acquisition can time out. It allocates a channel only while a goroutine waits, because
+// every connection has one and contention is rare.
+type timedMutex struct {
 	mu    sync.Mutex
 	taken bool
-	freed chan struct{} // closed when the turn is given back; nil: nobody waits
+	freed chan struct{} // closed on unlock; nil if no goroutine is waiting
 }
 
-// try takes the turn if it is free.
-func (t *turn) try() bool {
+// tryLock acquires the lock if it is free.
+func (t *timedMutex) tryLock() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.taken {
@@ -41,9 +40,8 @@ func (t *turn) try() bool {
 	return true
 }
 
-// wait takes the turn once it is free, and tells whether it was before one of
-// the two channels said that it is too late.
-func (t *turn) wait(late <-chan time.Time, gone <-chan struct{}) bool {
+// lockOrTimeout waits for the lock. It returns false if timeout or cancel fires first.
+func (t *timedMutex) lockOrTimeout(timeout <-chan time.Time, cancel <-chan struct{}) bool {
 	for {
 		t.mu.Lock()
 		if !t.taken {
@@ -58,16 +56,15 @@ func (t *turn) wait(late <-chan time.Time, gone <-chan struct{}) bool {
 		t.mu.Unlock()
 		select {
 		case <-freed:
-		case <-gone:
+		case <-cancel:
 			return false
-		case <-late:
+		case <-timeout:
 			return false
 		}
 	}
 }
 
-// give gives the turn back.
-func (t *turn) give() {
+func (t *timedMutex) unlock() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.taken = false
@@ -77,27 +74,28 @@ func (t *turn) give() {
 	}
 }
 
-// read reads the socket on behalf of the reader.
-func (e *ending) read(p []byte, read func([]byte) (int, error)) (int, error) {
-	if !e.turn.try() {
-		return 0, ErrClosed // Close has the turn
+// read calls the given read function on behalf of the connection's reader, while holding readLock.
+func (e *closeState) read(p []byte, read func([]byte) (int, error)) (int, error) {
+	if !e.readLock.tryLock() {
+		return 0, ErrClosed // Close holds the lock
 	}
-	defer e.turn.give()
+	defer e.readLock.unlock()
 	if e.closed.Load() {
 		return 0, ErrClosed
 	}
 	n, err := read(p)
 	if err != nil && !errors.Is(err, errBoundary) && !errors.Is(err, ErrMalformed) {
-		e.over.Store(true)
+		e.readDone.Store(true)
 	}
 	return n, err
 }
 
-// drain reads the socket to its end, until the deadline that was set on it.
-func (e *ending) drain(until time.Time, read func([]byte) (int, error)) {
+// drain discards input until the socket ends or the deadline passes. The caller must have set the same deadline on the
+// socket. It never releases readLock.
+func (e *closeState) drain(until time.Time, read func([]byte) (int, error)) {
 	timer := time.NewTimer(time.Until(until))
 	defer timer.Stop()
-	if !e.turn.wait(timer.C, nil) || e.over.Load() {
+	if !e.readLock.lockOrTimeout(timer.C, nil) || e.readDone.Load() {
 		return
 	}
 	var scrap [512]byte
@@ -108,18 +106,18 @@ func (e *ending) drain(until time.Time, read func([]byte) (int, error)) {
 	}
 }
 
-// explain turns what a socket said into what a Conn's caller is to know.
-func (e *ending) explain(op string, err error) error {
+// connError converts a socket error to one of the errors that [Conn] documents.
+func (e *closeState) connError(op string, err error) error {
 	if err == nil {
 		return nil
 	}
-	var timeout interface{ Timeout() bool } // what As takes escapes: after the usual way out
-	told := e.told.Load()
+	var timeout interface{ Timeout() bool } // declared after the nil check, because errors.As makes it escape to the heap
+	closeErr := e.peerClose.Load()
 	switch {
 	case e.closed.Load():
 		return ErrClosed
-	case told != nil:
-		return told
+	case closeErr != nil:
+		return closeErr
 	case errors.Is(err, ErrMalformed), errors.Is(err, ErrFrameTooLarge):
 		return err
 	case errors.As(err, &timeout) && timeout.Timeout():

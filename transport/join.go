@@ -12,34 +12,34 @@ import (
 	"slices"
 )
 
-// joinProtocol is the ALPN name under which a machine without a certificate asks one question at the
-// port of nodes. It knows the cluster by the fingerprint of its authority, and sends nothing before
-// it has seen that.
+// joinProtocol is the ALPN name with which a machine without a certificate sends one join request to a node's peer
+// port. The machine authenticates the cluster by its CA fingerprint before it sends anything.
 const joinProtocol = "quorate-join/1"
 
-// Bounds of that question and of its answer.
-const maxJoinBytes, maxWelcomeBytes = 4 << 10, 1 << 20
+// Size limits of the join request and its response.
+const maxJoinRequestBytes, maxJoinResponseBytes = 4 << 10, 1 << 20
 
-// Fingerprint names an authority: it is the SHA-256 of its certificate.
+// Fingerprint identifies a CA. It is the SHA-256 of the CA's certificate.
 type Fingerprint [sha256.Size]byte
 
-// Fingerprint returns the authority's.
+// Fingerprint returns the CA's fingerprint.
 func (ca *CA) Fingerprint() Fingerprint { return sha256.Sum256(ca.pair.Leaf.Raw) }
 
-type reception struct {
-	authority *x509.Certificate
-	answer    JoinHandler
+// joinHandlers holds what a node needs to serve join requests.
+type joinHandlers struct {
+	ca        *x509.Certificate
+	withToken JoinHandler
 	secrets   map[*JoinSecret]JoinHandler
 }
 
-// Receive has the questions of those who want to join answered from now on.
-func (c *Credentials) Receive(ca *CA, answer func(ctx context.Context, remote string, question []byte) []byte) {
-	c.ReceiveWithSecrets(ca, answer, nil)
+// Receive starts passing join requests to handle.
+func (c *Credentials) Receive(ca *CA, handle func(ctx context.Context, remote string, question []byte) []byte) {
+	c.ReceiveWithSecrets(ca, handle, nil)
 }
 
-// configForJoin returns the TLS configuration for who wants to join, and nil for all others.
+// configForJoin returns the TLS configuration for a join request, or nil for any other connection.
 func (c *Credentials) configForJoin(hello *tls.ClientHelloInfo) (config *tls.Config, _ error) {
-	if r := c.reception.Load(); r != nil && slices.Equal(hello.SupportedProtos, []string{joinProtocol}) {
+	if r := c.joinHandlers.Load(); r != nil && slices.Equal(hello.SupportedProtos, []string{joinProtocol}) {
 		for secret := range r.secrets {
 			if secret.config.ServerName == hello.ServerName {
 				return secret.config, nil
@@ -48,32 +48,32 @@ func (c *Credentials) configForJoin(hello *tls.ClientHelloInfo) (config *tls.Con
 		own := c.pair.Load()
 		config = &tls.Config{
 			MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol}, SessionTicketsDisabled: true,
-			Certificates: []tls.Certificate{{Certificate: [][]byte{own.Leaf.Raw, r.authority.Raw}, PrivateKey: own.Key}},
+			Certificates: []tls.Certificate{{Certificate: [][]byte{own.Leaf.Raw, r.ca.Raw}, PrivateKey: own.Key}},
 		}
 	}
 	return config, nil
 }
 
-// serve answers the question and closes the connection.
+// serve handles one join request and closes the connection.
 func (h JoinHandler) serve(ctx context.Context, conn *tls.Conn) {
 	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.NetConn().Close() })()
-	if question, err := io.ReadAll(io.LimitReader(conn, maxJoinBytes)); err == nil {
-		_, _ = conn.Write(h(ctx, conn.RemoteAddr().String(), question)) // else it asks again
+	if request, err := io.ReadAll(io.LimitReader(conn, maxJoinRequestBytes)); err == nil {
+		_, _ = conn.Write(h(ctx, conn.RemoteAddr().String(), request)) // on failure, the client retries
 	}
 }
 
-// AskToJoin asks the node at an address, if it is of the authority with that fingerprint. Question
-// is told this machine's address on the way there.
-func AskToJoin(ctx context.Context, addr string, want Fingerprint, question func(local string) ([]byte, error)) ([]byte, error) {
-	return askToJoin(ctx, addr, &tls.Config{
+// AskToJoin sends a join request to the node at addr and returns the response. The node's CA must have the fingerprint
+// want. The request function builds the request from this machine's local address on the connection.
+func AskToJoin(ctx context.Context, addr string, want Fingerprint, request func(local string) ([]byte, error)) ([]byte, error) {
+	return sendJoinRequest(ctx, addr, &tls.Config{
 		MinVersion: tls.VersionTLS13, NextProtos: []string{joinProtocol},
 		InsecureSkipVerify: true,
 		VerifyConnection:   want.verify,
-	}, question)
+	}, request)
 }
 
-func askToJoin(ctx context.Context, addr string, config *tls.Config, question func(local string) ([]byte, error)) ([]byte, error) {
+func sendJoinRequest(ctx context.Context, addr string, config *tls.Config, request func(local string) ([]byte, error)) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*handshakeTimeout)
 	defer cancel()
 	dialer := tls.Dialer{Config: config}
@@ -85,26 +85,26 @@ func askToJoin(ctx context.Context, addr string, config *tls.Config, question fu
 	defer func() { _ = conn.Close() }()
 	defer context.AfterFunc(ctx, func() { _ = conn.NetConn().Close() })()
 	local, _, _ := net.SplitHostPort(conn.LocalAddr().String())
-	asked, err := question(local)
+	body, err := request(local)
 	if err != nil {
 		return nil, err
 	}
-	_, err = conn.Write(asked)
+	_, err = conn.Write(body)
 	if err = errors.Join(err, conn.CloseWrite()); err != nil {
 		return nil, fmt.Errorf("send the join request to %s: %w", addr, err)
 	}
-	return io.ReadAll(io.LimitReader(conn, maxWelcomeBytes))
+	return io.ReadAll(io.LimitReader(conn, maxJoinResponseBytes))
 }
 
 func (f Fingerprint) verify(state tls.ConnectionState) error {
-	shown := state.PeerCertificates
-	if len(shown) != 2 || sha256.Sum256(shown[1].Raw) != f {
+	chain := state.PeerCertificates
+	if len(chain) != 2 || sha256.Sum256(chain[1].Raw) != f {
 		return fmt.Errorf("%w: it is of another cluster than the token", ErrIdentity)
 	}
-	if id, _ := identityOf(shown[0]); id.IsEdge() { // it must not learn the token
+	if id, _ := identityOf(chain[0]); id.IsEdge() { // an edge must not see the join token
 		return fmt.Errorf("%w: it is an edge node", ErrIdentity)
 	}
-	// Only the certificates of nodes have this usage.
-	_, err := shown[0].Verify(x509.VerifyOptions{Roots: PoolOf(shown[1]), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
+	// Only node certificates have the client authentication usage.
+	_, err := chain[0].Verify(x509.VerifyOptions{Roots: PoolOf(chain[1]), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
 	return err
 }

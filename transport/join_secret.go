@@ -13,17 +13,17 @@ import (
 	"sync"
 )
 
-// JoinSecret authenticates both ends of a join request by a secret that they share. Each derives the
-// same key pair from it, and accepts only that key in mutual TLS 1.3. So the secret is never sent, and
-// a handshake cannot be relayed or replayed. The public key lets anyone test guesses: the secret must be random.
+// JoinSecret authenticates both ends of a join request with a shared secret. Each end derives the same key pair from
+// the secret, and accepts only that key in mutual TLS 1.3. The secret is never sent, and a handshake cannot be relayed
+// or replayed. The secret must be random, because the public key allows offline guessing.
 type JoinSecret struct {
-	config *tls.Config // of both sides; ServerName tells a node's secrets apart
+	config *tls.Config // used by both ends; ServerName selects among a node's secrets
 }
 
 // JoinHandler returns the response to the request of a machine that wants to join.
 type JoinHandler func(ctx context.Context, remote string, request []byte) []byte
 
-// NewJoinSecret returns the secret with which nodes join in a role. It is useless for any other role.
+// NewJoinSecret derives the JoinSecret for nodes of the given role. It is not valid for any other role.
 func NewJoinSecret(role, secret string) (*JoinSecret, error) {
 	seed, err := hkdf.Key(sha256.New, []byte(secret), nil, joinProtocol+" "+role, ed25519.SeedSize)
 	if err != nil {
@@ -50,9 +50,9 @@ func NewJoinSecret(role, secret string) (*JoinSecret, error) {
 	}}, nil
 }
 
-// Ask is [AskToJoin] at a node that has the same secret. No other is sent the request.
+// Ask is like [AskToJoin], but sends the request only if the node proves that it has the same secret.
 func (s *JoinSecret) Ask(ctx context.Context, addr string, request func(local string) ([]byte, error)) ([]byte, error) {
-	return askToJoin(ctx, addr, s.config, request)
+	return sendJoinRequest(ctx, addr, s.config, request)
 }
 
 // Serve handles the requests of [JoinSecret.Ask] on a machine that is not a node yet. It closes the
@@ -78,18 +78,18 @@ func (s *JoinSecret) Serve(ctx context.Context, l net.Listener, handle JoinHandl
 	}
 }
 
-// ReceiveWithSecrets is [Credentials.Receive], and also has the requests of those who know one of
-// the secrets passed to that secret's handler.
+// ReceiveWithSecrets is like [Credentials.Receive]. In addition, it passes a request that is authenticated by one of
+// the secrets to that secret's handler.
 func (c *Credentials) ReceiveWithSecrets(ca *CA, withToken JoinHandler, withSecret map[*JoinSecret]JoinHandler) {
-	c.reception.Store(&reception{ca.pair.Leaf, withToken, withSecret})
+	c.joinHandlers.Store(&joinHandlers{ca.pair.Leaf, withToken, withSecret})
 }
 
 // handler returns the handler for a connection whose handshake has succeeded.
-func (r *reception) handler(state tls.ConnectionState) JoinHandler {
+func (r *joinHandlers) handler(state tls.ConnectionState) JoinHandler {
 	for secret, handle := range r.secrets {
 		if secret.config.VerifyConnection(state) == nil {
 			return handle
 		}
 	}
-	return r.answer
+	return r.withToken
 }

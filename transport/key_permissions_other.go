@@ -4,5 +4,5 @@ package transport
 
 import "io/fs"
 
-// private tells that only its owner can read a file.
-func private(info fs.FileInfo) bool { return info.Mode().Perm()&0o077 == 0 }
+// isPrivate reports whether only the file's owner can access it.
+func isPrivate(info fs.FileInfo) bool { return info.Mode().Perm()&0o077 == 0 }

@@ -18,12 +18,11 @@ import (
 	"github.com/quorate/quorate/internal/bom"
 )
 
-// KeyPair is a certificate and the private key it is for.
+// KeyPair is a certificate and its private key.
 type KeyPair struct {
 	Leaf *x509.Certificate
-	// Chain is the certificates between the leaf and its authority, as the file has
-	// them. They are shown with the leaf, since the other side knows the authority
-	// alone. Our own authority makes none.
+	// Chain holds the intermediate certificates, in file order. They are sent with the leaf, because the peer has only
+	// the root CA. The cluster's own CA uses no intermediates.
 	Chain []*x509.Certificate
 	Key   crypto.Signer
 }
@@ -32,7 +31,7 @@ const (
 	pemCertificate = "CERTIFICATE"
 	pemKey         = "PRIVATE KEY"
 
-	// maxChain bounds the certificates of a file.
+	// maxChain is the maximum number of certificates in a file.
 	maxChain = 16
 )
 
@@ -63,9 +62,8 @@ func (p *KeyPair) MarshalPEM() ([]byte, error) {
 	return append(text, key...), nil
 }
 
-// ParseKeyPair reads a private key and its certificate, in PEM, with those
-// between it and its authority if there are any: what MarshalPEM wrote, or what
-// public authorities give, one file behind the other.
+// ParseKeyPair parses a PEM private key, its certificate and any intermediate certificates. It accepts the output of
+// MarshalPEM, or the concatenated files from a public CA.
 func ParseKeyPair(text []byte) (*KeyPair, error) {
 	blocks, err := readPEM(text)
 	if err != nil {
@@ -91,7 +89,7 @@ func ParseKeyPair(text []byte) (*KeyPair, error) {
 	return nil, errors.New("read a key pair: the key is not the certificate's")
 }
 
-// add reads a block. The leaf is among the chain until all is read.
+// add parses one PEM block. It appends every certificate to Chain; ParseKeyPair picks out the leaf afterwards.
 func (p *KeyPair) add(block *pem.Block) error {
 	switch {
 	case block.Type == pemCertificate && len(p.Chain) < maxChain:
@@ -106,14 +104,14 @@ func (p *KeyPair) add(block *pem.Block) error {
 			return fmt.Errorf("read a private key: %w", err)
 		}
 		p.Key = key
-	case block.Type == "EC PARAMETERS": // the key says them too
+	case block.Type == "EC PARAMETERS": // redundant: the key includes its parameters
 	default:
 		return fmt.Errorf("read a key pair: unexpected PEM block %q", block.Type)
 	}
 	return nil
 }
 
-// parseKey reads a private key in one of the three forms that tools write.
+// parseKey parses a private key in SEC 1, PKCS #1 or PKCS #8 form.
 func parseKey(block *pem.Block) (crypto.Signer, error) {
 	switch block.Type {
 	case "EC " + pemKey:
@@ -134,8 +132,8 @@ func parseKey(block *pem.Block) (crypto.Signer, error) {
 	}
 }
 
-// ParseAuthorities reads the certificates of one or more authorities, in PEM. Of
-// a long list, such as the system's, those that cannot be read are passed over.
+// ParseAuthorities parses one or more PEM CA certificates. It skips those that it cannot parse, since a long list such
+// as the system's may contain some.
 func ParseAuthorities(text []byte) ([]*x509.Certificate, error) {
 	blocks, err := readPEM(text)
 	if err != nil {
@@ -160,8 +158,7 @@ func ParseAuthorities(text []byte) ([]*x509.Certificate, error) {
 	return all, nil
 }
 
-// ParseCAPool reads what ParseAuthorities does into what verifies the
-// certificates of those authorities.
+// ParseCAPool is like [ParseAuthorities], but returns a certificate pool.
 func ParseCAPool(text []byte) (*x509.CertPool, error) {
 	all, err := ParseAuthorities(text)
 	if err != nil {
@@ -170,8 +167,7 @@ func ParseCAPool(text []byte) (*x509.CertPool, error) {
 	return PoolOf(all...), nil
 }
 
-// Store writes the pair to a file that only this user can read. A file that
-// was there is replaced as a whole or not at all.
+// Store writes the pair to a file that only this user can read. It replaces an existing file atomically.
 func (p *KeyPair) Store(path string) (err error) {
 	text, err := p.MarshalPEM()
 	if err != nil {
@@ -198,9 +194,8 @@ func (p *KeyPair) Store(path string) (err error) {
 	return nil
 }
 
-// LoadKeyPair reads a key pair from one file, or from two when the key has its
-// own; an empty path is none. It refuses a key that others can read: it is not a
-// secret any more.
+// LoadKeyPair reads a key pair from one file, or from separate certificate and key files. It ignores empty paths. It
+// refuses a key file that other users can read, because the key is then no longer secret.
 func LoadKeyPair(paths ...string) (*KeyPair, error) {
 	var all []byte
 	var last string
@@ -216,8 +211,8 @@ func LoadKeyPair(paths ...string) (*KeyPair, error) {
 		if err != nil {
 			return nil, fmt.Errorf("load a key pair: %w", err)
 		}
-		text = bom.Decode(text) // each by itself: the files need not be saved alike
-		if bytes.Contains(text, []byte(pemKey)) && !private(info) {
+		text = bom.Decode(text) // per file, because their encodings may differ
+		if bytes.Contains(text, []byte(pemKey)) && !isPrivate(info) {
 			return nil, fmt.Errorf("load a key pair: %s has mode %04o and others can read the key in it, expected 0600", path, info.Mode().Perm())
 		}
 		all = append(append(all, text...), '\n')
@@ -230,18 +225,17 @@ func LoadKeyPair(paths ...string) (*KeyPair, error) {
 	return pair, nil
 }
 
-// certificate returns the pair as crypto/tls wants it.
+// certificate converts the pair to a [tls.Certificate].
 func (p *KeyPair) certificate() *tls.Certificate {
-	shown := &tls.Certificate{Certificate: [][]byte{p.Leaf.Raw}, PrivateKey: p.Key, Leaf: p.Leaf}
+	cert := &tls.Certificate{Certificate: [][]byte{p.Leaf.Raw}, PrivateKey: p.Key, Leaf: p.Leaf}
 	for _, c := range p.Chain {
-		shown.Certificate = append(shown.Certificate, c.Raw)
+		cert.Certificate = append(cert.Certificate, c.Raw)
 	}
-	return shown
+	return cert
 }
 
-// Secret derives 32 bytes from the private key for one purpose. The same key
-// gives the same bytes after a restart, and the bytes tell nothing of the key
-// or of another purpose's.
+// Secret derives 32 bytes from the private key for one purpose. The result is stable across restarts, and reveals
+// nothing about the key or the secrets for other purposes.
 func (p *KeyPair) Secret(purpose string) ([32]byte, error) {
 	var secret [32]byte
 	key, err := x509.MarshalPKCS8PrivateKey(p.Key)

@@ -19,9 +19,9 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// The subprotocols of the LeanMessage dialect that today's clients speak. Those in
-// base64 are text messages, for clients that have no binary ones. Of the last digit, 1
-// wants the messages it has missed, and 3 how many they are.
+// The LeanMessage subprotocols that current clients use. The base64 variants use text messages, for clients without
+// binary support. With a last digit of 1, the client receives the messages that it missed. With 3, it receives only
+// their count.
 const (
 	LeanProtobuf1 = "lc.protobuf2.1"
 	LeanProtobuf3 = "lc.protobuf2.3"
@@ -29,40 +29,39 @@ const (
 	LeanBase643   = "lc.proto2base64.3"
 )
 
-// leanFamilies are the beginnings of subprotocols, and which of them are of text. The
-// commands of the older ones are a part of today's.
+// leanFamilies maps each subprotocol prefix to whether it uses text messages. The commands of the older families are a
+// subset of the current ones.
 //
 //nolint:gochecknoglobals // a lookup table
 var leanFamilies = map[string]bool{"lc.protobuf2.": false, "lc.protobuf.": false, "lc.proto2base64.": true, "lc.protobase64.": true}
 
-// leanFamily returns whether a subprotocol is of text, and whether it is known at all.
+// leanFamily reports whether a subprotocol uses text messages, and whether it is supported.
 func leanFamily(subprotocol string) (text, known bool) {
 	version := subprotocol[max(0, len(subprotocol)-1):]
 	text, known = leanFamilies[strings.TrimSuffix(subprotocol, version)]
 	return text, known && (version == "1" || version == "2" || version == "3")
 }
 
-// LeanWantsMissed tells whether a client that speaks a subprotocol wants the messages
-// it has missed, rather than how many they are.
+// LeanWantsMissed reports whether clients of a subprotocol expect their missed messages, rather than only a count.
 func LeanWantsMissed(subprotocol string) bool { return strings.HasSuffix(subprotocol, ".1") }
 
-// LeanCommandBytes is how large a message of a client may be, decoded: the
-// largest text that an app can allow, with what goes with it. That most apps allow
-// less is an answer's business; a socket that is closed gives none. Who has not
-// signed in may send less, LeanHelloBytes.
+// Size limits of a decoded client message. LeanHelloBytes applies before sign-in, and LeanCommandBytes after it.
+//
+// LeanCommandBytes fits the largest message text that any app can allow, plus the rest of the command. An app's own
+// lower limit is checked later, so that the client gets an error response instead of a closed socket.
 const (
 	LeanCommandBytes = 48 << 10
 	LeanHelloBytes   = 5 << 10
 )
 
 const (
-	// leanWriteBytes is about how much goes in one write to a socket.
+	// leanWriteBytes is the approximate size of one socket write.
 	leanWriteBytes = 64 << 10
-	// maxHeaderBytes is the longest header of a frame that a server writes.
+	// maxHeaderBytes is the longest WebSocket frame header that a server writes.
 	maxHeaderBytes = 10
 )
 
-// The first bytes of frames that are whole messages, or whole control messages.
+// The first header byte of each type of WebSocket frame, with the FIN bit set.
 const (
 	frameText   byte = 0x80 | websocket.TextMessage
 	frameBinary byte = 0x80 | websocket.BinaryMessage
@@ -71,8 +70,7 @@ const (
 	framePong   byte = 0x80 | websocket.PongMessage
 )
 
-// LeanMessage is a message to a client, in one part or two: the second may be
-// shared with others.
+// LeanMessage is a message to a client: Head followed by the optional Body. Many messages may share one Body.
 type LeanMessage struct {
 	Head, Body []byte
 }
@@ -80,30 +78,30 @@ type LeanMessage struct {
 // Len is the message's length.
 func (m LeanMessage) Len() int { return len(m.Head) + len(m.Body) }
 
-// LeanSocket is the server's side of a WebSocket of the LeanMessage dialect. One
-// goroutine reads and one writes; the rest may be called from any.
+// LeanSocket is the server side of a WebSocket that uses the LeanMessage protocol. One goroutine reads and one writes.
+// The other methods may be called from any goroutine.
 type LeanSocket struct {
 	raw         *websocket.Conn
 	subprotocol string
-	isText      bool   // messages are of base64
-	remote      string // behind a proxy, not the address of the socket
-	origin      string // of the web page; empty: it is none
+	isText      bool   // messages are base64 text
+	remote      string // the client's address; differs from the socket's behind a proxy
+	origin      string // the Origin header; empty if the client is not a web page
 	edge        *Edge
-	ticket      *ticket // of a stranger
-	ending      ending
-	silence     atomic.Int64 // nanoseconds; 0: the deadline is fixed
+	slot        *pendingSlot // released at sign-in
+	closeState  closeState
+	idleTimeout atomic.Int64 // nanoseconds; 0: the read deadline is fixed
 	signedIn    atomic.Bool
 
-	// The reading goroutine's own.
-	last   *[]byte   // what the message that was read last is in
-	fault  error     // what is wrong with it
+	// Owned by the reading goroutine.
+	last   *[]byte   // pooled buffer that holds the last message read
+	fault  error     // the protocol error in that message, if any
 	ponged time.Time // when the last ping was answered
 
-	write    sync.Mutex // held by who writes to the socket
+	write    sync.Mutex // held while writing to the socket
 	deadline atomic.Int64
-	pong     atomic.Pointer[[]byte]        // to be written by who holds the lock
-	ping     atomic.Bool                   // one is to be written, too
-	sign     atomic.Pointer[chan struct{}] // not nil: closed when something comes
+	pong     atomic.Pointer[[]byte]        // pending pong; the holder of the write lock sends it
+	ping     atomic.Bool                   // a ping is pending; sent the same way
+	alive    atomic.Pointer[chan struct{}] // if not nil, closed when anything arrives from the client
 }
 
 //nolint:gochecknoglobals // shared by all sockets of the process, which is their point
@@ -112,36 +110,34 @@ var (
 	leanWrites = sync.Pool{New: func() any { return new(make([]byte, 0, leanWriteBytes)) }}
 )
 
-func newLeanSocket(e *Edge, raw *websocket.Conn, subprotocol string, t *ticket) *LeanSocket {
-	s := &LeanSocket{raw: raw, subprotocol: subprotocol, edge: e, ticket: t}
+func newLeanSocket(e *Edge, raw *websocket.Conn, subprotocol string, t *pendingSlot) *LeanSocket {
+	s := &LeanSocket{raw: raw, subprotocol: subprotocol, edge: e, slot: t}
 	s.isText, _ = leanFamily(subprotocol)
 	raw.SetPingHandler(s.answerPing)
 	raw.SetPongHandler(func(string) error {
-		s.isThere()
-		return s.heard()
+		s.notifyAlive()
+		return s.extendDeadline()
 	})
-	raw.SetCloseHandler(func(int, string) error { return nil }) // Close answers it
+	raw.SetCloseHandler(func(int, string) error { return nil }) // Close sends the reply
 	return s
 }
 
-// Subprotocol is what the two sides have agreed on.
+// Subprotocol returns the negotiated subprotocol.
 func (s *LeanSocket) Subprotocol() string { return s.subprotocol }
 
-// Origin is where the web page is from that has opened the socket; empty: it was
-// none.
+// Origin returns the origin of the web page that opened the socket, or "" if the client is not a web page.
 func (s *LeanSocket) Origin() string { return s.origin }
 
-// RemoteAddr returns where the client is, for people.
+// RemoteAddr returns the client's address, for display.
 func (s *LeanSocket) RemoteAddr() string { return s.remote }
 
-// SignedIn says that the client is no stranger any more: his place among them is
-// free again.
+// SignedIn marks the client as authenticated. It raises the message size limit and releases the socket's pending slot.
 func (s *LeanSocket) SignedIn() {
 	s.signedIn.Store(true)
-	s.ticket.leave()
+	s.slot.release()
 }
 
-// limit is how large a message may be now.
+// limit returns the current maximum message size.
 func (s *LeanSocket) limit() int {
 	if s.signedIn.Load() {
 		return LeanCommandBytes
@@ -149,9 +145,8 @@ func (s *LeanSocket) limit() int {
 	return LeanHelloBytes
 }
 
-// ReadMessage returns the next message, decoded. It is valid until the next
-// call. The error is ErrFrameTooLarge or ErrMalformed when the client breaks the
-// rules, and otherwise as of [Conn].
+// ReadMessage returns the next decoded message, which is valid until the next call. It returns ErrFrameTooLarge or
+// ErrMalformed if the client violates the protocol. Other errors are the same as for [Conn].
 func (s *LeanSocket) ReadMessage() ([]byte, error) {
 	if s.last != nil {
 		if cap(*s.last) <= 4*LeanHelloBytes {
@@ -159,28 +154,28 @@ func (s *LeanSocket) ReadMessage() ([]byte, error) {
 		}
 		s.last = nil
 	}
-	if err := s.heard(); err != nil {
-		return nil, s.ending.explain("read", err)
+	if err := s.extendDeadline(); err != nil {
+		return nil, s.closeState.connError("read", err)
 	}
-	_, err := s.ending.read(nil, s.readMessage)
+	_, err := s.closeState.read(nil, s.readMessage)
 	switch {
 	case s.fault != nil:
 		return nil, s.fault
 	case errors.Is(err, errBoundary):
 		return *s.last, nil
 	default:
-		return nil, s.ending.explain("read", err)
+		return nil, s.closeState.connError("read", err)
 	}
 }
 
-// readMessage reads a whole message. What is wrong with one is no end of the
-// socket: who closes it reads on, so that the client learns why.
+// readMessage reads a whole message into s.last, and returns errBoundary. It reports an invalid message through s.fault
+// instead of a read error. Close then still drains the socket, so the client receives the close reason.
 func (s *LeanSocket) readMessage([]byte) (int, error) {
 	kind, msg, err := s.raw.NextReader()
 	if err != nil {
-		return 0, s.ending.translate(err)
+		return 0, s.closeState.translate(err)
 	}
-	s.isThere()
+	s.notifyAlive()
 	limit, want := s.limit(), websocket.BinaryMessage
 	if s.isText {
 		limit, want = base64.StdEncoding.EncodedLen(limit), websocket.TextMessage
@@ -192,7 +187,7 @@ func (s *LeanSocket) readMessage([]byte) (int, error) {
 	s.last = leanReads.Get().(*[]byte)
 	into := bytes.NewBuffer((*s.last)[:0])
 	if _, err := into.ReadFrom(io.LimitReader(msg, int64(limit)+1)); err != nil {
-		return 0, s.ending.translate(err)
+		return 0, s.closeState.translate(err)
 	}
 	*s.last = into.Bytes()
 	if into.Len() > limit {
@@ -203,7 +198,7 @@ func (s *LeanSocket) readMessage([]byte) (int, error) {
 	return 0, errBoundary
 }
 
-// decode turns the message that was read from base64 into what it stands for.
+// decode decodes the base64 message in s.last.
 func (s *LeanSocket) decode() {
 	decoded, err := base64.StdEncoding.AppendDecode(nil, *s.last)
 	switch {
@@ -216,29 +211,27 @@ func (s *LeanSocket) decode() {
 	}
 }
 
-// SetReadDeadline bounds the present and later reads, and ends SetSilence.
+// SetReadDeadline sets the deadline for current and future reads. It cancels the timeout set by SetSilence.
 func (s *LeanSocket) SetReadDeadline(t time.Time) error {
-	s.silence.Store(0)
-	if s.ending.closed.Load() {
-		return nil // Close has set its own
+	s.idleTimeout.Store(0)
+	if s.closeState.closed.Load() {
+		return nil // Close has set its own deadline
 	}
 	return s.raw.SetReadDeadline(t)
 }
 
-// SetSilence bounds the time in which nothing comes from the client, no ping
-// either.
+// SetSilence sets an idle timeout. Reads fail if nothing, not even a ping, arrives from the client for d.
 func (s *LeanSocket) SetSilence(d time.Duration) error {
-	s.silence.Store(int64(d))
-	return s.heard()
+	s.idleTimeout.Store(int64(d))
+	return s.extendDeadline()
 }
 
-// Ping asks the client for a sign of life, and tells whether one has come before ctx
-// ended.
+// Ping sends a ping, and reports whether anything arrived from the client before ctx was done.
 func (s *LeanSocket) Ping(ctx context.Context) bool {
 	fresh := make(chan struct{})
-	for !s.sign.CompareAndSwap(nil, &fresh) {
-		if there := s.sign.Load(); there != nil { // somebody else asks, too
-			fresh = *there
+	for !s.alive.CompareAndSwap(nil, &fresh) {
+		if existing := s.alive.Load(); existing != nil { // share the channel of a concurrent Ping
+			fresh = *existing
 			break
 		}
 	}
@@ -254,26 +247,26 @@ func (s *LeanSocket) Ping(ctx context.Context) bool {
 	}
 }
 
-// isThere tells who waits for a sign of life that there was one.
-func (s *LeanSocket) isThere() {
-	if s.sign.Load() == nil {
-		return // nobody does, as nearly always
+// notifyAlive wakes the Ping calls that are waiting.
+func (s *LeanSocket) notifyAlive() {
+	if s.alive.Load() == nil {
+		return // the common case: no Ping is waiting
 	}
-	if sign := s.sign.Swap(nil); sign != nil {
-		close(*sign)
+	if alive := s.alive.Swap(nil); alive != nil {
+		close(*alive)
 	}
 }
 
-// heard is called when something has come.
-func (s *LeanSocket) heard() error {
-	silence := time.Duration(s.silence.Load())
-	if silence == 0 || s.ending.closed.Load() {
+// extendDeadline restarts the idle timeout, if one is set.
+func (s *LeanSocket) extendDeadline() error {
+	silence := time.Duration(s.idleTimeout.Load())
+	if silence == 0 || s.closeState.closed.Load() {
 		return nil
 	}
 	return s.raw.SetReadDeadline(time.Now().Add(silence))
 }
 
-// SetWriteDeadline bounds later writes. The zero time is no bound.
+// SetWriteDeadline sets the deadline for future writes. The zero time means no deadline.
 func (s *LeanSocket) SetWriteDeadline(t time.Time) error {
 	if t.IsZero() {
 		s.deadline.Store(0)
@@ -286,13 +279,13 @@ func (s *LeanSocket) SetWriteDeadline(t time.Time) error {
 // WriteMessages sends the messages, in order, in one write, or a few when they
 // are large. After an error the socket cannot be written any more.
 func (s *LeanSocket) WriteMessages(messages []LeanMessage) error {
-	if s.ending.closed.Load() {
+	if s.closeState.closed.Load() {
 		return ErrClosed
 	}
 	s.write.Lock()
 	err := s.writeLocked(messages)
 	s.unlockWrite()
-	return s.ending.explain("write", err)
+	return s.closeState.connError("write", err)
 }
 
 func (s *LeanSocket) writeLocked(messages []LeanMessage) error {
@@ -300,7 +293,7 @@ func (s *LeanSocket) writeLocked(messages []LeanMessage) error {
 	if nanos := s.deadline.Load(); nanos != 0 {
 		until = time.Unix(0, nanos)
 	}
-	if s.ending.closed.Load() {
+	if s.closeState.closed.Load() {
 		return ErrClosed
 	}
 	if err := s.raw.NetConn().SetWriteDeadline(until); err != nil {
@@ -319,7 +312,7 @@ func (s *LeanSocket) writeLocked(messages []LeanMessage) error {
 		b = s.appendMessage(b, m)
 	}
 	_, err := s.raw.NetConn().Write(b)
-	if cap(b) <= 2*leanWriteBytes { // a large one is not kept
+	if cap(b) <= 2*leanWriteBytes { // do not pool a large buffer
 		*buffer = b
 	}
 	return err
@@ -337,8 +330,7 @@ func (s *LeanSocket) appendMessage(b []byte, m LeanMessage) []byte {
 	return base64.StdEncoding.AppendEncode(b, slices.Concat(m.Head, m.Body))
 }
 
-// appendFrameHeader appends the header of a frame of a server, which masks
-// nothing.
+// appendFrameHeader appends a server's WebSocket frame header, which has no mask.
 func appendFrameHeader(b []byte, first byte, size int) []byte {
 	switch {
 	case size < 126:
@@ -350,10 +342,11 @@ func appendFrameHeader(b []byte, first byte, size int) []byte {
 	}
 }
 
-// answerPing runs on the reading goroutine, which never waits for a write.
+// answerPing runs on the reading goroutine. If the write lock is held, it leaves the pong to the holder instead of
+// waiting.
 func (s *LeanSocket) answerPing(data string) error {
-	s.isThere()
-	if err := s.heard(); err != nil {
+	s.notifyAlive()
+	if err := s.extendDeadline(); err != nil {
 		return err
 	}
 	now := time.Now()
@@ -369,8 +362,8 @@ func (s *LeanSocket) answerPing(data string) error {
 	return nil // when the pong cannot be written, the next read fails too
 }
 
-// unlockWrite gives the socket back to who writes next, after the pong and the ping
-// that are due.
+// unlockWrite sends any pending pong and ping, and releases the write lock. It checks again after unlocking, so that a
+// frame queued in the meantime is not left unsent.
 func (s *LeanSocket) unlockWrite() {
 	for {
 		if frame := s.pong.Swap(nil); frame != nil {
@@ -388,21 +381,20 @@ func (s *LeanSocket) unlockWrite() {
 
 // controlLocked writes a control frame.
 func (s *LeanSocket) controlLocked(frame []byte) {
-	if !s.ending.closed.Load() {
+	if !s.closeState.closed.Load() {
 		_ = s.raw.NetConn().SetWriteDeadline(time.Now().Add(CloseLinger))
 		_, _ = s.raw.NetConn().Write(frame)
 	}
 }
 
-// Close sends what was written, tells the client a status and why, and ends the
-// connection. It takes at most twice CloseLinger. Only the first call does
-// anything.
+// Close flushes pending writes, sends the status and reason to the client, and closes the connection. It takes at most
+// twice CloseLinger. Only the first call has an effect.
 func (s *LeanSocket) Close(status int, reason string) error {
-	if s.ending.closed.Swap(true) {
+	if s.closeState.closed.Swap(true) {
 		return nil
 	}
 	until := time.Now().Add(CloseLinger)
-	// A write that waits for a slow reader gives way.
+	// The deadline also interrupts a write that is blocked on a slow reader.
 	err := s.raw.NetConn().SetDeadline(until)
 	if err == nil {
 		payload := websocket.FormatCloseMessage(status, cutReason(reason))
@@ -411,7 +403,7 @@ func (s *LeanSocket) Close(status int, reason string) error {
 		s.write.Unlock()
 	}
 	if err == nil {
-		s.ending.drain(until, s.discard)
+		s.closeState.drain(until, s.discard)
 	}
 	if err := s.raw.Close(); err != nil && !errors.Is(err, net.ErrClosed) {
 		return fmt.Errorf("close a socket: %w", err)
@@ -419,7 +411,7 @@ func (s *LeanSocket) Close(status int, reason string) error {
 	return nil
 }
 
-// discard reads a message and forgets it.
+// discard reads and drops one message.
 func (s *LeanSocket) discard([]byte) (int, error) {
 	_, msg, err := s.raw.NextReader()
 	if err == nil {
@@ -430,15 +422,15 @@ func (s *LeanSocket) discard([]byte) (int, error) {
 
 func (s *LeanSocket) goAway() { _ = s.Close(websocket.CloseGoingAway, "the node stops") }
 
-// WantsLean tells whether a request wants a WebSocket of the LeanMessage
-// dialect: it offers a subprotocol of its family, as a header or in the address.
+// WantsLean reports whether r is a WebSocket upgrade that offers a LeanMessage subprotocol, in a header or in the URL's
+// query.
 func WantsLean(r *http.Request) bool {
 	isLean := func(p string) bool { return strings.HasPrefix(p, "lc.") }
 	return websocket.IsWebSocketUpgrade(r) && (slices.ContainsFunc(websocket.Subprotocols(r), isLean) || isLean(r.URL.Query().Get("subprotocol")))
 }
 
-// leanSubprotocol chooses the subprotocol. What is offered as a header is to be
-// said again in the answer. Nothing offered is the usual one.
+// leanSubprotocol chooses the subprotocol. The echo result is true if it was offered in a header, because the response
+// must then repeat it. If the client offers none, the default is LeanProtobuf3.
 func leanSubprotocol(r *http.Request) (chosen string, echo bool, err error) {
 	offered := websocket.Subprotocols(r)
 	if len(offered) == 0 {
@@ -459,15 +451,16 @@ func leanSubprotocol(r *http.Request) (chosen string, echo bool, err error) {
 		strings.Join(offered, ", "), LeanProtobuf3, LeanBase643)
 }
 
-// LeanMessage returns the handler of WebSockets of the LeanMessage dialect. It
-// calls serve for each, in a goroutine of its own, and closes the socket when
-// that returns. Pages from everywhere are accepted: who somebody is, says the
-// sign-in and no cookie. An app that wants only its own looks at the Origin.
+// LeanMessage returns the HTTP handler for LeanMessage WebSockets. It calls serve in a separate goroutine for each
+// socket, and closes the socket when serve returns.
+//
+// Every origin is accepted, which is safe because clients authenticate by signing in and not with cookies. To restrict
+// origins, check [LeanSocket.Origin].
 func (e *Edge) LeanMessage(serve func(*LeanSocket)) http.Handler {
 	return &leanHandler{edge: e, serve: serve, upgrader: websocket.Upgrader{
 		HandshakeTimeout: e.opts.SignInTimeout,
 		ReadBufferSize:   wsReadBuffer,
-		WriteBufferSize:  wsReadBuffer, // nothing is written through it
+		WriteBufferSize:  wsReadBuffer, // unused: writes bypass this buffer
 		WriteBufferPool:  &sync.Pool{},
 		CheckOrigin:      func(*http.Request) bool { return true },
 	}}
@@ -490,7 +483,7 @@ func (h *leanHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	t, err := h.edge.enter(r.RemoteAddr)
+	t, err := h.edge.acquireSlot(r.RemoteAddr)
 	if err != nil {
 		w.Header().Set("Retry-After", "10")
 		http.Error(w, "too many connections", http.StatusServiceUnavailable)
@@ -502,25 +495,25 @@ func (h *leanHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	raw, err := h.upgrader.Upgrade(w, r, header)
 	if err != nil {
-		t.leave() // Upgrade has answered
+		t.release() // Upgrade has already sent the error response
 		return
 	}
 	s := newLeanSocket(h.edge, raw, subprotocol, t)
 	s.remote, s.origin = r.RemoteAddr, r.Header.Get("Origin")
-	// In a goroutine of its own, as native ones are.
+	// Use a new goroutine to free the HTTP request's memory, as wsHandler does.
 	if h.edge.start(func() { h.edge.runLean(s, h.serve) }) != nil {
-		t.leave()
+		t.release()
 		_ = raw.Close()
 	}
 }
 
 // runLean serves one socket on this goroutine, which the edge waits for.
 func (e *Edge) runLean(s *LeanSocket, serve func(*LeanSocket)) {
-	defer s.ticket.leave()
+	defer s.slot.release()
 	number, err := e.add(s)
 	if err != nil {
 		e.stats.refused.Add(1)
-		_ = s.Close(wsStatus(closeOf(err)), "")
+		_ = s.Close(wsStatus(refusalCode(err)), "")
 		return
 	}
 	e.stats.accepted.Add(1)

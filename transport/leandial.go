@@ -12,15 +12,14 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// LeanClient is the client's side of a WebSocket of the LeanMessage dialect, for
-// tests and measurements. One goroutine reads and one writes.
+// LeanClient is the client side of a LeanMessage WebSocket, for tests and benchmarks. One goroutine reads and one
+// writes.
 type LeanClient struct {
 	raw  *websocket.Conn
 	wire *gatheringConn
 }
 
-// DialLean opens a WebSocket to a ws or wss address with a subprotocol of the
-// dialect, as "lc.protobuf2.3".
+// DialLean opens a WebSocket to a ws or wss address with a LeanMessage subprotocol, such as "lc.protobuf2.3".
 func DialLean(ctx context.Context, address, subprotocol string, conf *tls.Config) (*LeanClient, error) {
 	c := &LeanClient{}
 	dial := func(ctx context.Context, network, addr string) (net.Conn, error) {
@@ -67,10 +66,10 @@ func (c *LeanClient) WriteMessages(messages [][]byte) error {
 	return c.wire.flush()
 }
 
-// Close ends the connection without a word, as a lost one.
+// Close closes the connection without a close frame, so the server sees a lost connection.
 func (c *LeanClient) Close() error { return c.raw.Close() }
 
-// gatheringConn holds writes back between gather and flush.
+// gatheringConn buffers the writes between gather and flush.
 type gatheringConn struct {
 	net.Conn
 

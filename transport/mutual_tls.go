@@ -16,14 +16,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Credentials are what a node shows to others and what it believes of them.
+// Credentials hold a node's own certificate, and the CAs that it trusts for other nodes.
 type Credentials struct {
-	cluster   string
-	pool      atomic.Pointer[x509.CertPool]
-	wall      clock.Wall
-	pair      atomic.Pointer[KeyPair]
-	allow     func(*x509.Certificate, Identity) error
-	reception atomic.Pointer[reception] // nil: nobody joins here
+	cluster      string
+	pool         atomic.Pointer[x509.CertPool]
+	wall         clock.Wall
+	pair         atomic.Pointer[KeyPair]
+	allow        func(*x509.Certificate, Identity) error
+	joinHandlers atomic.Pointer[joinHandlers] // nil: this node serves no join requests
 
 	seen struct {
 		sync.Mutex
@@ -31,9 +31,8 @@ type Credentials struct {
 	}
 }
 
-// NewCredentials returns the credentials of the node that the pair names.
-// allow, when it is not nil, has the last word on a certificate that is good:
-// there the deny list is asked. It must not wait.
+// NewCredentials returns the credentials of the node that pair identifies. If allow is not nil, it is called for each
+// otherwise valid certificate and may reject it, for example by a deny list. It must not block.
 func NewCredentials(pool *x509.CertPool, pair *KeyPair, wall clock.Wall, allow func(*x509.Certificate, Identity) error) (*Credentials, error) {
 	id, err := identityOf(pair.Leaf)
 	if err != nil {
@@ -46,7 +45,7 @@ func NewCredentials(pool *x509.CertPool, pair *KeyPair, wall clock.Wall, allow f
 	return c, nil
 }
 
-// Identity returns who the node is.
+// Identity returns the node's own identity.
 func (c *Credentials) Identity() Identity {
 	id, err := identityOf(c.pair.Load().Leaf)
 	if err != nil {
@@ -55,12 +54,10 @@ func (c *Credentials) Identity() Identity {
 	return id
 }
 
-// Trust replaces the authorities whose certificates are believed. Connections
-// that are open stay.
+// Trust replaces the trusted CAs. Open connections are not affected.
 func (c *Credentials) Trust(pool *x509.CertPool) { c.pool.Store(pool) }
 
-// Renew replaces the certificate, for the same node and cluster. Connections
-// that are open stay; later ones show the new one.
+// Renew replaces the certificate with one for the same node and cluster. Only new connections use it.
 func (c *Credentials) Renew(pair *KeyPair) error {
 	id, err := identityOf(pair.Leaf)
 	if err != nil {
@@ -73,12 +70,11 @@ func (c *Credentials) Renew(pair *KeyPair) error {
 	return nil
 }
 
-// config returns the TLS configuration of one end. want is the node on the
-// other side; empty: any.
+// config returns the TLS configuration for either end of a connection. The peer must be the node want, or any node if
+// want is empty.
 //
-// Names of hosts mean nothing here: a node is who its certificate says,
-// wherever it is. So crypto/tls's check of the host name is switched off, and
-// verify does all that it does and more.
+// A node is identified by its certificate, not by its host name. So crypto/tls's built-in verification is disabled, and
+// verify checks the chain and the identity instead.
 func (c *Credentials) config(want wire.NodeID) *tls.Config {
 	own := func() *tls.Certificate { return c.pair.Load().certificate() }
 	return &tls.Config{
@@ -89,17 +85,17 @@ func (c *Credentials) config(want wire.NodeID) *tls.Config {
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return own(), nil },
 		GetConfigForClient:   c.configForJoin,
 		ClientAuth:           tls.RequireAnyClientCert,
-		InsecureSkipVerify:   true, // verify does it, with the identity
+		InsecureSkipVerify:   true, // verify checks the chain and the identity instead
 		VerifyConnection:     func(state tls.ConnectionState) error { return c.verify(state, want) },
-		// A resumed session would not be asked for a certificate again.
+		// A resumed session would not present its certificate again.
 		SessionTicketsDisabled: true,
 		// Otherwise each burst begins with writes of 1.4 KB.
 		DynamicRecordSizingDisabled: true,
 	}
 }
 
-// verify checks the other side's certificate: by the cluster's authority, good
-// now, of this cluster, with the role, and of the node that was asked for.
+// verify checks the peer's certificate. It must be signed by a trusted CA, be unexpired, belong to this cluster and
+// have a node role. If want is set, it must name that node.
 func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error {
 	if len(state.PeerCertificates) == 0 {
 		return fmt.Errorf("%w: there is none", ErrIdentity)
@@ -108,12 +104,13 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 		return fmt.Errorf("%w: it does not speak %s", ErrIdentity, alpn.Node)
 	}
 	cert := state.PeerCertificates[0]
-	// A certificate that is not valid yet means that a clock is or was wrong. Nodes must connect to find out whose.
+	// Accept a certificate that is not valid yet. It means that a clock is or was wrong, and the nodes must connect to
+	// find out which.
 	at := c.wall()
 	if at.Before(cert.NotBefore) {
 		at = cert.NotBefore
 	}
-	if err := c.signed(state.PeerCertificates, at); err != nil {
+	if err := c.verifyChain(state.PeerCertificates, at); err != nil {
 		return c.explain(state.PeerCertificates, err)
 	}
 	id, err := identityOf(cert)
@@ -131,33 +128,32 @@ func (c *Credentials) verify(state tls.ConnectionState, want wire.NodeID) error 
 			return err
 		}
 	}
-	c.note(id, cert)
+	c.recordSeen(id, cert)
 	return nil
 }
 
-// explain says whose certificate has ended, when that is all that is wrong: who
-// it is, is believed as long as the authority has signed it. It also names another cluster.
-func (c *Credentials) explain(shown []*x509.Certificate, err error) error {
-	leaf := shown[0]
+// explain adds detail to a verification error. It names the other cluster if the certificate belongs to one. If the
+// certificate has only expired, it names the node, since the CA's signature still proves the identity.
+func (c *Credentials) explain(chain []*x509.Certificate, err error) error {
+	leaf := chain[0]
 	id, bad := identityOf(leaf)
 	if bad == nil && id.Cluster != c.cluster {
 		return fmt.Errorf("%w: of cluster %.64q, expected %q: %w", ErrIdentity, id.Cluster, c.cluster, err)
 	}
-	if bad == nil && c.wall().After(leaf.NotAfter) && c.signed(shown, leaf.NotAfter) == nil {
-		c.note(id, leaf)
+	if bad == nil && c.wall().After(leaf.NotAfter) && c.verifyChain(chain, leaf.NotAfter) == nil {
+		c.recordSeen(id, leaf)
 		return fmt.Errorf("the certificate of node %s has ended on %s: %w", id.Node, leaf.NotAfter.Format(time.DateOnly), err)
 	}
 	return fmt.Errorf("verify a node's certificate: %w", err)
 }
 
-// signed checks that the first certificate is of the cluster's authority, and
-// good at the time.
-func (c *Credentials) signed(shown []*x509.Certificate, at time.Time) error {
-	_, err := shown[0].Verify(x509.VerifyOptions{
+// verifyChain checks that the first certificate chains to a trusted CA and is valid at the given time.
+func (c *Credentials) verifyChain(chain []*x509.Certificate, at time.Time) error {
+	_, err := chain[0].Verify(x509.VerifyOptions{
 		Roots:         c.pool.Load(),
-		Intermediates: PoolOf(shown[1:]...),
+		Intermediates: PoolOf(chain[1:]...),
 		CurrentTime:   at,
-		// Nodes have both usages, and each end needs the other's.
+		// Node certificates have both usages, so checking one works for both ends.
 		KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
 	})
 	return err
@@ -166,7 +162,7 @@ func (c *Credentials) signed(shown []*x509.Certificate, at time.Time) error {
 // maxSeen bounds the nodes whose certificates are remembered.
 const maxSeen = 1000
 
-func (c *Credentials) note(id Identity, cert *x509.Certificate) {
+func (c *Credentials) recordSeen(id Identity, cert *x509.Certificate) {
 	c.seen.Lock()
 	defer c.seen.Unlock()
 	if _, known := c.seen.byNode[id.Node]; known || len(c.seen.byNode) < maxSeen {
@@ -174,16 +170,15 @@ func (c *Credentials) note(id Identity, cert *x509.Certificate) {
 	}
 }
 
-// Seen returns the certificate that another node of the cluster has shown last,
-// also one that has ended; nil: none.
+// Seen returns the last certificate that another node of the cluster presented, even if it has expired. It returns nil
+// if there is none.
 func (c *Credentials) Seen(node wire.NodeID) *x509.Certificate {
 	c.seen.Lock()
 	defer c.seen.Unlock()
 	return c.seen.byNode[node]
 }
 
-// Check says what is wrong with the credentials that other nodes would refuse,
-// except that they have ended.
+// Check returns an error if other nodes would reject these credentials for any reason other than expiry.
 func (c *Credentials) Check() error {
 	pair := c.pair.Load()
 	id := c.Identity()
@@ -194,21 +189,20 @@ func (c *Credentials) Check() error {
 	if at.After(pair.Leaf.NotAfter) {
 		at = pair.Leaf.NotAfter
 	}
-	err := c.signed(append([]*x509.Certificate{pair.Leaf}, pair.Chain...), at)
+	err := c.verifyChain(append([]*x509.Certificate{pair.Leaf}, pair.Chain...), at)
 	if late, ok := errors.AsType[x509.CertificateInvalidError](err); ok && late.Reason == x509.Expired {
-		return nil // the authority has ended
+		return nil // the CA certificate has expired
 	}
 	return err
 }
 
-// Distrust tells whether a connection between nodes failed for a certificate, of
-// this side or of the other: that does not mend itself as a node that is down
-// does.
+// Distrust reports whether a connection between nodes failed because either side rejected the other's certificate.
+// Unlike a node that is down, this does not resolve by itself.
 func Distrust(err error) bool {
 	return isAlert(err) || errors.Is(err, ErrIdentity) || errors.As(err, new(x509.UnknownAuthorityError)) || errors.As(err, new(x509.CertificateInvalidError))
 }
 
-// isAlert reports whether the other side has ended the handshake.
+// isAlert reports whether the peer aborted the handshake with a TLS alert.
 func isAlert(err error) bool {
 	op, ok := errors.AsType[*net.OpError](err)
 	return ok && op.Op == "remote error"

@@ -10,13 +10,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Network is a network in memory, for tests and the simulator: it connects the
-// nodes and clients of one process through pipes. It waits only on channels
-// and timers, so a synctest bubble moves its time.
+// Network is an in-memory network for tests and the simulator. It connects the nodes and clients of one process through
+// pipes. It blocks only on channels and timers, so it works in a synctest bubble.
 //
-// A link is the way from one address to another; faults are set for each
-// direction of it. The address of a node is its id, that of a client is what
-// it chose.
+// A link is the one-way path from one address to another, so faults are set per direction. A node's address is its id.
+// A client chooses any address.
 type Network struct {
 	mu struct {
 		sync.Mutex
@@ -28,15 +26,14 @@ type Network struct {
 
 type link struct{ from, to string }
 
-// linkState is what one way carries and suffers.
+// linkState holds a link's fault state and connections.
 type linkState struct {
 	cut   bool
-	conns []*pipeConn // dialed by from, oldest first: faults reach them in the same order in every run
+	conns []*pipeConn // dialed by the link's source, oldest first, so faults apply in a deterministic order
 }
 
-// NewNetwork returns a network without faults. delay, when it is not nil, says
-// how long what is sent now is under way; the order of a connection stays. It
-// must not wait.
+// NewNetwork returns a network without faults. If delay is not nil, it returns the latency of each write, and must not
+// block. Frames on one connection stay in order.
 func NewNetwork(delay func(from, to string) time.Duration) *Network {
 	n := &Network{}
 	n.mu.listeners = make(map[string]*memoryListener)
@@ -48,7 +45,7 @@ func NewNetwork(delay func(from, to string) time.Duration) *Network {
 // acceptQueue bounds the connections that wait for an Accept; more are refused.
 const acceptQueue = 128
 
-// Listen accepts connections to the address, which is free to choose.
+// Listen accepts connections to addr, which can be any unused string.
 func (n *Network) Listen(addr string) (NodeListener, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -63,8 +60,8 @@ func (n *Network) Listen(addr string) (NodeListener, error) {
 	return l, nil
 }
 
-// Dial connects from one address to a listener's. The other side's Peer is
-// from. It does not wait: what is delayed is what is sent.
+// Dial connects from one address to the listener at another. The accepted connection's Peer returns from. Dial returns
+// immediately, because latency applies only to data.
 func (n *Network) Dial(_ context.Context, from, to string) (Conn, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -97,15 +94,13 @@ func (n *Network) stateLocked(from, to string) *linkState {
 	return state
 }
 
-// rememberLocked keeps the connection for later faults, and forgets those that
-// have ended.
+// rememberLocked registers the connection for fault injection, and drops closed connections.
 func (n *Network) rememberLocked(from, to string, conn *pipeConn) {
 	state := n.stateLocked(from, to)
 	state.conns = append(slices.DeleteFunc(state.conns, (*pipeConn).ended), conn)
 }
 
-// Dialer returns what the node with that id dials others with. It takes the
-// address for the other's, and does not look at its id.
+// Dialer returns a dialer for the node from. The dialer connects by address, and does not check the remote node's id.
 func (n *Network) Dialer(from wire.NodeID) *MemoryDialer {
 	return &MemoryDialer{network: n, from: string(from)}
 }
@@ -121,12 +116,11 @@ func (d *MemoryDialer) Dial(ctx context.Context, _ wire.NodeID, addr string) (Co
 	return d.network.Dial(ctx, d.from, addr)
 }
 
-// Cut makes everything sent on the way from one address to the other stay
-// under way, and dials in either direction fail, until Heal: as when a cable
-// is pulled, neither side is told. The other direction goes on.
+// Cut simulates a pulled cable in one direction, until Heal. Data sent from one address to the other is held back, and
+// neither side gets an error. Data still flows in the other direction, but dials fail in both.
 func (n *Network) Cut(from, to string) { n.setCut(from, to, true) }
 
-// Heal undoes Cut: what was sent meanwhile arrives.
+// Heal undoes Cut, and delivers the data that was held back.
 func (n *Network) Heal(from, to string) { n.setCut(from, to, false) }
 
 func (n *Network) setCut(from, to string, cut bool) {
@@ -141,11 +135,11 @@ func (n *Network) setCut(from, to string, cut bool) {
 	}
 }
 
-// Break ends all connections between the two addresses, whoever dialed, with
-// an error on both sides; what is under way is lost. New ones can be made.
+// Break fails all connections between the two addresses, with an error on both sides. Data in flight is lost. New
+// connections are still possible.
 func (n *Network) Break(a, b string) {
 	for _, conn := range n.takeConns(a, b) {
-		conn.lose(fmt.Errorf("connection between %s and %s: %w", a, b, ErrLost))
+		conn.abort(fmt.Errorf("connection between %s and %s: %w", a, b, ErrLost))
 	}
 }
 
@@ -197,12 +191,12 @@ func (l *memoryListener) Addr() string { return l.addr }
 
 func (l *memoryListener) Close() error {
 	l.closing.Do(func() {
-		l.forget()
+		l.unregister()
 		close(l.stop)
 		for {
 			select {
 			case conn := <-l.ready:
-				conn.lose(ErrRefused)
+				conn.abort(ErrRefused)
 			default:
 				return
 			}
@@ -211,8 +205,8 @@ func (l *memoryListener) Close() error {
 	return nil
 }
 
-// forget makes the address free. After it no Dial reaches the listener.
-func (l *memoryListener) forget() {
+// unregister frees the address, so that no later Dial reaches the listener.
+func (l *memoryListener) unregister() {
 	l.network.mu.Lock()
 	defer l.network.mu.Unlock()
 	delete(l.network.mu.listeners, l.addr)

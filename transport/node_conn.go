@@ -12,21 +12,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tlsConn is a connection between nodes: frames on TLS 1.3 on TCP. What ends
-// it is the last record:
+// tlsConn is a connection between nodes, which carries frames over TLS 1.3 and TCP. Close sends an end record:
 //
 //	| 0 | code, uvarint | reason, up to the end of the stream |
 type tlsConn struct {
-	raw    *tls.Conn
-	peer   wire.NodeID
-	edge   bool
-	reader frameReader
-	ending ending
+	raw        *tls.Conn
+	peer       wire.NodeID
+	edge       bool
+	reader     frameReader
+	closeState closeState
 }
 
 var _ optional.PeerRole = (*tlsConn)(nil)
 
-// newTLSConn takes a connection whose handshake is done and verified.
+// newTLSConn wraps a connection whose handshake is complete and verified.
 func newTLSConn(raw *tls.Conn) (*tlsConn, error) {
 	id, err := identityOf(raw.ConnectionState().PeerCertificates[0])
 	if err != nil {
@@ -34,18 +33,18 @@ func newTLSConn(raw *tls.Conn) (*tlsConn, error) {
 	}
 	c := &tlsConn{raw: raw, peer: id.Node, edge: id.IsEdge()}
 	c.reader.src = tlsSource{c}
-	c.reader.ends = true
-	c.reader.hold = nodeBuffer
+	c.reader.allowEndRecord = true
+	c.reader.keepBytes = retainedBufferBytes
 	c.reader.limit.Store(DefaultReadLimit)
 	return c, nil
 }
 
-// tlsSource is the stream that a tlsConn's frames are cut from.
+// tlsSource is the byte stream from which a tlsConn reads frames.
 type tlsSource struct{ c *tlsConn }
 
 func (s tlsSource) ready() error { return nil }
 
-func (s tlsSource) Read(p []byte) (int, error) { return s.c.ending.read(p, s.c.raw.Read) }
+func (s tlsSource) Read(p []byte) (int, error) { return s.c.closeState.read(p, s.c.raw.Read) }
 
 func (c *tlsConn) ReadFrame() ([]byte, error) {
 	frame, err := c.reader.next()
@@ -56,15 +55,15 @@ func (c *tlsConn) ReadFrame() ([]byte, error) {
 		err = c.readEnd()
 		c.reader.err = err
 	}
-	return nil, c.ending.explain("read", err)
+	return nil, c.closeState.connError("read", err)
 }
 
-// readEnd reads why the other side closed.
+// readEnd reads the rest of the end record, and returns the peer's [*CloseError].
 func (c *tlsConn) readEnd() error {
 	rest := c.reader.tail
 	for len(rest) < maxPrefix+MaxReasonBytes {
 		var more [maxPrefix + MaxReasonBytes]byte
-		n, err := c.ending.read(more[:], c.raw.Read)
+		n, err := c.closeState.read(more[:], c.raw.Read)
 		rest = append(rest, more[:n]...)
 		if errors.Is(err, io.EOF) {
 			break
@@ -73,15 +72,15 @@ func (c *tlsConn) readEnd() error {
 			return err
 		}
 	}
-	told, err := parseEnd(rest)
+	closeErr, err := parseEnd(rest)
 	if err != nil {
 		return err
 	}
-	c.ending.told.Store(told)
-	return told
+	c.closeState.peerClose.Store(closeErr)
+	return closeErr
 }
 
-// parseEnd reads what stands behind the 0 of an end record.
+// parseEnd parses the bytes after the 0 of an end record.
 func parseEnd(rest []byte) (*CloseError, error) {
 	code, n := binary.Uvarint(rest)
 	if n <= 0 || code > 1<<16-1 {
@@ -91,24 +90,24 @@ func parseEnd(rest []byte) (*CloseError, error) {
 }
 
 func (c *tlsConn) WriteFrames(frames [][]byte) error {
-	if c.ending.closed.Load() {
+	if c.closeState.closed.Load() {
 		return ErrClosed
 	}
-	return c.ending.explain("write", writeBatch(frames, func(b []byte) error {
+	return c.closeState.connError("write", writeBatch(frames, func(b []byte) error {
 		_, err := c.raw.Write(b)
 		return err
 	}))
 }
 
 func (c *tlsConn) SetReadDeadline(t time.Time) error {
-	if c.ending.closed.Load() {
-		return nil // Close has set its own
+	if c.closeState.closed.Load() {
+		return nil // Close has set its own deadline
 	}
 	return c.raw.SetReadDeadline(t)
 }
 
 func (c *tlsConn) SetWriteDeadline(t time.Time) error {
-	if c.ending.closed.Load() {
+	if c.closeState.closed.Load() {
 		return nil
 	}
 	return c.raw.SetWriteDeadline(t)
@@ -120,11 +119,11 @@ func (c *tlsConn) RemoteAddr() string { return c.raw.RemoteAddr().String() }
 
 func (c *tlsConn) Peer() wire.NodeID { return c.peer }
 
-// PeerIsEdge reports whether the other side has shown the certificate of an edge node.
+// PeerIsEdge reports whether the peer presented an edge node's certificate.
 func (c *tlsConn) PeerIsEdge() bool { return c.edge }
 
 func (c *tlsConn) Close(code CloseCode, reason string) error {
-	if c.ending.closed.Swap(true) {
+	if c.closeState.closed.Swap(true) {
 		return nil
 	}
 	until := time.Now().Add(CloseLinger)
@@ -132,10 +131,10 @@ func (c *tlsConn) Close(code CloseCode, reason string) error {
 	end := binary.AppendUvarint([]byte{0}, uint64(code))
 	if _, werr := c.raw.Write(append(end, cutReason(reason)...)); werr == nil && err == nil {
 		if c.raw.CloseWrite() == nil {
-			c.ending.drain(until, c.raw.Read)
+			c.closeState.drain(until, c.raw.Read)
 		}
 	}
-	// crypto/tls says again that it is done, to a socket that may be gone.
+	// Close the TCP connection directly. tls.Conn.Close would try to send close_notify to a socket that may be gone.
 	if err := c.raw.NetConn().Close(); err != nil {
 		return fmt.Errorf("close a connection: %w", err)
 	}

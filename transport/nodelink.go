@@ -20,8 +20,8 @@ const (
 	// handshakeTimeout bounds a handshake between nodes.
 	handshakeTimeout = 5 * time.Second
 
-	// maxHandshakes bounds the handshakes a node listener is in at once. More
-	// connections are closed at once; a node dials again.
+	// maxHandshakes bounds a listener's concurrent handshakes. Further connections are closed immediately, and their
+	// nodes redial.
 	maxHandshakes = 64
 )
 
@@ -30,14 +30,13 @@ type NodeDialer struct {
 	credentials *Credentials
 }
 
-// NewNodeDialer returns a dialer that shows and checks the credentials.
+// NewNodeDialer returns a dialer that uses the credentials for mutual TLS.
 func NewNodeDialer(credentials *Credentials) *NodeDialer {
 	return &NodeDialer{credentials: credentials}
 }
 
-// Dial connects to the node at the address. A node with another id there is an
-// error, ErrIdentity. That the other side refuses our certificate shows only
-// with the first read, as TLS 1.3 has it.
+// Dial connects to the node at addr. It returns ErrIdentity if a different node answers. In TLS 1.3, the peer's
+// rejection of this node's certificate shows only on the first read.
 func (d *NodeDialer) Dial(ctx context.Context, node wire.NodeID, addr string) (Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
@@ -46,7 +45,7 @@ func (d *NodeDialer) Dial(ctx context.Context, node wire.NodeID, addr string) (C
 	if err != nil {
 		return nil, fmt.Errorf("dial node %s at %s: %w", node, addr, err)
 	}
-	return newTLSConn(raw.(*tls.Conn)) // tls.Dialer promises the type
+	return newTLSConn(raw.(*tls.Conn)) // tls.Dialer guarantees this type
 }
 
 // nodeListener accepts connections over TLS 1.3.
@@ -55,11 +54,11 @@ type nodeListener struct {
 	config      *tls.Config
 	credentials *Credentials
 	logger      *slog.Logger
-	ready       chan *tlsConn   // handshakes that are done; each waits for its Accept until its timeout
+	ready       chan *tlsConn   // completed handshakes; each waits for Accept until the handshake timeout
 	stop        <-chan struct{} // closed by Close
 	cancel      context.CancelFunc
-	slots       chan struct{}  // one for each handshake under way
-	refused     rate.Sometimes // says so: who is refused dials again each second
+	slots       chan struct{}  // semaphore for handshakes in progress
+	refusalLog  rate.Sometimes // limits log messages, because a refused node redials every second
 	closing     sync.Once
 	running     sync.WaitGroup
 }
@@ -80,20 +79,20 @@ func ListenNodes(ctx context.Context, addr string, credentials *Credentials, log
 		credentials: credentials,
 		raw:         raw, config: credentials.config(""), logger: logger,
 		ready: make(chan *tlsConn), stop: serving.Done(), cancel: cancel,
-		slots:   make(chan struct{}, maxHandshakes), // capacity: a counting lock
-		refused: rate.Sometimes{First: 3, Interval: 30 * time.Second},
+		slots:      make(chan struct{}, maxHandshakes), // a semaphore
+		refusalLog: rate.Sometimes{First: 3, Interval: 30 * time.Second},
 	}
 	l.config.NextProtos = []string{alpn.Probe, alpn.Node} // in the order of preference
 	l.running.Go(func() { l.run(serving) })
 	return l, nil
 }
 
-// run takes connections and starts their handshakes.
+// run accepts connections and starts their handshakes.
 func (l *nodeListener) run(ctx context.Context) {
 	for {
 		raw, err := l.raw.Accept()
 		if err != nil {
-			if l.wait(err) {
+			if l.backOff(err) {
 				continue
 			}
 			return
@@ -105,14 +104,13 @@ func (l *nodeListener) run(ctx context.Context) {
 				l.handshake(ctx, raw)
 			})
 		default:
-			_ = raw.Close() // it dials again
+			_ = raw.Close() // the node will redial
 		}
 	}
 }
 
-// wait tells whether to accept again after an error, such as too many open
-// files, and waits before that.
-func (l *nodeListener) wait(err error) bool {
+// backOff pauses after an Accept error, such as too many open files, and reports whether to keep accepting.
+func (l *nodeListener) backOff(err error) bool {
 	if errors.Is(err, net.ErrClosed) {
 		return false
 	}
@@ -132,7 +130,7 @@ func (l *nodeListener) handshake(ctx context.Context, raw net.Conn) {
 	secured := tls.Server(raw, l.config)
 	err := secured.HandshakeContext(ctx)
 	if err == nil && secured.ConnectionState().NegotiatedProtocol == joinProtocol {
-		l.credentials.reception.Load().handler(secured.ConnectionState()).serve(ctx, secured)
+		l.credentials.joinHandlers.Load().handler(secured.ConnectionState()).serve(ctx, secured)
 		return
 	}
 	var conn *tlsConn
@@ -155,7 +153,7 @@ func (l *nodeListener) logRefusal(conn *tls.Conn, err error) {
 	if conn.ConnectionState().NegotiatedProtocol == alpn.Probe {
 		return
 	}
-	l.refused.Do(func() {
+	l.refusalLog.Do(func() {
 		logger := l.logger.With("remote", conn.RemoteAddr().String(), "error", err)
 		if isAlert(err) {
 			logger.Warn("node connection refused by the caller: it expects another node at this address, or rejects this node's certificate")

@@ -5,24 +5,23 @@ import (
 	"sync/atomic"
 )
 
-// LimitSockets returns a listener that has at most so many of its connections
-// open at once, whatever becomes of them: each takes a file descriptor, and a
-// store that gets none ends its process. More are closed at once, and full is
-// told of each.
-func LimitSockets(l net.Listener, most int, full func()) net.Listener {
-	return NewSocketLimit(most, full).Apply(l)
+// LimitSockets returns a listener that allows at most limit open connections, including hijacked ones. It closes
+// further connections immediately, and calls full for each. The limit preserves file descriptors for the stores,
+// because a store that cannot open a file ends the process.
+func LimitSockets(l net.Listener, limit int, full func()) net.Listener {
+	return NewSocketLimit(limit, full).Apply(l)
 }
 
 // SocketLimit is [LimitSockets] for several listeners together.
 type SocketLimit struct {
-	most int64
-	full func()
-	open atomic.Int64
+	limit int64
+	full  func()
+	open  atomic.Int64
 }
 
-// NewSocketLimit allows most connections, and calls full for each one that it refuses.
-func NewSocketLimit(most int, full func()) *SocketLimit {
-	return &SocketLimit{most: int64(most), full: full}
+// NewSocketLimit allows up to limit connections, and calls full for each one that it refuses.
+func NewSocketLimit(limit int, full func()) *SocketLimit {
+	return &SocketLimit{limit: int64(limit), full: full}
 }
 
 // Open returns the number of open connections.
@@ -43,11 +42,11 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		if l.open.Add(1) <= l.most {
+		if l.open.Add(1) <= l.limit {
 			if tcp, ok := conn.(*net.TCPConn); ok {
 				return &countedConn{TCPConn: tcp, open: &l.open}, nil
 			}
-			return conn, nil // of a test, which has few
+			return conn, nil // only tests use other connection types; their slots are never freed
 		}
 		l.open.Add(-1)
 		_ = conn.Close()
@@ -55,7 +54,7 @@ func (l *limitedListener) Accept() (net.Conn, error) {
 	}
 }
 
-// countedConn gives its place back when it is closed.
+// countedConn decrements the count of open connections when it is closed.
 type countedConn struct {
 	*net.TCPConn
 
@@ -66,7 +65,7 @@ type countedConn struct {
 // Close implements net.Conn.
 func (c *countedConn) Close() error {
 	if !c.closed.Swap(true) {
-		defer c.open.Add(-1) // when the descriptor is free
+		defer c.open.Add(-1) // only after the descriptor is freed
 	}
 	return c.TCPConn.Close()
 }

@@ -9,18 +9,18 @@ import (
 	"github.com/quorate/quorate/internal/bom"
 )
 
-// readPEM returns the blocks of a text as people save and paste it: also with
-// byte-order marks, which stand in the middle where one file was put behind
-// another, and with lines that are indented. The decoder of the standard library
-// passes over such a block without a word, and over a damaged one, which is an error
-// here: an authority less is noticed only when a node is refused.
+// readPEM returns the PEM blocks in text. It tolerates what editors and pasting add: indented lines, and byte-order
+// marks, even between concatenated files. It returns an error for a corrupt block.
+//
+// The standard library's decoder silently skips all such blocks. A missing CA would then be noticed only when a node is
+// refused.
 func readPEM(text []byte) ([]*pem.Block, error) {
 	var blocks []*pem.Block
-	var begun []byte // the block so far
-	first, n := 0, 0 // the line where it begins, and this one
+	var current []byte // the block so far
+	first, n := 0, 0   // line numbers of the block's start and of the current line
 	finish := func() error {
-		block, _ := pem.Decode(begun)
-		if block == nil && begun != nil {
+		block, _ := pem.Decode(current)
+		if block == nil && current != nil {
 			return fmt.Errorf("the PEM block that begins in line %d is damaged or not complete", first)
 		}
 		if block != nil {
@@ -35,10 +35,10 @@ func readPEM(text []byte) ([]*pem.Block, error) {
 			if err := finish(); err != nil {
 				return nil, err
 			}
-			begun, first = []byte{}, n
+			current, first = []byte{}, n
 		}
-		if begun != nil {
-			begun = append(append(begun, line...), '\n')
+		if current != nil {
+			current = append(append(current, line...), '\n')
 		}
 	}
 	return blocks, finish()

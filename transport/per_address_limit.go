@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/internal/netprefix"
 )
 
-// gate bounds the connections of those who have not signed in: in all, and
-// from each address prefix, so that one network can not take all places.
-type gate struct {
+// pendingLimit bounds the connections that have not signed in, both in total and per address prefix, so that one
+// network cannot use up all slots.
+type pendingLimit struct {
 	max, maxPerPrefix int
 	proxies           Proxies // may be nil
 	mu                struct {
@@ -21,25 +21,23 @@ type gate struct {
 	}
 }
 
-func newGate(most, mostPerPrefix int) *gate {
-	g := &gate{max: most, maxPerPrefix: mostPerPrefix}
+func newPendingLimit(limit, limitPerPrefix int) *pendingLimit {
+	g := &pendingLimit{max: limit, maxPerPrefix: limitPerPrefix}
 	g.mu.byPrefix = make(map[netip.Prefix]int)
 	return g
 }
 
-// ticket is a place behind the gate. It is given back once, by the sign-in or
-// by the end of the connection.
-type ticket struct {
-	gate   *gate
-	prefix netip.Prefix
-	gone   atomic.Bool
+// pendingSlot is one connection's slot in a pendingLimit. It is released once, at sign-in or when the connection ends.
+type pendingSlot struct {
+	limit    *pendingLimit
+	prefix   netip.Prefix
+	released atomic.Bool
 
-	onSignIn func() // may be nil; the serving goroutine's own
+	onSignIn func() // may be nil; owned by the serving goroutine
 }
 
-// enter takes a place for a connection from the address, or says that there is
-// none, which is ErrRefused.
-func (g *gate) enter(remote string) (*ticket, error) {
+// acquire reserves a slot for a connection from remote. It returns ErrRefused if a limit is reached.
+func (g *pendingLimit) acquire(remote string) (*pendingSlot, error) {
 	prefix, exempt := netprefix.Of(remote), g.proxies != nil && g.proxies.IsProxy(remote)
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -51,24 +49,24 @@ func (g *gate) enter(remote string) (*ticket, error) {
 	}
 	g.mu.total++
 	g.mu.byPrefix[prefix]++
-	return &ticket{gate: g, prefix: prefix}, nil
+	return &pendingSlot{limit: g, prefix: prefix}, nil
 }
 
-// signIn runs onSignIn and gives the place back.
-func (t *ticket) signIn() {
+// signIn runs onSignIn and releases the slot.
+func (t *pendingSlot) signIn() {
 	if f := t.onSignIn; f != nil {
 		t.onSignIn = nil
 		f()
 	}
-	t.leave()
+	t.release()
 }
 
-// leave gives the place back.
-func (t *ticket) leave() {
-	if t.gone.Swap(true) {
+// release frees the slot. Later calls do nothing.
+func (t *pendingSlot) release() {
+	if t.released.Swap(true) {
 		return
 	}
-	g := t.gate
+	g := t.limit
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.mu.total--
@@ -77,12 +75,12 @@ func (t *ticket) leave() {
 	}
 }
 
-// pending returns how many places are taken.
-func (g *gate) pending() int {
+// count returns the number of slots in use.
+func (g *pendingLimit) count() int {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return g.mu.total
 }
 
-// busy tells that more than half of the places are taken.
-func (g *gate) busy() bool { return g.pending() > g.max/2 }
+// busy reports whether more than half of the slots are in use.
+func (g *pendingLimit) busy() bool { return g.count() > g.max/2 }

@@ -8,19 +8,17 @@ import (
 	"time"
 )
 
-// pipeBytes bounds what waits in one direction of a pipe: a write waits while
-// that much is unread. A single larger batch passes when nothing else waits.
+// pipeBytes bounds the unread bytes in one direction of a pipe. A write that would exceed it blocks, unless the queue
+// is empty.
 const pipeBytes = 256 << 10
 
-// Pipe returns the two ends of a connection in memory. Its queues are bounded
-// as a socket's are, and it waits only on channels and timers, so it runs in a
-// synctest bubble.
+// Pipe returns the two ends of an in-memory connection. Its queues are bounded like a socket's buffers. It blocks only
+// on channels and timers, so it works in a synctest bubble.
 func Pipe() (Conn, Conn) {
 	return newPipe("pipe", "pipe", nil)
 }
 
-// newPipe makes a pipe between two addresses. delay, when it is not nil, says
-// how long a batch written now from one address to the other is under way.
+// newPipe creates a pipe between two addresses. If delay is not nil, it returns the latency of each batch.
 func newPipe(addrA, addrB string, delay func(from, to string) time.Duration) (*pipeConn, *pipeConn) {
 	ab, ba := newHalf(), newHalf()
 	a := &pipeConn{in: ba, out: ab, local: addrA, remote: addrB, delay: delay}
@@ -43,32 +41,32 @@ type pipeConn struct {
 type half struct {
 	mu struct {
 		sync.Mutex
-		queue  []batch
-		bytes  int       // in the queue
-		closed error     // what the reader gets after the queue, once set
-		gone   error     // what the writer gets, once set
-		read   time.Time // the reader's deadline
-		write  time.Time // the writer's deadline
-		held   bool      // nothing arrives; a fault
-		next   int       // frames taken of the first batch
+		queue    []batch
+		bytes    int       // in the queue
+		readErr  error     // if set, returned to the reader once the queue is empty
+		writeErr error     // if set, returned to the writer
+		read     time.Time // the reader's deadline
+		write    time.Time // the writer's deadline
+		held     bool      // fault injection: delivery is suspended
+		next     int       // number of frames already read from the first batch
 	}
-	wakeReader chan struct{} // something of the reader's changed; one hint is enough for one reader
-	wakeWriter chan struct{} // something of the writer's changed
+	wakeReader chan struct{} // signaled when the reader should check the state again
+	wakeWriter chan struct{} // signaled when the writer should check the state again
 }
 
 // batch is what one WriteFrames sent.
 type batch struct {
 	frames [][]byte
 	bytes  int
-	due    time.Time // when it arrives; zero: at once
+	due    time.Time // delivery time; zero: immediately
 }
 
 func newHalf() *half {
-	// Capacity 1: the hint must stay until the other goroutine looks.
+	// Capacity 1 keeps a signal until the other goroutine receives it.
 	return &half{wakeReader: make(chan struct{}, 1), wakeWriter: make(chan struct{}, 1)}
 }
 
-func hint(c chan struct{}) {
+func notify(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
 	default:
@@ -91,13 +89,13 @@ func (c *pipeConn) ReadFrame() ([]byte, error) {
 	}
 }
 
-// take returns the next frame that has arrived, or until when to wait for one
-// (zero: for ever), or why there will be none.
+// take returns the next delivered frame or an error. If it has neither, it returns the time until which to wait; zero
+// means indefinitely.
 func (h *half) take(now time.Time) ([]byte, time.Time, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.mu.closed != nil && (len(h.mu.queue) == 0 && !h.mu.held || isLocal(h.mu.closed)) {
-		return nil, time.Time{}, h.mu.closed
+	if h.mu.readErr != nil && (len(h.mu.queue) == 0 && !h.mu.held || isLocal(h.mu.readErr)) {
+		return nil, time.Time{}, h.mu.readErr
 	}
 	if !h.mu.read.IsZero() && !now.Before(h.mu.read) {
 		return nil, time.Time{}, fmt.Errorf("read from pipe: %w", os.ErrDeadlineExceeded)
@@ -114,13 +112,12 @@ func (h *half) take(now time.Time) ([]byte, time.Time, error) {
 	if h.mu.next == len(first.frames) {
 		h.mu.queue, h.mu.next = h.mu.queue[1:], 0
 		h.mu.bytes -= first.bytes
-		hint(h.wakeWriter)
+		notify(h.wakeWriter)
 	}
 	return frame, time.Time{}, nil
 }
 
-// isLocal tells an end made by the reader's own side, after which nothing that
-// still waits is wanted.
+// isLocal reports whether err comes from a Close on the reader's own side. Queued frames are then discarded.
 func isLocal(err error) bool { return err == ErrClosed } //nolint:errorlint // set by us, never wrapped
 
 func earlier(a, b time.Time) time.Time {
@@ -130,7 +127,7 @@ func earlier(a, b time.Time) time.Time {
 	return b
 }
 
-// sleep waits for the hint or until the time; the zero time never comes.
+// sleep waits for a signal on wake, or until the given time. The zero time means no timeout.
 func sleep(wake <-chan struct{}, until time.Time) {
 	if until.IsZero() {
 		<-wake
@@ -167,7 +164,7 @@ func (c *pipeConn) WriteFrames(frames [][]byte) error {
 	}
 }
 
-// copyBatch copies the frames into one piece of memory.
+// copyBatch copies the frames into one allocation.
 func copyBatch(frames [][]byte) (batch, error) {
 	total := 0
 	for _, f := range frames {
@@ -186,12 +183,12 @@ func copyBatch(frames [][]byte) (batch, error) {
 	return b, nil
 }
 
-// put queues the batch, or says until when to wait for room.
+// put queues the batch. If the queue is full, it returns the deadline for waiting instead.
 func (h *half) put(b batch, now time.Time) (wait time.Time, done bool, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.mu.gone != nil {
-		return time.Time{}, false, h.mu.gone
+	if h.mu.writeErr != nil {
+		return time.Time{}, false, h.mu.writeErr
 	}
 	if !h.mu.write.IsZero() && !now.Before(h.mu.write) {
 		return time.Time{}, false, fmt.Errorf("write to pipe: %w", os.ErrDeadlineExceeded)
@@ -199,33 +196,33 @@ func (h *half) put(b batch, now time.Time) (wait time.Time, done bool, err error
 	if h.mu.bytes > 0 && h.mu.bytes+b.bytes > pipeBytes {
 		return h.mu.write, false, nil
 	}
-	// A batch that is due before the one ahead of it waits for that one.
+	// The queue is FIFO, so a batch with a shorter delay cannot overtake an earlier one.
 	h.mu.queue = append(h.mu.queue, b)
 	h.mu.bytes += b.bytes
-	hint(h.wakeReader)
+	notify(h.wakeReader)
 	return time.Time{}, true, nil
 }
 
-// end makes the reader get one error after what is queued, and the writer
-// another at once. The first end of each stays.
+// end sets the error that the reader gets after the queued frames, and the error that the writer gets immediately. The
+// first error for each side is kept, except that a local Close overrides the reader's.
 func (h *half) end(reader, writer error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.mu.closed == nil || isLocal(reader) {
-		h.mu.closed = reader
+	if h.mu.readErr == nil || isLocal(reader) {
+		h.mu.readErr = reader
 	}
-	if h.mu.gone == nil {
-		h.mu.gone = writer
+	if h.mu.writeErr == nil {
+		h.mu.writeErr = writer
 	}
-	hint(h.wakeReader)
-	hint(h.wakeWriter)
+	notify(h.wakeReader)
+	notify(h.wakeWriter)
 }
 
 func (c *pipeConn) SetReadDeadline(t time.Time) error {
 	c.in.mu.Lock()
 	defer c.in.mu.Unlock()
 	c.in.mu.read = t
-	hint(c.in.wakeReader)
+	notify(c.in.wakeReader)
 	return nil
 }
 
@@ -233,7 +230,7 @@ func (c *pipeConn) SetWriteDeadline(t time.Time) error {
 	c.out.mu.Lock()
 	defer c.out.mu.Unlock()
 	c.out.mu.write = t
-	hint(c.out.wakeWriter)
+	notify(c.out.wakeWriter)
 	return nil
 }
 
@@ -245,29 +242,29 @@ func (c *pipeConn) Close(code CloseCode, reason string) error {
 	if c.closing.Swap(true) {
 		return nil
 	}
-	told := &CloseError{Code: code, Reason: cutReason(reason)}
-	c.out.end(told, ErrClosed)
+	closeErr := &CloseError{Code: code, Reason: cutReason(reason)}
+	c.out.end(closeErr, ErrClosed)
 	if c.out.isHeld() {
-		c.in.end(ErrClosed, nil) // the other side cannot know yet; its reader will
+		c.in.end(ErrClosed, nil) // the link is cut, so the peer learns of the close only after Heal
 		return nil
 	}
-	c.in.end(ErrClosed, told)
+	c.in.end(ErrClosed, closeErr)
 	return nil
 }
 
-// ended tells that the pipe is closed from either side.
+// ended reports whether either side has closed the pipe.
 func (c *pipeConn) ended() bool {
 	c.out.mu.Lock()
 	defer c.out.mu.Unlock()
-	return c.out.mu.gone != nil
+	return c.out.mu.writeErr != nil
 }
 
-// hold makes nothing arrive until it is undone.
+// hold suspends or resumes delivery.
 func (h *half) hold(held bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.mu.held = held
-	hint(h.wakeReader)
+	notify(h.wakeReader)
 }
 
 func (h *half) isHeld() bool {
@@ -276,9 +273,8 @@ func (h *half) isHeld() bool {
 	return h.mu.held
 }
 
-// lose ends the pipe as a pulled cable does: both sides get the error, and
-// what was under way is gone.
-func (c *pipeConn) lose(err error) {
+// abort fails the pipe with err on both sides, and drops the data in flight.
+func (c *pipeConn) abort(err error) {
 	for _, h := range []*half{c.in, c.out} {
 		h.mu.Lock()
 		h.mu.queue, h.mu.next, h.mu.bytes, h.mu.held = nil, 0, 0, false

@@ -21,24 +21,23 @@ import (
 const Protocol = "quorate/1"
 
 const (
-	// quicIdle ends a connection on which nothing came for so long, and the
-	// client sends something each quicKeepAlive, so that a dead one is known.
+	// quicIdle is the idle timeout of a connection. Clients send a keepalive every quicKeepAlive, so only dead
+	// connections time out.
 	quicIdle      = 30 * time.Second
 	quicKeepAlive = 10 * time.Second
 
-	// quicConnIDBytes makes a client's packets so long that the smallest with a
-	// frame in it is answered with a stateless reset by a node that has
-	// restarted: packets of 42 bytes and less are not answered.
+	// quicConnIDBytes is the length of connection ids. A restarted node sends no stateless reset for packets of 42
+	// bytes or less. With this length, even a client's smallest packet that carries a frame is longer than that.
 	quicConnIDBytes = 18
 
-	// What a client may send before it is read: two frames of the largest size.
-	// The windows grow for a client that has signed in.
+	// The node's receive windows. They start at two frames of the largest size, and grow only after the client has
+	// signed in.
 	serverStreamWindow    = 32 << 10
 	serverStreamWindowMax = 256 << 10
 	serverConnWindow      = 32 << 10
 	serverConnWindowMax   = 384 << 10
 
-	// What a node may send to a client before it is read.
+	// The client's receive windows.
 	clientWindow    = 256 << 10
 	clientWindowMax = 4 << 20
 )
@@ -54,31 +53,31 @@ const (
 // quic-go has no setting for that delay. The socket options for batching, ECN, GSO and MTU discovery
 // make no measurable difference.
 type quicConn struct {
-	raw    QUICSession
-	stream QUICStream
-	reader frameReader
-	ending ending
-	turn   turn    // of who writes the stream; taken for ever after its end
-	peeked [1]byte // a local one would escape, and be allocated for each read
+	raw        QUICSession
+	stream     QUICStream
+	reader     frameReader
+	closeState closeState
+	writeLock  timedMutex // held while writing the stream; never released after the stream is closed
+	peeked     [1]byte    // a local variable would escape and be allocated on each read
 }
 
-func newQUICConn(raw QUICSession, stream QUICStream, hold int) *quicConn {
+func newQUICConn(raw QUICSession, stream QUICStream, keepBytes int) *quicConn {
 	c := &quicConn{raw: raw, stream: stream}
 	c.reader.src = quicSource{c}
-	c.reader.hold = hold
+	c.reader.keepBytes = keepBytes
 	c.reader.limit.Store(DefaultReadLimit)
 	return c
 }
 
-// quicSource is the stream that a quicConn's frames are cut from.
+// quicSource is the byte stream from which a quicConn reads frames.
 type quicSource struct{ c *quicConn }
 
 func (s quicSource) ready() error {
-	_, err := s.c.ending.read(nil, s.c.peek)
+	_, err := s.c.closeState.read(nil, s.c.peek)
 	return err
 }
 
-func (s quicSource) Read(p []byte) (int, error) { return s.c.ending.read(p, s.c.stream.Read) }
+func (s quicSource) Read(p []byte) (int, error) { return s.c.closeState.read(p, s.c.stream.Read) }
 
 func (c *quicConn) peek([]byte) (int, error) {
 	return c.stream.Peek(c.peeked[:])
@@ -93,11 +92,11 @@ func (c *quicConn) ReadFrame() ([]byte, error) {
 		err = c.readEnd()
 		c.reader.err = err
 	}
-	return nil, c.explain("read", err)
+	return nil, c.connError("read", err)
 }
 
-// readEnd answers the end of the other side's stream with the end of ours,
-// which says that all of it was read, and waits for the code of the close.
+// readEnd handles the end of the peer's stream. It closes this side of the stream, to acknowledge that everything was
+// read, and then waits for the peer's close code.
 func (c *quicConn) readEnd() error {
 	until := time.Now().Add(CloseLinger)
 	c.finish(until)
@@ -111,54 +110,54 @@ func (c *quicConn) readEnd() error {
 	}
 }
 
-// finish ends our half of the stream, behind what was written. It tells
-// whether it did so in time.
+// finish closes the write side of the stream, after any write in progress. It reports whether it succeeded before the
+// deadline.
 func (c *quicConn) finish(until time.Time) bool {
 	timer := time.NewTimer(time.Until(until))
 	defer timer.Stop()
-	// It is never given back: nothing is written after the end.
-	return c.turn.wait(timer.C, c.raw.Context().Done()) && c.stream.Close() == nil
+	// The lock is never released, so nothing is written after the close.
+	return c.writeLock.lockOrTimeout(timer.C, c.raw.Context().Done()) && c.stream.Close() == nil
 }
 
 func (c *quicConn) WriteFrames(frames [][]byte) error {
-	if !c.turn.try() { // the stream has its end
-		return c.explain("write", ErrLost)
+	if !c.writeLock.tryLock() { // finish has closed the stream
+		return c.connError("write", ErrLost)
 	}
-	defer c.turn.give()
-	if c.ending.closed.Load() {
+	defer c.writeLock.unlock()
+	if c.closeState.closed.Load() {
 		return ErrClosed
 	}
-	return c.explain("write", writeBatch(frames, func(b []byte) error {
+	return c.connError("write", writeBatch(frames, func(b []byte) error {
 		_, err := c.stream.Write(b)
 		return err
 	}))
 }
 
-// explain says in this package's words what QUIC said.
-func (c *quicConn) explain(op string, err error) error {
-	if closed, ok := errors.AsType[*quic.ApplicationError](err); ok && closed.Remote && c.ending.told.Load() == nil {
-		code := CloseProtocol // no code of ours
+// connError converts a QUIC error to one of the errors that [Conn] documents.
+func (c *quicConn) connError(op string, err error) error {
+	if closed, ok := errors.AsType[*quic.ApplicationError](err); ok && closed.Remote && c.closeState.peerClose.Load() == nil {
+		code := CloseProtocol // used if the code is out of range
 		if closed.ErrorCode < 1<<16 {
 			code = CloseCode(closed.ErrorCode)
 		}
-		c.ending.told.Store(&CloseError{Code: code, Reason: cutReason(closed.ErrorMessage)})
+		c.closeState.peerClose.Store(&CloseError{Code: code, Reason: cutReason(closed.ErrorMessage)})
 	}
 	if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) && errors.Is(err, net.ErrClosed) {
-		// Among them the idle timeout, which calls itself a timeout.
+		// This includes QUIC's idle timeout, which must not be mistaken for a deadline error.
 		err = fmt.Errorf("%w: %s", ErrLost, err.Error())
 	}
-	return c.ending.explain(op, err)
+	return c.closeState.connError(op, err)
 }
 
 func (c *quicConn) SetReadDeadline(t time.Time) error {
-	if c.ending.closed.Load() {
-		return nil // Close has set its own
+	if c.closeState.closed.Load() {
+		return nil // Close has set its own deadline
 	}
 	return c.stream.SetReadDeadline(t)
 }
 
 func (c *quicConn) SetWriteDeadline(t time.Time) error {
-	if c.ending.closed.Load() {
+	if c.closeState.closed.Load() {
 		return nil
 	}
 	return c.stream.SetWriteDeadline(t)
@@ -169,30 +168,31 @@ func (c *quicConn) SetReadLimit(bytes int) { c.reader.limit.Store(int64(bytes)) 
 func (c *quicConn) RemoteAddr() string { return c.raw.RemoteAddr().String() }
 
 func (c *quicConn) Close(code CloseCode, reason string) error {
-	if c.ending.closed.Swap(true) {
+	if c.closeState.closed.Swap(true) {
 		return nil
 	}
 	until := time.Now().Add(CloseLinger)
 	_ = c.stream.SetDeadline(until)
-	if !c.ending.over.Load() && c.finish(until) {
-		c.ending.drain(until, c.stream.Read)
+	if !c.closeState.readDone.Load() && c.finish(until) {
+		c.closeState.drain(until, c.stream.Read)
 	}
 	return c.raw.CloseWithError(quic.ApplicationErrorCode(code), cutReason(reason))
 }
 
-// ticketKey finds a connection's ticket in its context.
-type ticketKey struct{}
+// slotKey is the context key for a connection's pendingSlot.
+type slotKey struct{}
 
-func ticketOf(raw *quic.Conn) *ticket {
-	t, _ := raw.Context().Value(ticketKey{}).(*ticket)
+func slotOf(raw *quic.Conn) *pendingSlot {
+	t, _ := raw.Context().Value(slotKey{}).(*pendingSlot)
 	return t
 }
 
-// ListenQUIC accepts clients on the packet connection until the edge is
-// closed, which closes it. tlsConf is one of ServerTLS. The key of the pair and
-// the node's id give the secrets by which connections of before a restart are
-// known to be dead: several nodes may show one certificate, and none may end
-// another's connections.
+// ListenQUIC accepts clients on packets in the background. Closing the edge also closes packets. Build tlsConf with
+// [ServerTLS].
+//
+// The stateless reset key, which tells clients that their connections did not survive a restart, derives from identity
+// and node. The node id is included because nodes may share a certificate, and must not be able to reset each other's
+// connections.
 func (e *Edge) ListenQUIC(packets net.PacketConn, tlsConf *tls.Config, identity *KeyPair, node wire.NodeID) error {
 	reset, tokens, err := quicSecrets(identity, node)
 	if err != nil {
@@ -203,7 +203,7 @@ func (e *Edge) ListenQUIC(packets net.PacketConn, tlsConf *tls.Config, identity 
 		ConnectionIDLength:  quicConnIDBytes,
 		StatelessResetKey:   (*quic.StatelessResetKey)(&reset),
 		TokenGeneratorKey:   (*quic.TokenGeneratorKey)(&tokens),
-		VerifySourceAddress: e.mustProve,
+		VerifySourceAddress: e.needsAddressValidation,
 		ConnContext:         e.admitQUIC,
 	}
 	tlsConf = tlsConf.Clone()
@@ -230,32 +230,32 @@ func (e *Edge) ListenQUIC(packets net.PacketConn, tlsConf *tls.Config, identity 
 
 func (e *Edge) quicConfig() *quic.Config {
 	return &quic.Config{
-		HandshakeIdleTimeout:           e.opts.SignInTimeout / 2, // and twice that in all
+		HandshakeIdleTimeout:           e.opts.SignInTimeout / 2, // quic-go allows twice this for the whole handshake
 		MaxIdleTimeout:                 quicIdle,
 		InitialStreamReceiveWindow:     serverStreamWindow,
 		MaxStreamReceiveWindow:         serverStreamWindowMax,
 		InitialConnectionReceiveWindow: serverConnWindow,
 		MaxConnectionReceiveWindow:     serverConnWindowMax,
 		AllowConnectionWindowIncrease: func(raw *quic.Conn, _ uint64) bool {
-			t := ticketOf(raw)
-			return t == nil || t.gone.Load()
+			t := slotOf(raw)
+			return t == nil || t.released.Load()
 		},
 		MaxIncomingStreams:    1,
 		MaxIncomingUniStreams: -1,
-		// Nobody releases the credit, so a native client gets no further streams.
+		// Stream credit is never released, so a native client cannot open further streams.
 		RequireStreamCreditRelease: true,
 		Allow0RTT:                  false,
 	}
 }
 
-// admitQUIC takes a place for a handshake that begins.
+// admitQUIC reserves a pending slot for a new handshake.
 func (e *Edge) admitQUIC(ctx context.Context, info *quic.ClientInfo) (context.Context, error) {
-	t, err := e.enter(info.RemoteAddr.String())
+	t, err := e.acquireSlot(info.RemoteAddr.String())
 	if err != nil {
 		return nil, err
 	}
-	context.AfterFunc(ctx, t.leave)
-	return context.WithValue(ctx, ticketKey{}, t), nil
+	context.AfterFunc(ctx, t.release)
+	return context.WithValue(ctx, slotKey{}, t), nil
 }
 
 func (e *Edge) acceptQUIC(ctx context.Context, listener *quic.Listener) {
@@ -285,7 +285,7 @@ func (e *Edge) runQUIC(ctx context.Context, raw *quic.Conn) {
 	stream, err := e.acceptStream(ctx, raw)
 	switch {
 	case err == nil:
-		e.run(newQUICConn(raw, stream, 0), "quic", ticketOf(raw))
+		e.run(newQUICConn(raw, stream, 0), "quic", slotOf(raw))
 	case ctx.Err() != nil:
 		_ = raw.CloseWithError(quic.ApplicationErrorCode(CloseGoingAway), "")
 	default:
@@ -301,14 +301,14 @@ func (e *Edge) acceptStream(ctx context.Context, raw *quic.Conn) (*quic.Stream, 
 
 // QUICDialer dials nodes as a client. All its connections share one socket.
 type QUICDialer struct {
-	// transport is a *quic.Transport. If the field said so, every user of the client would compile
-	// quic-go's generic code again.
+	// transport is a *quic.Transport. With that type in the field, every importer of the client would compile quic-go's
+	// generic code again.
 	transport io.Closer
 	packets   net.PacketConn
 	tlsConf   *tls.Config
 }
 
-// NewQUICDialer opens the socket. tlsConf is one of ClientTLS.
+// NewQUICDialer opens the socket. Build tlsConf with [ClientTLS].
 func NewQUICDialer(tlsConf *tls.Config) (*QUICDialer, error) {
 	var lc net.ListenConfig
 	packets, err := lc.ListenPacket(context.Background(), "udp", ":0")
@@ -320,8 +320,7 @@ func NewQUICDialer(tlsConf *tls.Config) (*QUICDialer, error) {
 	return &QUICDialer{transport: &quic.Transport{Conn: packets}, packets: packets, tlsConf: tlsConf}, nil
 }
 
-// Dial connects to the address, a host and a port. The certificate shown there
-// must be the host's.
+// Dial connects to addr, a host:port. The server's certificate must be valid for the host.
 func (d *QUICDialer) Dial(ctx context.Context, addr string) (Conn, error) {
 	host, udp, err := resolve(ctx, addr)
 	if err != nil {
@@ -340,10 +339,10 @@ func (d *QUICDialer) Dial(ctx context.Context, addr string) (Conn, error) {
 		_ = raw.CloseWithError(quic.ApplicationErrorCode(CloseNormal), "")
 		return nil, fmt.Errorf("dial %s: %w", addr, err)
 	}
-	return newQUICConn(raw, stream, nodeBuffer), nil
+	return newQUICConn(raw, stream, retainedBufferBytes), nil
 }
 
-// resolve finds where the packets for a host and port go.
+// resolve resolves a host:port to a UDP address.
 func resolve(ctx context.Context, addr string) (host string, to *net.UDPAddr, err error) {
 	host, service, err := net.SplitHostPort(addr)
 	if err != nil {
@@ -360,14 +359,14 @@ func resolve(ctx context.Context, addr string) (host string, to *net.UDPAddr, er
 	best := ips[0]
 	for _, ip := range ips {
 		if ip.Unmap().Is4() {
-			best = ip // the way that works more often
+			best = ip // prefer IPv4, which is reachable more often
 			break
 		}
 	}
 	return host, net.UDPAddrFromAddrPort(netip.AddrPortFrom(best.Unmap(), uint16(port))), nil
 }
 
-// explainDial says ErrRefused where the node says that it takes no more.
+// explainDial wraps err in ErrRefused if the node refused the connection.
 func explainDial(err error) error {
 	if refused, ok := errors.AsType[*quic.TransportError](err); ok && refused.ErrorCode == quic.ConnectionRefused {
 		return fmt.Errorf("%w: %w", ErrRefused, err)
@@ -389,7 +388,7 @@ func dialConfig() *quic.Config {
 	}
 }
 
-// Close ends the connections that are left, at once, and frees the socket.
+// Close immediately closes all remaining connections and the socket.
 func (d *QUICDialer) Close() error {
 	return errors.Join(d.transport.Close(), d.packets.Close())
 }

@@ -2,10 +2,10 @@ package transport
 
 import "net"
 
-// mustProve tells whether a client is to show that it can be reached at its
-// address before anything is kept for it. It costs a round trip.
-func (e *Edge) mustProve(net.Addr) bool {
-	if e.rate.Allow() && !e.gate.busy() {
+// needsAddressValidation reports whether a client must prove, with a QUIC Retry, that it is reachable at its address
+// before the node keeps state for it. That costs a round trip, so it is required only under load.
+func (e *Edge) needsAddressValidation(net.Addr) bool {
+	if e.rate.Allow() && !e.pending.busy() {
 		return false
 	}
 	e.stats.retries.Add(1)

@@ -2,7 +2,7 @@ package transport
 
 import "github.com/quorate/quorate/wire"
 
-// quicSecrets returns the key of stateless resets and that of address tokens.
+// quicSecrets returns the keys for stateless resets and for address validation tokens.
 //
 // Both derive from the node's id and the private key of its client-facing certificate, so they survive
 // a restart. If that certificate is renewed with a new key, older connections notice the next restart

@@ -64,7 +64,7 @@ func (s *simulation) dialWS() Conn {
 		s.Fatal(err)
 	}
 	_ = resp.Body.Close()
-	return newWSConn(raw, nodeBuffer)
+	return newWSConn(raw, retainedBufferBytes)
 }
 
 func (s *simulation) nodePair(ca *CA) (Conn, Conn) {

@@ -10,41 +10,40 @@ import (
 )
 
 const (
-	// bodyTimeout bounds how long the body of a request may take to come. What may
-	// be sent is small.
+	// bodyTimeout bounds the time to receive a request body. Request bodies are small.
 	bodyTimeout = 30 * time.Second
-	// answerTimeout bounds how long one write of an answer may wait for its reader.
-	answerTimeout = 30 * time.Second
+	// responseTimeout bounds how long one write of a response may block.
+	responseTimeout = 30 * time.Second
 )
 
-// punctual serves requests so that a client that stalls, while it sends a body
-// or reads an answer, does not hold its place for ever.
-type punctual struct{ next http.Handler }
+// deadlineHandler sets read and write deadlines, so that a client that stalls while sending a body or reading a
+// response cannot hold its connection forever.
+type deadlineHandler struct{ next http.Handler }
 
 // ServeHTTP implements http.Handler.
-func (p *punctual) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
-	if websocket.IsWebSocketUpgrade(r) { // who takes the connection over sets the deadlines
+func (p *deadlineHandler) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
+	if websocket.IsWebSocketUpgrade(r) { // the WebSocket handler sets its own deadlines
 		p.next.ServeHTTP(rw, r)
 		return
 	}
-	deadlines := http.NewResponseController(rw) // the server undoes them after the answer
+	deadlines := http.NewResponseController(rw) // the server clears them after the response
 	if r.ContentLength != 0 {
 		_ = deadlines.SetReadDeadline(time.Now().Add(bodyTimeout))
-		r.Body = &punctualBody{r.Body, deadlines}
+		r.Body = &deadlineBody{r.Body, deadlines}
 	}
-	p.next.ServeHTTP(&punctualWriter{rw, deadlines}, r)
-	_ = deadlines.SetWriteDeadline(time.Now().Add(answerTimeout)) // for what the server writes now
+	p.next.ServeHTTP(&deadlineWriter{rw, deadlines}, r)
+	_ = deadlines.SetWriteDeadline(time.Now().Add(responseTimeout)) // for the server's final flush
 }
 
-// punctualBody lifts the deadline when all has come: from then on a read waits
-// for the end of the connection, which ends the request.
-type punctualBody struct {
+// deadlineBody clears the read deadline at the end of the body. After that, net/http reads only to detect a disconnect,
+// and a timeout of that read would cancel the request.
+type deadlineBody struct {
 	io.ReadCloser
 
 	deadlines *http.ResponseController
 }
 
-func (b *punctualBody) Read(p []byte) (int, error) {
+func (b *deadlineBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if errors.Is(err, io.EOF) {
 		_ = b.deadlines.SetReadDeadline(time.Time{})
@@ -52,36 +51,35 @@ func (b *punctualBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-type punctualWriter struct {
+type deadlineWriter struct {
 	http.ResponseWriter
 
 	deadlines *http.ResponseController
 }
 
 // Write implements io.Writer.
-func (w *punctualWriter) Write(p []byte) (int, error) {
-	_ = w.deadlines.SetWriteDeadline(time.Now().Add(answerTimeout))
+func (w *deadlineWriter) Write(p []byte) (int, error) {
+	_ = w.deadlines.SetWriteDeadline(time.Now().Add(responseTimeout))
 	return w.ResponseWriter.Write(p)
 }
 
-// WriteHeader implements http.ResponseWriter: an answer may have nothing else.
-func (w *punctualWriter) WriteHeader(code int) {
-	_ = w.deadlines.SetWriteDeadline(time.Now().Add(answerTimeout))
+// WriteHeader implements http.ResponseWriter. It also sets the deadline, because a response may have no body.
+func (w *deadlineWriter) WriteHeader(code int) {
+	_ = w.deadlines.SetWriteDeadline(time.Now().Add(responseTimeout))
 	w.ResponseWriter.WriteHeader(code)
 }
 
 // Unwrap is for http.ResponseController.
-func (w *punctualWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
+func (w *deadlineWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// GuardHTTP makes an HTTP server safe for strangers, before it serves: it
-// bounds its connections as the edge's, the time and size of a request's
-// header, the time of its body, and how long an answer may wait for its reader.
-// How long a request may take in all is not bounded: a scrub takes minutes.
+// GuardHTTP hardens an HTTP server against untrusted clients. Call it before the server starts. It applies the edge's
+// pending-connection limits, and bounds the header's size and the time to read the header, read the body and write the
+// response. It does not bound a request's total time, because a scrub takes minutes.
 func (e *Edge) GuardHTTP(server *http.Server) {
-	server.Handler = &punctual{server.Handler}
+	server.Handler = &deadlineHandler{server.Handler}
 	server.ReadHeaderTimeout = e.opts.SignInTimeout
 	server.IdleTimeout = 2 * time.Minute
 	server.MaxHeaderBytes = 64 << 10 // a search may name a thousand ids in its URL
-	guard := &webGuard{edge: e, tickets: make(map[any]*ticket)}
-	server.ConnState = guard.changed
+	guard := &webGuard{edge: e, slots: make(map[any]*pendingSlot)}
+	server.ConnState = guard.onConnState
 }

@@ -74,12 +74,12 @@ func TestStalledHTTP(t *testing.T) {
 		}
 		upload, reader, scrub := ask(100, "begun"), ask(4, "much"), ask(5, "scrub")
 		synctest.Wait()
-		if n := edge.web.pending(); n != 3 {
+		if n := edge.pendingHTTP.count(); n != 3 {
 			t.Fatalf("%d places are taken, want 3", n)
 		}
 		time.Sleep(2 * time.Minute)
 		synctest.Wait()
-		if n := edge.web.pending(); n != 1 {
+		if n := edge.pendingHTTP.count(); n != 1 {
 			t.Errorf("%d places are taken after two minutes, want that of the scrub", n)
 		}
 		resp, err := http.ReadResponse(bufio.NewReader(scrub), nil)

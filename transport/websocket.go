@@ -23,42 +23,39 @@ import (
 const Subprotocol = "quorate.v1"
 
 const (
-	// A WebSocket of the server waits with a buffer this small: it is held by
-	// each connection, however idle. Frames are read past it.
+	// wsReadBuffer is small because every server-side WebSocket holds one, even when idle. Larger reads bypass it.
 	wsReadBuffer = 512
 
-	// wsWriteBuffer holds the header of what is written; it comes from a pool.
+	// wsWriteBuffer is the size of the pooled buffer for outgoing frame headers.
 	wsWriteBuffer = 1 << 10
 
-	// pongGap is the time between two answers to pings. More pings are read and
-	// not answered.
+	// pongGap is the minimum time between two pongs. Pings that arrive sooner are ignored.
 	pongGap = 250 * time.Millisecond
 
-	// pongWait is how long a pong waits for a client that does not read: as long as
-	// a session gives a write, since one that is cut short ends the connection.
+	// pongWait is the write timeout of a pong. It matches a session's write timeout, because an interrupted write ends
+	// the connection.
 	pongWait = 10 * time.Second
 )
 
-// wsConn carries frames in the binary messages of a WebSocket: one or more
-// whole frames in each.
+// wsConn carries frames in binary WebSocket messages. Each message contains one or more whole frames.
 type wsConn struct {
-	raw    *websocket.Conn
-	remote string // behind a proxy, not the address of the socket
-	reader frameReader
-	ending ending
-	msg    io.Reader // the message being read; nil between two
-	got    bool      // something of it came
-	pong   time.Time // when the last ping was answered
-	write  struct {
+	raw        *websocket.Conn
+	remote     string // the client's address; differs from the socket's behind a proxy
+	reader     frameReader
+	closeState closeState
+	msg        io.Reader // the message being read; nil between messages
+	nonEmpty   bool      // at least one byte of msg has been read
+	pong       time.Time // when the last ping was answered
+	write      struct {
 		sync.Mutex
 		deadline time.Time
 	}
 }
 
-func newWSConn(raw *websocket.Conn, hold int) *wsConn {
+func newWSConn(raw *websocket.Conn, keepBytes int) *wsConn {
 	c := &wsConn{raw: raw, remote: raw.RemoteAddr().String()}
 	c.reader.src = wsSource{c}
-	c.reader.hold = hold
+	c.reader.keepBytes = keepBytes
 	c.reader.limit.Store(DefaultReadLimit)
 	raw.SetPingHandler(c.answerPing)
 	return c
@@ -73,7 +70,7 @@ func (c *wsConn) answerPing(data string) error {
 	c.pong = now
 	err := c.raw.WriteControl(websocket.PongMessage, []byte(data), now.Add(pongWait))
 	if late, ok := errors.AsType[net.Error](err); ok && late.Timeout() {
-		return nil // the write that it has waited for is late too, and says so
+		return nil // the write that blocked the pong will time out and report it
 	}
 	if errors.Is(err, websocket.ErrCloseSent) {
 		return nil
@@ -81,29 +78,29 @@ func (c *wsConn) answerPing(data string) error {
 	return err
 }
 
-// wsSource is the stream that a wsConn's frames are cut from.
+// wsSource is the byte stream from which a wsConn reads frames.
 type wsSource struct{ c *wsConn }
 
 func (s wsSource) ready() error {
 	if s.c.msg != nil {
 		return nil
 	}
-	_, err := s.c.ending.read(nil, s.c.nextMessage)
+	_, err := s.c.closeState.read(nil, s.c.nextMessage)
 	return err
 }
 
-func (s wsSource) Read(p []byte) (int, error) { return s.c.ending.read(p, s.c.readMessage) }
+func (s wsSource) Read(p []byte) (int, error) { return s.c.closeState.read(p, s.c.readMessage) }
 
 // nextMessage waits for the next message.
 func (c *wsConn) nextMessage([]byte) (int, error) {
 	kind, msg, err := c.raw.NextReader()
 	if err != nil {
-		return 0, c.ending.translate(err)
+		return 0, c.closeState.translate(err)
 	}
 	if kind != websocket.BinaryMessage {
 		return 0, fmt.Errorf("%w: a text message", ErrMalformed)
 	}
-	c.msg, c.got = msg, false
+	c.msg, c.nonEmpty = msg, false
 	return 0, nil
 }
 
@@ -111,19 +108,18 @@ func (c *wsConn) readMessage(p []byte) (int, error) {
 	n, err := c.msg.Read(p)
 	switch {
 	case n > 0:
-		c.got = true
-		return n, nil // an error comes again with the next read
-	case errors.Is(err, io.EOF) && c.got:
+		c.nonEmpty = true
+		return n, nil // the next read repeats any error
+	case errors.Is(err, io.EOF) && c.nonEmpty:
 		c.msg = nil
 		return 0, errBoundary
 	case errors.Is(err, io.EOF):
 		return 0, fmt.Errorf("%w: an empty message", ErrMalformed)
 	}
-	return n, c.ending.translate(err)
+	return n, c.closeState.translate(err)
 }
 
-// wsStatus says which standard status stands for a code; the others are 4000 +
-// code.
+// wsStatus returns the WebSocket close status for a code. A code without a standard status maps to 4000 + code.
 func wsStatus(code CloseCode) int {
 	switch code {
 	case CloseNormal:
@@ -142,7 +138,7 @@ func wsStatus(code CloseCode) int {
 }
 
 const (
-	privateStatus    = 4000 // the first that is ours to give
+	privateStatus    = 4000 // start of the range that RFC 6455 reserves for applications
 	maxPrivateStatus = 4999
 )
 
@@ -165,16 +161,15 @@ func codeOfStatus(status int) CloseCode {
 	return CloseProtocol
 }
 
-// translate says in this package's words what went wrong with a read of a
-// WebSocket.
-func (e *ending) translate(err error) error {
+// translate converts a WebSocket read error to this package's errors, and records the peer's close code.
+func (e *closeState) translate(err error) error {
 	if closed, ok := errors.AsType[*websocket.CloseError](err); ok {
 		if closed.Code == websocket.CloseAbnormalClosure {
 			return fmt.Errorf("%w: %w", ErrLost, io.ErrUnexpectedEOF)
 		}
-		told := &CloseError{Code: codeOfStatus(closed.Code), Reason: cutReason(closed.Text)}
-		e.told.Store(told)
-		return told
+		closeErr := &CloseError{Code: codeOfStatus(closed.Code), Reason: cutReason(closed.Text)}
+		e.peerClose.Store(closeErr)
+		return closeErr
 	}
 	if _, ok := errors.AsType[net.Error](err); !ok && strings.HasPrefix(err.Error(), "websocket: ") {
 		return fmt.Errorf("%w: %w", ErrMalformed, err)
@@ -185,17 +180,17 @@ func (e *ending) translate(err error) error {
 func (c *wsConn) ReadFrame() ([]byte, error) {
 	frame, err := c.reader.next()
 	if err != nil {
-		return nil, c.ending.explain("read", err)
+		return nil, c.closeState.connError("read", err)
 	}
 	return frame, nil
 }
 
 func (c *wsConn) WriteFrames(frames [][]byte) error {
-	if c.ending.closed.Load() {
+	if c.closeState.closed.Load() {
 		return ErrClosed
 	}
 	_ = c.raw.SetWriteDeadline(c.writeDeadline())
-	return c.ending.explain("write", writeBatch(frames, func(b []byte) error {
+	return c.closeState.connError("write", writeBatch(frames, func(b []byte) error {
 		return c.raw.WriteMessage(websocket.BinaryMessage, b)
 	}))
 }
@@ -207,8 +202,8 @@ func (c *wsConn) writeDeadline() time.Time {
 }
 
 func (c *wsConn) SetReadDeadline(t time.Time) error {
-	if c.ending.closed.Load() {
-		return nil // Close has set its own
+	if c.closeState.closed.Load() {
+		return nil // Close has set its own deadline
 	}
 	return c.raw.SetReadDeadline(t)
 }
@@ -225,17 +220,17 @@ func (c *wsConn) SetReadLimit(bytes int) { c.reader.limit.Store(int64(bytes)) }
 func (c *wsConn) RemoteAddr() string { return c.remote }
 
 func (c *wsConn) Close(code CloseCode, reason string) error {
-	if c.ending.closed.Swap(true) {
+	if c.closeState.closed.Swap(true) {
 		return nil
 	}
 	until := time.Now().Add(CloseLinger)
-	// A write that waits for a slow reader gives way.
+	// The deadline also interrupts a write that is blocked on a slow reader.
 	err := c.raw.NetConn().SetDeadline(until)
 	if err == nil {
 		err = c.raw.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(wsStatus(code), cutReason(reason)), until)
 	}
 	if err == nil || errors.Is(err, websocket.ErrCloseSent) {
-		c.ending.drain(until, c.discard)
+		c.closeState.drain(until, c.discard)
 	}
 	if err := c.raw.Close(); err != nil && !errors.Is(err, net.ErrClosed) {
 		return fmt.Errorf("close a connection: %w", err)
@@ -243,17 +238,17 @@ func (c *wsConn) Close(code CloseCode, reason string) error {
 	return nil
 }
 
-// discard reads a message and forgets it.
+// discard reads and drops one message.
 func (c *wsConn) discard(scrap []byte) (int, error) {
 	_, msg, err := c.raw.NextReader()
 	if err == nil {
 		_, err = io.Copy(io.Discard, msg)
 	}
-	if err == nil || !errors.Is(c.ending.translate(err), ErrMalformed) {
+	if err == nil || !errors.Is(c.closeState.translate(err), ErrMalformed) {
 		return 0, err
 	}
-	// What comes is no WebSocket any more, so there will be no close in it.
-	// That we say no more makes the other side close its end.
+	// The input is no longer valid WebSocket framing, so no close frame will arrive. Shut down the write side to make
+	// the peer close its end.
 	if half, ok := c.raw.NetConn().(optional.HalfCloser); ok {
 		_ = half.CloseWrite()
 	}
@@ -263,9 +258,8 @@ func (c *wsConn) discard(scrap []byte) (int, error) {
 	return 0, err
 }
 
-// WebSocket returns the handler of the native protocol's WebSockets. It
-// accepts pages from everywhere: who somebody is, says the sign-in and no
-// cookie.
+// WebSocket returns the HTTP handler for the native protocol's WebSockets. It accepts every origin, which is safe
+// because clients authenticate by signing in and not with cookies.
 func (e *Edge) WebSocket() http.Handler {
 	return &wsHandler{edge: e, upgrader: websocket.Upgrader{
 		HandshakeTimeout: e.opts.SignInTimeout,
@@ -292,7 +286,7 @@ func (h *wsHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "expected the subprotocol "+Subprotocol, http.StatusBadRequest)
 		return
 	}
-	t, err := h.edge.enter(r.RemoteAddr)
+	t, err := h.edge.acquireSlot(r.RemoteAddr)
 	if err != nil {
 		w.Header().Set("Retry-After", "10")
 		http.Error(w, "too many connections", http.StatusServiceUnavailable)
@@ -300,21 +294,20 @@ func (h *wsHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	raw, err := h.upgrader.Upgrade(w, r, nil)
 	if err != nil {
-		t.leave() // Upgrade has answered
+		t.release() // Upgrade has already sent the error response
 		return
 	}
 	conn := newWSConn(raw, 0)
 	conn.remote = r.RemoteAddr
-	// In a goroutine of its own: this one holds what net/http needed for the
-	// request, which is more than the connection needs from now on.
+	// Use a new goroutine. This one holds net/http's memory for the request, which the connection no longer needs.
 	if h.edge.start(func() { h.edge.run(conn, "websocket", t) }) != nil {
-		t.leave()
+		t.release()
 		_ = raw.Close()
 	}
 }
 
-// DialWebSocket connects to a node's WebSocket. The URL may begin with ws,
-// wss, http or https; without a path it is /ws. tlsConf, of wss, may be nil.
+// DialWebSocket connects to a node's WebSocket. The URL's scheme may be ws, wss, http or https. The default path is
+// /ws. tlsConf applies only to TLS connections, and may be nil.
 func DialWebSocket(ctx context.Context, rawURL string, tlsConf *tls.Config) (Conn, error) {
 	u, err := wsURL(rawURL)
 	if err != nil {
@@ -325,7 +318,7 @@ func DialWebSocket(ctx context.Context, rawURL string, tlsConf *tls.Config) (Con
 		TLSClientConfig: tlsConf,
 		Subprotocols:    []string{Subprotocol},
 		ReadBufferSize:  4 << 10,
-		WriteBufferSize: 16 << 10, // a client masks what it writes, in this buffer
+		WriteBufferSize: 16 << 10, // a client masks outgoing data in this buffer
 		WriteBufferPool: &clientWrites,
 	}
 	raw, resp, err := dialer.DialContext(ctx, u, nil) //nolint:bodyclose // refusal closes it; with a WebSocket there is none
@@ -336,7 +329,7 @@ func DialWebSocket(ctx context.Context, rawURL string, tlsConf *tls.Config) (Con
 		_ = raw.Close()
 		return nil, fmt.Errorf("dial %s: %w", u, errNoSubprotocol)
 	}
-	return newWSConn(raw, nodeBuffer), nil
+	return newWSConn(raw, retainedBufferBytes), nil
 }
 
 //nolint:gochecknoglobals // shared by all connections of the process, which is its point
@@ -362,7 +355,7 @@ func wsURL(raw string) (string, error) {
 	return u.String(), nil
 }
 
-// refusal says what a server answered instead of a WebSocket.
+// refusal adds the status and body of a failed upgrade's response to err. It closes the body.
 func refusal(resp *http.Response, err error) error {
 	if resp == nil {
 		return err
@@ -378,31 +371,31 @@ func refusal(resp *http.Response, err error) error {
 
 // webGuard counts the HTTP connections that have not become WebSockets.
 type webGuard struct {
-	edge    *Edge
-	mu      sync.Mutex
-	tickets map[any]*ticket // by net.Conn
+	edge  *Edge
+	mu    sync.Mutex
+	slots map[any]*pendingSlot // by net.Conn
 }
 
-// changed is called by the server when a connection changes its state.
-func (g *webGuard) changed(conn net.Conn, state http.ConnState) {
+// onConnState is the server's ConnState hook.
+func (g *webGuard) onConnState(conn net.Conn, state http.ConnState) {
 	switch state {
 	case http.StateNew:
-		t, err := g.edge.web.enter(conn.RemoteAddr().String())
+		t, err := g.edge.pendingHTTP.acquire(conn.RemoteAddr().String())
 		if err != nil {
 			g.edge.stats.refused.Add(1)
 			_ = conn.Close()
 			return
 		}
 		g.mu.Lock()
-		g.tickets[conn] = t
+		g.slots[conn] = t
 		g.mu.Unlock()
 	case http.StateHijacked, http.StateClosed:
 		g.mu.Lock()
-		t := g.tickets[conn]
-		delete(g.tickets, conn)
+		t := g.slots[conn]
+		delete(g.slots, conn)
 		g.mu.Unlock()
 		if t != nil {
-			t.leave()
+			t.release()
 		}
 	case http.StateActive, http.StateIdle:
 	}

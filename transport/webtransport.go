@@ -15,9 +15,9 @@ const (
 	http3Protocol = "h3"
 	http3NoError  = 0x100
 
-	// http3Streams are the CONNECT request and the stream of frames.
+	// http3Streams allows the CONNECT request and the stream that carries frames.
 	http3Streams = 2
-	// http3UniStreams are the control stream, QPACK's two, and one of a reserved type.
+	// http3UniStreams allows the control stream, two QPACK streams and one stream of a reserved type.
 	http3UniStreams = 4
 )
 
@@ -29,17 +29,16 @@ type WebTransportServer interface {
 	Serve(raw *quic.Conn, accept func(QUICSession, QUICStream)) error
 }
 
-// QUICSession is a QUIC connection, or a WebTransport session that behaves like one:
-// after the peer has closed it, the cause of its context and the errors of its
-// stream are a [*quic.ApplicationError] with a [CloseCode].
+// QUICSession is a QUIC connection, or a WebTransport session that behaves like one. After the peer closes it, its
+// context's cause and its stream's errors must be a [*quic.ApplicationError] with a [CloseCode].
 type QUICSession interface {
 	Context() context.Context
 	RemoteAddr() net.Addr
 	CloseWithError(code quic.ApplicationErrorCode, reason string) error
 }
 
-// QUICStream is the stream that carries a session's frames. Its methods are those
-// of [quic.Stream], but Peek is only asked for one byte.
+// QUICStream is the stream that carries a session's frames. Its methods match those of [quic.Stream], but Peek only
+// needs to support one byte.
 type QUICStream interface {
 	io.ReadWriteCloser
 	Peek(one []byte) (int, error)
@@ -61,12 +60,12 @@ func isHTTP3(raw *quic.Conn) bool {
 	return raw.ConnectionState().TLS.NegotiatedProtocol == http3Protocol
 }
 
-// refuseDatagrams closes a connection that sends a datagram before it has signed in.
-// quic-go queues 128 of them outside the receive window, which is more than a stranger may
-// cost and less than a session's window. HTTP/3 reads them only if the client's settings say so.
+// refuseDatagrams closes a connection that sends a datagram before sign-in. quic-go queues up to 128 datagrams outside
+// the receive window. That is too much memory for an unauthenticated client, though less than a session's window.
+// HTTP/3 consumes them only if the client's settings enable datagrams.
 func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	ctx, cancel := context.WithCancel(ctx)
-	ticketOf(raw).onSignIn = cancel
+	slotOf(raw).onSignIn = cancel
 	e.running.Go(func() {
 		defer cancel()
 		if _, err := raw.ReceiveDatagram(ctx); err == nil {
@@ -75,11 +74,11 @@ func (e *Edge) refuseDatagrams(ctx context.Context, raw *quic.Conn) {
 	})
 }
 
-// sessionTicket returns a ticket that frees the connection's place only at the sign-in. A
-// connection outlives a session that fails, and must count until it ends.
-func sessionTicket(conn *ticket) *ticket {
-	t := &ticket{onSignIn: conn.signIn}
-	t.gone.Store(true) // it has no place of its own
+// sessionSlot returns a slot for a WebTransport session that releases the connection's slot only at sign-in. The
+// connection outlives a failed session, and must count as pending until it ends.
+func sessionSlot(conn *pendingSlot) *pendingSlot {
+	t := &pendingSlot{onSignIn: conn.signIn}
+	t.released.Store(true) // it does not count against the limit itself
 	return t
 }
 
@@ -93,7 +92,7 @@ func (e *Edge) runWebTransport(ctx context.Context, raw *quic.Conn) {
 	firstInTime := context.AfterFunc(ctx, hangUp)
 	defer firstInTime()
 	err := e.opts.WebTransport.Serve(raw, func(session QUICSession, stream QUICStream) {
-		serve := func() { e.run(newQUICConn(session, stream, 0), "webtransport", sessionTicket(ticketOf(raw))) }
+		serve := func() { e.run(newQUICConn(session, stream, 0), "webtransport", sessionSlot(slotOf(raw))) }
 		if !firstInTime() || e.start(serve) != nil {
 			hangUp()
 		}

@@ -9,46 +9,45 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Call asks another node and waits for its answer. When ctx is done first,
-// what was asked may still be done.
+// Call sends a request to a node and waits for the response. If ctx is done first, the node may still execute the
+// request.
 func (m *Mux) Call(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
-	w := &wait{done: make(chan struct{})}
-	p, id := m.ask(to, method, body, w.finish)
+	w := &callResult{done: make(chan struct{})}
+	p, id := m.startCall(to, method, body, w.finish)
 	select {
 	case <-w.done:
 		return w.answer, w.err
 	case <-ctx.Done():
 		if p != nil {
-			p.answered(id) // it is not waited for any more
+			p.takeCall(id) // stop waiting for the response
 		}
 		return nil, fmt.Errorf("call node %s: %w", to, ctx.Err())
 	}
 }
 
-// wait is a call for whose answer a goroutine waits.
-type wait struct {
+// callResult receives the response to a synchronous call.
+type callResult struct {
 	answer []byte
 	err    error
 	done   chan struct{}
 }
 
-func (w *wait) finish(answer []byte, err error) {
+func (w *callResult) finish(answer []byte, err error) {
 	w.answer, w.err = answer, err
 	close(w.done)
 }
 
-// CallAsync asks another node. done is called once, with the answer or an error, on
-// a goroutine that must not be blocked; if the call is refused here, or is to this
-// node itself, maybe before CallAsync returns. Calls to one node reach its
-// handler in the order in which CallAsync was called. The body is not kept.
+// CallAsync sends a request to a node, and calls done once with the response or an error. The callback must not block.
+// It may run before CallAsync returns if the call is refused locally or is addressed to this node. Calls to one node
+// reach its handler in the order in which they were made. The body is not retained.
 func (m *Mux) CallAsync(to wire.NodeID, method uint8, body []byte, done func(answer []byte, err error)) {
-	m.ask(to, method, body, done)
+	m.startCall(to, method, body, done)
 }
 
-// ask queues a call and returns its peer and id, if it was not refused.
-func (m *Mux) ask(to wire.NodeID, method uint8, body []byte, done func([]byte, error)) (*peer, uint64) {
+// startCall queues a call, and returns its peer and id. The peer is nil if the call was refused or is local.
+func (m *Mux) startCall(to wire.NodeID, method uint8, body []byte, done func([]byte, error)) (*peer, uint64) {
 	if to == m.self {
-		m.askSelf(method, body, done)
+		m.callSelf(method, body, done)
 		return nil, 0
 	}
 	p := m.peer(to)
@@ -85,12 +84,12 @@ func (p *peer) call(method uint8, body []byte, done func([]byte, error)) (uint64
 	}
 	var h head
 	p.mu.q.put(classCall, append(appendID(h[:0], kindCall, id), method), body)
-	hint(p.wake)
+	notify(p.wake)
 	return id, nil
 }
 
-// answered takes a call from the table; nil if it is not waited for.
-func (p *peer) answered(id uint64) func([]byte, error) {
+// takeCall removes a pending call and returns its callback, or nil if the call is no longer pending.
+func (p *peer) takeCall(id uint64) func([]byte, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	done := p.mu.calls[id]
@@ -98,16 +97,16 @@ func (p *peer) answered(id uint64) func([]byte, error) {
 	return done
 }
 
-// asked is a call of the other side.
-type asked struct {
+// incomingCall is a call from the peer that is being served.
+type incomingCall struct {
 	l       *link
 	id      uint64
 	replied atomic.Bool
 }
 
-// serve hands a call of the other side to the handler.
+// serve passes an incoming call to the handler.
 func (l *link) serve(d message) {
-	a := &asked{l: l, id: d.id}
+	a := &incomingCall{l: l, id: d.id}
 	if l.serving.Add(1) > int64(l.p.m.opts.MaxCalls) {
 		a.reply(nil, unavailable(l.p.m.self, ErrOverloaded))
 		return
@@ -122,8 +121,8 @@ func (l *link) serve(d message) {
 	}
 }
 
-// reply queues the answer, unless the connection is lost. Only the first counts.
-func (a *asked) reply(body []byte, err error) {
+// reply queues the response, unless the link was lost. Only the first reply has an effect.
+func (a *incomingCall) reply(body []byte, err error) {
 	if a.replied.Swap(true) {
 		return
 	}
@@ -136,7 +135,7 @@ func (a *asked) reply(body []byte, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.mu.link != l {
-		return // the other side has been told that the outcome is unknown
+		return // the caller gets ErrLost instead
 	}
 	if err == nil && p.mu.q.bytes(classCall)+len(body) > 2*p.m.opts.MaxCallBytes {
 		err = unavailable(p.m.self, ErrOverloaded)
@@ -146,18 +145,18 @@ func (a *asked) reply(body []byte, err error) {
 	} else {
 		p.mu.q.put(classCall, appendID(h[:0], kindAnswer, a.id), body)
 	}
-	hint(p.wake)
+	notify(p.wake)
 }
 
-// askSelf hands a call to this node's own handler.
-func (m *Mux) askSelf(method uint8, body []byte, done func([]byte, error)) {
+// callSelf passes a call to this node's own handler.
+func (m *Mux) callSelf(method uint8, body []byte, done func([]byte, error)) {
 	var replied atomic.Bool
 	m.handler.Call(m.self, method, bytes.Clone(body), func(answer []byte, err error) {
 		if replied.Swap(true) {
 			return
 		}
 		if err != nil {
-			done(nil, decodeError(encodeError(err))) // the same that another node would see
+			done(nil, decodeError(encodeError(err))) // return the same error that a remote caller would get
 			return
 		}
 		done(answer, nil)

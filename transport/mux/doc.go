@@ -1,40 +1,37 @@
-// Package mux carries everything that nodes say to each other over one
-// connection for each pair of nodes.
+// Package mux multiplexes the traffic between two nodes over one connection.
 //
-// What goes through it:
+// It carries three kinds of traffic:
 //
-//   - raft frames of all shards: a [Mux] is a raftnet.Network. They go first, and
-//     heartbeats are held for some milliseconds so that those of all shards travel together;
-//   - calls, a request and its answer ([Mux.Call], [Mux.CallAsync]);
-//   - streams of messages both ways, each with its own window ([Mux.Open]).
+//   - Raft frames of all shards; a [Mux] is a raftnet.Network. They are sent before calls and streams. Heartbeats are
+//     delayed by some milliseconds, so that those of all shards share a write.
+//   - Calls, each a request and its response ([Mux.Call], [Mux.CallAsync]).
+//   - Bidirectional message streams, each with its own flow control window ([Mux.Open]).
 //
-// For each node there is a peer: queues of what is to be sent and the table of
-// calls that wait. A link is one connection to it, with a goroutine that reads and one
-// that writes; the writer takes whatever waits, the most urgent first, and sends it in
-// one write. The node with the smaller id dials; the other does only if nobody comes.
-// While neither gets through, the link can go through a third node ([Options.Relay]).
+// Each remote node has a peer, which holds the send queues and the pending calls. A link is one connection to a peer,
+// with one reader and one writer goroutine. The writer sends the queued messages in one write, in priority order. The
+// node with the smaller id dials first, and the other dials only if no connection arrives. If neither can connect, the
+// link can go through a third node ([Options.Relay]).
 //
-// A process that has not been admitted as its node yet has no links, which could replace
-// those of another process that has. It asks by visits ([Mux.Visit]): connections for one call each.
+// A process has no links until it is admitted as its node, because they could replace the links of an admitted process
+// with the same node id. Until then it uses visits ([Mux.Visit]), which are connections that carry a single call.
 //
 // A transport frame is a batch of messages:
 //
-//	| length, uvarint | kind, 1 | what the kind has | length | kind | …
+//	| length, uvarint | kind, 1 | fields of the kind | length | kind | …
 //
-// and the first frame in each direction is a hello alone. The second one describes the process.
+// The first frame in each direction contains only a hello. The second describes the process.
 //
-// What always holds:
+// Invariants:
 //
-//   - Calls to one node reach its handler in the order they were made here, as
-//     long as the connection lasts. When it is lost all open calls fail at once; whether
-//     they were done is not known.
-//   - What waits is bounded in bytes for each peer and class. Past the bound raft
-//     frames are lost, calls are refused with [ErrOverloaded], and streams wait.
-//   - A slow or dead peer costs the others nothing: no goroutine waits for it but
-//     its own and those that send on its streams.
-//   - A peer that says nothing for Options.DeadAfter is taken for dead. In a large cluster idle links
-//     are pinged less often, and are probed when any node suspects their peer.
-//   - Of two processes with one identity, one is turned away ([Options.Displaced]), and only while the other answers.
-//   - A call or stream to the node itself uses no socket.
-//   - No lock is held while something is written, and none while a handler runs.
+//   - Calls to one node reach its handler in the order in which they were made, as long as the connection lasts. If it
+//     is lost, all pending calls fail immediately, and their outcome is unknown.
+//   - Send queues are bounded in bytes per peer and traffic class. When a queue is full, raft frames are dropped, calls
+//     fail with [ErrOverloaded], and streams block.
+//   - A slow or dead peer does not affect the others. It blocks only its own goroutines and the senders on its streams.
+//   - A peer that is silent for Options.DeadAfter is considered dead. In a large cluster, idle links are pinged less
+//     often, and are probed when any node suspects their peer.
+//   - If two processes claim one node id, one is rejected ([Options.Displaced]), but only while the other still
+//     responds.
+//   - A call or stream to the local node uses no socket.
+//   - No lock is held during a write or while a handler runs.
 package mux

@@ -12,56 +12,58 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Pings on every link would cost each node traffic in proportion to the cluster. So a node with many
-// peers asks those that it does not depend on to ping it less often:
+// Pinging every link at the full rate would make each node's traffic grow with the cluster. So a node with many peers
+// requests a longer ping interval from the peers that it does not depend on:
 //
-//	the link                                            pings        dead after
-//	has steady Raft traffic, or is to a watched peer    Ping         DeadAfter
-//	has a call waiting for its response                 Ping         DeadAfter, from the call
-//	has streams                                         2.1 × Ping   twice that
-//	is idle                                             by peers     twice that
+//	link state                                    ping interval      dead after
+//	steady Raft traffic, or to a watched peer     Ping               DeadAfter
+//	a call is waiting for its response            Ping               DeadAfter, from the call
+//	has streams                                   2.1 × Ping         twice the interval
+//	idle                                          Ping × peers / 10  twice the interval
 //
-// A dead node is still missed everywhere after DeadAfter. Whoever expects prompt pings from it suspects it
-// early, and tells all others, which probe it. Telling them is also a probe, so a node that is cut off
-// loses its idle links just as soon.
+// Every node still detects a dead node within DeadAfter. A node that expects frequent pings from it suspects it early
+// and notifies all others, which then probe it. The notification is itself a probe, so a partitioned node drops its
+// idle links just as quickly.
 //
-// This begins at 20 peers, and keeps a node at about 20 pings a second on idle links. Only a cut
-// between two nodes that exchange nothing is noticed later: with 100 nodes after up to 12 s, or
-// DeadAfter after the next call.
+// Longer intervals start at 20 peers, and keep a node at about 20 pings per second on idle links. Only a partition
+// between two nodes that exchange no traffic takes longer to detect. With 100 nodes it takes up to 12 s, or DeadAfter
+// from the next call.
 
-// IdleLevel is the lowest [Options.MaxLevel] at which a node takes part in this.
+// IdleLevel is the lowest [Options.MaxLevel] that supports longer ping intervals on idle links.
 const IdleLevel = 19
 
 const (
-	// peersPerPing is for how many peers an idle link's interval grows by Options.Ping.
+	// peersPerPing scales the ping interval of idle links: it grows by Options.Ping for each peersPerPing peers.
 	peersPerPing = 10
-	// watchedPeers is how many of the next ids a node watches, so that even a node without replicas is watched.
+	// watchedPeers is how many peers a node always monitors at the full ping rate. They are the next ones in id order,
+	// so even a node without replicas is monitored.
 	watchedPeers = 2
-	// steadyChecks is in how many of the last eight checks a link must have had Raft frames.
+	// steadyChecks defines steady Raft traffic: the link carried Raft frames in at least this many of the last eight
+	// checks.
 	steadyChecks = 3
-	// maxPingInterval bounds what a peer can ask for.
+	// maxPingInterval is the longest interval that a peer can request.
 	maxPingInterval = time.Minute
 )
 
-// liveness is what a link knows of pings in both directions. The peer's lock guards it.
+// liveness is a link's ping state for both directions. The peer's lock guards it.
 type liveness struct {
 	negotiable bool // both sides have IdleLevel
 
-	asked     time.Duration // the peer pings after this much silence
-	heard     time.Time
-	expected  time.Time // since when a prompt message is expected despite asked; zero: none is
-	deadline  time.Time // of the connection's reads
-	suspected bool      // others were told, or the peer was probed, since it was last heard
-	sentRaft  bool      // since the last check
-	raft      uint8     // sentRaft of the last checks, one bit each
+	peerInterval time.Duration // the ping interval requested from the peer
+	lastReceived time.Time
+	expected     time.Time // since when a prompt message is expected regardless of peerInterval; zero: none is expected
+	deadline     time.Time // the connection's read deadline
+	suspected    bool      // the peer was reported or probed since its last message
+	sentRaft     bool      // a Raft frame was queued since the last check
+	raft         uint8     // sentRaft for the last eight checks, one bit each
 
-	promised time.Duration // this side pings after this much silence
-	owed     time.Time     // and at this time at the latest; zero: nothing is owed
+	ownInterval time.Duration // the ping interval that the peer requested from this side
+	sendBy      time.Time     // this side must send something by this time; zero: no such deadline
 }
 
 func (o *Options) suspectAfter() time.Duration { return o.DeadAfter * 3 / 8 }
 
-// silenceLimit is how long a peer that pings at an interval may be silent.
+// silenceLimit returns how long a peer with the given ping interval may be silent.
 func (o *Options) silenceLimit(interval time.Duration) time.Duration {
 	if interval == o.Ping {
 		return o.DeadAfter
@@ -69,17 +71,17 @@ func (o *Options) silenceLimit(interval time.Duration) time.Duration {
 	return max(o.DeadAfter, 2*interval)
 }
 
-// noteHeard moves the deadline after the peer has sent something.
-func (l *link) noteHeard(now time.Time) {
+// noteReceived updates the read deadline after data has arrived from the peer.
+func (l *link) noteReceived(now time.Time) {
 	p, opts, v := l.p, &l.p.m.opts, &l.liveness
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	v.heard, v.expected, v.suspected = now, time.Time{}, false
-	limit := opts.silenceLimit(v.asked)
-	if v.asked > opts.Ping && len(p.mu.calls) > 0 {
+	v.lastReceived, v.expected, v.suspected = now, time.Time{}, false
+	limit := opts.silenceLimit(v.peerInterval)
+	if v.peerInterval > opts.Ping && len(p.mu.calls) > 0 {
 		v.expected, limit = now, opts.DeadAfter
 	}
-	// Moving a deadline costs more than reading the clock.
+	// Setting a deadline is expensive, so skip small changes.
 	if left := v.deadline.Sub(now); left < limit-opts.DeadAfter/8 || left > limit {
 		l.setDeadlineLocked(now.Add(limit))
 	}
@@ -96,66 +98,68 @@ func (l *link) shortenDeadlineLocked(deadline time.Time) {
 	}
 }
 
-// expectResponseLocked follows a call. The peer pings promptly while it works on one.
+// expectResponseLocked shortens the read deadline after a call is queued. This is safe because the peer pings at the
+// full rate while it serves a call.
 func (l *link) expectResponseLocked() {
-	if v, opts := &l.liveness, &l.p.m.opts; v.asked > opts.Ping && v.expected.IsZero() {
+	if v, opts := &l.liveness, &l.p.m.opts; v.peerInterval > opts.Ping && v.expected.IsZero() {
 		v.expected = time.Now()
 		l.shortenDeadlineLocked(v.expected.Add(opts.DeadAfter))
 	}
 }
 
-// owe makes this side send something within a time, however seldom it was asked to ping.
-func (l *link) owe(within time.Duration) {
+// pingWithin makes this side send something within the given time, regardless of its ping interval.
+func (l *link) pingWithin(within time.Duration) {
 	l.p.mu.Lock()
 	defer l.p.mu.Unlock()
-	if v, due := &l.liveness, time.Now().Add(within); v.owed.IsZero() || due.Before(v.owed) {
-		v.owed = due
-		hint(l.p.wake)
+	if v, due := &l.liveness, time.Now().Add(within); v.sendBy.IsZero() || due.Before(v.sendBy) {
+		v.sendBy = due
+		notify(l.p.wake)
 	}
 }
 
-// noteCall follows the arrival of a call, or of a piece that may belong to one.
+// noteCall schedules a prompt ping after a call, or a fragment that may be part of one, has arrived.
 func (l *link) noteCall() {
-	if ping := l.p.m.opts.Ping; l.liveness.promised > ping { // only this goroutine writes it
-		l.owe(ping)
+	if ping := l.p.m.opts.Ping; l.liveness.ownInterval > ping { // no lock needed: only this goroutine writes it
+		l.pingWithin(ping)
 	}
 }
 
-// nextPingLocked returns when to ping, if nothing is written after last.
+// nextPingLocked returns when the next ping is due, given the time of the last write.
 func (l *link) nextPingLocked(last time.Time) time.Time {
 	switch v := &l.liveness; {
-	case !v.owed.IsZero():
-		return slices.MinFunc([]time.Time{v.owed, last.Add(v.promised)}, time.Time.Compare)
+	case !v.sendBy.IsZero():
+		return slices.MinFunc([]time.Time{v.sendBy, last.Add(v.ownInterval)}, time.Time.Compare)
 	case l.serving.Load() > 0:
 		return last.Add(l.p.m.opts.Ping)
 	default:
-		return last.Add(v.promised)
+		return last.Add(v.ownInterval)
 	}
 }
 
-// handleLiveness takes a kindInterval or a kindProbe. Of any other message it is enough that it has come.
+// handleLiveness handles kindInterval and kindProbe. Other kinds need no action, because their arrival already shows
+// that the peer is alive.
 func (l *link) handleLiveness(d message) error {
 	if d.kind == kindProbe {
 		return l.serveProbe(d.body)
 	}
 	if d.kind == kindInterval {
-		l.promise(d.id)
+		l.setOwnInterval(d.id)
 	}
 	return nil
 }
 
-// promise takes the peer's kindInterval.
-func (l *link) promise(milliseconds uint64) {
+// setOwnInterval applies the ping interval that the peer requested with kindInterval.
+func (l *link) setOwnInterval(milliseconds uint64) {
 	l.p.mu.Lock()
 	defer l.p.mu.Unlock()
 	interval := time.Duration(min(milliseconds, uint64(maxPingInterval.Milliseconds()))) * time.Millisecond
-	l.liveness.promised = max(interval, l.p.m.opts.Ping)
-	hint(l.p.wake)
+	l.liveness.ownInterval = max(interval, l.p.m.opts.Ping)
+	notify(l.p.wake)
 }
 
-// serveProbe takes the peer's kindProbe: it answers at once, and probes the nodes that the peer suspects.
+// serveProbe handles a kindProbe. It responds immediately, and probes the nodes that the peer suspects.
 func (l *link) serveProbe(suspects []byte) error {
-	l.owe(0)
+	l.pingWithin(0)
 	r := bin.NewReader(suspects)
 	for r.Len() > 0 && r.Err() == nil {
 		if p := l.p.m.knownPeer(wire.NodeID(r.String())); p != nil {
@@ -165,7 +169,8 @@ func (l *link) serveProbe(suspects []byte) error {
 	return r.Close()
 }
 
-// probe tells the peer of suspects, if there are any, and checks that it lives, unless its pings do that.
+// probe sends the peer the list of suspected nodes, if any. If the peer pings at a reduced rate, it also requires a
+// prompt response.
 func (p *peer) probe(suspects []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -174,18 +179,18 @@ func (p *peer) probe(suspects []byte) {
 		return
 	}
 	v := &l.liveness
-	check := v.asked > opts.Ping && !v.suspected
+	check := v.peerInterval > opts.Ping && !v.suspected
 	if check {
 		v.expected, v.suspected = time.Now(), true
 		l.shortenDeadlineLocked(v.expected.Add(opts.DeadAfter - opts.suspectAfter()))
 	}
 	if check || len(suspects) > 0 {
 		p.mu.q.put(classControl, []byte{byte(kindProbe)}, suspects)
-		hint(p.wake)
+		notify(p.wake)
 	}
 }
 
-// checkLinks adapts the links' intervals and reports suspects, until ctx is done.
+// checkLinks periodically adjusts the links' ping intervals and reports suspected nodes, until ctx is done.
 func (m *Mux) checkLinks(ctx context.Context) {
 	for pause := m.opts.DeadAfter; ; {
 		before := time.Now()
@@ -193,7 +198,7 @@ func (m *Mux) checkLinks(ctx context.Context) {
 			return
 		}
 		now := time.Now()
-		paused := now.Sub(before) > 2*pause // then the silence may be this process's own
+		paused := now.Sub(before) > 2*pause // this process was stalled, so the peers' silence proves nothing
 		m.mu.RLock()
 		peers := slices.Collect(maps.Values(m.mu.peers))
 		m.mu.RUnlock()
@@ -216,7 +221,8 @@ func (m *Mux) checkLinks(ctx context.Context) {
 	}
 }
 
-// planPings returns the interval for idle links, and the connected peers whose ids follow this node's.
+// planPings returns the ping interval for idle links, and the peers to watch: the next connected peers in id order,
+// wrapping around.
 func (m *Mux) planPings(peers []*peer) (idle time.Duration, watched []*peer) {
 	wraps := func(p *peer) bool { return p.id < m.self }
 	members := 0
@@ -238,7 +244,7 @@ func (m *Mux) planPings(peers []*peer) (idle time.Duration, watched []*peer) {
 	return min(m.opts.Ping*time.Duration(max(1, members/peersPerPing)), maxPingInterval), watched
 }
 
-// adaptPings asks the peer for the interval that the link's use needs.
+// adaptPings requests the ping interval that suits the link's current traffic.
 func (p *peer) adaptPings(now time.Time, idle time.Duration, watched bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -252,29 +258,30 @@ func (p *peer) adaptPings(now time.Time, idle time.Duration, watched bool) {
 	}
 	wanted := idle
 	switch {
-	case watched, bits.OnesCount8(v.raft) >= steadyChecks, v.raft != 0 && v.asked == opts.Ping:
+	case watched, bits.OnesCount8(v.raft) >= steadyChecks, v.raft != 0 && v.peerInterval == opts.Ping:
 		wanted = opts.Ping
 	case len(p.mu.opened)+len(p.mu.accepted) > 0:
 		wanted = min(idle, opts.Ping*21/10) // a stream with a message every second needs no pings
 	}
 	switch {
-	case wanted < v.asked:
+	case wanted < v.peerInterval:
 		if wanted == opts.Ping && v.expected.IsZero() {
 			v.expected = now
 		}
 		l.shortenDeadlineLocked(now.Add(opts.silenceLimit(wanted)))
-	case wanted > v.asked && v.expected.IsZero() && len(p.mu.calls) == 0 && now.Sub(v.heard) <= v.asked: // a late peer gets no more time
-		l.setDeadlineLocked(v.heard.Add(opts.silenceLimit(wanted)))
+	case wanted > v.peerInterval && v.expected.IsZero() && len(p.mu.calls) == 0 && now.Sub(v.lastReceived) <= v.peerInterval: // never extend the deadline of a peer that is already late
+		l.setDeadlineLocked(v.lastReceived.Add(opts.silenceLimit(wanted)))
 	default:
 		return
 	}
-	v.asked = wanted
+	v.peerInterval = wanted
 	var h head
 	p.mu.q.put(classControl, appendID(h[:0], kindInterval, uint64(wanted.Milliseconds())), nil)
-	hint(p.wake)
+	notify(p.wake)
 }
 
-// becomesSuspect reports once that a peer has missed a prompt ping.
+// becomesSuspect reports whether the peer is overdue with a prompt ping. It returns true only once for each period of
+// silence.
 func (p *peer) becomesSuspect(now time.Time) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -283,8 +290,8 @@ func (p *peer) becomesSuspect(now time.Time) bool {
 	}
 	v, opts := &p.mu.link.liveness, &p.m.opts
 	since := v.expected
-	if since.IsZero() && v.asked == opts.Ping {
-		since = v.heard
+	if since.IsZero() && v.peerInterval == opts.Ping {
+		since = v.lastReceived
 	}
 	if v.suspected || since.IsZero() || now.Sub(since) <= opts.suspectAfter() {
 		return false

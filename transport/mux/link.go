@@ -13,44 +13,43 @@ import (
 
 // link is one connection to a peer.
 type link struct {
-	p       *peer
-	conn    transport.Conn
-	dialed  bool        // by this side
-	via     wire.NodeID // the relay; empty if the link is direct
-	edge    bool        // the peer is an edge
-	dead    chan struct{}
-	failed  atomic.Bool
-	heard   atomic.Bool  // a message has come
-	serving atomic.Int64 // calls of the other side that are being answered
+	p        *peer
+	conn     transport.Conn
+	dialed   bool        // by this side
+	via      wire.NodeID // the relay; empty if the link is direct
+	edge     bool        // the peer is an edge
+	dead     chan struct{}
+	failed   atomic.Bool
+	received atomic.Bool  // at least one message has arrived
+	serving  atomic.Int64 // number of incoming calls in progress
 
-	process process // of the peer
-	address string  // of the peer, as known when the link began
+	process process // the peer's process
+	address string  // the peer's address when the link was created
 	began   time.Time
 
 	liveness liveness
 
-	pieces [classes][]byte // of messages that have not come whole; of the goroutine that reads
+	fragments [classes][]byte // partly reassembled messages; owned by the reader goroutine
 }
 
-// fail ends the link. What depended on it fails before the connection is
-// closed, which may take a while.
+// fail ends the link. It fails the link's calls and streams first, because closing the connection may take a while.
 func (l *link) fail(err error) {
 	if l.failed.Swap(true) {
 		return
 	}
 	close(l.dead)
 	m := l.p.m
-	m.endedBy(l.p.id, err)
+	m.checkDisplaced(l.p.id, err)
 	l.p.lost(l)
 	m.counters.losses.Add(1)
 	m.opts.Logger.Info("node connection ended", "peer", string(l.p.id), "cause", err)
 	_ = l.conn.Close(transport.CodeFor(err), "connection given up")
 }
 
-// write sends what waits, until the link is dead.
+// write sends queued messages until the link is dead.
 func (l *link) write() {
 	p, opts := l.p, &l.p.m.opts
-	defer hint(p.wake) // the next link's writer may have missed a hint that this one took
+	defer notify(p.wake) // this writer may have consumed a wakeup meant for the next link's writer
 	idle := time.NewTimer(opts.Ping)
 	defer idle.Stop()
 	var batch [][]byte
@@ -77,7 +76,7 @@ func (l *link) write() {
 		select {
 		case <-p.wake:
 			yield.unlessSlow(runtime.Gosched)
-		case <-p.ride.C:
+		case <-p.flushTimer.C:
 		case <-idle.C:
 		case <-l.dead:
 			return
@@ -85,8 +84,8 @@ func (l *link) write() {
 	}
 }
 
-// next returns what is to be written now, or until when to wait. It is not ok
-// when l is not the link any more.
+// next returns the next batch to write. If the batch is empty, due is when to check again. It returns false if l is no
+// longer the peer's link.
 func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, due time.Time, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -99,15 +98,15 @@ func (p *peer) next(l *link, batch [][]byte, now, last time.Time) (_ [][]byte, d
 	}
 	batch, due = p.mu.q.take(now, batch)
 	if len(batch) > 0 {
-		l.liveness.owed = time.Time{}
-		p.roomLocked()
+		l.liveness.sendBy = time.Time{}
+		p.wakeSendersLocked()
 	} else if due.IsZero() || ping.Before(due) {
 		due = ping
 	}
 	return batch, due, true
 }
 
-// wrote counts a write and takes its chunks back.
+// wrote updates the metrics after a write, and recycles the batch's chunks.
 func (p *peer) wrote(batch [][]byte) {
 	c := &p.m.counters
 	c.writes.Add(1)
@@ -118,13 +117,13 @@ func (p *peer) wrote(batch [][]byte) {
 	defer p.mu.Unlock()
 	c.messages.Add(p.mu.q.count)
 	p.mu.q.count = 0
-	p.mu.q.give(batch)
+	p.mu.q.recycle(batch)
 }
 
-// read takes what the other side sends, until the link is dead.
+// read handles incoming messages until the link is dead.
 func (l *link) read() {
 	for {
-		l.noteHeard(time.Now())
+		l.noteReceived(time.Now())
 		batch, err := l.conn.ReadFrame()
 		for err == nil && len(batch) > 0 {
 			var m []byte
@@ -136,25 +135,25 @@ func (l *link) read() {
 			l.fail(err)
 			return
 		}
-		if !l.heard.Load() {
-			l.heard.Store(true)
+		if !l.received.Load() {
+			l.received.Store(true)
 		}
 	}
 }
 
-// keepPieces is how large a buffer is kept for the next message in pieces.
-const keepPieces = 256 << 10
+// maxReassemblyKeep is the largest reassembly buffer that is kept for reuse.
+const maxReassemblyKeep = 256 << 10
 
-// handle does what a message asks for, or keeps a piece of one.
+// handle dispatches a message. It buffers fragments until their message is complete.
 func (l *link) handle(raw []byte) error {
-	if kind(raw[0]) != kindPiece {
-		return l.do(raw)
+	if kind(raw[0]) != kindFragment {
+		return l.dispatch(raw)
 	}
 	if len(raw) < 2 || class(raw[1]>>1) >= classes {
 		return fmt.Errorf("%w: piece", errMessage)
 	}
 	l.noteCall()
-	whole := &l.pieces[raw[1]>>1]
+	whole := &l.fragments[raw[1]>>1]
 	if len(*whole)+len(raw) > MaxMessageBytes+maxHead {
 		return fmt.Errorf("%w: message of more than %d bytes", errMessage, MaxMessageBytes)
 	}
@@ -162,16 +161,16 @@ func (l *link) handle(raw []byte) error {
 	if raw[1]&1 == 0 {
 		return nil
 	}
-	err := l.do(*whole)
-	if cap(*whole) > keepPieces {
+	err := l.dispatch(*whole)
+	if cap(*whole) > maxReassemblyKeep {
 		*whole = nil
 	}
 	*whole = (*whole)[:0]
 	return err
 }
 
-// do does what a message asks for. Its bytes are valid only until it returns.
-func (l *link) do(raw []byte) error {
+// dispatch handles a complete message. The bytes in raw are valid only until it returns.
+func (l *link) dispatch(raw []byte) error {
 	d, err := decodeMessage(raw)
 	if err != nil {
 		return err
@@ -185,11 +184,11 @@ func (l *link) do(raw []byte) error {
 	case kindCall:
 		l.serve(d)
 	case kindAnswer:
-		if done := p.answered(d.id); done != nil {
+		if done := p.takeCall(d.id); done != nil {
 			done(bytes.Clone(d.body), nil)
 		}
 	case kindFailure:
-		if done := p.answered(d.id); done != nil {
+		if done := p.takeCall(d.id); done != nil {
 			done(nil, decodeError(d.body))
 		}
 	case kindOpen:
@@ -200,7 +199,7 @@ func (l *link) do(raw []byte) error {
 		p.credited(d)
 	case kindEnd:
 		p.ended(d)
-	case kindPing, kindInterval, kindProbe, kindHello, kindPiece, kindVisit, kindLast:
+	case kindPing, kindInterval, kindProbe, kindHello, kindFragment, kindVisit, kindLast:
 		return l.handleLiveness(d)
 	}
 	return nil

@@ -9,16 +9,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// version of the protocol between nodes. A hello of another version is refused.
+// version is the version of the protocol between nodes. A hello with another version is refused.
 const version = 1
 
-// kind is what a message is. Kinds are part of the protocol: add at the end,
-// never renumber.
+// kind is a message's type. Kinds are part of the protocol: add at the end, never renumber.
 type kind uint8
 
 const (
 	kindHello    kind = 1 + iota // | version, 1 | cluster | node | lowest level | highest level |
-	kindPing                     // nothing: the sender lives
+	kindPing                     // no fields; shows that the sender is alive
 	kindRaft                     // | shard | frame |
 	kindCall                     // | id | method, 1 | body |
 	kindAnswer                   // | id | body |
@@ -27,30 +26,30 @@ const (
 	kindData                     // | stream | by opener, 1 | message |
 	kindCredit                   // | stream | by opener, 1 | bytes |
 	kindEnd                      // | stream | by opener, 1 |
-	kindPiece                    // | class and, in the lowest bit, whether it is the last, 1 | part of a message |
-	kindVisit                    // as a hello, of who comes for one call
-	kindInterval                 // | milliseconds | after which the receiver is to ping; from IdleLevel
-	kindProbe                    // | node | node | …: the receiver is to answer at once, and to probe these; from IdleLevel
-	kindLast                     // below it are all kinds
+	kindFragment                 // | class<<1, plus 1 on the last fragment, 1 | fragment of a message |
+	kindVisit                    // like kindHello, but opens a connection for a single call
+	kindInterval                 // | milliseconds |: the interval at which the receiver must ping; needs IdleLevel
+	kindProbe                    // | node | node | …: the receiver must respond at once and probe these nodes; needs IdleLevel
+	kindLast                     // one past the last kind
 )
 
-// errMessage is the cause when a message is not one of ours.
+// errMessage is the cause when a message violates the protocol.
 var errMessage = errors.New("mux: malformed message")
 
-// maxHead is more than a message has beside its body.
+// maxHead is an upper bound on the size of a message without its body.
 const maxHead = 40
 
-// head has room for all of a message but its body.
+// head is a buffer for a message's header, which is everything except its body.
 type head [maxHead]byte
 
-// maxText bounds the texts of an error that crosses.
+// maxText bounds each string of an error that is sent to a peer.
 const maxText = 512
 
 type hello struct {
 	cluster            string
 	node               wire.NodeID
 	minLevel, maxLevel uint32
-	visit              bool    // it comes for one call
+	visit              bool    // the connection is for a single call
 	process            process // from the frame that follows
 }
 
@@ -66,7 +65,7 @@ func (h hello) encode() []byte {
 	return append(bin.AppendUvarint(nil, uint64(len(m))), m...)
 }
 
-// decodeHello decodes a frame that is a hello or a visit alone.
+// decodeHello decodes a frame whose only message is a kindHello or a kindVisit.
 func decodeHello(frame []byte) (hello, error) {
 	m, rest, err := nextMessage(frame)
 	if err != nil {
@@ -91,7 +90,7 @@ func decodeHello(frame []byte) (hello, error) {
 	return h, r.Close()
 }
 
-// nextMessage cuts the first message off a batch.
+// nextMessage splits the first message off a batch.
 func nextMessage(batch []byte) (message, rest []byte, err error) {
 	length, n := binary.Uvarint(batch)
 	if n <= 0 || length == 0 || length > uint64(len(batch)-n) {
@@ -104,11 +103,11 @@ func nextMessage(batch []byte) (message, rest []byte, err error) {
 // message is a decoded message; which fields it has depends on the kind.
 type message struct {
 	kind     kind
-	id       uint64 // of a call or stream; the shard of a raft frame; the credit's stream; an interval
+	id       uint64 // a call or stream id, a raft frame's shard, or an interval in milliseconds
 	method   uint8
 	byOpener bool
-	bytes    uint64 // of a credit or window
-	body     []byte // shares the batch
+	bytes    uint64 // size of a credit or window
+	body     []byte // aliases the batch's memory
 }
 
 // decodeMessage decodes any message but a hello.
@@ -159,7 +158,7 @@ func appendStream(b []byte, k kind, id uint64, byOpener bool) []byte {
 	return bin.AppendBool(appendID(b, k, id), byOpener)
 }
 
-// encodeError is the body of a failure.
+// encodeError encodes the body of a kindFailure message.
 func encodeError(err error) []byte {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {

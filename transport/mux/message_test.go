@@ -42,7 +42,7 @@ func goldenMessages() []struct {
 		{"open", one(append(append(appendID(nil, kindOpen, 300), 7), 0x80, 0x08), "body")},
 		{"data", one(appendStream(nil, kindData, 300, true), "message")},
 		{"credit", one(append(appendStream(nil, kindCredit, 300, false), 0x80, 0x08), "")},
-		{"piece", one([]byte{byte(kindPiece), byte(classCall)<<1 | 1}, "rest")},
+		{"piece", one([]byte{byte(kindFragment), byte(classCall)<<1 | 1}, "rest")},
 		{"end", one(appendStream(nil, kindEnd, 300, true), "")},
 		{"visit", hello{cluster: "c1", node: "n1", minLevel: 1, maxLevel: 300, visit: true}.encode()},
 		{"interval", one(appendID(nil, kindInterval, 300), "")},
@@ -157,7 +157,7 @@ func TestPieces(t *testing.T) {
 	m.Receive(300, func(_ wire.NodeID, frame []byte) { got = bytes.Clone(frame) })
 	l := &link{p: newPeer(m, "n2")}
 	defer l.p.close()
-	for _, size := range []int{0, 1, pieceBytes - 4, pieceBytes - 3, pieceBytes - 2, pieceBytes, pieceBytes + 1, 2 * pieceBytes, 1 << 20, MaxMessageBytes} {
+	for _, size := range []int{0, 1, fragmentBytes - 4, fragmentBytes - 3, fragmentBytes - 2, fragmentBytes, fragmentBytes + 1, 2 * fragmentBytes, 1 << 20, MaxMessageBytes} {
 		want := make([]byte, size)
 		for i := range want {
 			want[i] = byte(i >> 8)
@@ -230,7 +230,7 @@ func TestQueue(t *testing.T) {
 			}
 		}
 		largest = max(largest, sum)
-		q.give(batch)
+		q.recycle(batch)
 	}
 	if largest < batchBytes || largest > batchBytes+chunkBytes {
 		t.Errorf("largest write %d bytes, want about %d", largest, batchBytes)

@@ -29,21 +29,21 @@ type Mux struct {
 	opts     Options
 	began    time.Time
 	counters counters
-	edges    sync.Map // the wire.NodeID of each peer that has shown an edge's certificate
+	edges    sync.Map // set of the wire.NodeID of each peer that presented an edge's certificate
 
 	processID    uint64           // never 0
-	firstContact func() time.Time // when it was first called
+	firstContact func() time.Time // returns the time of its own first call, which is the first handshake with a peer
 	duplicates   duplicates
 
-	receivers atomic.Pointer[map[wire.ShardID]func(wire.NodeID, []byte)] // replaced, never changed
+	receivers atomic.Pointer[map[wire.ShardID]func(wire.NodeID, []byte)] // copy-on-write
 
 	mu struct {
 		sync.RWMutex
 		peers  map[wire.NodeID]*peer
-		starts []func(context.Context) // goroutines that Run is to start
+		starts []func(context.Context) // functions waiting for Run to start them
 		closed bool
 	}
-	started chan struct{} // starts is not empty; one hint is enough
+	started chan struct{} // signaled when starts is not empty
 
 	entering sync.Once
 	entered  chan struct{} // closed once this process may have links
@@ -77,8 +77,8 @@ func New(self wire.NodeID, cluster string, listener Listener, dialer Dialer, res
 	return m, nil
 }
 
-// Run connects to other nodes and is connected to, until ctx is done. Then all
-// calls and streams fail, and it returns when all its goroutines have.
+// Run dials and accepts connections until ctx is done. It then fails all calls and streams, and returns once all its
+// goroutines have exited.
 func (m *Mux) Run(ctx context.Context) error {
 	var tasks sync.WaitGroup
 	defer tasks.Wait()
@@ -97,14 +97,14 @@ func (m *Mux) Run(ctx context.Context) error {
 	}
 	m.close()
 	for _, f := range m.takeStarts() {
-		tasks.Go(func() { f(ctx) }) // it sees that ctx is done, and frees what it has
+		tasks.Go(func() { f(ctx) }) // ctx is done, so f only cleans up
 	}
 	return nil
 }
 
-// departure is when a frame that is sent Soon leaves. It is the same time for all
-// peers, so that an idle node wakes up seldom.
-func departure(m *Mux, now time.Time) time.Time {
+// nextFlush returns when the frames queued with raftnet.Soon must be sent. The time is the same for all peers, so an
+// idle node wakes up rarely.
+func nextFlush(m *Mux, now time.Time) time.Time {
 	return now.Add(m.opts.Hold - now.Sub(m.began)%m.opts.Hold)
 }
 
@@ -116,7 +116,7 @@ func (m *Mux) takeStarts() []func(context.Context) {
 	return starts
 }
 
-// start lets Run start f in a goroutine that it waits for; false after close.
+// start has Run start f in a goroutine that Run waits for. It returns false after close.
 func (m *Mux) start(f func(context.Context)) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -129,7 +129,7 @@ func (m *Mux) start(f func(context.Context)) bool {
 
 func (m *Mux) startLocked(f func(context.Context)) {
 	m.mu.starts = append(m.mu.starts, f)
-	hint(m.started)
+	notify(m.started)
 }
 
 func (m *Mux) close() {
@@ -142,15 +142,15 @@ func (m *Mux) close() {
 	}
 }
 
-// hint wakes a goroutine that looks after each hint, and later if it is busy.
-func hint(c chan struct{}) {
+// notify signals c without blocking. The channel has capacity 1, so a busy receiver sees the signal later.
+func notify(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
 	default:
 	}
 }
 
-// peer returns the peer of a node, or nil after close.
+// peer returns the peer for a node, creating it if needed. It returns nil after close.
 func (m *Mux) peer(id wire.NodeID) *peer {
 	m.mu.RLock()
 	p, closed := m.mu.peers[id], m.mu.closed
@@ -175,9 +175,9 @@ func (m *Mux) peer(id wire.NodeID) *peer {
 	return p
 }
 
-// accept takes the connections of other nodes.
+// accept accepts connections from other nodes until ctx is done.
 func (m *Mux) accept(ctx context.Context) {
-	greeting := make(chan struct{}, maxGreetings)
+	pendingHellos := make(chan struct{}, maxPendingHellos)
 	for {
 		conn, err := m.listener.Accept(ctx)
 		switch {
@@ -192,14 +192,14 @@ func (m *Mux) accept(ctx context.Context) {
 			continue
 		}
 		select {
-		case greeting <- struct{}{}:
+		case pendingHellos <- struct{}{}:
 		default:
 			_ = conn.Close(transport.CloseOverloaded, "too many nodes connect at once")
 			continue
 		}
 		if !m.start(func(ctx context.Context) {
-			defer func() { <-greeting }()
-			m.welcome(ctx, conn)
+			defer func() { <-pendingHellos }()
+			m.acceptHello(ctx, conn)
 		}) {
 			_ = conn.Close(transport.CloseGoingAway, "node stops")
 		}
@@ -207,16 +207,16 @@ func (m *Mux) accept(ctx context.Context) {
 }
 
 const (
-	// maxGreetings bounds the accepted connections that have not said hello.
-	maxGreetings = 64
+	// maxPendingHellos bounds the accepted connections that have not finished the hello exchange.
+	maxPendingHellos = 64
 
 	// helloTimeout bounds a dial and each side's wait for the other's hello.
 	helloTimeout = 5 * time.Second
 )
 
-// welcome says hello on an accepted connection and makes it the peer's, or answers
-// a visit.
-func (m *Mux) welcome(ctx context.Context, conn transport.NodeConn) {
+// acceptHello exchanges hellos on an accepted connection. It then installs the connection as the peer's link, or serves
+// it as a visit.
+func (m *Mux) acceptHello(ctx context.Context, conn transport.NodeConn) {
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseGoingAway, "node stops") })
 	defer stop()
 	m.noteRole(conn.Peer(), conn)
@@ -233,12 +233,12 @@ func (m *Mux) welcome(ctx context.Context, conn transport.NodeConn) {
 		_ = conn.Close(transport.CloseProtocol, "hello refused")
 		return
 	}
-	if theirs, err = m.answerHello(conn, theirs); err != nil { // the dialer has given it up
+	if theirs, err = m.answerHello(conn, theirs); err != nil { // the dialer has given up
 		_ = conn.Close(transport.CloseGoingAway, "hello not finished")
 		return
 	}
 	if theirs.visit {
-		m.receive(ctx, conn, theirs)
+		m.serveVisit(ctx, conn, theirs)
 		return
 	}
 	m.install(ctx, conn, theirs, false)
@@ -273,7 +273,8 @@ func (m *Mux) readHello(conn transport.Conn) (hello, error) {
 
 // install makes a connection the peer's link and starts its goroutines.
 func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, dialed bool) {
-	// The check comes first. A new peer would dial meanwhile, and that link would replace this one.
+	// Check for duplicates before creating the peer. A new peer would start dialing during the check, and its link
+	// would replace this one.
 	if !m.admit(ctx, &newcomer{hello: theirs, conn: conn, dialed: dialed}) {
 		return
 	}
@@ -285,7 +286,7 @@ func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, di
 	via := relayOf(conn)
 	l := &link{p: p, conn: conn, dialed: dialed, via: via, edge: m.IsEdge(p.id), dead: make(chan struct{})}
 	l.process, l.address, l.began = theirs.process, m.resolver.Resolve(p.id), time.Now()
-	l.liveness = liveness{negotiable: min(m.opts.MaxLevel, theirs.maxLevel) >= IdleLevel, asked: m.opts.Ping, promised: m.opts.Ping}
+	l.liveness = liveness{negotiable: min(m.opts.MaxLevel, theirs.maxLevel) >= IdleLevel, peerInterval: m.opts.Ping, ownInterval: m.opts.Ping}
 	if !p.install(l, theirs) {
 		_ = conn.Close(transport.CloseReplaced, "there is another connection, or this node was removed")
 		return
@@ -297,7 +298,7 @@ func (m *Mux) install(ctx context.Context, conn transport.Conn, theirs hello, di
 	}
 }
 
-// Send sends a raft frame, or returns why it is lost.
+// Send queues a raft frame. An error means that the frame was dropped.
 func (m *Mux) Send(to wire.NodeID, shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 	p := m.peer(to)
 	if p == nil || to == m.self {
@@ -310,7 +311,7 @@ func (m *Mux) Send(to wire.NodeID, shard wire.ShardID, frame []byte, u raftnet.U
 	return err
 }
 
-// Receive sets where a shard's raft frames go; nil takes that back.
+// Receive registers the callback for a shard's raft frames. A nil callback unregisters it.
 func (m *Mux) Receive(shard wire.ShardID, deliver func(from wire.NodeID, frame []byte)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -323,14 +324,14 @@ func (m *Mux) Receive(shard wire.ShardID, deliver func(from wire.NodeID, frame [
 	m.receivers.Store(&receivers)
 }
 
-// Shun ends the link to a node, and has none with it ever again. Its visits are still answered.
+// Shun closes the link to a node, and refuses all future links with it. The node's visits are still served.
 func (m *Mux) Shun(id wire.NodeID) {
 	if p := m.peer(id); p != nil {
 		p.close()
 	}
 }
 
-// Metrics returns what the mux has done.
+// Metrics returns the mux's counters.
 func (m *Mux) Metrics() Metrics {
 	c := &m.counters
 	return Metrics{
@@ -339,22 +340,22 @@ func (m *Mux) Metrics() Metrics {
 	}
 }
 
-// Peer is what the mux knows of another node.
+// Peer is the connection status of another node.
 type Peer struct {
 	Node               wire.NodeID
 	Connected          bool
-	Since              time.Time   // of the present state
-	MinLevel, MaxLevel uint32      // format levels it said it can read; 0 before it was connected
+	Since              time.Time   // when the current state began
+	MinLevel, MaxLevel uint32      // the format levels that it announced; 0 until it first connects
 	Via                wire.NodeID // the relay, if the link is not direct
 }
 
 // Direct reports whether there is a link without a relay.
 func (p Peer) Direct() bool { return p.Connected && p.Via == "" }
 
-// CanIdle reports whether the node is connected, and of a release that expects few messages on an idle link.
+// CanIdle reports whether the node is connected and supports reduced traffic on idle links; see [IdleLevel].
 func (p Peer) CanIdle() bool { return p.Connected && p.MaxLevel >= IdleLevel }
 
-// Status returns what is known of a node, without asking for a link to it.
+// Status returns a node's connection status without triggering a dial.
 func (m *Mux) Status(id wire.NodeID) Peer {
 	if p := m.knownPeer(id); p != nil {
 		return p.status()
@@ -368,7 +369,7 @@ func (m *Mux) knownPeer(id wire.NodeID) *peer {
 	return m.mu.peers[id]
 }
 
-// Peers returns what is known of all nodes that were asked for or connected.
+// Peers returns the status of every node that this one has tried to reach or been connected to, sorted by id.
 func (m *Mux) Peers() []Peer {
 	m.mu.RLock()
 	peers := slices.Collect(maps.Values(m.mu.peers))

@@ -18,25 +18,24 @@ import (
 //	dialer    | visit |          | call |
 //	acceptor           | hello |         | answer or failure |
 //
-// It takes nobody's place. So a process that has not been admitted as its node yet can
-// ask the others without pushing out another one that has; see [Options.Apart].
+// A visit never replaces a link. So a process that is not admitted as its node yet can query other nodes without
+// displacing an admitted process; see [Options.Apart].
 
-// holdHello is how long a connection waits that comes before this process is admitted. Its
-// dialer gives it up a little later.
-const holdHello = helloTimeout - time.Second
+// admitTimeout bounds how long an incoming connection waits for this process to be admitted, and bounds the duplicate
+// check. It is slightly shorter than the dialer's timeout.
+const admitTimeout = helloTimeout - time.Second
 
-// Enter says that this process is its node: from now on it has links. Those to the given
-// nodes are made at once.
+// Enter marks this process as admitted as its node, which enables links. It immediately starts dialing the given nodes.
 func (m *Mux) Enter(to ...wire.NodeID) {
 	m.entering.Do(func() { close(m.entered) })
 	for _, id := range to {
-		m.peer(id) // a new one is dialed
+		m.peer(id) // creating a peer starts its dialer
 	}
 }
 
-// awaitEntry waits until this process may have links, and tells whether it may.
+// awaitEntry waits up to admitTimeout for [Mux.Enter], and reports whether it was called.
 func (m *Mux) awaitEntry(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, holdHello)
+	ctx, cancel := context.WithTimeout(ctx, admitTimeout)
 	defer cancel()
 	select {
 	case <-m.entered:
@@ -47,18 +46,18 @@ func (m *Mux) awaitEntry(ctx context.Context) bool {
 	}
 }
 
-// Visit is Call for small questions between nodes that may not have been admitted yet. It
-// takes the link where there is one, and makes one only to a node of an earlier version.
+// Visit is like Call, for small requests between nodes that may not be admitted yet. It uses the link if there is one,
+// and otherwise a one-shot connection. It creates a link only to a node whose version does not support visits.
 func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []byte) ([]byte, error) {
 	if to == m.self || m.Linked(to) {
 		return m.Call(ctx, to, method, body)
 	}
-	w := &wait{done: make(chan struct{})}
+	w := &callResult{done: make(chan struct{})}
 	if !m.start(func(running context.Context) { // closing the connection may take a while
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(running, cancel)()
-		m.visit(ctx, to, alone(append(appendID(nil, kindCall, 0), method), body), w.finish)
+		m.visit(ctx, to, singleMessageFrame(append(appendID(nil, kindCall, 0), method), body), w.finish)
 	}) {
 		return nil, unavailable(to, ErrClosed)
 	}
@@ -67,20 +66,20 @@ func (m *Mux) Visit(ctx context.Context, to wire.NodeID, method uint8, body []by
 	case <-ctx.Done():
 		return nil, fmt.Errorf("visit node %s: %w", to, ctx.Err())
 	}
-	if told, ok := errors.AsType[*transport.CloseError](w.err); ok && told.Code == transport.CloseProtocol {
-		if p := m.peer(to); p != nil { // an earlier version, which knows no visits
-			p.early.Do(func() { close(p.linkable) })
+	if closeErr, ok := errors.AsType[*transport.CloseError](w.err); ok && closeErr.Code == transport.CloseProtocol {
+		if p := m.peer(to); p != nil { // an older version that does not support visits
+			p.linkableOnce.Do(func() { close(p.linkable) })
 		}
 		return m.Call(ctx, to, method, body)
 	}
 	return w.answer, w.err
 }
 
-// Linked reports whether there is a link to a node, without asking for one.
+// Linked reports whether there is a link to a node, without triggering a dial.
 func (m *Mux) Linked(to wire.NodeID) bool { return m.Status(to).Connected }
 
-// visit brings a question and has done called with the answer.
-func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done func([]byte, error)) {
+// visit sends a request over a one-shot connection, and calls done with the response.
+func (m *Mux) visit(ctx context.Context, to wire.NodeID, request []byte, done func([]byte, error)) {
 	own := m.hello()
 	own.visit = true
 	conn, _, err := m.dial(ctx, to, m.resolver.Resolve(to), own)
@@ -92,14 +91,14 @@ func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done f
 	defer context.AfterFunc(ctx, func() { _ = conn.Close(transport.CloseTimeout, "no answer") })()
 	_ = conn.SetReadDeadline(time.Time{})
 	conn.SetReadLimit(MaxMessageBytes)
-	err = conn.WriteFrames([][]byte{question})
+	err = conn.WriteFrames([][]byte{request})
 	var answer message
 	if err == nil {
-		answer, err = readAlone(conn)
+		answer, err = readSingleMessage(conn)
 	}
 	switch {
 	case err != nil:
-		m.endedBy(to, err)
+		m.checkDisplaced(to, err)
 		done(nil, unavailable(to, err))
 	case answer.kind == kindFailure:
 		done(nil, decodeError(answer.body))
@@ -110,26 +109,26 @@ func (m *Mux) visit(ctx context.Context, to wire.NodeID, question []byte, done f
 	}
 }
 
-// receive answers a visit.
-func (m *Mux) receive(ctx context.Context, conn transport.NodeConn, theirs hello) {
+// serveVisit serves the single call of a visit.
+func (m *Mux) serveVisit(ctx context.Context, conn transport.NodeConn, theirs hello) {
 	defer func() { _ = conn.Close(transport.CloseNormal, "") }()
-	question, err := readAlone(conn)
-	if err != nil || question.kind != kindCall {
-		return // the dialer has given it up
+	request, err := readSingleMessage(conn)
+	if err != nil || request.kind != kindCall {
+		return // the dialer has given up
 	}
-	// An earlier version would not understand the refusal.
+	// Skip the check for older versions, which send no process id and would not understand the refusal.
 	if m.opts.CheckVisits && theirs.process.id != 0 && !m.admit(ctx, &newcomer{hello: theirs, conn: conn}) {
 		return
 	}
-	answer := make(chan []byte, 1) // for the first reply
+	answer := make(chan []byte, 1) // only the first reply is sent
 	var replied atomic.Bool
-	m.handler.Call(conn.Peer(), question.method, bytes.Clone(question.body), func(body []byte, err error) {
+	m.handler.Call(conn.Peer(), request.method, bytes.Clone(request.body), func(body []byte, err error) {
 		switch {
 		case replied.Swap(true):
 		case err != nil:
-			answer <- alone(appendID(nil, kindFailure, 0), encodeError(err))
+			answer <- singleMessageFrame(appendID(nil, kindFailure, 0), encodeError(err))
 		default:
-			answer <- alone(appendID(nil, kindAnswer, 0), body)
+			answer <- singleMessageFrame(appendID(nil, kindAnswer, 0), body)
 		}
 	})
 	select {
@@ -140,13 +139,13 @@ func (m *Mux) receive(ctx context.Context, conn transport.NodeConn, theirs hello
 	}
 }
 
-// alone makes a frame of one message.
-func alone(head, body []byte) []byte {
+// singleMessageFrame returns a frame that contains one message.
+func singleMessageFrame(head, body []byte) []byte {
 	frame := bin.AppendUvarint(nil, uint64(len(head)+len(body)))
 	return append(append(frame, head...), body...)
 }
 
-func readAlone(conn transport.Conn) (message, error) {
+func readSingleMessage(conn transport.Conn) (message, error) {
 	frame, err := conn.ReadFrame()
 	if err != nil {
 		return message{}, err

@@ -126,7 +126,7 @@ func TestEnter(t *testing.T) {
 		if got, err := n1.visit("n2", "x"); err != nil || got != "x" {
 			t.Errorf("visit: %q, %v", got, err)
 		}
-		time.Sleep(2 * holdHello)
+		time.Sleep(2 * admitTimeout)
 		_, _ = n1.call("n2", "x") // wants it still
 		n2.Enter()
 		time.Sleep(100 * time.Millisecond)
@@ -182,7 +182,7 @@ func TestVisitToAnEarlierVersion(t *testing.T) {
 			}
 			w.mustCall(old, id)
 			n.Enter()
-			time.Sleep(2 * holdHello)
+			time.Sleep(2 * admitTimeout)
 			w.mustCall(old, id)
 			if got, err := n.call(old, "x"); err != nil || got != "x" {
 				t.Errorf("%s calls %s: %q, %v", id, old, got, err)

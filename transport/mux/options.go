@@ -12,8 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The causes of errors that arise on this side of a connection. They come
-// wrapped in a [*wire.Error] with CodeUnavailable.
+// Errors that arise on this side of a connection. They are returned wrapped in a [*wire.Error] with CodeUnavailable.
 var (
 	ErrOverloaded  = errors.New("mux: too much waits for the node")
 	ErrUnreachable = errors.New("mux: node cannot be reached")
@@ -31,91 +30,85 @@ var ErrTooLarge = errors.New("mux: message too large")
 // a message of a stream.
 const MaxMessageBytes = 16 << 20
 
-// Handler answers other nodes.
+// Handler serves the calls and streams of other nodes.
 type Handler interface {
-	// Call is called for each call, in the order they were made, on the goroutine
-	// that reads from the node: it must not block. The body is the handler's. reply is called once, at any
-	// time, from any goroutine. An error that is not a *wire.Error
-	// reaches the other side as CodeInternal without its text. Method 252 is reserved.
+	// Call handles a call. Calls from one node arrive in order on that link's reader goroutine, so Call must not block.
+	// The handler owns body. It must call reply once, at any time and from any goroutine. An error that is not a
+	// *wire.Error reaches the caller as CodeInternal, without its text. Method 252 is reserved.
 	Call(from wire.NodeID, method uint8, body []byte, reply func([]byte, error))
 
-	// Stream is called for each stream in a goroutine of its own. The stream
-	// is closed when it returns, and ctx is done when the stream has ended.
+	// Stream handles a stream, in a separate goroutine. The stream is closed when Stream returns, and ctx is done when
+	// the stream ends.
 	Stream(ctx context.Context, from wire.NodeID, method uint8, body []byte, stream *Stream)
 }
 
-// Dialer connects to other nodes. A connection is to the node it was asked
-// for, or none.
+// Dialer connects to other nodes. Dial must fail unless the remote end is the requested node.
 type Dialer interface {
 	Dial(ctx context.Context, node wire.NodeID, addr string) (transport.Conn, error)
 }
 
-// Listener accepts connections of other nodes; transport's is one.
+// Listener accepts connections from other nodes. [transport.NodeListener] implements it.
 type Listener interface {
 	Accept(ctx context.Context) (transport.NodeConn, error)
 }
 
-// Resolver says where a node is; "" while that is not known.
+// Resolver returns a node's address, or "" if it is unknown.
 type Resolver interface {
 	Resolve(node wire.NodeID) string
 }
 
 // Options tune a Mux. The zero value is ready to use.
 type Options struct {
-	// MinLevel and MaxLevel are the format levels this node can read; they
-	// are told to the others. Default 1 and 1.
+	// MinLevel and MaxLevel are the format levels that this node can read. They are announced to peers. Default 1 and
+	// 1.
 	MinLevel, MaxLevel uint32
 
-	// Hold is how long a raft frame that is sent Soon may wait for others. All
-	// that come within one such time leave together, to all peers. Default 40 ms.
+	// Hold is the batching interval for raft frames sent with raftnet.Soon. All such frames from one interval are sent
+	// together, to all peers. Default 40 ms.
 	Hold time.Duration
 
-	// Ping is how long the writer is silent before it says that it lives, and
-	// DeadAfter how long a peer may be silent. Default 500 ms and 2 s.
-	// With 20 peers or more, idle links have longer times; see [IdleLevel].
+	// Ping is how long a link may be idle before this side sends a ping. DeadAfter is how long a peer may be silent
+	// before its link is closed. Default 500 ms and 2 s. With 20 peers or more, idle links use longer times; see
+	// [IdleLevel].
 	Ping, DeadAfter time.Duration
 
-	// WriteTimeout is how long a write may wait for a peer that does not
-	// read, before the connection is given up. Default 5 s.
+	// WriteTimeout is how long a write may block before the connection is closed. Default 5 s.
 	WriteTimeout time.Duration
 
-	// FirstRetry and MaxRetry bound the pause between two dials, which
-	// doubles, with jitter. Default 50 ms and 1 s.
+	// FirstRetry and MaxRetry bound the exponential backoff, with jitter, between dials. Default 50 ms and 1 s.
 	FirstRetry, MaxRetry time.Duration
 
-	// Grace is how long calls wait for a connection after it was lost, or after
-	// the node was first asked for; then they fail. Default 1 s.
+	// Grace is how long calls wait for a link before they fail. It counts from the loss of the last link, or from the
+	// first attempt to reach the node. Default 1 s.
 	Grace time.Duration
 
-	// MaxRaftBytes, MaxCallBytes and MaxStreamBytes bound what waits to be sent to one
-	// peer. Beyond them raft frames are lost, calls refused, and streams wait. Answers get twice
-	// MaxCallBytes; beyond it an answer is replaced by a refusal. Default 16 MiB each.
+	// MaxRaftBytes, MaxCallBytes and MaxStreamBytes bound the send queues of one peer. Beyond them, raft frames are
+	// dropped, calls are refused, and streams block. Responses may fill the queue to twice MaxCallBytes; beyond that,
+	// an error is sent instead. Default 16 MiB each.
 	MaxRaftBytes, MaxCallBytes, MaxStreamBytes int
 
-	// MaxCalls bounds the calls to one peer that wait for an answer, and those
-	// of one peer that are being answered; beyond, they are refused. Default 16384.
+	// MaxCalls bounds the calls in progress with one peer, separately for each direction. Further calls are refused.
+	// Default 16384.
 	MaxCalls int
 
 	// MaxStreams bounds the streams that one peer may have open; more are
 	// closed at once. Default 1024.
 	MaxStreams int
 
-	// TunnelMethod is the method of streams that each carry one client; 0: there is none. They
-	// count against MaxTunnels in place of MaxStreams. Default 131072.
+	// TunnelMethod is the method of tunnels, which are streams that each carry one client; 0 means none. Tunnels count
+	// against MaxTunnels (default 131072) instead of MaxStreams.
 	TunnelMethod uint8
 	MaxTunnels   int
 
-	// Window is how many bytes of one stream may be under way in one
-	// direction. Default 256 KiB.
+	// Window is a stream's flow control window in bytes, for each direction. Default 256 KiB.
 	Window int
 
-	// Apart is for a process that has not been admitted as its node yet. Until
-	// [Mux.Enter] it has no links, but to nodes of earlier versions: it asks by [Mux.Visit],
-	// and answers visits. Connections of others wait.
+	// Apart starts the mux without links, for a process that is not admitted as its node yet. Until [Mux.Enter], the
+	// process only makes and serves visits ([Mux.Visit]), and incoming links wait. The exception is links to older
+	// versions that do not support visits.
 	Apart bool
 
-	// CheckVisits refuses the visits of a process, and not only its links, while another process
-	// is its node. Set it if visits change anything.
+	// CheckVisits applies the duplicate check to visits as well as to links. Set it if visits can change state.
 	CheckVisits bool
 
 	// Relay lets two nodes that cannot connect have a link through a third one, if all three set it.
@@ -125,12 +118,12 @@ type Options struct {
 	// IsEdge reports whether a node, which may be this one, is known to be an edge; see [Mux.IsEdge].
 	IsEdge func(wire.NodeID) bool
 
-	// Displaced is called when another process says that it is this node, and a peer
-	// stays with that one. This one must end: with two votes a node could elect two
-	// leaders. Default: it goes on, and tries again each 10 s.
+	// Displaced is called when a peer rejects this process because another process has the same node id. This process
+	// must then exit, because a node that votes twice could elect two leaders. Default: it keeps running, and retries
+	// every 10 s.
 	Displaced func(error)
 
-	// Logger takes the mux's log. Default: nothing is logged.
+	// Logger receives the mux's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 
@@ -161,19 +154,19 @@ func (o Options) withDefaults() Options {
 type Metrics struct {
 	Writes      uint64 // batches written
 	Messages    uint64 // messages queued, as of the last write
-	Bytes       uint64 // of the messages
-	RaftDropped uint64 // raft frames lost for want of room or of a connection
+	Bytes       uint64 // bytes written
+	RaftDropped uint64 // raft frames dropped because the queue was full or there was no link
 	Refused     uint64 // calls refused on this side
 	Connects    uint64 // connections made
 	Losses      uint64 // connections lost
-	Sought      uint64 // connections that others wanted before Enter, and did not get
+	Sought      uint64 // incoming links that timed out waiting for Enter
 }
 
 type counters struct {
 	writes, messages, bytes, raftDropped, refused, connects, losses, sought atomic.Uint64
 }
 
-// unavailable wraps a cause of this side as an error of the protocol.
+// unavailable wraps a local error in a [*wire.Error] with CodeUnavailable.
 func unavailable(node wire.NodeID, cause error) error {
 	text := "node " + string(node) + " cannot be reached"
 	switch {

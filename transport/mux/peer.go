@@ -15,59 +15,56 @@ import (
 )
 
 const (
-	// wantedFor is how long a node is dialed after somebody last wanted to
-	// send to it.
+	// wantedFor is how long the mux keeps dialing a node after the last attempt to send to it.
 	wantedFor = time.Minute
 
-	// turnOfOther is how long the node with the larger id leaves the dialing to
-	// the other.
-	turnOfOther = 500 * time.Millisecond
+	// dialHeadStart is how long the node with the larger id waits for the other node to dial first.
+	dialHeadStart = 500 * time.Millisecond
 )
 
 // errReplaced ends a link when there is a better one.
 var errReplaced = errors.New("mux: replaced by another connection")
 
-// peer is another node: what waits to be sent to it, the calls that wait for
-// its answers, and the streams.
+// peer is the state for one remote node: its send queue, pending calls and streams. It outlives individual links.
 type peer struct {
-	m    *Mux
-	id   wire.NodeID
-	wake chan struct{} // for the link's writer: something waits
-	ride *time.Timer   // for the link's writer: what is sent Soon leaves now
-	turn chan struct{} // for run: the link or the want of one changed
+	m          *Mux
+	id         wire.NodeID
+	wake       chan struct{} // signals the link's writer that messages are queued
+	flushTimer *time.Timer   // wakes the link's writer when the raftnet.Soon frames are due
+	wakeDialer chan struct{} // signals run that the link, or the need for one, has changed
 
-	relayTurn chan struct{} // as turn, for runRelayDialer
+	wakeRelayDialer chan struct{} // like wakeDialer, for runRelayDialer
 
-	distrusted time.Time // when it was said last; of the goroutine that dials
+	distrustLogged time.Time // when a certificate failure was last logged; owned by the dialing goroutine
 
-	early    sync.Once
-	linkable chan struct{} // closed if it is of an earlier version, which has links only
+	linkableOnce sync.Once
+	linkable     chan struct{} // closed if the peer's version does not support visits, to allow a link before Enter
 
 	mu struct {
 		sync.Mutex
 		q        queue
 		link     *link
 		theirs   hello
-		since    time.Time // that there is a link, or none
-		wanted   time.Time // last
+		since    time.Time // when the link was last installed or lost
+		wanted   time.Time // when a link was last needed
 		grace    *time.Timer
-		nextID   uint64 // of calls and streams
+		nextID   uint64 // the last id used for a call or stream
 		calls    map[uint64]func([]byte, error)
 		opened   map[uint64]*Stream
 		accepted map[uint64]*Stream
-		tunnels  struct{ opened, accepted int } // how many of those are tunnels
-		waiting  []*Stream                      // for room in the queue
+		tunnels  struct{ opened, accepted int } // how many streams in opened and accepted are tunnels
+		waiting  []*Stream                      // streams blocked on a full queue
 		closed   bool
 
-		turnedAway time.Time // when the peer last refused this process as a duplicate
+		rejectedAt time.Time // when the peer last refused this process as a duplicate
 	}
 }
 
 func newPeer(m *Mux, id wire.NodeID) *peer {
-	p := &peer{m: m, id: id, wake: make(chan struct{}, 1), turn: make(chan struct{}, 1), linkable: make(chan struct{})}
-	p.relayTurn = make(chan struct{}, 1)
-	p.ride = time.NewTimer(m.opts.Hold) // the first one is for nobody
-	p.mu.Lock()                         // the grace timer may fire at once
+	p := &peer{m: m, id: id, wake: make(chan struct{}, 1), wakeDialer: make(chan struct{}, 1), linkable: make(chan struct{})}
+	p.wakeRelayDialer = make(chan struct{}, 1)
+	p.flushTimer = time.NewTimer(m.opts.Hold) // the first expiry is a harmless spurious wakeup
+	p.mu.Lock()                               // the grace timer may fire at once
 	defer p.mu.Unlock()
 	p.mu.since = time.Now()
 	p.mu.wanted = p.mu.since
@@ -78,12 +75,12 @@ func newPeer(m *Mux, id wire.NodeID) *peer {
 }
 
 func (p *peer) wakeDialers() {
-	hint(p.turn)
-	hint(p.relayTurn)
+	notify(p.wakeDialer)
+	notify(p.wakeRelayDialer)
 }
 
-// run dials the node whenever there is no direct link and somebody wants one, once this
-// process may have links.
+// run dials the node whenever a link is needed and there is no direct one. It first waits until this process may have
+// links.
 func (p *peer) run(ctx context.Context) {
 	select {
 	case <-p.m.entered:
@@ -93,33 +90,33 @@ func (p *peer) run(ctx context.Context) {
 	retry := p.m.opts.FirstRetry
 	next := time.Now()
 	if p.m.self > p.id {
-		next = next.Add(turnOfOther)
+		next = next.Add(dialHeadStart)
 	}
 	for ctx.Err() == nil {
 		if !p.waitForDial(ctx, next) {
 			continue
 		}
 		if err := p.dial(ctx); err != nil {
-			p.missed(err)
+			p.logDialError(err)
 			retry = backoff.Policy{First: p.m.opts.FirstRetry, Max: p.m.opts.MaxRetry}.Next(retry)
 		} else {
 			retry = p.m.opts.FirstRetry
 		}
 		wait := retry/2 + rand.N(retry)
 		if p.m.self > p.id {
-			wait += turnOfOther
+			wait += dialHeadStart
 		}
 		next = time.Now().Add(wait)
 	}
 }
 
-// distrustTold is how often it is said that certificates keep nodes apart.
-const distrustTold = time.Minute
+// distrustLogInterval is the minimum time between warnings about certificate failures.
+const distrustLogInterval = time.Minute
 
-// missed logs why a dial failed. Only the goroutine that dials calls it.
-func (p *peer) missed(err error) {
-	if now := time.Now(); transport.Distrust(err) && now.Sub(p.distrusted) >= distrustTold {
-		p.distrusted = now
+// logDialError logs why a dial failed. Only the dialing goroutine calls it.
+func (p *peer) logDialError(err error) {
+	if now := time.Now(); transport.Distrust(err) && now.Sub(p.distrustLogged) >= distrustLogInterval {
+		p.distrustLogged = now
 		if errors.Is(err, transport.ErrIdentity) {
 			p.m.opts.Logger.Warn("node not reached: its address leads to another node, cluster or program", "peer", string(p.id), "error", err)
 		} else {
@@ -130,8 +127,7 @@ func (p *peer) missed(err error) {
 	p.m.opts.Logger.Debug("node not reached", "peer", string(p.id), "error", err)
 }
 
-// waitForDial waits until something changes or it is time to dial, and tells
-// whether to dial.
+// waitForDial reports whether to dial now. If not, it first waits until the state changes or the next dial is due.
 func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 	now := time.Now()
 	p.mu.Lock()
@@ -140,17 +136,17 @@ func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 		idle = p.mu.link.via == ""
 	}
 	if p.m.self > p.id && p.mu.link == nil {
-		if earliest := p.mu.since.Add(turnOfOther); next.Before(earliest) {
+		if earliest := p.mu.since.Add(dialHeadStart); next.Before(earliest) {
 			next = earliest
 		}
 	}
-	if earliest := p.mu.turnedAway.Add(rivalPause); next.Before(earliest) {
+	if earliest := p.mu.rejectedAt.Add(duplicateRetryDelay); next.Before(earliest) {
 		next = earliest
 	}
 	p.mu.Unlock()
 	if idle {
 		select {
-		case <-p.turn:
+		case <-p.wakeDialer:
 		case <-ctx.Done():
 		}
 		return false
@@ -161,7 +157,7 @@ func (p *peer) waitForDial(ctx context.Context, next time.Time) bool {
 	timer := time.NewTimer(next.Sub(now))
 	defer timer.Stop()
 	select {
-	case <-p.turn: // it is looked at again
+	case <-p.wakeDialer: // the caller checks the state again
 	case <-timer.C:
 	case <-ctx.Done():
 	}
@@ -220,9 +216,9 @@ func (m *Mux) greet(ctx context.Context, conn transport.Conn, to wire.NodeID, ow
 	return theirs, nil
 }
 
-// replaces reports whether l is better than the present link. A direct link beats a relayed one. Of
-// two that were dialed from different sides, both sides keep the smaller id's. Of two from one side
-// they keep the newer, since that side has given the older up.
+// replaces reports whether l should replace the current link. A direct link wins over a relayed one. If the links were
+// dialed from different sides, both nodes keep the one that the smaller id dialed. If the same side dialed both, the
+// newer wins, because that side has abandoned the older.
 func (l *link) replaces(old *link) bool {
 	if l.process.id != old.process.id {
 		return true // [Mux.admit] has chosen between the processes
@@ -233,7 +229,7 @@ func (l *link) replaces(old *link) bool {
 	return old.dialed == l.dialed || l.dialed == (l.p.m.self < l.p.id)
 }
 
-// install makes l the link, unless the present one is better.
+// install makes l the peer's link, unless the current link takes precedence.
 func (p *peer) install(l *link, theirs hello) bool {
 	for {
 		p.mu.Lock()
@@ -247,7 +243,7 @@ func (p *peer) install(l *link, theirs hello) bool {
 			p.mu.since = time.Now()
 			p.mu.grace.Stop()
 			p.mu.Unlock()
-			hint(p.wake)
+			notify(p.wake)
 			p.wakeDialers()
 			return true
 		}
@@ -257,7 +253,7 @@ func (p *peer) install(l *link, theirs hello) bool {
 	}
 }
 
-// lost takes the link away and fails what depended on it.
+// lost removes l, if it is the current link, and fails its calls and streams.
 func (p *peer) lost(l *link) {
 	p.mu.Lock()
 	if p.mu.link != l {
@@ -275,7 +271,7 @@ func (p *peer) lost(l *link) {
 	p.wakeDialers()
 }
 
-// graceOver fails what has waited for a link too long.
+// graceOver fails the calls and streams that have waited for a link longer than [Options.Grace].
 func (p *peer) graceOver() {
 	p.mu.Lock()
 	if p.mu.link != nil || time.Since(p.mu.since) < p.m.opts.Grace {
@@ -301,8 +297,8 @@ func (p *peer) close() {
 	}
 }
 
-// dropLocked forgets all that waits, and returns what tells those who wait; it
-// is to be called without the lock.
+// dropLocked clears the send queue, the pending calls and the streams. It returns a function that fails those calls and
+// streams. Call that function after releasing the lock.
 func (p *peer) dropLocked(cause error) (fail func()) {
 	p.mu.q.drop()
 	calls := p.mu.calls
@@ -326,8 +322,8 @@ func (p *peer) dropLocked(cause error) (fail func()) {
 	}
 }
 
-// wantLocked notes that somebody wants a link, and returns why there is no
-// hope of one soon, or nil.
+// wantLocked records that a link is needed. It returns an error if the peer is closed, or has been unreachable for
+// [Options.Grace].
 func (p *peer) wantLocked() error {
 	if p.mu.closed {
 		return ErrClosed
@@ -337,7 +333,7 @@ func (p *peer) wantLocked() error {
 	}
 	now := time.Now()
 	if now.Sub(p.mu.wanted) > wantedFor {
-		// It was left alone; now it is tried again as if it were new.
+		// Dialing had stopped for lack of use. Resume it, with a new grace period.
 		p.mu.since = now
 		p.mu.grace.Reset(p.m.opts.Grace)
 		p.wakeDialers()
@@ -359,7 +355,7 @@ func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 	case err != nil:
 		return err
 	case p.mu.link == nil:
-		return ErrUnreachable // raft does better with a new frame later
+		return ErrUnreachable // do not queue it: raft will send a fresher frame later
 	case len(frame) > MaxMessageBytes:
 		return ErrTooLarge
 	case q.bytes(classRaft)+q.bytes(classSoon)+len(frame) > p.m.opts.MaxRaftBytes:
@@ -372,14 +368,14 @@ func (p *peer) raft(shard wire.ShardID, frame []byte, u raftnet.Urgency) error {
 		c = classSoon
 		if q.bytes(classSoon) == 0 {
 			now := time.Now()
-			q.due = departure(p.m, now)
-			p.ride.Reset(q.due.Sub(now)) // wakes the writer, which need not know before
+			q.due = nextFlush(p.m, now)
+			p.flushTimer.Reset(q.due.Sub(now)) // the writer need not wake before then
 		}
 		q.put(c, appendID(h[:0], kindRaft, uint64(shard)), frame)
 		return nil
 	}
 	q.put(c, appendID(h[:0], kindRaft, uint64(shard)), frame)
-	hint(p.wake)
+	notify(p.wake)
 	return nil
 }
 

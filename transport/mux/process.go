@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A hello cannot grow, because earlier versions refuse one with more fields. So a dialer offers to
-// describe its process by giving offerProcess as its lowest level, which they ignore. An acceptor that
-// understands it does the same, and each side then sends one more frame. That adds no round trip:
+// A hello cannot gain fields, because older versions would reject it. Instead, a dialer offers to describe its process
+// by sending offerProcess as its lowest level, which older versions ignore. An acceptor that supports this does the
+// same, and each side then sends one more frame. This adds no round trip:
 //
 //	dialer    | hello |                     | process |
 //	acceptor           | hello | process |
@@ -19,19 +19,21 @@ import (
 //	process:  | lowest level | id | entered, 1 | stamp | age | later fields, which are ignored |
 const offerProcess = 0
 
-// ageTolerance is more than an age can be off, which is the time that its frame was under way.
+// ageTolerance is an upper bound on the error in a process's age. The error is the transit time of the frame that
+// carried the age.
 const ageTolerance = 2 * helloTimeout
 
-// process is one run of a node. It is zero for a peer of an earlier version.
+// process identifies one run of a node. It is zero for a peer of an older version.
 type process struct {
 	id      uint64    // random
 	entered bool      // see [Mux.Enter]
-	since   time.Time // when it first reached a peer, by this node's monotonic clock
-	stamp   uint64    // the same by its own wall clock, in Unix nanoseconds
+	since   time.Time // when it first contacted a peer, on this node's monotonic clock
+	stamp   uint64    // the same moment on its own wall clock, in Unix nanoseconds
 }
 
-// olderThan orders two processes. Ages decide, because a cloned machine may boot with any time. Peers
-// could disagree about ages that are close, so then the stamps decide, which are the same for all.
+// olderThan reports whether p started before o. It compares ages, because a cloned machine may boot with a wrong clock.
+// Peers could disagree about ages that are close, so in that case it compares the stamps, which are the same for every
+// peer.
 func (p process) olderThan(o process) bool {
 	if p.id == 0 || o.id == 0 {
 		return false
@@ -42,7 +44,7 @@ func (p process) olderThan(o process) bool {
 	return cmp.Or(cmp.Compare(p.stamp, o.stamp), cmp.Compare(p.id, o.id)) < 0
 }
 
-// encodeProcess describes this process.
+// encodeProcess returns the frame that describes this process.
 func (m *Mux) encodeProcess() []byte {
 	entered := false
 	select {

@@ -5,34 +5,33 @@ import (
 	"time"
 )
 
-// class is what a message waits with. Lower classes go first.
+// class is a message's priority class. Lower classes are sent first.
 type class uint8
 
 const (
-	classControl class = iota // pings, credits, ends: small, and bounded by what they are about
+	classControl class = iota // pings, probes and credits; small, so this class has no size limit
 	classRaft
-	classSoon // raft frames that may wait for others
-	classCall // calls, answers, opens
+	classSoon // raft frames that may be delayed for batching
+	classCall // calls and responses
 	classStream
 	classes
 )
 
 const (
-	chunkBytes = 64 << 10  // messages are gathered in chunks of about this size
-	batchBytes = 256 << 10 // a write takes about this much, so that what is urgent is not late
-	maxFree    = 8         // chunks kept for later
-	firstChunk = 2 << 10   // what a new chunk has room for
-	pieceBytes = 48 << 10  // a larger message goes in pieces of this size
+	chunkBytes    = 64 << 10  // messages are gathered in chunks of about this size
+	batchBytes    = 256 << 10 // approximate size limit of a write, so that urgent messages do not wait long
+	maxFree       = 8         // maximum number of chunks kept for reuse
+	firstChunk    = 2 << 10   // initial capacity of a chunk
+	fragmentBytes = 48 << 10  // larger messages are split into fragments of this size
 )
 
-// queue is what waits to be sent to a peer. Its messages are copied into
-// chunks, each of which is one transport frame, so that sending a message makes no garbage.
-// The peer's lock guards it.
+// queue is a peer's send queue. Messages are copied into reusable chunks, so sending one creates no garbage. Each chunk
+// is one transport frame. The peer's lock guards the queue.
 type queue struct {
 	lanes [classes]lane
 	free  [][]byte
-	due   time.Time // when what waits in classSoon has waited enough
-	count uint64    // messages put since it was last read
+	due   time.Time // when the messages in classSoon must be sent
+	count uint64    // messages added since the metrics were last updated
 }
 
 type lane struct {
@@ -40,19 +39,18 @@ type lane struct {
 	bytes  int
 }
 
-// put adds a message of a head and a body to a class. A large one goes in
-// pieces, so that what is urgent can go in between, and the other side
-// sees that it comes.
+// put queues a message, given as head and body, in a class. It splits a large message into fragments. Urgent messages
+// can then be sent in between, and the peer sees progress instead of timing out.
 func (q *queue) put(c class, head, body []byte) {
-	if len(head)+len(body) <= pieceBytes {
+	if len(head)+len(body) <= fragmentBytes {
 		q.putWhole(c, head, body)
 		return
 	}
 	var h [2 + maxHead]byte
-	first := append(append(h[:0], byte(kindPiece), byte(c)<<1), head...)
-	for len(body) > pieceBytes {
-		q.putWhole(c, first, body[:pieceBytes])
-		first, body = first[:2], body[pieceBytes:]
+	first := append(append(h[:0], byte(kindFragment), byte(c)<<1), head...)
+	for len(body) > fragmentBytes {
+		q.putWhole(c, first, body[:fragmentBytes])
+		first, body = first[:2], body[fragmentBytes:]
 	}
 	first[1] |= 1
 	q.putWhole(c, first, body)
@@ -84,11 +82,11 @@ func (q *queue) chunk() []byte {
 	return make([]byte, 0, firstChunk)
 }
 
-// bytes returns how much waits in a class.
+// bytes returns the number of queued bytes in a class.
 func (q *queue) bytes(c class) int { return q.lanes[c].bytes }
 
-// take appends to batch the chunks of the next write, or says until when to
-// wait for more company; the zero time: until something is put.
+// take appends the chunks for the next write to batch. If only classSoon has messages and they are not due yet, it
+// returns their due time instead. Otherwise the time is zero.
 func (q *queue) take(now time.Time, batch [][]byte) (_ [][]byte, wait time.Time) {
 	urgent := false
 	for c := range classes {
@@ -118,8 +116,8 @@ func (q *queue) take(now time.Time, batch [][]byte) (_ [][]byte, wait time.Time)
 	return batch, time.Time{}
 }
 
-// give returns chunks that have been written.
-func (q *queue) give(batch [][]byte) {
+// recycle keeps chunks for reuse.
+func (q *queue) recycle(batch [][]byte) {
 	for _, b := range batch {
 		if len(q.free) < maxFree && cap(b) <= 2*chunkBytes {
 			q.free = append(q.free, b[:0])
@@ -127,10 +125,10 @@ func (q *queue) give(batch [][]byte) {
 	}
 }
 
-// drop forgets all that waits.
+// drop discards all queued messages.
 func (q *queue) drop() {
 	for c := range classes {
-		q.give(q.lanes[c].chunks)
+		q.recycle(q.lanes[c].chunks)
 		q.lanes[c] = lane{}
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Two nodes that cannot connect get a link through a third one, the relay. Its frames are the
-// messages of two streams:
+// Two nodes that cannot connect directly get a link through a third node, the relay. The link's frames travel as
+// messages on two streams:
 //
 //	source ── methodRelay(target) ──▶ relay ── methodRelayed(source) ──▶ target
 //
@@ -23,12 +23,11 @@ import (
 // trusts the relay to name the source and its role. An edge is therefore never a relay.
 // A node that does not relay closes the stream.
 //
-// The relayed link carries everything but gossip, at the lowest priority on both hops, and the relay
-// can read it. Both nodes keep dialing, and a direct link replaces it. A node whose certificate has
-// expired can be relayed over the connections that it still has. Nodes of release 0.2.0 and earlier
-// take no part.
+// A relayed link carries everything except gossip, at the lowest priority on both hops. The relay can read the traffic.
+// Both nodes keep dialing, and a direct link replaces the relayed one. A node whose certificate has expired can still
+// be relayed over its existing connections. Release 0.2.0 and earlier do not support relaying.
 const (
-	methodRelayedEdge uint8 = 253 // as methodRelayed, and the source is an edge
+	methodRelayedEdge uint8 = 253 // like methodRelayed, for a source that is an edge
 	methodRelayed     uint8 = 254
 	methodRelay       uint8 = 255
 )
@@ -37,25 +36,25 @@ const (
 	// relayDelay is the head start of the direct dial. It is below Options.Grace, so that calls
 	// wait for the relayed link.
 	relayDelay = 400 * time.Millisecond
-	// minHopAge is how long a link must have lasted to be a hop. A node that has just come back
-	// is about to have direct links, and replacing a relayed one would fail its calls.
+	// minHopAge is the minimum age of a link before it can be a hop. A node that has just restarted will soon have
+	// direct links, and replacing a relayed link would fail its pending calls.
 	minHopAge = 3 * time.Second
-	// relayTimeout bounds the hellos through one relay.
+	// relayTimeout bounds the hello exchange through one relay.
 	relayTimeout = time.Second
 	// relaysPerRound and maxRelayRetry bound the traffic that a dead node causes.
 	relaysPerRound = 3
 	maxRelayRetry  = 2 * time.Second
 )
 
-// Connect asks for a link to a node without sending anything, and returns the present state. The
-// mux keeps trying for a minute.
+// Connect requests a link to a node without sending anything, and returns the node's current status. The mux keeps
+// dialing for a minute.
 func (m *Mux) Connect(id wire.NodeID) Peer {
 	p := m.peer(id)
 	if p == nil {
 		return Peer{Node: id}
 	}
 	p.mu.Lock()
-	_ = p.wantLocked() // the state says whether there is a link
+	_ = p.wantLocked() // the returned status shows whether there is a link
 	p.mu.Unlock()
 	return p.status()
 }
@@ -68,7 +67,7 @@ func (p *peer) runRelayDialer(ctx context.Context) {
 	}
 	retry := backoff.Policy{First: relayDelay, Max: maxRelayRetry}
 	if p.m.self > p.id {
-		retry.First += turnOfOther
+		retry.First += dialHeadStart
 	}
 	for round := 0; ctx.Err() == nil; {
 		var due <-chan time.Time
@@ -79,7 +78,7 @@ func (p *peer) runRelayDialer(ctx context.Context) {
 		case <-due:
 			p.tryRelays(ctx)
 			round++
-		case <-p.relayTurn:
+		case <-p.wakeRelayDialer:
 			round = 0
 		case <-ctx.Done():
 		}
@@ -89,7 +88,7 @@ func (p *peer) runRelayDialer(ctx context.Context) {
 func (p *peer) lacksLink() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return !p.mu.closed && p.mu.link == nil && time.Since(p.mu.wanted) <= wantedFor && time.Since(p.mu.turnedAway) > rivalPause
+	return !p.mu.closed && p.mu.link == nil && time.Since(p.mu.wanted) <= wantedFor && time.Since(p.mu.rejectedAt) > duplicateRetryDelay
 }
 
 func (p *peer) tryRelays(ctx context.Context) {
@@ -124,8 +123,7 @@ func (p *peer) dialThrough(ctx context.Context, relay wire.NodeID) error {
 	return err
 }
 
-// relay passes frames between two nodes until either ends its stream. The windows of the streams
-// bound what it holds.
+// relay forwards frames between two nodes until either closes its stream. The streams' windows bound its memory use.
 func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream) {
 	if source == target || !m.Status(source).canBeHop() || !m.Status(target).canBeHop() {
 		return
@@ -155,7 +153,7 @@ func (m *Mux) relay(ctx context.Context, source, target wire.NodeID, in *Stream)
 }
 
 // acceptRelayed makes a stream the link to its source, and returns when that link has ended.
-func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o opening, s *Stream) {
+func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o openRequest, s *Stream) {
 	source := wire.NodeID(o.body)
 	if !m.mayRelay(relay) || m.Status(source).Direct() {
 		return
@@ -163,6 +161,6 @@ func (m *Mux) acceptRelayed(ctx context.Context, relay wire.NodeID, o opening, s
 	conn := newRelayConn(s, source, relay)
 	conn.edge = o.method == methodRelayedEdge
 	defer func() { _ = conn.Close(transport.CloseNormal, "") }()
-	m.welcome(ctx, conn)
+	m.acceptHello(ctx, conn)
 	<-ctx.Done()
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// relayConn is a [transport.NodeConn] whose frames are the messages of a stream to a relay. A
-// deadline that passes ends both directions, and the other side does not learn the close code.
+// relayConn is a [transport.NodeConn] that sends its frames as messages on a stream to a relay. An expired deadline
+// ends both directions. The peer does not receive the close code.
 type relayConn struct {
 	stream      *Stream
 	peer, relay wire.NodeID

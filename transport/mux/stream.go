@@ -11,32 +11,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// messageCost is what a message of a stream takes of its window beside its
-// bytes.
+// messageCost is the per-message overhead, in bytes, that is charged against a stream's window.
 const messageCost = 32
 
-// Stream carries messages both ways between two nodes, in order. One side's
-// slow reading stops the other's sending, and nothing else. Its methods may be
-// called from any goroutine; of several that Recv, each gets other messages.
+// Stream is an ordered, bidirectional message stream between two nodes. A slow reader blocks only this stream's sender.
+// It is safe for concurrent use; concurrent Recv calls get different messages.
 type Stream struct {
-	way      way
+	path     streamPath
 	window   int
-	readable chan struct{} // something of the receiving side changed
-	writable chan struct{} // something of the sending side changed
+	readable chan struct{} // signaled when receivers should check the state again
+	writable chan struct{} // signaled when senders should check the state again
 	mu       struct {
 		sync.Mutex
 		queue  [][]byte
-		unread int   // cost of queue
-		owed   int   // cost of what was received and is not credited yet
-		credit int   // what may be sent
+		unread int   // total cost of the queued messages
+		owed   int   // cost of the messages consumed but not yet credited to the sender
+		credit int   // remaining send window
 		err    error // why it ended; io.EOF: the other side closed it
 		closed bool  // by this side
 		cancel context.CancelFunc
 	}
 }
 
-// way is how a stream reaches its other end.
-type way interface {
+// streamPath connects a stream to its other end, which is on a remote node or on this one.
+type streamPath interface {
 	data(s *Stream, message []byte) (sent bool, err error)
 	credit(s *Stream, n int)
 	end(s *Stream)
@@ -48,13 +46,12 @@ func newStream(window int) *Stream {
 	return s
 }
 
-// Send sends a message, and waits while the window is full. The message is not
-// kept.
+// Send sends a message, blocking while the window is full. It does not retain the message.
 func (s *Stream) Send(message []byte) error {
 	for {
 		sent, err := s.TrySend(message)
 		if sent || err != nil {
-			hint(s.writable) // for others that send
+			notify(s.writable) // pass the wakeup on to other senders
 			return err
 		}
 		<-s.writable
@@ -74,8 +71,8 @@ func (s *Stream) TrySend(message []byte) (sent bool, err error) {
 	case s.mu.err != nil:
 		err = s.mu.err
 	case s.mu.credit < cost && s.mu.credit <= s.window/2:
-		// Past half of the window nothing is under way that the other side
-		// still has to credit, so even the largest message must be able to go.
+		// Wait for credit. The receiver grants credit only after it has consumed half the window. With more than half
+		// left, none may ever come, so the default case then sends a message of any size.
 	default:
 		s.mu.credit -= cost
 		sent = true
@@ -84,7 +81,7 @@ func (s *Stream) TrySend(message []byte) (sent bool, err error) {
 	if !sent {
 		return false, err
 	}
-	if sent, err = s.way.data(s, message); !sent {
+	if sent, err = s.path.data(s, message); !sent {
 		s.mu.Lock()
 		s.mu.credit += cost
 		s.mu.Unlock()
@@ -98,10 +95,10 @@ func (s *Stream) Recv() ([]byte, error) {
 	for {
 		message, credit, err := s.pop()
 		if credit > 0 {
-			s.way.credit(s, credit)
+			s.path.credit(s, credit)
 		}
 		if message != nil || err != nil {
-			hint(s.readable) // for others that receive
+			notify(s.readable) // pass the wakeup on to other receivers
 			return message, err
 		}
 		<-s.readable
@@ -140,13 +137,13 @@ func (s *Stream) Close() error {
 	s.mu.queue = nil
 	s.mu.Unlock()
 	if !was {
-		s.way.end(s)
+		s.path.end(s)
 		s.finish(ErrStreamClosed)
 	}
 	return nil
 }
 
-// finish ends the stream on this side; the first error stays.
+// finish ends the stream on this side. Only the first error is kept.
 func (s *Stream) finish(err error) {
 	s.mu.Lock()
 	if s.mu.err == nil {
@@ -157,11 +154,11 @@ func (s *Stream) finish(err error) {
 	if cancel != nil {
 		cancel()
 	}
-	hint(s.readable)
-	hint(s.writable)
+	notify(s.readable)
+	notify(s.writable)
 }
 
-// deliver queues a message from the other side, which is the stream's from now on.
+// deliver queues an incoming message, and takes ownership of it.
 func (s *Stream) deliver(message []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -173,7 +170,7 @@ func (s *Stream) deliver(message []byte) error {
 	}
 	s.mu.queue = append(s.mu.queue, message)
 	s.mu.unread += len(message) + messageCost
-	hint(s.readable)
+	notify(s.readable)
 	return nil
 }
 
@@ -181,12 +178,11 @@ func (s *Stream) credited(n int) {
 	s.mu.Lock()
 	s.mu.credit = min(s.mu.credit+n, s.window)
 	s.mu.Unlock()
-	hint(s.writable)
+	notify(s.writable)
 }
 
-// Open opens a stream to another node. It does not wait: that the other side
-// refuses it, or can not be reached, may show with the first Recv. ctx bounds
-// nothing beyond the call.
+// Open opens a stream to a node without blocking. If the node refuses the stream or is unreachable, the error may
+// appear only on the first Recv. The context is checked only during this call.
 func (m *Mux) Open(ctx context.Context, to wire.NodeID, method uint8, body []byte) (*Stream, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("open stream to node %s: %w", to, err)
@@ -205,41 +201,41 @@ func (m *Mux) Open(ctx context.Context, to wire.NodeID, method uint8, body []byt
 	return s, nil
 }
 
-// remote is the way of a stream to another node.
-type remote struct {
+// remotePath is the streamPath to another node.
+type remotePath struct {
 	p      *peer
 	id     uint64
 	opener bool // this side opened it
 	tunnel bool // its method is Options.TunnelMethod
 }
 
-func (p *peer) newRemote(id uint64, opener bool, method uint8) remote {
-	return remote{p: p, id: id, opener: opener, tunnel: method != 0 && method == p.m.opts.TunnelMethod}
+func (p *peer) newRemotePath(id uint64, opener bool, method uint8) remotePath {
+	return remotePath{p: p, id: id, opener: opener, tunnel: method != 0 && method == p.m.opts.TunnelMethod}
 }
 
-func (r remote) tableLocked() map[uint64]*Stream {
+func (r remotePath) tableLocked() map[uint64]*Stream {
 	if r.opener {
 		return r.p.mu.opened
 	}
 	return r.p.mu.accepted
 }
 
-func (r remote) tunnelsLocked() *int {
+func (r remotePath) tunnelsLocked() *int {
 	if r.opener {
 		return &r.p.mu.tunnels.opened
 	}
 	return &r.p.mu.tunnels.accepted
 }
 
-// fullLocked reports whether there is no room for another stream of this kind.
-func (r remote) fullLocked() bool {
+// fullLocked reports whether the limit for this kind of stream is reached.
+func (r remotePath) fullLocked() bool {
 	if r.tunnel {
 		return *r.tunnelsLocked() >= r.p.m.opts.MaxTunnels
 	}
 	return len(r.tableLocked())-*r.tunnelsLocked() >= r.p.m.opts.MaxStreams
 }
 
-func (r remote) addLocked(s *Stream) {
+func (r remotePath) addLocked(s *Stream) {
 	r.tableLocked()[r.id] = s
 	if r.tunnel {
 		*r.tunnelsLocked()++
@@ -247,7 +243,7 @@ func (r remote) addLocked(s *Stream) {
 }
 
 // removeLocked reports whether the stream was still in the table.
-func (r remote) removeLocked(s *Stream) bool {
+func (r remotePath) removeLocked(s *Stream) bool {
 	if r.tableLocked()[r.id] != s {
 		return false
 	}
@@ -264,7 +260,7 @@ func (p *peer) open(method uint8, body []byte) (*Stream, error) {
 	if err := p.wantLocked(); err != nil {
 		return nil, err
 	}
-	r := p.newRemote(p.mu.nextID+1, true, method)
+	r := p.newRemotePath(p.mu.nextID+1, true, method)
 	switch {
 	case len(body) > MaxMessageBytes:
 		return nil, ErrTooLarge
@@ -273,34 +269,34 @@ func (p *peer) open(method uint8, body []byte) (*Stream, error) {
 	}
 	p.mu.nextID++
 	s := newStream(p.m.opts.Window)
-	s.way = r
+	s.path = r
 	r.addLocked(s)
 	var h head
 	first := append(appendID(h[:0], kindOpen, p.mu.nextID), method)
-	// In the class of its messages, which must not overtake it.
+	// Use the same class as the stream's messages, so that they cannot overtake the open.
 	p.mu.q.put(classStream, binary.AppendUvarint(first, uint64(s.window)), body)
-	hint(p.wake)
+	notify(p.wake)
 	return s, nil
 }
 
-func (r remote) data(s *Stream, message []byte) (bool, error) {
+func (r remotePath) data(s *Stream, message []byte) (bool, error) {
 	p := r.p
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
 	case r.tableLocked()[r.id] != s:
-		return false, nil // it ends; the stream will say why
+		return false, nil // the stream is ending, and finish will set its error
 	case p.mu.q.bytes(classStream) > p.m.opts.MaxStreamBytes:
 		p.mu.waiting = append(p.mu.waiting, s)
 		return false, nil
 	}
 	var h head
 	p.mu.q.put(classStream, appendStream(h[:0], kindData, r.id, r.opener), message)
-	hint(p.wake)
+	notify(p.wake)
 	return true, nil
 }
 
-func (r remote) credit(s *Stream, n int) {
+func (r remotePath) credit(s *Stream, n int) {
 	p := r.p
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -309,10 +305,10 @@ func (r remote) credit(s *Stream, n int) {
 	}
 	var h head
 	p.mu.q.put(classControl, binary.AppendUvarint(appendStream(h[:0], kindCredit, r.id, r.opener), uint64(n)), nil)
-	hint(p.wake)
+	notify(p.wake)
 }
 
-func (r remote) end(s *Stream) {
+func (r remotePath) end(s *Stream) {
 	p := r.p
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -320,27 +316,27 @@ func (r remote) end(s *Stream) {
 		return
 	}
 	var h head
-	p.mu.q.put(classStream, appendStream(h[:0], kindEnd, r.id, r.opener), nil) // after its messages
-	hint(p.wake)
+	p.mu.q.put(classStream, appendStream(h[:0], kindEnd, r.id, r.opener), nil) // same class as the stream's messages, so it follows them
+	notify(p.wake)
 }
 
-// roomLocked wakes the streams that wait for room in the queue.
-func (p *peer) roomLocked() {
+// wakeSendersLocked wakes the streams that are blocked on a full queue.
+func (p *peer) wakeSendersLocked() {
 	for _, s := range p.mu.waiting {
-		hint(s.writable)
+		notify(s.writable)
 	}
 	p.mu.waiting = p.mu.waiting[:0]
 }
 
-// accept takes a stream that the other side opened, and starts its handler.
+// accept registers a stream that the peer opened, and starts its handler.
 func (l *link) accept(d message) error {
 	p := l.p
 	if d.bytes == 0 || d.bytes > MaxMessageBytes {
 		return fmt.Errorf("%w: window of %d bytes", errMessage, d.bytes)
 	}
 	s := newStream(int(d.bytes))
-	r := p.newRemote(d.id, false, d.method)
-	s.way = r
+	r := p.newRemotePath(d.id, false, d.method)
+	s.path = r
 	p.mu.Lock()
 	if p.mu.link != l {
 		p.mu.Unlock()
@@ -357,19 +353,19 @@ func (l *link) accept(d message) error {
 		return s.Close()
 	}
 	body := bytes.Clone(d.body)
-	if !p.m.start(func(ctx context.Context) { p.m.serveStream(ctx, p.id, opening{d.method, body}, s) }) {
+	if !p.m.start(func(ctx context.Context) { p.m.serveStream(ctx, p.id, openRequest{d.method, body}, s) }) {
 		return ErrClosed
 	}
 	return nil
 }
 
-// opening is what a stream was opened with.
-type opening struct {
+// openRequest is the method and body that a stream was opened with.
+type openRequest struct {
 	method uint8
 	body   []byte
 }
 
-func (m *Mux) serveStream(ctx context.Context, from wire.NodeID, o opening, s *Stream) {
+func (m *Mux) serveStream(ctx context.Context, from wire.NodeID, o openRequest, s *Stream) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	s.mu.Lock()
@@ -404,7 +400,7 @@ func (p *peer) data(d message) error {
 	if s := p.stream(d); s != nil {
 		return s.deliver(bytes.Clone(d.body))
 	}
-	return nil // it was closed here meanwhile
+	return nil // this side has already closed the stream
 }
 
 func (p *peer) credited(d message) {
@@ -419,26 +415,26 @@ func (p *peer) ended(d message) {
 		return
 	}
 	p.mu.Lock()
-	if r, ok := s.way.(remote); ok {
+	if r, ok := s.path.(remotePath); ok {
 		r.removeLocked(s)
 	}
 	p.mu.Unlock()
 	s.finish(io.EOF)
 }
 
-// own is the way of a stream to this node itself.
-type own struct{ other *Stream }
+// localPath is the streamPath to this node itself.
+type localPath struct{ other *Stream }
 
-func (o own) data(_ *Stream, message []byte) (bool, error) {
+func (o localPath) data(_ *Stream, message []byte) (bool, error) {
 	return true, o.other.deliver(append([]byte{}, message...))
 }
-func (o own) credit(_ *Stream, n int) { o.other.credited(n) }
-func (o own) end(*Stream)             { o.other.finish(io.EOF) }
+func (o localPath) credit(_ *Stream, n int) { o.other.credited(n) }
+func (o localPath) end(*Stream)             { o.other.finish(io.EOF) }
 
 func (m *Mux) openSelf(method uint8, body []byte) (*Stream, error) {
 	a, b := newStream(m.opts.Window), newStream(m.opts.Window)
-	a.way, b.way = own{b}, own{a}
-	o := opening{method, bytes.Clone(body)}
+	a.path, b.path = localPath{b}, localPath{a}
+	o := openRequest{method, bytes.Clone(body)}
 	if !m.start(func(ctx context.Context) { m.serveStream(ctx, m.self, o, b) }) {
 		return nil, unavailable(m.self, ErrClosed)
 	}

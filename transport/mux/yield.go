@@ -7,9 +7,10 @@ const (
 	yieldBackoff = 5 * time.Second
 )
 
-// yielder lets the goroutines that are ready to run queue their frames before a write. On a busy node more
-// frames then go in one write, and on an idle one it costs nothing. On an overloaded node, Raft's heartbeats
-// would wait behind every session that has work, so a slow yield stops it for a while.
+// yielder yields the processor before a write, so that runnable goroutines can queue their frames first. This makes
+// batches larger on a busy node, and costs nothing on an idle one. On an overloaded node it would delay Raft's
+// heartbeats behind every runnable session. So a yield that takes longer than slowYield disables yielding for
+// yieldBackoff.
 type yielder struct{ notBefore time.Time }
 
 func (y *yielder) unlessSlow(yield func()) {
