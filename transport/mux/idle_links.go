@@ -269,7 +269,8 @@ func (p *peer) adaptPings(now time.Time, idle time.Duration, watched bool) {
 			v.expected = now
 		}
 		l.shortenDeadlineLocked(now.Add(opts.silenceLimit(wanted)))
-	case wanted > v.peerInterval && v.expected.IsZero() && len(p.mu.calls) == 0 && now.Sub(v.lastReceived) <= v.peerInterval: // never extend the deadline of a peer that is already late
+	case wanted > v.peerInterval && v.expected.IsZero() && len(p.mu.calls) == 0 && now.Sub(v.lastReceived) <= v.peerInterval:
+		// Lengthen the interval only for a peer that is not already late.
 		l.setDeadlineLocked(v.lastReceived.Add(opts.silenceLimit(wanted)))
 	default:
 		return
