@@ -11,8 +11,8 @@ import (
 // errNothingToShow ends an announcement.
 var errNothingToShow = errors.New("its message was recalled or deleted, or has no notification")
 
-// messageContent returns the notification for the message of an announcement, as that is now. So an edit
-// or a recall applies to the devices that have yet to get it.
+// messageContent builds the notification from the current version of an announcement's message. So an edit or a recall
+// applies to the devices that have not received it yet.
 func (a *App) messageContent(ctx context.Context, o *announcement.Order) (*content, error) {
 	host, ok := a.host.(capability.BroadcastReader)
 	if !ok {

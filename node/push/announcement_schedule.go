@@ -10,47 +10,46 @@ import (
 )
 
 const (
-	// announcers is how many announcements of an app a node works on at the same time.
-	announcers = 16
-	// stepTimeout bounds one step of one.
+	// maxActiveAnnouncements is how many of an app's announcements a node sends concurrently.
+	maxActiveAnnouncements = 16
+	// stepTimeout limits one step of an announcement.
 	stepTimeout = 5 * time.Minute
-	// reviewEvery is how often old records are removed.
-	reviewEvery = time.Hour
-	// longestNap bounds the wait for one that is scheduled: the wall clock may be set meanwhile.
-	longestNap = time.Minute
+	// scanInterval is how often open announcements are rescanned and old records are removed.
+	scanInterval = time.Hour
+	// maxScheduleWait limits one wait for a scheduled announcement, because the wall clock may be adjusted meanwhile.
+	maxScheduleWait = time.Minute
 )
 
-// agenda knows when the announcements are due whose records are in shards that this node leads.
-type agenda struct {
-	changed chan struct{} // something may be due
-	doubted chan struct{} // there may be some that it does not know
+// schedule holds the due times of the announcements whose records are in shards that this node leads.
+type schedule struct {
+	changed chan struct{} // signaled when an announcement may be due
+	rescan  chan struct{} // signaled when announcements may be missing from the schedule
 
 	mu   sync.Mutex
 	due  map[string]int64 // by id, in milliseconds since 1970
 	busy map[string]bool
 }
 
-func newAgenda() *agenda {
-	return &agenda{changed: make(chan struct{}, 1), doubted: make(chan struct{}, 1), due: map[string]int64{}, busy: map[string]bool{}}
+func newSchedule() *schedule {
+	return &schedule{changed: make(chan struct{}, 1), rescan: make(chan struct{}, 1), due: map[string]int64{}, busy: map[string]bool{}}
 }
 
-// Announced says that the record of an announcement has changed, in a shard that this node leads. It
-// never waits.
+// Announced must be called when an announcement's record changes in a shard that this node leads. It never blocks.
 func (a *App) Announced(id string) {
-	a.agenda.mu.Lock()
-	defer a.agenda.mu.Unlock()
-	a.agenda.due[id] = a.host.Millis()
-	tasks.Signal(a.agenda.changed)
+	a.schedule.mu.Lock()
+	defer a.schedule.mu.Unlock()
+	a.schedule.due[id] = a.host.Millis()
+	tasks.Signal(a.schedule.changed)
 }
 
-// take returns the announcement that is due first, to be given back with done. If it is not yet, or too
-// many are worked on, it returns how long to wait.
-func (g *agenda) take(now int64) (id string, wait time.Duration) {
+// take returns the announcement that is due first. The caller must pass it to done afterwards. If none is due yet, or
+// too many are active, take returns how long to wait instead.
+func (g *schedule) take(now int64) (id string, wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	first := now + longestNap.Milliseconds()
+	first := now + maxScheduleWait.Milliseconds()
 	for one, due := range g.due {
-		if due < first && !g.busy[one] && len(g.busy) < announcers {
+		if due < first && !g.busy[one] && len(g.busy) < maxActiveAnnouncements {
 			id, first = one, due
 		}
 	}
@@ -62,8 +61,8 @@ func (g *agenda) take(now int64) (id string, wait time.Duration) {
 	return id, 0
 }
 
-// done says when it is due again; 0: never.
-func (g *agenda) done(id string, due int64) {
+// done ends a step, and schedules the next one at due. A due time of 0 means that there is none.
+func (g *schedule) done(id string, due int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	delete(g.busy, id)
@@ -73,31 +72,32 @@ func (g *agenda) done(id string, due int64) {
 	tasks.Signal(g.changed)
 }
 
-// runAgenda works on announcements until the context ends.
-func (a *App) runAgenda(ctx context.Context) {
+// runSchedule sends announcements as they become due, until the context ends.
+func (a *App) runSchedule(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	for ctx.Err() == nil {
-		id, wait := a.agenda.take(a.host.Millis())
+		id, wait := a.schedule.take(a.host.Millis())
 		if id != "" {
 			all.Go(func() {
 				due := a.step(ctx, id)
 				if due == 0 {
-					a.leave(id)
+					a.clearProgress(id)
 				}
-				a.agenda.done(id, due)
+				a.schedule.done(id, due)
 			})
 			continue
 		}
 		select {
-		case <-a.agenda.changed:
+		case <-a.schedule.changed:
 		case <-time.After(wait):
 		case <-ctx.Done():
 		}
 	}
 }
 
-// step returns when an announcement is due again here; 0: never.
+// step runs one step of an announcement. It returns when the next step is due, or 0 if this node has nothing more to
+// do.
 func (a *App) step(ctx context.Context, id string) int64 {
 	if !a.host.Leads(announcement.Place(a.id, id)) {
 		return 0
@@ -107,31 +107,32 @@ func (a *App) step(ctx context.Context, id string) int64 {
 	due, err := a.announce(ctx, id)
 	if err != nil {
 		a.logger.Debug("an announcement waits", "announcement", id, "error", err)
-		return a.host.Millis() + firstPause.Milliseconds()
+		return a.host.Millis() + firstBackoff.Milliseconds()
 	}
 	return due
 }
 
-// runReviews takes over what other leaders have left, and removes old records, until the context ends.
-func (a *App) runReviews(ctx context.Context) {
+// runScans picks up announcements that earlier leaders left unfinished, and removes old records. It runs until the
+// context ends.
+func (a *App) runScans(ctx context.Context) {
 	for ctx.Err() == nil {
-		wait := reviewEvery
-		if err := a.review(ctx); err != nil {
+		wait := scanInterval
+		if err := a.scan(ctx); err != nil {
 			a.logger.Debug("announcements are not known yet", "error", err)
-			wait = firstPause
+			wait = firstBackoff
 		}
 		select {
-		case <-a.agenda.doubted:
+		case <-a.schedule.rescan:
 		case <-time.After(wait):
 		case <-ctx.Done():
 		}
 	}
 }
 
-func (a *App) review(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+func (a *App) scan(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	if err := a.book().EachOpen(ctx, a.Announced); err != nil || !a.host.Leads(vaultOf(a.id)) { // one node is enough for the rest
+	if err := a.book().EachOpen(ctx, a.Announced); err != nil || !a.host.Leads(credentialsLocation(a.id)) { // only one node needs to remove old records
 		return err
 	}
 	book := a.book()

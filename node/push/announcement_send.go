@@ -19,22 +19,22 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// devicesPage is how many devices an announcement goes to before its place is noted. After a crash so
-// many may be sent it again.
+// devicesPage is how many devices get an announcement before its cursor is saved. After a crash, up to this many may
+// get it again.
 const devicesPage = announcement.MaxDevices
 
-// announcing is one step of an announcement: a page of devices for each service that is not waited for.
-type announcing struct {
+// announcementStep is one step of an announcement. It sends one page of devices for each service that is due.
+type announcementStep struct {
 	app *App
 
 	record *announcement.Record
 	began  int64
 
-	mu sync.Mutex // of the record
+	mu sync.Mutex // guards record
 }
 
-// announce takes an announcement one step further, and returns when the next one is due, in milliseconds
-// since 1970; 0: never.
+// announce runs one step of an announcement. It returns when the next step is due, in milliseconds since 1970, or 0 if
+// there is none.
 func (a *App) announce(ctx context.Context, id string) (int64, error) {
 	r, err := a.book().Get(ctx, id)
 	if errors.Is(err, data.ErrNotFound) {
@@ -43,12 +43,12 @@ func (a *App) announce(ctx context.Context, id string) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	step := &announcing{app: a, record: r, began: a.host.Millis()}
+	step := &announcementStep{app: a, record: r, began: a.host.Millis()}
 	if due := r.Due(); due == 0 || due > step.began {
 		return due, nil
 	}
-	if len(a.settings.Load().Kinds) == 0 && step.began < r.Until { // somebody may be changing the credentials
-		return step.began + patience.Milliseconds(), nil
+	if len(a.settings.Load().Kinds) == 0 && step.began < r.Until { // the credentials may be in the middle of being replaced
+		return step.began + requestTimeout.Milliseconds(), nil
 	}
 	if err := step.send(ctx); err != nil {
 		return 0, err
@@ -59,10 +59,10 @@ func (a *App) announce(ctx context.Context, id string) (int64, error) {
 	return r.Due(), nil
 }
 
-// leave forgets which devices have an announcement that this node is done with.
-func (a *App) leave(id string) {
+// clearProgress drops the in-memory progress of an announcement that this node has finished with.
+func (a *App) clearProgress(id string) {
 	for _, kind := range a.settings.Load().Kinds {
-		a.outlet(kind).after(place{announcement: id}, nil)
+		a.sink(kind).saveProgress(pushKey{announcement: id}, nil)
 	}
 }
 
@@ -70,10 +70,10 @@ func (a *App) book() announcement.Book {
 	return announcement.Book{App: a.id, Store: a.host.Objects(), Millis: a.host.Millis}
 }
 
-// send sends the pages. Services that are equally far share one.
-func (s *announcing) send(ctx context.Context) error {
+// send sends the next page for each service that is due. Services with the same cursor share one search for devices.
+func (s *announcementStep) send(ctx context.Context) error {
 	settings, r := s.app.settings.Load(), s.record
-	if err := s.app.vault.load(ctx, settings.Version); err != nil {
+	if err := s.app.credentials.load(ctx, settings.Version); err != nil {
 		return err
 	}
 	r.Begin(settings.Kinds)
@@ -90,20 +90,20 @@ func (s *announcing) send(ctx context.Context) error {
 	var all sync.WaitGroup
 	defer all.Wait()
 	for after, kinds := range at {
-		e := &errand{at: place{announcement: r.ID}, id: r.ID, page: after, until: time.UnixMilli(r.Until), content: c}
+		e := &job{at: pushKey{announcement: r.ID}, id: r.ID, page: after, until: time.UnixMilli(r.Until), content: c}
 		next, err := s.page(ctx, e)
 		for _, kind := range kinds {
-			switch o := s.app.outlet(kind); {
+			switch o := s.app.sink(kind); {
 			case err != nil:
-				s.settle(o, nil, "", fmt.Errorf("look for devices: %w", err))
+				s.recordResult(o, nil, "", fmt.Errorf("look for devices: %w", err))
 			case !slices.Contains(settings.Kinds, kind):
-				s.settle(o, nil, "", fmt.Errorf("the credentials of %s were dropped", kind))
+				s.recordResult(o, nil, "", fmt.Errorf("the credentials of %s were dropped", kind))
 			default:
 				all.Go(func() {
-					had, err := o.deliver(ctx, e)
-					s.probe(ctx, o, *e, had, next)
-					o.after(e.at, had) // the place may not be noted
-					s.settle(o, had, next, err)
+					prog, err := o.deliver(ctx, e)
+					s.probe(ctx, o, *e, prog, next)
+					o.saveProgress(e.at, prog) // in case the cursor cannot be saved
+					s.recordResult(o, prog, next, err)
 				})
 			}
 		}
@@ -111,8 +111,8 @@ func (s *announcing) send(ctx context.Context) error {
 	return nil
 }
 
-// content returns what to send. Without that and without an error, it has ended the announcement.
-func (s *announcing) content(ctx context.Context) (*content, error) {
+// content returns the content to send. If it returns nil and no error, it has ended the announcement.
+func (s *announcementStep) content(ctx context.Context) (*content, error) {
 	r := s.record
 	c, err := parse(r.Data)
 	if s.began >= r.Until && (err == nil || r.Message != "") {
@@ -126,13 +126,13 @@ func (s *announcing) content(ctx context.Context) (*content, error) {
 		r.End(err.Error())
 		return nil, nil
 	}
-	c.obey(&r.Order)
+	c.applyOrder(&r.Order)
 	return c, nil
 }
 
-// page gives an errand its devices, and returns the last one; empty: there are no more.
-func (s *announcing) page(ctx context.Context, e *errand) (last string, err error) {
-	rows := s.named()
+// page fills in the devices of a job. It returns the ID of the page's last row, or "" if this is the last page.
+func (s *announcementStep) page(ctx context.Context, e *job) (last string, err error) {
+	rows := s.explicitRows()
 	if len(rows) == 0 {
 		found, err := s.app.host.Objects().Find(ctx, &data.Search{
 			App: s.app.id, Class: classes.InstallationClass, By: data.Asker{Node: true},
@@ -154,7 +154,8 @@ func (s *announcing) page(ctx context.Context, e *errand) (last string, err erro
 	return last, err
 }
 
-// addressed returns those of the devices that are signed in and, for the notification of a message, not in use.
+// addressed returns the devices that are signed in. If the announcement is for a message, it also omits devices that
+// are in the foreground.
 func (a *App) addressed(ctx context.Context, r *announcement.Record, all []*device, since int64) ([]*device, error) {
 	all, logins, err := a.signedIn(ctx, all, since)
 	if r.Message == "" {
@@ -164,20 +165,20 @@ func (a *App) addressed(ctx context.Context, r *announcement.Record, all []*devi
 	return slices.DeleteFunc(all, func(d *device) bool { return d.holder() != "" && logins[d.holder()].silences(s, d) }), err
 }
 
-// stillAddressed returns devices as they are now, without those that were removed or that the
-// announcement's query no longer matches. That is how LeanCloud's SDKs sign a device out.
+// stillAddressed rereads devices. It omits those that were removed or no longer match the announcement's query, which
+// is how LeanCloud's SDKs sign a device out.
 func (a *App) stillAddressed(ctx context.Context, r *announcement.Record, all []*device) ([]*device, error) {
 	if len(r.To.Tokens) > 0 {
 		return all, nil // they have no rows
 	}
 	current, errs := make([]*device, len(all)), make([]error, len(all))
-	tasks.ForEach(len(all), atOnce, func(i int) { current[i], errs[i] = a.reread(ctx, all[i].row, r.Where) })
+	tasks.ForEach(len(all), maxConcurrent, func(i int) { current[i], errs[i] = a.reread(ctx, all[i].row, r.Where) })
 	return slices.DeleteFunc(current, func(d *device) bool { return d == nil }), cmp.Or(errs...)
 }
 
-// reread returns the device of a row that has matched a query; nil: it is gone, or matches no longer.
+// reread reads a device's row again. It returns nil if the row is gone, or no longer matches the query.
 func (a *App) reread(ctx context.Context, was *data.Object, where json.RawMessage) (*device, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	store, by := a.host.Objects(), data.Asker{Node: true}
 	row, err := store.Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: was.ID}, by)
@@ -197,8 +198,8 @@ func (a *App) reread(ctx context.Context, was *data.Object, where json.RawMessag
 	return deviceOf(row, "", a.host.Millis()), nil
 }
 
-// named makes up rows for the devices that an announcement names by their tokens.
-func (s *announcing) named() []data.Object {
+// explicitRows builds synthetic rows for the push tokens that an announcement lists explicitly.
+func (s *announcementStep) explicitRows() []data.Object {
 	var rows []data.Object
 	to := &s.record.To
 	for i, token := range slices.Compact(slices.Sorted(slices.Values(to.Tokens))) {
@@ -211,21 +212,21 @@ func (s *announcing) named() []data.Object {
 	return rows
 }
 
-// settle writes into the record what came of a service's page.
-func (s *announcing) settle(o *outlet, had *partly, next string, why error) {
+// recordResult updates the announcement's record with the result of one service's page.
+func (s *announcementStep) recordResult(o *sink, prog *progress, next string, why error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	r := s.record
 	if lane := r.Lanes[o.kind]; why != nil {
-		lane.Due = s.app.host.Millis() + backoff.Policy{First: firstPause, Max: longestPause}.Delay(lane.Tries).Milliseconds()
+		lane.Due = s.app.host.Millis() + backoff.Policy{First: firstBackoff, Max: maxBackoff}.Delay(lane.Tries).Milliseconds()
 		lane.Tries, lane.Why = lane.Tries+1, why.Error()
 		r.Lanes[o.kind] = lane
 		return
 	}
-	for _, outcome := range had.done {
+	for _, outcome := range prog.done {
 		r.Count(outcome == service.Sent, outcome == service.Dead)
 	}
-	r.Blame(had.refused)
+	r.Blame(prog.refused)
 	if next == "" {
 		delete(r.Lanes, o.kind)
 		return

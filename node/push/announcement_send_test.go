@@ -90,7 +90,7 @@ func TestAnnouncementGoesOn(t *testing.T) {
 			t.Errorf("at a page a second: %+v", r.Progress)
 		}
 		stop()
-		next := New(app, w, w.app.vault.options, slog.New(slog.DiscardHandler))
+		next := New(app, w, w.app.credentials.options, slog.New(slog.DiscardHandler))
 		defer next.Close()
 		next.Outlets(w.app.settings.Load())
 		w.app = next

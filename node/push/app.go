@@ -15,126 +15,126 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Options say where push services are. The zero value is for the real ones.
+// Options set the addresses of the push services. The zero value uses the real ones.
 type Options = service.Options
 
-// Settings say what an app pushes, and how.
+// Settings are an app's push configuration.
 type Settings struct {
-	Notice   string     // what is shown of messages that say nothing of it themselves; empty: nothing
+	Notice   string     // template for messages without their own push data; if empty, they are not pushed
 	Kinds    []string   // the services that the app has credentials for
-	Version  uint64     // of these credentials
-	Withdraw bool       // notices are taken back when their messages are no longer unread
-	Hook     hooks.Away // has a say in each message for which somebody is away; nil: nobody has
+	Version  uint64     // version of the credentials
+	Withdraw bool       // withdraw notifications once their messages are no longer unread
+	Hook     hooks.Away // optional; called for each message that has recipients who are away
 
 	PerUser      bool              // a session in the foreground silences all of its user's devices
-	Placeholders map[string]string // what templates show for an element, by its kind, in place of "[image]" and the like
+	Placeholders map[string]string // replace "[image]" and the like in templates, by element kind
 
-	// VerifiedSender gives a notification whose content a user has set that user's name as its title.
+	// VerifiedSender forces the title to be the sender's name if the sender has set the notification's content.
 	VerifiedSender bool
 }
 
-// route returns a device as it is reached: what no service of the app serves goes to the app's
-// own server, if it has one for that.
+// route redirects a device to the app's webhook if the app has one, but has no credentials for the device's own
+// service.
 func (s *Settings) route(d *device) *device {
 	if d.kind == "webhook" || !slices.Contains(s.Kinds, d.kind) && slices.Contains(s.Kinds, "webhook") {
-		return d.elsewhere()
+		return d.viaWebhook()
 	}
 	return d
 }
 
-// App pushes what is said in the conversations of one app.
+// App sends the push notifications of one app.
 type App struct {
 	id     wire.AppID
 	host   Node
 	logger *slog.Logger
 
-	settings atomic.Pointer[Settings]
-	vault    *vault
-	presence *presence
-	devices  *devices
-	plans    *plans
-	rosters  rosters
-	screens  *screens
-	agenda   *agenda
-	rings    chan *ring
+	settings    atomic.Pointer[Settings]
+	credentials *credentialCache
+	logins      *loginCache
+	devices     *deviceCache
+	plans       *planCache
+	memberCache memberCache
+	shown       *shownTracker
+	schedule    *schedule
+	rings       chan *ring
 
-	background *tasks.Scope // of retries and abandoned requests
+	background *tasks.Scope // runs retries and abandoned requests
 
-	mu      sync.Mutex
-	outlets map[string]*outlet // by kind
+	mu    sync.Mutex
+	sinks map[string]*sink // by kind of service
 }
 
-// NewApp returns the pushes of an app. The options say where the services are.
+// NewApp returns the push sender for an app. The options set the addresses of the services.
 func NewApp(app wire.AppID, host Node, o *Options, logger *slog.Logger) *App {
 	a := &App{
-		id: app, host: host, logger: logger.With("app", app), outlets: map[string]*outlet{},
-		background: tasks.NewScope(), screens: newScreens(), agenda: newAgenda(), rings: make(chan *ring, maxQueuedRings),
-		vault: &vault{app: app, host: host, options: o}, presence: newPresence(app, host), devices: &devices{app: app, host: host, known: map[wire.UserID]held{}},
+		id: app, host: host, logger: logger.With("app", app), sinks: map[string]*sink{},
+		background: tasks.NewScope(), shown: newShownTracker(), schedule: newSchedule(), rings: make(chan *ring, maxQueuedRings),
+		credentials: &credentialCache{app: app, host: host, options: o}, logins: newLoginCache(app, host), devices: &deviceCache{app: app, host: host, known: map[wire.UserID]cachedDevices{}},
 	}
 	a.settings.Store(&Settings{})
-	a.plans = &plans{fill: a.fillPlan, known: map[place]*plan{}}
+	a.plans = &planCache{fill: a.fillPlan, known: map[pushKey]*plan{}}
 	return a
 }
 
-// Outlets returns an outlet for each service of the app, from now on with these settings. That of a
-// service is always the same one.
+// Outlets applies new settings, and returns an event sink for each of the app's services. Repeated calls return the
+// same sink for a service.
 func (a *App) Outlets(s *Settings) []telling.Outlet {
 	a.settings.Store(s)
 	var all []telling.Outlet
 	for _, kind := range s.Kinds {
-		all = append(all, a.outlet(kind))
+		all = append(all, a.sink(kind))
 	}
-	if len(all) == 0 && s.Hook != nil { // such an app wakes phones by itself
-		all = append(all, a.outlet("hook"))
+	if len(all) == 0 && s.Hook != nil { // the app's hook sends the notifications itself
+		all = append(all, a.sink("hook"))
 	}
 	return all
 }
 
-func (a *App) outlet(kind string) *outlet {
+func (a *App) sink(kind string) *sink {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.outlets[kind] == nil {
-		a.outlets[kind] = &outlet{
-			app: a, kind: kind, permits: keyedsem.New[destination](atOnce), pools: keyedsem.New[bool](maxWebPushes),
-			queue: retryQueue{lanes: map[place]*retryLane{}}, partly: map[place]*partly{},
+	if a.sinks[kind] == nil {
+		a.sinks[kind] = &sink{
+			app: a, kind: kind, permits: keyedsem.New[destination](maxConcurrent), pools: keyedsem.New[bool](maxWebPushes),
+			queue: retryQueue{lanes: map[pushKey]*retryLane{}}, progress: map[pushKey]*progress{},
 		}
 	}
-	return a.outlets[kind]
+	return a.sinks[kind]
 }
 
-// Run sends announcements, pushes calls and withdraws notices, until the context ends.
+// Run sends announcements, pushes calls and withdraws notifications, until the context ends.
 func (a *App) Run(ctx context.Context) {
 	var all sync.WaitGroup
 	all.Go(func() { a.runWithdrawals(ctx) })
-	all.Go(func() { a.runReviews(ctx) })
+	all.Go(func() { a.runScans(ctx) })
 	all.Go(func() { a.runRings(ctx) })
-	a.runAgenda(ctx)
+	a.runSchedule(ctx)
 	all.Wait()
 }
 
-// Lead says that this node begins to lead a shard. It never waits.
+// Lead must be called when this node becomes the leader of a shard. It never blocks.
 func (a *App) Lead() {
-	a.rosters.forget() // the replica may have got a snapshot, of whose changes nobody is told
-	a.screens.doubtAll()
-	tasks.Signal(a.agenda.doubted)
+	a.memberCache.reset() // the replica may have installed a snapshot, which sends no change notifications
+	a.shown.markAllDirty()
+	tasks.Signal(a.schedule.rescan)
 }
 
-// Count is how often a service has given one answer.
+// Count is the key of a counter: a service, and one outcome of its requests.
 type Count struct{ Service, Outcome string }
 
-// Count adds the answers that this node has got for the app.
+// Count adds this node's outcome counters for the app to a map.
 func (a *App) Count(into map[Count]uint64) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for kind, o := range a.outlets {
-		for outcome, name := range outcomes {
+	for kind, o := range a.sinks {
+		for outcome, name := range outcomeNames {
 			into[Count{kind, name}] += o.answers[outcome].Load()
 		}
 	}
 }
 
-// Close ends all connections, when nobody is told anything any more.
+// Close closes all connections. Call it after event delivery has stopped.
 func (a *App) Close() {
 	_ = a.background.Close() // it never fails
-	a.vault.close()
+	a.credentials.close()
 }

@@ -142,7 +142,7 @@ func begin(t *testing.T, notice string, test func(t *testing.T, w *world)) {
 // serve gives the app one more service.
 func (w *world) serve(kind string, credentials json.RawMessage, bases map[string]string) {
 	w.t.Helper()
-	maps.Copy(w.app.vault.options.Bases, bases)
+	maps.Copy(w.app.credentials.options.Bases, bases)
 	c := &Credentials{App: app, Store: w.store, Millis: w.Millis}
 	if err := c.Set(w.t.Context(), kind, credentials); err != nil {
 		w.t.Fatal(err)
@@ -253,7 +253,7 @@ func TestWhoAndWhat(t *testing.T) {
 			{"what is for a kind of devices", nil, func(m *state.Message) { m.Push = []byte(`{"alert":"no","ios":{"alert":"Tea."}}`) }, "bob: Tea., cat: Tea."},
 			{"for some", nil, func(m *state.Message) { m.Targets = []wire.UserID{"cat"} }, "cat: ann in tea"},
 			{"recalled", nil, func(m *state.Message) { m.Recalled = true }, ""},
-			{"of yesterday", nil, func(m *state.Message) { m.Timestamp -= worth + 1 }, ""},
+			{"of yesterday", nil, func(m *state.Message) { m.Timestamp -= maxAgeMillis + 1 }, ""},
 			{"read elsewhere", func() { w.read = map[wire.UserID]wire.Seq{"bob": wire.Seq(w.sent + 1)} }, nil, "cat: ann in tea"},
 			{"muted", quiet(1, true), nil, "cat: ann in tea"},
 			{"a newcomer", func() { w.members[1].Quiet, w.members[2].JoinedSeq = false, 100 }, nil, "bob: ann in tea"},
@@ -294,7 +294,7 @@ func TestBusy(t *testing.T) {
 		if w.tellNow("apns"); w.phones(&had) != "cat: hi" {
 			t.Error("the other phone does not show the message at once")
 		}
-		if time.Sleep(13 * time.Hour); w.phones(&had) != "" || w.app.outlet("apns").queue.has(place{conversation: "tea", offset: w.sent}) {
+		if time.Sleep(13 * time.Hour); w.phones(&had) != "" || w.app.sink("apns").queue.has(pushKey{conversation: "tea", offset: w.sent}) {
 			t.Error("the message is repeated, or retried for more than 12 hours")
 		}
 	})
@@ -333,7 +333,7 @@ func TestBadge(t *testing.T) {
 		had := 0
 		e := w.say(nil)
 		w.tell(e)
-		again := New(app, w, w.app.vault.options, slog.New(slog.DiscardHandler)) // as another leader
+		again := New(app, w, w.app.credentials.options, slog.New(slog.DiscardHandler)) // as another leader
 		defer again.Close()
 		w.outlet = again.Outlets(w.app.settings.Load())[0]
 		w.tell(e)
@@ -405,7 +405,7 @@ func FuzzNotice(f *testing.F) {
 			return
 		}
 		for _, kind := range []string{"apns", "fcm", "webhook"} {
-			n := c.notice(kind)
+			n := c.notification(kind)
 			if _, err := json.Marshal(map[string]any{"data": n.Data, "own": n.Own}); err != nil {
 				t.Errorf("%s: %v", kind, err)
 			}
@@ -423,7 +423,7 @@ func TestOddPushData(t *testing.T) {
 			continue
 		}
 		for _, kind := range []string{"apns", "fcm", "webpush", "huawei", "xiaomi", "webhook"} {
-			if n := c.notice(kind); n == nil {
+			if n := c.notification(kind); n == nil {
 				t.Errorf("%s: no notice for %s", text, kind)
 			}
 		}

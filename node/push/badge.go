@@ -15,19 +15,20 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// The number that a device shows at the app's icon, and what push data say in its place.
+// The badge is the number on the app's icon. Push data may give one of these keywords instead of a number.
 const (
 	columnBadge = "badge"
-	increment   = "Increment"     // one more than it was
-	unread      = "Unread"        // the messages that the user has not read
-	unmuted     = "UnreadUnmuted" // those of them in chats that the user has not muted
+	increment   = "Increment"     // the previous number plus one
+	unread      = "Unread"        // the user's unread messages
+	unmuted     = "UnreadUnmuted" // the user's unread messages in chats that are not muted
 )
 
-// counter finds the number at the icon of one device.
-type counter func(context.Context) (int, error)
+// badgeCounter computes the badge for one device.
+type badgeCounter func(context.Context) (int, error)
 
-// counterOf returns that of a device; nil: the notice says the number, or the service counts by itself.
-func (a *App) counterOf(e *errand, d *device) counter {
+// badgeCounterFor returns the counter for a device. It returns nil if the badge is fixed or unchanged, or if the
+// service counts it.
+func (a *App) badgeCounterFor(e *job, d *device) badgeCounter {
 	switch total := e.content.total(d.kind); {
 	case e.keepBadge:
 		return nil
@@ -40,7 +41,7 @@ func (a *App) counterOf(e *errand, d *device) counter {
 	}
 }
 
-// total returns the name of the chat list's total that a kind of service shows as the badge; empty: none.
+// total returns which unread total a kind of service shows as the badge, or "" for none.
 func (c *content) total(kind string) string {
 	if badge := c.of(kind).text(columnBadge); badge == unread || badge == unmuted {
 		return badge
@@ -48,7 +49,7 @@ func (c *content) total(kind string) string {
 	return ""
 }
 
-func (a *App) totalOf(r reader, total string) counter {
+func (a *App) totalOf(r reader, total string) badgeCounter {
 	return func(ctx context.Context) (int, error) {
 		t, err := a.host.Totals(ctx, a.id, r.user, r.conversation)
 		if total == unmuted {
@@ -58,9 +59,9 @@ func (a *App) totalOf(r reader, total string) counter {
 	}
 }
 
-// increment counts a notice at the icon of a device, once, and returns the number. Without a row that
-// can count it is 1.
-func (a *App) increment(ctx context.Context, at place, d *device) (int, error) {
+// increment adds one to the badge in a device's row, and returns the new number. It is idempotent for each
+// notification. It returns 1 if the row is missing or cannot store the count.
+func (a *App) increment(ctx context.Context, at pushKey, d *device) (int, error) {
 	sum := sha256.Sum256(fmt.Appendf(nil, "badge\x00%s\x00%d\x00%s\x00%s", at.conversation, at.offset, at.announcement, d.row.ID))
 	row, err := a.host.Objects().Save(ctx, &data.Save{
 		Place: data.Place{App: a.id, Class: classes.InstallationClass, ID: d.row.ID}, By: data.Asker{Node: true}, Updated: d.row.Updated,
@@ -74,6 +75,6 @@ func (a *App) increment(ctx context.Context, at place, d *device) (int, error) {
 		return 0, err
 	}
 	var badge int
-	_ = json.Unmarshal(row.Columns[columnBadge], &badge) // it was just counted
+	_ = json.Unmarshal(row.Columns[columnBadge], &badge) // the save has just stored a number
 	return badge, nil
 }

@@ -11,68 +11,68 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// One push token can fail a request for many. So suspects share no request with other devices, and
+// One bad push token can fail a whole batched request. So suspect tokens never share a request with other devices, and
 // each attempt divides them among splitInto requests.
 const splitInto = 8
 
-// keepsRequests reports whether a service's requests are repeated unchanged while it may be down. A
-// webhook's request id depends on the tokens, and receivers recognise a repeat by that id.
+// keepsRequests reports whether a service's requests are retried unchanged while it may be down. A webhook's request ID
+// depends on the tokens, and receivers use that ID to detect duplicates.
 func keepsRequests(kind string) bool { return kind == "webhook" }
 
-// parcel is one request: a notice, and those who get it.
-type parcel struct {
+// request is one request to a push service: a notification, and the devices that get it.
+type request struct {
 	profile *profile
 	notice  *service.Notice
 	devices []*device
-	count   counter // the number at the icon of the only device; nil: it is not counted
-	probe   bool    // it is sent ahead of its turn
+	count   badgeCounter // computes the badge of the only device; nil if not needed
+	probe   bool         // it is sent out of order, as a probe
 
 	at      time.Time        // when it was sent, by the wall clock
-	answers []service.Answer // none: it was not
+	answers []service.Answer // one for each device; empty if it was not sent
 
 	began     time.Time
-	done      chan struct{} // closed when its request has ended
-	claimed   atomic.Bool   // set by the request when it ends, or by the sender when it stops waiting
-	abandoned bool          // the sender was first, and must not read the answers
+	done      chan struct{} // closed when the request has ended
+	claimed   atomic.Bool   // set when the request ends or the sender stops waiting, whichever is first
+	abandoned bool          // the sender stopped waiting first, and must not read the answers
 
 	outcomes map[string]service.Outcome // of an abandoned request, by row; set before done is closed
 }
 
-// pack divides devices by what they get, and by the credentials for that. The profile of each parcel
-// is to be given back.
-func (o *outlet) pack(e *errand, devices []*device) []*parcel {
+// pack groups devices into requests by their credentials. A device with its own badge, or in a backoff, gets a request
+// to itself. The caller must release the profile of each request.
+func (o *sink) pack(e *job, devices []*device) []*request {
 	type batch struct {
 		profile *profile
 		suspect bool
 	}
-	open := map[batch]*parcel{}
-	var all []*parcel
+	open := map[batch]*request{}
+	var all []*request
 	for _, d := range devices {
-		one := o.app.vault.take(d, e.content.team)
+		one := o.app.credentials.acquire(d, e.content.team)
 		if one == nil {
 			continue
 		}
 		_, paused := one.health.paused(d, e.call)
-		b := batch{one, one.health.suspects(d)}
+		b := batch{one, one.health.isSuspect(d)}
 		c := open[b]
 		if c != nil && b.suspect && len(c.devices)*splitInto >= len(devices) {
 			c = nil
 		}
 		if c == nil || paused || c.count != nil || one.service != nil && len(c.devices) >= one.service.Most() {
-			c = &parcel{profile: one, notice: e.notice(o.kind), count: o.app.counterOf(e, d), probe: e.probe, at: time.UnixMilli(o.app.host.Millis())}
+			c = &request{profile: one, notice: e.notification(o.kind), count: o.app.badgeCounterFor(e, d), probe: e.probe, at: time.UnixMilli(o.app.host.Millis())}
 			if all = append(all, c); !paused {
 				open[b] = c
 			}
 		} else {
-			o.app.vault.give(one)
+			o.app.credentials.release(one)
 		}
 		c.devices = append(c.devices, d)
 	}
 	return all
 }
 
-func (e *errand) notice(kind string) *service.Notice {
-	n := e.content.notice(kind)
+func (e *job) notification(kind string) *service.Notice {
+	n := e.content.notification(kind)
 	n.ID, n.Group, n.Until, n.Call = e.id, e.group, e.until, e.call
 	if e.keepBadge {
 		n.Badge, n.More = nil, false
@@ -81,7 +81,7 @@ func (e *errand) notice(kind string) *service.Notice {
 }
 
 // paused reports whether all its devices are in a backoff.
-func (c *parcel) paused() bool {
+func (c *request) paused() bool {
 	for _, d := range c.devices {
 		if _, paused := c.profile.health.paused(d, c.notice.Call || c.notice.Urgent); !paused {
 			return false
@@ -90,8 +90,8 @@ func (c *parcel) paused() bool {
 	return true
 }
 
-// send sends it, unless it is paused.
-func (c *parcel) send(ctx context.Context) {
+// send sends the request, unless it is paused. If the payload is too large, it retries with a shorter text.
+func (c *request) send(ctx context.Context) {
 	if c.paused() {
 		return
 	}
@@ -110,11 +110,11 @@ func (c *parcel) send(ctx context.Context) {
 	}
 }
 
-func (c *parcel) try(ctx context.Context) []service.Answer {
+func (c *request) try(ctx context.Context) []service.Answer {
 	if c.profile.service == nil {
 		answers := make([]service.Answer, len(c.devices))
 		for i := range answers {
-			answers[i] = service.Answer{Outcome: service.Credentials, Detail: c.profile.why.Error()}
+			answers[i] = service.Answer{Outcome: service.Credentials, Detail: c.profile.err.Error()}
 		}
 		return answers
 	}
@@ -122,7 +122,7 @@ func (c *parcel) try(ctx context.Context) []service.Answer {
 	for i, d := range c.devices {
 		tokens[i] = d.token
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	if len(c.devices) == 1 {
 		defer c.profile.health.track(c.devices[0])()
@@ -134,7 +134,7 @@ func (c *parcel) try(ctx context.Context) []service.Answer {
 	}
 	if !errors.Is(context.Cause(ctx), context.Canceled) {
 		c.profile.health.recheck(hostOf(c.devices[0]), answers, c.probe)
-		c.profile.health.note(c.devices, answers, began)
+		c.profile.health.record(c.devices, answers, began)
 	}
 	return answers
 }
@@ -144,12 +144,13 @@ func isBadRequest(answers []service.Answer) bool {
 	return !slices.ContainsFunc(answers, func(a service.Answer) bool { return a.Outcome != service.Wrong })
 }
 
-// badPayloadAfter is how many tokens must be rejected alone, before any is accepted, to blame the payload.
+// badPayloadAfter is how many tokens must be rejected individually, with none accepted, before the payload is
+// considered the cause.
 const badPayloadAfter = 3
 
-// bisect sends a bad request again in halves, and updates its answers. One malformed token would otherwise
-// cost the others every notification. It gives up on a bad payload.
-func (c *parcel) bisect(ctx context.Context, tokens []service.Token, answers []service.Answer) {
+// bisect resends a rejected request in halves, and updates its answers. Otherwise one malformed token would make the
+// other devices lose every notification. It gives up if the payload is the cause.
+func (c *request) bisect(ctx context.Context, tokens []service.Token, answers []service.Answer) {
 	accepted, rejected := false, 0
 	var divide func(from, to int)
 	retry := func(from, to int) {
@@ -174,8 +175,8 @@ func (c *parcel) bisect(ctx context.Context, tokens []service.Token, answers []s
 	divide(0, len(tokens))
 }
 
-// answer returns the answer for a device. If it was not sent, that is to wait.
-func (c *parcel) answer(i int) *service.Answer {
+// answer returns the answer for the i-th device. If the request was not sent, the outcome is [service.Wait].
+func (c *request) answer(i int) *service.Answer {
 	if i < len(c.answers) {
 		return &c.answers[i]
 	}

@@ -7,34 +7,35 @@ import (
 )
 
 const (
-	// atOnce is how many requests one host gets at the same time, with one set of credentials. Calls
-	// have as many more, so that they do not queue behind messages.
-	atOnce = 64
-	// maxWebPushes bounds an app's requests to all Web Push hosts that answer promptly. The other
-	// hosts, which may hang, share as many more.
+	// maxConcurrent limits the concurrent requests to one host with one set of credentials. Calls have a separate limit
+	// of the same size, so that they do not queue behind messages.
+	maxConcurrent = 64
+	// maxWebPushes limits an app's concurrent requests to all Web Push hosts that respond promptly. The other hosts,
+	// which may hang, share a separate limit of the same size.
 	maxWebPushes = 1024
-	// slowRequest is how long a conversation waits for a Web Push endpoint. The request then goes
-	// on without it.
+	// slowRequest is how long a conversation waits for a Web Push endpoint. The request then continues in the
+	// background.
 	slowRequest = 500 * time.Millisecond
-	// slowPage is the same for a page of an announcement, whose record counts only the answers that it waits for.
+	// slowPage replaces slowRequest for a page of an announcement. It is longer, because the record counts only the
+	// responses that arrive in time.
 	slowPage = 3 * time.Second
-	// slowService is how long a conversation waits for any other service. The request then goes on, its
-	// message stays in the log, and later messages are sent as probes.
+	// slowService is how long a conversation waits for any other service. The request then continues in the background,
+	// its message stays in the log, and later messages are sent as probes.
 	slowService = 2 * time.Second
 )
 
-// destination is what requests share a limit for.
+// destination is the key under which requests share a concurrency limit.
 type destination struct {
 	profile *profile
 	host    string
 	call    bool
 }
 
-// send sends parcels concurrently, and gives their profiles back. Afterwards each has its answers,
-// was not sent, or is abandoned.
-func (o *outlet) send(ctx context.Context, e *errand, parcels []*parcel) {
-	queues := map[destination][]*parcel{}
-	for _, c := range parcels {
+// send sends requests concurrently, and releases their profiles. When it returns, each request has been answered,
+// skipped or abandoned.
+func (o *sink) send(ctx context.Context, e *job, requests []*request) {
+	queues := map[destination][]*request{}
+	for _, c := range requests {
 		to := destination{c.profile, hostOf(c.devices[0]), e.call}
 		queues[to] = append(queues[to], c)
 	}
@@ -45,17 +46,17 @@ func (o *outlet) send(ctx context.Context, e *errand, parcels []*parcel) {
 	all.Wait()
 }
 
-func (o *outlet) sendTo(ctx context.Context, e *errand, to destination, queue []*parcel) {
+func (o *sink) sendTo(ctx context.Context, e *job, to destination, queue []*request) {
 	limit := slowRequest
 	if e.at.announcement != "" {
 		limit = slowPage
 	}
 	began := time.Now()
-	// left is how much longer the host is waited for. Each prompt answer extends it.
+	// left returns the remaining time to wait for the host. Each prompt response extends it.
 	left := func() time.Duration {
-		return limit - min(time.Since(began), time.Since(to.profile.health.prompt(to.host)))
+		return limit - min(time.Since(began), time.Since(to.profile.health.lastPrompt(to.host)))
 	}
-	var started []*parcel
+	var started []*request
 	stalled := false
 	for _, c := range queue {
 		var release func()
@@ -64,7 +65,7 @@ func (o *outlet) sendTo(ctx context.Context, e *errand, to destination, queue []
 			stalled = release == nil
 		}
 		if release == nil {
-			o.app.vault.give(c.profile)
+			o.app.credentials.release(c.profile)
 			continue
 		}
 		o.start(ctx, e, c, release)
@@ -82,13 +83,13 @@ func (o *outlet) sendTo(ctx context.Context, e *errand, to destination, queue []
 	}
 }
 
-// detaches reports whether a slow request takes its notification out of the log. Only those to hosts that
-// users choose do: the others' notifications must stay in the log until they are accepted.
-func (o *outlet) detaches(e *errand) bool { return o.kind == kindWebPush && !e.call }
+// detaches reports whether event delivery moves past a notification whose request is slow. That applies only to Web
+// Push, where users choose the host. For other services, the notification must stay in the log until it is accepted.
+func (o *sink) detaches(e *job) bool { return o.kind == kindWebPush && !e.call }
 
-// acquire waits for the permits of one request. It returns nil when ctx is done. For a call or Web
-// Push, it also does when no time is left.
-func (o *outlet) acquire(ctx context.Context, to destination, left func() time.Duration) (release func()) {
+// acquire waits for the permits of one request. It returns nil when ctx is done. For a call or Web Push, it also
+// returns nil when no time is left.
+func (o *sink) acquire(ctx context.Context, to destination, left func() time.Duration) (release func()) {
 	if o.kind != kindWebPush && !to.call {
 		if o.permits.Acquire(ctx, to) != nil {
 			return nil
@@ -101,13 +102,13 @@ func (o *outlet) acquire(ctx context.Context, to destination, left func() time.D
 	return release
 }
 
-func (o *outlet) acquireWithin(ctx context.Context, to destination, limit time.Duration) (release func()) {
+func (o *sink) acquireWithin(ctx context.Context, to destination, limit time.Duration) (release func()) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	if o.permits.Acquire(ctx, to) != nil {
 		return nil
 	}
-	prompt := !to.profile.health.prompt(to.host).IsZero()
+	prompt := !to.profile.health.lastPrompt(to.host).IsZero()
 	if o.pools.Acquire(ctx, prompt) != nil {
 		o.permits.Release(to)
 		return nil
@@ -118,41 +119,41 @@ func (o *outlet) acquireWithin(ctx context.Context, to destination, limit time.D
 	}
 }
 
-// start sends a parcel in a goroutine. If it is abandoned meanwhile, that goroutine takes its answers.
-func (o *outlet) start(ctx context.Context, e *errand, c *parcel, release func()) {
+// start sends a request in a new goroutine. If the request is abandoned, that goroutine also handles its answers.
+func (o *sink) start(ctx context.Context, e *job, c *request, release func()) {
 	c.began, c.done = time.Now(), make(chan struct{})
 	if o.detaches(e) {
 		ctx = o.app.background.Context()
 	}
 	run := func(scope context.Context) {
 		defer close(c.done)
-		defer o.app.vault.give(c.profile)
+		defer o.app.credentials.release(c.profile)
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
 		defer context.AfterFunc(scope, cancel)()
 		c.send(ctx)
 		if release(); c.claimed.Swap(true) && ctx.Err() == nil {
-			o.hearAbandoned(ctx, *e, c)
+			o.handleAbandoned(ctx, *e, c)
 		}
 	}
 	if !o.app.background.Go(run) {
 		release()
-		o.app.vault.give(c.profile)
+		o.app.credentials.release(c.profile)
 		close(c.done)
 	}
 }
 
-// hearAbandoned takes the answers to a request that nobody waits for.
-func (o *outlet) hearAbandoned(ctx context.Context, e errand, c *parcel) {
-	had := newPartly("")
+// handleAbandoned handles the answers to a request that the sender has stopped waiting for.
+func (o *sink) handleAbandoned(ctx context.Context, e job, c *request) {
+	prog := newProgress("")
 	e.keep = !o.detaches(&e)
-	_ = o.hear(ctx, &e, c, had) // the retry queue, or the message's next attempt, repeats what has failed
-	c.outcomes = had.done
-	o.app.screens.doubt(e.at.conversation)
+	_ = o.handleAnswers(ctx, &e, c, prog) // failures are retried by the retry queue, or by the message's next attempt
+	c.outcomes = prog.done
+	o.app.shown.markDirty(e.at.conversation)
 }
 
 // awaitOrAbandon waits until the request has ended, but no longer than limit.
-func (c *parcel) awaitOrAbandon(limit time.Duration) {
+func (c *request) awaitOrAbandon(limit time.Duration) {
 	timer := time.NewTimer(limit)
 	defer timer.Stop()
 	select {

@@ -13,43 +13,44 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The object with an app's credentials. No client can read its class, and they are secrets even so.
+// These name the object that stores an app's credentials. Clients cannot read its class, and the credentials are also
+// stored as secret fields.
 const (
-	vaultClass = "_Push"
-	vaultID    = "services"
+	credentialsClass = "_Push"
+	credentialsID    = "services"
 )
 
-// Vault is where the credentials of an app are.
-func vaultOf(app wire.AppID) data.Place {
-	return data.Place{App: app, Class: vaultClass, ID: vaultID}
+// credentialsLocation returns the location of an app's credentials.
+func credentialsLocation(app wire.AppID) data.Place {
+	return data.Place{App: app, Class: credentialsClass, ID: credentialsID}
 }
 
-// vault has the services of an app open, as its credentials say.
-type vault struct {
+// credentialCache keeps an open service client for each of an app's credentials.
+type credentialCache struct {
 	app     wire.AppID
 	host    Node
 	options *service.Options
 
 	mu       sync.Mutex
-	version  uint64 // of the object
+	version  uint64 // version of the stored credentials object
 	profiles map[string]*profile
 }
 
 // profile is a service with one set of credentials.
 type profile struct {
 	name        string // "apns", or "apns/other"
-	team        string // of Apple's developers
+	team        string // Apple developer team ID
 	credentials json.RawMessage
-	service     service.Service // nil: they are not good
-	why         error
+	service     service.Service // nil if the credentials are invalid; err has the reason
+	err         error
 	guard       service.Guard
 	health      health
 
-	users   int // how many send with it now
+	users   int // current users; guarded by the cache's lock, as is retired
 	retired bool
 }
 
-// name is how a profile is called.
+// nameOf returns the full name of a profile, such as "apns" or "apns/other".
 func nameOf(kind, profile string) string {
 	if profile == "" {
 		return kind
@@ -57,16 +58,16 @@ func nameOf(kind, profile string) string {
 	return kind + "/" + profile
 }
 
-// load opens what is in a version of the credentials, or a later one. What has not changed stays as
-// it is.
-func (v *vault) load(ctx context.Context, version uint64) error {
+// load makes sure that the cache has at least the given version of the credentials. Profiles whose credentials are
+// unchanged are kept.
+func (v *credentialCache) load(ctx context.Context, version uint64) error {
 	v.mu.Lock()
-	there := v.version >= version
+	current := v.version >= version
 	v.mu.Unlock()
-	if there {
+	if current {
 		return nil
 	}
-	o, err := v.host.Objects().Get(ctx, vaultOf(v.app), data.Asker{Node: true})
+	o, err := v.host.Objects().Get(ctx, credentialsLocation(v.app), data.Asker{Node: true})
 	if errors.Is(err, data.ErrNotFound) {
 		o, err = &data.Object{Version: version}, nil
 	}
@@ -97,25 +98,25 @@ func (v *vault) load(ctx context.Context, version uint64) error {
 
 func open(name string, credentials json.RawMessage, o *service.Options) *profile {
 	p := &profile{name: name, credentials: credentials}
-	var said struct {
+	var parsed struct {
 		Team string `json:"team_id"`
 	}
-	_ = json.Unmarshal(credentials, &said) // only Apple's have one
-	p.team = said.Team
+	_ = json.Unmarshal(credentials, &parsed) // only Apple's credentials have a team
+	p.team = parsed.Team
 	kind, _, _ := strings.Cut(name, "/")
-	p.service, p.why = service.Open(kind, credentials, o)
+	p.service, p.err = service.Open(kind, credentials, o)
 	return p
 }
 
-// retire closes a service when nobody sends with it. The caller has the lock.
+// retire closes the service now if it is unused, and otherwise on its last release. The caller holds the cache's lock.
 func (p *profile) retire() {
 	if p.retired = true; p.users == 0 && p.service != nil {
 		p.service.Close()
 	}
 }
 
-// take returns the profile for a device, to be given back with give; nil: there is none.
-func (v *vault) take(d *device, team string) *profile {
+// acquire returns the profile for a device, or nil if there is none. The caller must release it.
+func (v *credentialCache) acquire(d *device, team string) *profile {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := v.find(d, team)
@@ -125,12 +126,12 @@ func (v *vault) take(d *device, team string) *profile {
 	return p
 }
 
-func (v *vault) find(d *device, team string) *profile {
+func (v *credentialCache) find(d *device, team string) *profile {
 	if team == "" {
 		team = d.team
 	}
-	named, usual := v.profiles[nameOf(d.kind, d.profile)], v.profiles[d.kind]
-	if d.kind == "apns" && team != "" && d.profile == "" && (usual == nil || usual.team != team) {
+	named, fallback := v.profiles[nameOf(d.kind, d.profile)], v.profiles[d.kind]
+	if d.kind == "apns" && team != "" && d.profile == "" && (fallback == nil || fallback.team != team) {
 		for name, p := range v.profiles {
 			if strings.HasPrefix(name, "apns/") && p.team == team {
 				return p
@@ -140,10 +141,10 @@ func (v *vault) find(d *device, team string) *profile {
 	if named != nil {
 		return named
 	}
-	return usual
+	return fallback
 }
 
-func (v *vault) give(p *profile) {
+func (v *credentialCache) release(p *profile) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if p.users--; p.retired && p.users == 0 && p.service != nil {
@@ -151,17 +152,17 @@ func (v *vault) give(p *profile) {
 	}
 }
 
-// wake ends the pauses of all services.
-func (v *vault) wake() {
+// resetBackoffs ends the backoffs of all services.
+func (v *credentialCache) resetBackoffs() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	for _, p := range v.profiles {
-		p.health.wake()
+		p.health.resetBackoffs()
 	}
 }
 
 // close closes all services.
-func (v *vault) close() {
+func (v *credentialCache) close() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	for _, p := range v.profiles {

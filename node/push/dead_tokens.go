@@ -12,15 +12,15 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// forget removes the rows of devices whose tokens are dead, unless they have told of themselves since.
-func (a *App) forget(ctx context.Context, gone []service.Gone) {
+// removeDead deletes the rows of devices whose tokens are dead, unless a device has registered again since.
+func (a *App) removeDead(ctx context.Context, gone []service.Gone) {
 	for _, g := range gone {
 		id, token, _ := strings.Cut(g.Token, " ")
 		o, err := a.host.Objects().Get(ctx, data.Place{App: a.id, Class: classes.InstallationClass, ID: id}, data.Asker{Node: true})
 		if err == nil && o.Updated <= g.Since.UnixMilli() && hasToken(o, token) {
 			a.remove(ctx, o)
 		} else if err != nil && !errors.Is(err, data.ErrNotFound) {
-			a.logger.Debug("a device stays whose token is dead", "error", err) // until the next notice
+			a.logger.Debug("a device stays whose token is dead", "error", err) // the next notification tries again
 		}
 	}
 }

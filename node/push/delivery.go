@@ -20,65 +20,65 @@ import (
 )
 
 const (
-	// patience is how long one request may take.
-	patience = 10 * time.Second
-	// maxVersions is for how many versions of a message one attempt prepares a notification.
+	// requestTimeout limits one request to a push service or to the store.
+	requestTimeout = 10 * time.Second
+	// maxVersions limits how many versions of a message one attempt prepares a notification for.
 	maxVersions = 3
 )
 
-// outlet pushes through one kind of service. It is a [telling.Outlet].
-type outlet struct {
+// sink sends notifications through one kind of service. It implements [telling.Outlet].
+type sink struct {
 	app *App
 
 	kind    string
 	permits *keyedsem.Semaphore[destination]
-	pools   *keyedsem.Semaphore[bool] // by whether the host answers promptly
+	pools   *keyedsem.Semaphore[bool] // keyed by whether the host responds promptly
 	queue   retryQueue
-	pace    pace
+	pacer   pacer
 	answers [service.Wrong + 1]atomic.Uint64 // by outcome
 
-	mu     sync.Mutex
-	partly map[place]*partly
+	mu       sync.Mutex
+	progress map[pushKey]*progress
 }
 
 // Name implements [telling.Outlet].
-func (o *outlet) Name() string { return "push." + o.kind }
+func (o *sink) Name() string { return "push." + o.kind }
 
 // Hurry implements [telling.Resting].
-func (o *outlet) Hurry() {
-	o.app.vault.wake()
-	o.queue.hurry()
+func (o *sink) Hurry() {
+	o.app.credentials.resetBackoffs()
+	o.queue.resetBackoffs()
 }
 
 // Tell implements [telling.Outlet].
-func (o *outlet) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
+func (o *sink) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
-		at := place{conversation: id, offset: e.Offset}
+		at := pushKey{conversation: id, offset: e.Offset}
 		if !o.pushes(e) {
-			o.after(at, nil)
+			o.saveProgress(at, nil)
 			continue
 		}
-		if had, err := o.attempt(ctx, at, e.Message, nil); err != nil {
-			if had != nil {
-				o.after(at, had)
+		if prog, err := o.attempt(ctx, at, e.Message, nil); err != nil {
+			if prog != nil {
+				o.saveProgress(at, prog)
 			}
 			return i, err
 		}
-		o.after(at, nil)
+		o.saveProgress(at, nil)
 	}
 	return len(entries), nil
 }
 
 // pushes reports whether an entry may still cause a notification.
-func (o *outlet) pushes(e *state.Entry) bool {
-	return e.MayPush() && o.app.host.Millis()-max(e.Message.Arrived(), e.Stamp) <= worth
+func (o *sink) pushes(e *state.Entry) bool {
+	return e.MayPush() && o.app.host.Millis()-max(e.Message.Arrived(), e.Stamp) <= maxAgeMillis
 }
 
-// attempt pushes one message, and returns its progress; nil: it could not be prepared. An error says
-// that some devices wait for it still. With blocked rows, the attempt is a probe.
-func (o *outlet) attempt(ctx context.Context, at place, m *state.Message, blocked map[string]bool) (*partly, error) {
+// attempt pushes one message, and returns its progress, or nil if the notification could not be prepared. An error
+// means that some devices are still waiting for it. If blocked is not empty, the attempt is a probe.
+func (o *sink) attempt(ctx context.Context, at pushKey, m *state.Message, blocked map[string]bool) (*progress, error) {
 	var hook *hookAnswer
-	if p := o.progress(at); p != nil && p.finished {
+	if p := o.savedProgress(at); p != nil && p.finished {
 		return p, nil
 	} else if p != nil {
 		hook = p.hook
@@ -88,24 +88,24 @@ func (o *outlet) attempt(ctx context.Context, at place, m *state.Message, blocke
 		return nil, err
 	}
 	if e == nil {
-		had := newPartly("")
-		had.finished = true
-		return had, nil
+		prog := newProgress("")
+		prog.finished = true
+		return prog, nil
 	}
 	e.probe, e.blocked = len(blocked) > 0, maps.Clone(blocked)
-	had, err := o.deliver(ctx, e)
-	had.finished = err == nil
-	o.app.screens.doubt(at.conversation) // it may have changed while the notifications were on their way
-	return had, err
+	prog, err := o.deliver(ctx, e)
+	prog.finished = err == nil
+	o.app.shown.markDirty(at.conversation) // the conversation may have changed while the requests were in flight
+	return prog, err
 }
 
-// prepare waits until a message is due, and returns what to send; nil: nothing.
-func (o *outlet) prepare(ctx context.Context, at place, m *state.Message, earlier *hookAnswer) (*errand, error) {
-	if wait := o.pace.wait(time.Now()); wait > 0 && clock.Sleep(ctx, wait) != nil {
+// prepare waits until a message is due, and returns its job, or nil if there is nothing to send.
+func (o *sink) prepare(ctx context.Context, at pushKey, m *state.Message, earlier *hookAnswer) (*job, error) {
+	if wait := o.pacer.wait(time.Now()); wait > 0 && clock.Sleep(ctx, wait) != nil {
 		return nil, context.Cause(ctx)
 	}
 	s := o.app.settings.Load()
-	if err := o.app.vault.load(ctx, s.Version); err != nil {
+	if err := o.app.credentials.load(ctx, s.Version); err != nil {
 		return nil, err
 	}
 	if s.Hook == nil && s.Notice == "" && len(m.Push) == 0 {
@@ -114,27 +114,27 @@ func (o *outlet) prepare(ctx context.Context, at place, m *state.Message, earlie
 	if err := clock.Sleep(ctx, min(time.Duration(m.Arrived()-o.app.host.Millis())*time.Millisecond+grace, grace)); err != nil {
 		return nil, err
 	}
-	return o.errandOf(ctx, at, m, earlier)
+	return o.jobFor(ctx, at, m, earlier)
 }
 
-// errandOf returns what this service is to send for a message now; nil: nothing. A plan may be old
-// and a hook may be slow, so the message and its recipients are checked again for each attempt.
-func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message, earlier *hookAnswer) (*errand, error) {
+// jobFor returns this service's job for a message, or nil if there is nothing to send. A plan may be old and a hook may
+// be slow, so the message and its recipients are checked again for each attempt.
+func (o *sink) jobFor(ctx context.Context, at pushKey, m *state.Message, earlier *hookAnswer) (*job, error) {
 	var p *plan
-	var e errand
+	var e job
 	for range maxVersions + 1 {
 		now, name, err := o.app.host.Current(o.app.id, at.conversation, m)
 		switch {
 		case err != nil || now == nil:
 			return nil, err
-		case p != nil && p.shows(now):
+		case p != nil && p.matches(now):
 			return &e, nil
 		}
 		if p, err = o.app.plans.of(ctx, at, subject{Message: now, name: name}, earlier); err != nil {
 			return nil, err
 		}
-		e = p.errand
-		e.source, e.stale = m, o.retries(at) || time.Since(p.begun) > grace
+		e = p.job
+		e.source, e.stale = m, o.isRetry(at) || time.Since(p.begun) > grace
 		if e.devices, err = o.recipients(ctx, p); err != nil || len(e.devices) == 0 {
 			return nil, err
 		}
@@ -142,11 +142,11 @@ func (o *outlet) errandOf(ctx context.Context, at place, m *state.Message, earli
 	return nil, errors.New("the message is edited faster than its notification is prepared")
 }
 
-// recipients returns the devices of a plan that this service reaches, and that should be woken
-// still. A device that several users share comes once.
-func (o *outlet) recipients(ctx context.Context, p *plan) ([]*device, error) {
+// recipients returns the plan's devices that use this service and should still be notified. A device that several users
+// share appears once.
+func (o *sink) recipients(ctx context.Context, p *plan) ([]*device, error) {
 	s, since := o.app.settings.Load(), o.app.freshFor(p.message)
-	if o.retries(p.at) {
+	if o.isRetry(p.at) {
 		since = o.app.host.Millis()
 	}
 	all := slices.DeleteFunc(slices.Clone(p.devices), func(d *device) bool { return s.route(d).kind != o.kind })
@@ -166,54 +166,54 @@ func (o *outlet) recipients(ctx context.Context, p *plan) ([]*device, error) {
 	}), nil
 }
 
-// deliver sends a notice to the devices of this service that do not have it yet, and returns which ones
-// are done. An error says for what others wait.
-func (o *outlet) deliver(ctx context.Context, e *errand) (had *partly, why error) {
-	had = o.before(e)
-	return had, o.deliverRest(ctx, e, had)
+// deliver sends a notification to this service's devices that do not have it yet, and returns the progress. An error
+// explains why some devices are still waiting.
+func (o *sink) deliver(ctx context.Context, e *job) (prog *progress, waitErr error) {
+	prog = o.startProgress(e)
+	return prog, o.deliverRest(ctx, e, prog)
 }
 
-// deliverRest sends a notice to the devices that are not done yet, and adds their outcomes.
-func (o *outlet) deliverRest(ctx context.Context, e *errand, had *partly) (why error) {
-	wanted, err := o.remaining(ctx, e, had)
+// deliverRest sends a notification to the devices without an outcome in prog, and records their outcomes there.
+func (o *sink) deliverRest(ctx context.Context, e *job, prog *progress) (waitErr error) {
+	wanted, err := o.remaining(ctx, e, prog)
 	if err != nil {
 		return err
 	}
-	parcels := o.pack(e, wanted)
-	if o.send(ctx, e, parcels); ctx.Err() != nil {
+	requests := o.pack(e, wanted)
+	if o.send(ctx, e, requests); ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	for _, one := range parcels {
+	for _, one := range requests {
 		switch {
 		case !one.abandoned:
-			why = cmp.Or(o.hear(ctx, e, one, had), why)
+			waitErr = cmp.Or(o.handleAnswers(ctx, e, one, prog), waitErr)
 		case o.detaches(e):
-			had.done[one.devices[0].row.ID], had.refused = service.Wait, one.profile.name+": an endpoint has not answered in time"
+			prog.done[one.devices[0].row.ID], prog.refused = service.Wait, one.profile.name+": an endpoint has not answered in time"
 		default:
-			had.inFlight = append(had.inFlight, one)
+			prog.inFlight = append(prog.inFlight, one)
 			for _, d := range one.devices {
-				had.wait(d)
+				prog.wait(d)
 			}
 		}
 	}
-	if why == nil && len(had.waiting) > 0 {
+	if waitErr == nil && len(prog.waiting) > 0 {
 		return lookahead.ErrPending
 	}
-	return why
+	return waitErr
 }
 
-// remaining returns the devices that an attempt sends to, and notes those that must wait.
-func (o *outlet) remaining(ctx context.Context, e *errand, had *partly) (wanted []*device, err error) {
+// remaining returns the devices that an attempt sends to. It records in prog those that must wait.
+func (o *sink) remaining(ctx context.Context, e *job, prog *progress) (wanted []*device, err error) {
 	var left []*device
-	inFlight := had.collect()
+	inFlight := prog.collect()
 	allBlocked := keepsRequests(o.kind) && e.touchesOutage()
 	for _, d := range e.devices {
 		switch row := d.row.ID; {
-		case had.done[row] != 0:
-		case had.ahead[row] != 0:
-			had.done[row] = had.ahead[row]
+		case prog.done[row] != 0:
+		case prog.ahead[row] != 0:
+			prog.done[row] = prog.ahead[row]
 		case inFlight[row], e.blocked[row], allBlocked:
-			had.wait(d)
+			prog.wait(d)
 		default:
 			left = append(left, d)
 		}
@@ -225,15 +225,15 @@ func (o *outlet) remaining(ctx context.Context, e *errand, had *partly) (wanted 
 	}
 	s, now := o.app.settings.Load(), o.app.host.Millis()
 	for _, d := range left {
-		if d = s.route(d); d.kind == o.kind && (!d.quiet.contain(now) || e.content.of(d.kind).isSilent()) {
-			wanted = append(wanted, e.content.steer(d))
+		if d = s.route(d); d.kind == o.kind && (!d.quiet.contains(now) || e.content.of(d.kind).isSilent()) {
+			wanted = append(wanted, e.content.apply(d))
 		}
 	}
 	return wanted, nil
 }
 
-// hear takes the answers to a parcel. An error says for what some devices wait.
-func (o *outlet) hear(ctx context.Context, e *errand, c *parcel, had *partly) (why error) {
+// handleAnswers processes the answers to a request. An error explains why some devices are still waiting.
+func (o *sink) handleAnswers(ctx context.Context, e *job, c *request, prog *progress) (waitErr error) {
 	for i, d := range c.devices {
 		a := c.answer(i)
 		if len(c.answers) > 0 {
@@ -241,32 +241,32 @@ func (o *outlet) hear(ctx context.Context, e *errand, c *parcel, had *partly) (w
 		}
 		switch {
 		case a.Outcome == service.Wait:
-			if o.postpone(e, c.profile, d, a, had) {
-				had.done[d.row.ID], had.refused = a.Outcome, c.profile.name+": "+outcomes[a.Outcome]+": "+describe(a)
+			if o.postpone(e, c.profile, d, a, prog) {
+				prog.done[d.row.ID], prog.refused = a.Outcome, c.profile.name+": "+outcomeNames[a.Outcome]+": "+describe(a)
 			} else {
-				why = fmt.Errorf("%s does not take it now: %s", c.profile.name, describe(a))
-				had.outage = had.outage || c.profile.health.down(d)
-				had.wait(d)
+				waitErr = fmt.Errorf("%s does not take it now: %s", c.profile.name, describe(a))
+				prog.outage = prog.outage || c.profile.health.down(d)
+				prog.wait(d)
 			}
-			if c.profile.health.isNews(&service.Answer{Code: "waits"}) { // once for all reasons: they name ports
+			if c.profile.health.shouldLog(&service.Answer{Code: "waits"}) { // one key for all reasons, since their texts contain port numbers
 				o.app.logger.Warn("notices wait for a push service", "service", c.profile.name, "reason", describe(a))
 			}
 			continue
 		case a.Outcome != service.Sent:
-			had.refused = c.profile.name + ": " + outcomes[a.Outcome] + ": " + describe(a)
+			prog.refused = c.profile.name + ": " + outcomeNames[a.Outcome] + ": " + describe(a)
 		case e.seq != 0 && !c.notice.Silent && o.app.settings.Load().Withdraw && service.Withdraws(o.kind):
-			o.app.screens.show(e, d)
+			o.app.shown.add(e, d)
 		}
-		had.done[d.row.ID] = a.Outcome
-		o.settle(ctx, c, d, a)
+		prog.done[d.row.ID] = a.Outcome
+		o.handleFinalAnswer(ctx, c, d, a)
 	}
-	return why
+	return waitErr
 }
 
-// settle does what an answer asks for.
-func (o *outlet) settle(ctx context.Context, c *parcel, d *device, a *service.Answer) {
-	if !d.steered {
-		o.app.forget(ctx, c.profile.guard.Add(d.row.ID+" "+d.token.Value, c.at, *a))
+// handleFinalAnswer removes dead tokens, and logs refusals that the operator should see.
+func (o *sink) handleFinalAnswer(ctx context.Context, c *request, d *device, a *service.Answer) {
+	if !d.rerouted {
+		o.app.removeDead(ctx, c.profile.guard.Add(d.row.ID+" "+d.token.Value, c.at, *a))
 	}
 	if a.Outcome == service.Sent || a.Outcome == service.Dead && !a.Doubtful {
 		return
@@ -274,7 +274,7 @@ func (o *outlet) settle(ctx context.Context, c *parcel, d *device, a *service.An
 	if blamed, ok := c.profile.guard.Blamed(); ok {
 		a = &blamed
 	}
-	if a.Outcome != service.Dead && c.profile.health.isNews(a) {
+	if a.Outcome != service.Dead && c.profile.health.shouldLog(a) {
 		o.app.logger.Warn("a push service does not take notices", "service", c.profile.name, "reason", describe(a))
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// rowLife is how long a device is pushed that does not tell of itself any more, in milliseconds.
-const rowLife = 90 * 24 * 60 * 60 * 1000
+// deviceTTL is how long a device is pushed after its row was last updated, in milliseconds.
+const deviceTTL = 90 * 24 * 60 * 60 * 1000
 
 const (
 	columnHours = "quietHours"
@@ -28,64 +28,64 @@ const (
 	development = "development"
 )
 
-// device is one on which somebody has signed in.
+// device is a push recipient, parsed from an installation row.
 type device struct {
 	row   *data.Object
-	user  wire.UserID // empty: it is sent an announcement, whoever has it
+	user  wire.UserID // empty for an announcement, which is not addressed to a user
 	login login
 
-	kind    string // of its service
-	profile string // which of the app's credentials for that it wants; empty: the usual ones
-	team    string // of Apple's developers
-	token   service.Token
-	quiet   hours
-	steered bool // a sender has said where it is reached, so a refusal says nothing of its token
+	kind     string // kind of push service
+	profile  string // name of the app's credentials to use; empty for the default ones
+	team     string // Apple developer team ID
+	token    service.Token
+	quiet    quietHours
+	rerouted bool // the sender overrode its routing, so a refusal does not mean that the token is dead
 }
 
-// login says who registered a push token through the native protocol. It is zero for other rows.
+// login identifies who registered a push token through the native protocol. It is zero for other rows.
 type login struct {
 	owner  wire.UserID
-	id     string // of the token among the owner's; empty in rows of older releases
-	device string // that the session had named; empty without one
-	number int64  // of the session's login; 0 without a session
+	id     string // the owner's ID for the token; empty in rows of older releases
+	device string // the session's device name; empty if it had none
+	number int64  // the session's login number; 0 without a session
 }
 
 func loginOf(row object) (l login) {
 	var channels []wire.UserID
-	if !strings.HasPrefix(row.text("installationId"), registeredMark) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
+	if !strings.HasPrefix(row.text("installationId"), registeredPrefix) || json.Unmarshal(row["channels"], &channels) != nil || len(channels) == 0 {
 		return l
 	}
 	l.owner, l.id, l.device = channels[0], row.text(columnDeviceID), row.text(columnLoginDevice)
-	l.number, _ = strconv.ParseInt(row.text(columnLogin), 10, 64) // else it is unknown
+	l.number, _ = strconv.ParseInt(row.text(columnLogin), 10, 64) // 0 if unknown
 	return l
 }
 
-// holder returns the user whose logins decide whether the device is pushed; empty: nobody's do.
+// holder returns the user whose logins decide whether the device is pushed, or "" if there is none.
 func (d *device) holder() wire.UserID { return cmp.Or(d.user, d.login.owner) }
 
-// vendors says which service has the devices that an Android SDK calls so.
+// vendors maps the vendor names of the Android SDKs to kinds of service.
 //
 //nolint:gochecknoglobals // a table
 var vendors = map[string]string{
 	"fcm": "fcm", "harmony": "harmony", "hms": "huawei", "honor": "honor", "mi": "xiaomi", "mi-intl": "xiaomi", "mz": "meizu",
 	"oppo": "oppo", "vivo": "vivo", "webhook": "webhook",
-	"huawei": "huawei", "meizu": "meizu", "xiaomi": "xiaomi", // as the native protocol calls them
+	"huawei": "huawei", "meizu": "meizu", "xiaomi": "xiaomi", // names in the native protocol
 }
 
-// usualProfile is what SDKs call the one that an app has without a name.
-const usualProfile = "_default"
+// defaultProfile is the SDKs' name for an app's unnamed credentials.
+const defaultProfile = "_default"
 
-// deviceOf reads the row of a device; nil: no service reaches it.
+// deviceOf parses the row of a device. It returns nil if the device is disabled, has expired, or has no token.
 func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 	o := object(row.Columns)
-	if string(o["valid"]) == "false" || now-row.Updated > rowLife {
+	if string(o["valid"]) == "false" || now-row.Updated > deviceTTL {
 		return nil
 	}
 	d := &device{row: row, user: user, login: loginOf(o), profile: o.text("deviceProfile"), team: o.text("apnsTeamId")}
-	if d.profile == usualProfile {
+	if d.profile == defaultProfile {
 		d.profile = ""
 	}
-	d.quiet, _ = hoursOf(o) // else it has none, which a trial says
+	d.quiet, _ = hoursOf(o) // invalid hours are ignored; a test push reports them
 	switch o.text("deviceType") {
 	case "ios":
 		d.kind = "apns"
@@ -96,7 +96,7 @@ func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 	default:
 		d.kind = vendors[strings.ToLower(o.text("vendor"))]
 		d.token.Value = cmp.Or(o.text("registrationId"), o.text("deviceToken"))
-		if d.kind == "" { // LeanCloud's own channel, of which only the app's server can know another way
+		if d.kind == "" { // LeanCloud's own channel, which only the app's webhook can replace
 			d.kind = "webhook"
 			d.token.Value = cmp.Or(d.token.Value, o.text("installationId"))
 		}
@@ -107,11 +107,11 @@ func deviceOf(row *data.Object, user wire.UserID, now int64) *device {
 	return d
 }
 
-func hoursOf(row object) (hours, error) {
+func hoursOf(row object) (quietHours, error) {
 	return parseHours(row.text(columnHours), row.text(columnZone))
 }
 
-// hasToken tells whether a row still has the token that was sent to.
+// hasToken reports whether a row still has the given push token.
 func hasToken(row *data.Object, token string) bool {
 	d := deviceOf(row, "", row.Updated)
 	return d != nil && d.token.Value == token
@@ -127,8 +127,9 @@ func fields(o object, names map[string]string) map[string]string {
 	return all
 }
 
-// elsewhere is the device as the server of the app gets it, which sends on what no other service does.
-func (d *device) elsewhere() *device {
+// viaWebhook returns a copy of the device that is addressed to the app's webhook, the fallback for devices that no
+// other service handles.
+func (d *device) viaWebhook() *device {
 	o := object(d.row.Columns)
 	other := *d
 	if d.kind != "webhook" {

@@ -10,31 +10,29 @@ import (
 )
 
 const (
-	// heldFor is how long the devices of somebody are remembered, in milliseconds. A token that
-	// is newer is used later.
-	heldFor = 10_000
-	// mostHeld is of how many users of an app.
-	mostHeld = 20_000
+	// deviceCacheTTL is how long a user's devices are cached, in milliseconds. A new token may go unused for that long.
+	deviceCacheTTL = 10_000
+	// maxCachedDeviceUsers is the capacity of an app's device cache, in users.
+	maxCachedDeviceUsers = 20_000
 )
 
-// devices are those of an app's users.
-type devices struct {
+// deviceCache caches the devices of an app's users.
+type deviceCache struct {
 	app  wire.AppID
 	host Node
 
 	mu    sync.Mutex
-	known map[wire.UserID]held
+	known map[wire.UserID]cachedDevices
 }
 
-type held struct {
+type cachedDevices struct {
 	all   []*device
 	until int64
 }
 
-// of returns the devices of some users that a service may reach. One on which several of them have
-// signed in comes once for each.
-func (d *devices) of(ctx context.Context, users []wire.UserID) ([]*device, error) {
-	of, err := d.each(ctx, users)
+// of returns the pushable devices of the given users. A device that several of them share appears once for each user.
+func (d *deviceCache) of(ctx context.Context, users []wire.UserID) ([]*device, error) {
+	of, err := d.byUser(ctx, users)
 	var all []*device
 	for _, u := range users {
 		all = append(all, of[u]...)
@@ -42,10 +40,10 @@ func (d *devices) of(ctx context.Context, users []wire.UserID) ([]*device, error
 	return all, err
 }
 
-// each returns them by their users.
-func (d *devices) each(ctx context.Context, users []wire.UserID) (map[wire.UserID][]*device, error) {
+// byUser is like of, but groups the devices by user.
+func (d *deviceCache) byUser(ctx context.Context, users []wire.UserID) (map[wire.UserID][]*device, error) {
 	now := d.host.Millis()
-	of, unknown := d.remembered(users, now)
+	of, unknown := d.lookup(users, now)
 	if len(unknown) == 0 {
 		return of, nil
 	}
@@ -60,13 +58,12 @@ func (d *devices) each(ctx context.Context, users []wire.UserID) (map[wire.UserI
 			}
 		}
 	}
-	d.remember(unknown, of, now+heldFor)
+	d.store(unknown, of, now+deviceCacheTTL)
 	return of, nil
 }
 
-// stillOwned returns devices as they are now, without those that their users no longer have. It
-// bypasses the cache.
-func (d *devices) stillOwned(ctx context.Context, all []*device) ([]*device, error) {
+// stillOwned rereads devices, bypassing the cache. It omits those that no longer belong to their users.
+func (d *deviceCache) stillOwned(ctx context.Context, all []*device) ([]*device, error) {
 	if len(all) == 0 {
 		return nil, nil
 	}
@@ -89,7 +86,7 @@ func (d *devices) stillOwned(ctx context.Context, all []*device) ([]*device, err
 	return slices.DeleteFunc(owned, func(one *device) bool { return one == nil }), nil
 }
 
-func (d *devices) remembered(users []wire.UserID, now int64) (of map[wire.UserID][]*device, unknown []string) {
+func (d *deviceCache) lookup(users []wire.UserID, now int64) (of map[wire.UserID][]*device, unknown []string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	of = map[wire.UserID][]*device{}
@@ -103,13 +100,13 @@ func (d *devices) remembered(users []wire.UserID, now int64) (of map[wire.UserID
 	return of, unknown
 }
 
-func (d *devices) remember(users []string, of map[wire.UserID][]*device, until int64) {
+func (d *deviceCache) store(users []string, of map[wire.UserID][]*device, until int64) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if len(d.known)+len(users) > mostHeld {
+	if len(d.known)+len(users) > maxCachedDeviceUsers {
 		clear(d.known)
 	}
 	for _, u := range users {
-		d.known[wire.UserID(u)] = held{of[wire.UserID(u)], until}
+		d.known[wire.UserID(u)] = cachedDevices{of[wire.UserID(u)], until}
 	}
 }

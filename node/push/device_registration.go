@@ -19,38 +19,37 @@ import (
 )
 
 const (
-	// mostRegistered is how many devices a user registers. With one more the one goes that has told of
-	// itself longest ago.
-	mostRegistered = 20
-	// maxTokenBytes bounds a token; those of browsers are URLs.
+	// maxRegistered is how many devices a user can register. One more evicts the least recently registered device.
+	maxRegistered = 20
+	// maxTokenBytes limits a push token. A browser's token is a URL.
 	maxTokenBytes = 1 << 10
-	// maxFieldBytes bounds all else that a device says, together.
+	// maxFieldBytes limits the total size of a device's topic, keys, quiet hours and time zone.
 	maxFieldBytes = 1 << 10
-	// registeredMark begins the installation ids of such devices.
-	registeredMark = "quorate-"
+	// registeredPrefix starts the installation ID of a device that was registered through the native protocol.
+	registeredPrefix = "quorate-"
 )
 
-// Register has the devices of one user of the native protocol. They are rows like those of LeanCloud's
-// SDKs, which no client can read.
+// Register manages the devices of one user of the native protocol. They are stored in the same class as the
+// installations of LeanCloud's SDKs, but no client can read them.
 type Register struct {
 	App    wire.AppID
 	User   wire.UserID
 	Store  data.Store
 	Millis func() int64
 
-	// Device and Login are those of the calling session, and zero without one. A push token ends
-	// with its login.
+	// Device and Login identify the calling session, and are zero without one. A push token is valid only as long as
+	// its login.
 	Device string
 	Login  int64
 }
 
-// Set saves a device, in place of the one with its id, and of whoever had its token. An error
-// that wraps [data.ErrInvalid] says what is wrong with it.
+// Set saves a device. It replaces the user's device with the same ID, and any device with the same token. If the device
+// is invalid, the error wraps [data.ErrInvalid].
 func (r Register) Set(ctx context.Context, d *pb.SetDevice) error {
 	if err := checkDevice(d); err != nil {
 		return fmt.Errorf("%w: %w", data.ErrInvalid, err)
 	}
-	if err := r.displace(ctx, d.GetToken()); err != nil {
+	if err := r.removeDuplicates(ctx, d.GetToken()); err != nil {
 		return err
 	}
 	environment := ""
@@ -73,16 +72,16 @@ func (r Register) Set(ctx context.Context, d *pb.SetDevice) error {
 	return r.trim(ctx)
 }
 
-// displace removes the rows that a device had through LeanCloud's SDKs for Android, or as a browser. They have the
-// token where it need not be unique. That takes a search, so it is done for new tokens alone.
-func (r Register) displace(ctx context.Context, token string) error {
+// removeDuplicates deletes the rows that LeanCloud's Android SDKs or a browser saved with the same token. Those rows
+// keep the token in a column without a unique index. Finding them takes a search, so this is done only for new tokens.
+func (r Register) removeDuplicates(ctx context.Context, token string) error {
 	at, by := data.Place{App: r.App, Class: classes.InstallationClass}, data.Asker{Node: true}
 	if _, err := r.Store.Holder(ctx, at, "deviceToken", token, by); !errors.Is(err, data.ErrNotFound) {
 		return err
 	}
 	query, _ := json.Marshal(map[string][]map[string]string{"$or": {{"registrationId": token}, {"endpoint": token}}}) // never fails
 	found, err := r.Store.Find(ctx, &data.Search{App: r.App, Class: at.Class, By: by, Where: query, Limit: devicesPage})
-	if errors.Is(err, data.ErrInvalid) { // too many rows to look through: the old ones end after 90 days
+	if errors.Is(err, data.ErrInvalid) { // too many rows to search; the old ones expire after 90 days
 		return nil
 	}
 	if err != nil {
@@ -102,7 +101,7 @@ func checkDevice(d *pb.SetDevice) error {
 		return fmt.Errorf("the device's id %w", err)
 	}
 	switch kind := d.GetService(); {
-	case parts[kind] == nil && kind != "webhook":
+	case platformKeys[kind] == nil && kind != "webhook":
 		return fmt.Errorf("there is no push service %.40q: expected apns, fcm, webpush, huawei, harmony, honor, xiaomi, oppo, vivo, meizu or webhook", kind)
 	case d.GetToken() == "" || len(d.GetToken()) > maxTokenBytes:
 		return fmt.Errorf("the token has %d bytes, expected 1 to %d", len(d.GetToken()), maxTokenBytes)
@@ -123,23 +122,24 @@ func checkVoIPToken(d *pb.SetDevice) error {
 	return nil
 }
 
-// installation is another one for each user: nobody names a device of somebody else.
+// installation derives the installation ID from the user and the device ID, so that no user can address another's
+// device.
 func (r Register) installation(id string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q", r.User, id))
-	return registeredMark + hex.EncodeToString(sum[:16])
+	return registeredPrefix + hex.EncodeToString(sum[:16])
 }
 
-// trim removes the devices that are too many.
+// trim removes the user's oldest devices beyond maxRegistered.
 func (r Register) trim(ctx context.Context) error {
 	of, err := classes.NewDevices(r.Store).Of(ctx, r.App, []string{string(r.User)})
 	if err != nil {
 		return err
 	}
 	rows := slices.DeleteFunc(of[string(r.User)], func(row *data.Object) bool {
-		return !strings.HasPrefix(object(row.Columns).text("installationId"), registeredMark)
+		return !strings.HasPrefix(object(row.Columns).text("installationId"), registeredPrefix)
 	})
 	slices.SortFunc(rows, func(a, b *data.Object) int { return cmp.Compare(b.Updated, a.Updated) })
-	for _, row := range rows[min(len(rows), mostRegistered):] {
+	for _, row := range rows[min(len(rows), maxRegistered):] {
 		if err := r.remove(ctx, object(row.Columns).text("installationId")); err != nil {
 			return err
 		}

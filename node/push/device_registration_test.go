@@ -42,7 +42,7 @@ func TestTXG098_Register(t *testing.T) {
 		then(set("eve", "phone", "b"), "eve xiaomi b;")
 		then(w.register("dan").Remove(t.Context(), "phone"), "eve xiaomi b;")
 		then(w.register("eve").Remove(t.Context(), "phone"), "")
-		for i := range mostRegistered + 1 {
+		for i := range maxRegistered + 1 {
 			if err := set("fay", fmt.Sprint(i), fmt.Sprint(i)); err != nil {
 				t.Fatal(err)
 			}
@@ -53,8 +53,8 @@ func TestTXG098_Register(t *testing.T) {
 				t.Error("the oldest of too many devices stays")
 			}
 		}
-		if len(all) != mostRegistered {
-			t.Errorf("%d devices, want %d", len(all), mostRegistered)
+		if len(all) != maxRegistered {
+			t.Errorf("%d devices, want %d", len(all), maxRegistered)
 		}
 	})
 }

@@ -37,23 +37,23 @@ func (l *Logins) silences(s *Settings, d *device) bool {
 	}
 }
 
-// wakeable returns those of the users' devices that are signed in and not in the foreground.
+// wakeable returns the devices that are signed in and not in the foreground.
 func (a *App) wakeable(ctx context.Context, all []*device, since int64) ([]*device, error) {
 	s := a.settings.Load()
 	all, logins, err := a.signedIn(ctx, all, since)
 	return slices.DeleteFunc(all, func(d *device) bool { return logins[d.user].silences(s, d) }), err
 }
 
-// reach returns those of the users who are away or have a device to wake, and these devices.
-func (a *App) reach(ctx context.Context, users []wire.UserID, since int64) ([]wire.UserID, []*device, error) {
+// notifiable returns the users who are away or have a wakeable device, and those devices.
+func (a *App) notifiable(ctx context.Context, users []wire.UserID, since int64) ([]wire.UserID, []*device, error) {
 	s := a.settings.Load()
-	logins, err := a.presence.of(ctx, users, since)
+	logins, err := a.logins.of(ctx, users, since)
 	if err != nil {
 		return nil, nil, err
 	}
 	users = slices.DeleteFunc(slices.Clone(users), func(u wire.UserID) bool { return !logins[u].mayWake(s) })
 	var all []*device
-	if len(s.Kinds) > 0 { // else the app's hook wakes phones by itself
+	if len(s.Kinds) > 0 { // otherwise the app's hook sends the notifications itself
 		if all, err = a.devices.of(ctx, users); err != nil {
 			return nil, nil, err
 		}

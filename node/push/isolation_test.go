@@ -25,7 +25,7 @@ func (w *world) tellNow(kind string) time.Duration {
 	e := w.say(nil)
 	time.Sleep(grace)
 	began := time.Now()
-	if _, err := w.app.outlet(kind).Tell(w.t.Context(), app, "tea", []*state.Entry{e}); err != nil {
+	if _, err := w.app.sink(kind).Tell(w.t.Context(), app, "tea", []*state.Entry{e}); err != nil {
 		w.t.Fatalf("the conversation is held up: %v", err)
 	}
 	return time.Since(began)
@@ -153,7 +153,7 @@ func TestThrottledPhoneCatchesUp(t *testing.T) {
 			t.Errorf("the phone got %s, want m1 and m3", taken)
 		}
 		time.Sleep(2 * retryInterval)
-		q := &w.app.outlet("fcm").queue
+		q := &w.app.sink("fcm").queue
 		q.mu.Lock()
 		defer q.mu.Unlock()
 		if len(q.lanes) != 0 || q.kib != 0 {
@@ -214,13 +214,13 @@ func TestHostBacksOff(t *testing.T) {
 		good, down := servicetest.NewWebPush(w.network, "good.test:443"), servicetest.NewWebPush(w.network, "down.test:443")
 		down.Disturb(always(servicetest.Trouble{Status: 503}))
 		subscribe("cat", good)
-		const many = 5 * atOnce
+		const many = 5 * maxConcurrent
 		for i := range many {
 			user := fmt.Sprintf("eve%03d", i)
 			subscribe(user, down)
 			w.members = append(w.members, state.Member{User: wire.UserID(user)})
 		}
-		if w.tellNow("webpush"); len(good.Taken()) != 1 || down.Requests() > 2*atOnce {
+		if w.tellNow("webpush"); len(good.Taken()) != 1 || down.Requests() > 2*maxConcurrent {
 			t.Errorf("%d pushes to the good host, and %d requests to the one that is down", len(good.Taken()), down.Requests())
 		}
 		down.Disturb(nil)
@@ -243,7 +243,7 @@ func TestOutagePausesTheService(t *testing.T) {
 		}
 		time.Sleep(grace)
 		for i := range entries {
-			if n, _ := w.app.outlet("fcm").Tell(t.Context(), app, "tea", entries[i:i+1]); n != 0 {
+			if n, _ := w.app.sink("fcm").Tell(t.Context(), app, "tea", entries[i:i+1]); n != 0 {
 				t.Fatalf("message %d has left the log", i)
 			}
 		}
@@ -256,7 +256,7 @@ func TestOutagePausesTheService(t *testing.T) {
 		if w.call("gus"); len(google.Taken()) != 1 || !google.Taken()[0].At.Equal(began) {
 			t.Errorf("a call waits for the service's backoff: %v", google.Taken())
 		}
-		if n, err := w.app.outlet("fcm").Tell(t.Context(), app, "tea", entries); err != nil || len(google.Taken()) != 1+n {
+		if n, err := w.app.sink("fcm").Tell(t.Context(), app, "tea", entries); err != nil || len(google.Taken()) != 1+n {
 			t.Errorf("after the outage: %d pushes, %v", len(google.Taken()), err)
 		}
 	})
@@ -286,7 +286,7 @@ func TestRingEndsWhileAnEndpointHangs(t *testing.T) {
 func TestRingEndsWhileAPhoneHangs(t *testing.T) {
 	lead(t, []string{"fcm"}, []wire.UserID{"dan"}, func(t *testing.T, l *leader) {
 		l.registerDan(&pb.SetDevice{Id: "tablet", Service: "fcm", Token: "tablet"})
-		time.Sleep(heldFor * time.Millisecond)
+		time.Sleep(deviceCacheTTL * time.Millisecond)
 		l.fail(fault{}, "dan")
 		defer l.run()()
 		l.call("dan")()
@@ -319,16 +319,16 @@ func TestAnnouncementRetriesOneDevice(t *testing.T) {
 
 func TestBackoffTablesAreBounded(t *testing.T) {
 	var h health
-	q := retryQueue{lanes: map[place]*retryLane{}}
+	q := retryQueue{lanes: map[pushKey]*retryLane{}}
 	browser := func(i int) *device {
 		return &device{row: &data.Object{ID: fmt.Sprint(i)}, kind: kindWebPush, token: service.Token{Value: fmt.Sprintf("https://h%d.test/", i)}}
 	}
-	other := &errand{at: place{conversation: "quiet", offset: 1}}
+	other := &job{at: pushKey{conversation: "quiet", offset: 1}}
 	q.add(other, browser(0), &h)
 	large, dropped := &state.Message{Body: make([]byte, 10<<10)}, 0
 	for i := range 2 * maxTokens {
-		h.note([]*device{browser(i)}, []service.Answer{{Outcome: service.Wait}}, time.Now())
-		_, n := q.add(&errand{at: place{conversation: "flood", offset: wire.Offset(i / 4)}, source: large}, browser(i), &h)
+		h.record([]*device{browser(i)}, []service.Answer{{Outcome: service.Wait}}, time.Now())
+		_, n := q.add(&job{at: pushKey{conversation: "flood", offset: wire.Offset(i / 4)}, source: large}, browser(i), &h)
 		dropped += n
 	}
 	if len(h.tokens) > maxTokens || len(h.hosts) > maxHosts || q.kib > maxRetryKiB || dropped == 0 || !q.has(other.at) {

@@ -8,45 +8,45 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mostSeen is how many users of an app are remembered.
-const mostSeen = 100_000
+// maxCachedLogins is the capacity of an app's login cache, in users.
+const maxCachedLogins = 100_000
 
-// presence knows the logins of an app's users. It asks for many at once: while one question is under
-// way, all others gather in the next.
-type presence struct {
-	app  wire.AppID
-	host Node
-	turn chan struct{} // has one place, for who asks
+// loginCache caches the logins of an app's users. It batches lookups: while one query is in flight, new lookups are
+// collected into the next one.
+type loginCache struct {
+	app      wire.AppID
+	host     Node
+	inFlight chan struct{} // semaphore of size 1, held while a query is in flight
 
-	mu   sync.Mutex
-	seen map[wire.UserID]sight
-	next *question
+	mu      sync.Mutex
+	entries map[wire.UserID]cachedLogins
+	next    *loginBatch
 }
 
-// sight is a user's logins, and when they were asked for.
-type sight struct {
+// cachedLogins holds a user's logins, and the time at which they were queried.
+type cachedLogins struct {
 	logins *Logins
 	at     int64
 }
 
-type question struct {
+type loginBatch struct {
 	users map[wire.UserID]bool
 	done  chan struct{}
 	got   map[wire.UserID]*Logins
 	err   error
 }
 
-func newPresence(app wire.AppID, host Node) *presence {
-	return &presence{app: app, host: host, turn: make(chan struct{}, 1), seen: map[wire.UserID]sight{}}
+func newLoginCache(app wire.AppID, host Node) *loginCache {
+	return &loginCache{app: app, host: host, inFlight: make(chan struct{}, 1), entries: map[wire.UserID]cachedLogins{}}
 }
 
-// of returns the logins of each of the users, as they were at some time or later.
-func (p *presence) of(ctx context.Context, users []wire.UserID, since int64) (map[wire.UserID]*Logins, error) {
-	all, unknown := p.known(users, since)
+// of returns the logins of each user. The data is no older than since, in milliseconds since 1970.
+func (p *loginCache) of(ctx context.Context, users []wire.UserID, since int64) (map[wire.UserID]*Logins, error) {
+	all, unknown := p.lookup(users, since)
 	for len(unknown) > 0 {
-		got, err := p.ask(ctx, unknown)
+		got, err := p.fetch(ctx, unknown)
 		if errors.Is(err, context.Canceled) && ctx.Err() == nil {
-			continue // who was to ask for all has gone, and the next one does it
+			continue // the caller that ran the batch was canceled, so start another
 		}
 		if err != nil {
 			return nil, err
@@ -59,12 +59,12 @@ func (p *presence) of(ctx context.Context, users []wire.UserID, since int64) (ma
 	return all, nil
 }
 
-func (p *presence) known(users []wire.UserID, since int64) (all map[wire.UserID]*Logins, unknown []wire.UserID) {
+func (p *loginCache) lookup(users []wire.UserID, since int64) (all map[wire.UserID]*Logins, unknown []wire.UserID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	all = make(map[wire.UserID]*Logins, len(users))
 	for _, u := range users {
-		if s, ok := p.seen[u]; ok && s.at >= since {
+		if s, ok := p.entries[u]; ok && s.at >= since {
 			all[u] = s.logins
 		} else {
 			unknown = append(unknown, u)
@@ -73,13 +73,13 @@ func (p *presence) known(users []wire.UserID, since int64) (all map[wire.UserID]
 	return all, unknown
 }
 
-// ask asks for some users, together with whoever else asks.
-func (p *presence) ask(ctx context.Context, users []wire.UserID) (map[wire.UserID]*Logins, error) {
+// fetch adds users to the next batch, and waits for its result. The caller that creates a batch runs it.
+func (p *loginCache) fetch(ctx context.Context, users []wire.UserID) (map[wire.UserID]*Logins, error) {
 	p.mu.Lock()
 	q := p.next
 	first := q == nil
 	if first {
-		q = &question{users: map[wire.UserID]bool{}, done: make(chan struct{})}
+		q = &loginBatch{users: map[wire.UserID]bool{}, done: make(chan struct{})}
 		p.next = q
 	}
 	for _, u := range users {
@@ -87,7 +87,7 @@ func (p *presence) ask(ctx context.Context, users []wire.UserID) (map[wire.UserI
 	}
 	p.mu.Unlock()
 	if first {
-		p.answer(ctx, q)
+		p.runBatch(ctx, q)
 	}
 	select {
 	case <-q.done:
@@ -97,12 +97,12 @@ func (p *presence) ask(ctx context.Context, users []wire.UserID) (map[wire.UserI
 	}
 }
 
-// answer asks a question when the one before is answered.
-func (p *presence) answer(ctx context.Context, q *question) {
+// runBatch runs a batch's query once the previous one has finished.
+func (p *loginCache) runBatch(ctx context.Context, q *loginBatch) {
 	defer close(q.done)
 	select {
-	case p.turn <- struct{}{}:
-		defer func() { <-p.turn }()
+	case p.inFlight <- struct{}{}:
+		defer func() { <-p.inFlight }()
 	case <-ctx.Done():
 		q.err = context.Cause(ctx)
 	}
@@ -123,12 +123,12 @@ func (p *presence) answer(ctx context.Context, q *question) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.seen)+len(users) > mostSeen {
-		clear(p.seen)
+	if len(p.entries)+len(users) > maxCachedLogins {
+		clear(p.entries)
 	}
 	q.got = make(map[wire.UserID]*Logins, len(users))
 	for _, u := range users {
 		q.got[u] = new(logins[u])
-		p.seen[u] = sight{q.got[u], at}
+		p.entries[u] = cachedLogins{q.got[u], at}
 	}
 }

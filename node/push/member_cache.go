@@ -6,50 +6,52 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mostListed is how many members of an app's conversations are remembered together. Beyond it all are
-// read anew.
-const mostListed = 200_000
+// maxCachedMembers limits the members cached for all of an app's conversations together. Beyond it the cache is
+// cleared.
+const maxCachedMembers = 200_000
 
-// rosters remembers who is in conversations, until these change: each service asks that at each beat.
-type rosters struct {
-	mu     sync.Mutex
-	known  map[wire.ConversationID]*roster
-	listed int // since there were none
+// memberCache caches the members of conversations until they change. Each service needs them once in every
+// checkInterval.
+type memberCache struct {
+	mu    sync.Mutex
+	known map[wire.ConversationID]*memberList
+	size  int // entries and members added since the cache was last cleared
 }
 
-type roster struct {
-	users []wire.UserID
-	read  bool // else somebody is reading it
+type memberList struct {
+	users  []wire.UserID
+	loaded bool // false while it is being loaded
 }
 
-// Changed says that a conversation may have other members now. It never waits.
+// Changed must be called when a conversation's members may have changed. It never blocks.
 func (a *App) Changed(id wire.ConversationID) {
-	a.screens.doubt(id)
-	a.rosters.mu.Lock()
-	defer a.rosters.mu.Unlock()
-	delete(a.rosters.known, id)
+	a.shown.markDirty(id)
+	a.memberCache.mu.Lock()
+	defer a.memberCache.mu.Unlock()
+	delete(a.memberCache.known, id)
 }
 
-// forget forgets all of them.
-func (r *rosters) forget() {
+// reset empties the cache.
+func (r *memberCache) reset() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.known = nil
 }
 
-// roster returns those who may be pushed in a conversation; false: they are many, or not known.
-func (a *App) roster(id wire.ConversationID) ([]wire.UserID, bool) {
-	r := &a.rosters
+// cachedMembers returns the members of a conversation who may be pushed. It returns false if they do not fit in one
+// page, or cannot be read.
+func (a *App) cachedMembers(id wire.ConversationID) ([]wire.UserID, bool) {
+	r := &a.memberCache
 	r.mu.Lock()
-	if one := r.known[id]; one != nil && one.read {
+	if one := r.known[id]; one != nil && one.loaded {
 		r.mu.Unlock()
 		return one.users, true
 	}
-	if r.known == nil || r.listed > mostListed {
-		r.known, r.listed = map[wire.ConversationID]*roster{}, 0
+	if r.known == nil || r.size > maxCachedMembers {
+		r.known, r.size = map[wire.ConversationID]*memberList{}, 0
 	}
-	one := &roster{} // it is there before it is read, so that a change meanwhile takes it away
-	r.known[id], r.listed = one, r.listed+1
+	one := &memberList{} // inserted before loading, so that a concurrent change invalidates it
+	r.known[id], r.size = one, r.size+1
 	r.mu.Unlock()
 
 	page, err := a.members(id, "")
@@ -61,6 +63,6 @@ func (a *App) roster(id wire.ConversationID) ([]wire.UserID, bool) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	one.read, r.listed = true, r.listed+len(one.users)
+	one.loaded, r.size = true, r.size+len(one.users)
 	return one.users, true
 }

@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	// maxOverrideBytes bounds the fields of [Overrides] together. Apple and Google take 4 KiB in all.
+	// maxOverrideBytes limits the title, description and data of [Overrides] together. Apple and Google accept 4 KiB in
+	// total.
 	maxOverrideBytes = 2 << 10
 	// maxDataBytes bounds the data alone, which FCM carries twice.
 	maxDataBytes = 1 << 10
@@ -19,8 +20,8 @@ const (
 	keyOverrides = "_overrides"
 )
 
-// Overrides are what a sender changes in the app's template for one message. They are stored as
-// the message's push data, so edits, recalls and erasure remove them.
+// Overrides are a sender's changes to the app's template for one message. They are stored as the message's push data,
+// so edits, recalls and erasure remove them.
 type Overrides struct {
 	Title       string `json:"title,omitempty"`
 	Description string `json:"description,omitempty"` // replaces the message's text
@@ -46,9 +47,9 @@ func (o Overrides) Encode() ([]byte, error) {
 	return bytes.TrimSpace(b.Bytes()), nil
 }
 
-// overridesIn returns the overrides that push data hold; false: they are a payload of their own.
+// overridesIn returns the overrides in push data. It returns false if the data is a complete payload instead.
 func overridesIn(c *content) (o Overrides, ok bool) {
-	ok = len(c.words) == 1 && json.Unmarshal(c.words[keyOverrides], &o) == nil
+	ok = len(c.payload) == 1 && json.Unmarshal(c.payload[keyOverrides], &o) == nil
 	return o, ok
 }
 
@@ -62,7 +63,7 @@ func (o Overrides) apply(n *service.Notice) {
 	}
 }
 
-// applyToApple changes what the template gives in Apple's own form, since that would win over the
+// applyToApple applies the overrides to the template's "aps" object, which would otherwise take precedence over the
 // notification's title, text and sound.
 func (o Overrides) applyToApple(own object) {
 	var aps, alert object

@@ -15,41 +15,42 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// longest is how long a service may try to reach a device.
-const longest = 7 * 24 * time.Hour
+// notificationTTL is how long a service may try to reach a device.
+const notificationTTL = 7 * 24 * time.Hour
 
 // object is a JSON object.
 type object map[string]json.RawMessage
 
-// content is what devices are to show, in the words of LeanMessage's push data.
+// content is a notification's content, in the format of LeanMessage's push data.
 type content struct {
 	route
 
-	words     object
-	overrides Overrides // of the sender; they win over the words
-	channel   string    // of notifications on Android; empty: that of the credentials
+	payload   object
+	overrides Overrides // set by the sender; they take precedence over the payload
+	channel   string    // Android notification channel; if empty, the credentials set it
 
-	sender *senderData // nil: the words are the app's
+	sender *senderData // nil if the payload comes from the app
 }
 
-// route is what push data say about how Apple's devices are reached.
+// route holds the APNs routing options in push data.
 type route struct {
-	sandbox bool   // only devices with builds that come from Xcode
-	team    string // of Apple's developers; empty: that of the device
-	topic   string // the bundle id of devices that say none; empty: that of the credentials
+	sandbox bool   // use the sandbox, which reaches only builds that come from Xcode
+	team    string // Apple developer team ID; if empty, the device's is used
+	topic   string // bundle ID for devices without one; if empty, the credentials set it
 }
 
-// The keys that have a meaning in push data beside those that a device shows.
+// These keys in push data control delivery, and are not shown on the device.
 const (
 	keyProfile = "_profile"
 	keyTeam    = "_apns_team_id"
 	keyChannel = "_notificationChannel"
 )
 
-// parts are the keys of what is for some kinds alone, in the order in which they count.
+// platformKeys lists, for each kind of service, the keys in push data that hold a payload for that platform. The first
+// one present is used.
 //
 //nolint:gochecknoglobals // a table
-var parts = map[string][]string{
+var platformKeys = map[string][]string{
 	"apns":    {"ios"},
 	"fcm":     {"fcm", "android"},
 	"harmony": {"harmony", "hms", "android"},
@@ -62,19 +63,19 @@ var parts = map[string][]string{
 	"webpush": {"web"},
 }
 
-// errContent is why something is no push data.
+// errContent is returned for invalid push data.
 var errContent = errors.New("push data are a text, or a JSON object")
 
 // parse reads push data: a JSON object, or a text that is shown as it is.
 func parse(data []byte) (*content, error) {
 	data = bytes.TrimSpace(data)
-	c := &content{words: object{}}
+	c := &content{payload: object{}}
 	var text string
 	switch {
 	case len(data) == 0:
 		return nil, errContent
 	case data[0] == '{':
-		if json.Unmarshal(data, &c.words) != nil || len(c.words) == 0 {
+		if json.Unmarshal(data, &c.payload) != nil || len(c.payload) == 0 {
 			return nil, errContent
 		}
 	case json.Unmarshal(data, &text) == nil:
@@ -84,21 +85,21 @@ func parse(data []byte) (*content, error) {
 		if text == "" {
 			return nil, errContent
 		}
-		c.words["alert"] = data
+		c.payload["alert"] = data
 	default:
 		alert, err := json.Marshal(string(data))
 		if err != nil {
 			return nil, errContent
 		}
-		c.words["alert"] = alert
+		c.payload["alert"] = alert
 	}
-	c.sandbox, c.team, c.channel = c.words.text(keyProfile) == "dev", c.words.text(keyTeam), c.words.text(keyChannel)
+	c.sandbox, c.team, c.channel = c.payload.text(keyProfile) == "dev", c.payload.text(keyTeam), c.payload.text(keyChannel)
 	return c, nil
 }
 
 func (o object) text(key string) string {
 	var text string
-	_ = json.Unmarshal(o[key], &text) // else it is none
+	_ = json.Unmarshal(o[key], &text) // empty unless it is a string
 	return text
 }
 
@@ -107,28 +108,28 @@ func (o object) isTrue(key string) bool {
 	return value == "true" || value == "1"
 }
 
-// of returns what a kind of service is to send.
+// of returns the payload for a kind of service.
 func (c *content) of(kind string) object {
-	for _, part := range parts[kind] {
+	for _, part := range platformKeys[kind] {
 		var own object
-		if json.Unmarshal(c.words[part], &own) == nil && own != nil {
+		if json.Unmarshal(c.payload[part], &own) == nil && own != nil {
 			return own
 		}
 	}
-	return c.words
+	return c.payload
 }
 
 func (o object) isSilent() bool {
 	return o.isTrue("silent") || o["alert"] == nil && o.isTrue("content-available")
 }
 
-// obey takes what an announcement says beside its push data.
-func (c *content) obey(o *announcement.Order) {
+// applyOrder applies an announcement's routing options.
+func (c *content) applyOrder(o *announcement.Order) {
 	c.sandbox, c.team, c.topic, c.channel = c.sandbox || o.Sandbox, cmp.Or(o.Team, c.team), o.Topic, cmp.Or(o.Channel, c.channel)
 }
 
-// steer returns a device as it is reached with this content. What it says of itself comes first.
-func (c *route) steer(d *device) *device {
+// apply returns the device with these routing options applied. The device's own topic and environment take precedence.
+func (c *route) apply(d *device) *device {
 	own := d.token.Fields
 	differs := c.sandbox && own["environment"] == "" || c.topic != "" && own["topic"] == "" || c.team != "" && c.team != d.team
 	if d.kind != "apns" || !differs {
@@ -140,51 +141,51 @@ func (c *route) steer(d *device) *device {
 		other.token.Fields["environment"] = development
 	}
 	maps.Copy(other.token.Fields, own)
-	other.steered = true
+	other.rerouted = true
 	return &other
 }
 
-// notice returns what a kind of service is to send. The number at the app's icon is the caller's if
-// it is counted.
-func (c *content) notice(kind string) *service.Notice {
-	words := c.of(kind)
+// notification builds the notification for a kind of service. If the badge has to be counted, the caller sets it.
+func (c *content) notification(kind string) *service.Notice {
+	payload := c.of(kind)
 	if c.sender != nil {
-		words = c.sender.restrict(kind, words)
+		payload = c.sender.restrict(kind, payload)
 	}
-	n := &service.Notice{Title: words.text("title"), Text: words.text("alert"), Sound: words.text("sound"), Data: object{}}
+	n := &service.Notice{Title: payload.text("title"), Text: payload.text("alert"), Sound: payload.text("sound"), Data: object{}}
 	var alert object
-	if json.Unmarshal(words["alert"], &alert) == nil && alert != nil {
+	if json.Unmarshal(payload["alert"], &alert) == nil && alert != nil {
 		n.Title, n.Text = alert.text("title"), alert.text("body")
 	}
-	n.Silent, n.Channel = words.isSilent(), cmp.Or(words.text(keyChannel), c.channel)
-	n.More = words.text(columnBadge) == increment
+	n.Silent, n.Channel = payload.isSilent(), cmp.Or(payload.text(keyChannel), c.channel)
+	n.More = payload.text(columnBadge) == increment
 	var badge int
-	if json.Unmarshal(words[columnBadge], &badge) == nil && words[columnBadge] != nil {
+	if json.Unmarshal(payload[columnBadge], &badge) == nil && payload[columnBadge] != nil {
 		n.Badge = &badge
 	}
-	for key, value := range words {
-		if !isOurs(key) {
+	for key, value := range payload {
+		if !isControlKey(key) {
 			n.Data[key] = value
 		}
 	}
 	c.overrides.apply(n)
 	switch {
 	case kind == "apns":
-		n.Own = appleWords(words, alert, n.Data)
+		n.Own = takeAppleFields(payload, alert, n.Data)
 		c.overrides.applyToApple(n.Own)
 	case kind == "fcm" && n.Data[keyPayload] == nil:
 		n.Data[keyPayload], _ = json.Marshal(n.Data) // never fails
 	default:
-		if n.Own = makerWords(kind, n.Data); c.overrides.Sound != "" {
+		if n.Own = takeVendorFields(kind, n.Data); c.overrides.Sound != "" {
 			delete(n.Own, "extra.sound_uri")
 		}
 	}
 	return n
 }
 
-// isOurs tells whether a key says how to show a notice, and for whom.
-func isOurs(key string) bool {
-	for _, all := range parts {
+// isControlKey reports whether a key controls how or where a notification is shown. Other keys are custom data for the
+// app.
+func isControlKey(key string) bool {
+	for _, all := range platformKeys {
 		if slices.Contains(all, key) {
 			return true
 		}
@@ -192,10 +193,10 @@ func isOurs(key string) bool {
 	return slices.Contains([]string{"alert", "title", "sound", columnBadge, "silent", "content-available", keyProfile, keyTeam, keyChannel}, key)
 }
 
-// makers are the keys of push data that go to a maker's service, and not to the app.
+// vendorKeys lists the keys of push data that are passed to a vendor's service, and not to the app.
 //
 //nolint:gochecknoglobals // a table
-var makers = map[string][]string{
+var vendorKeys = map[string][]string{
 	"huawei": {"target_user_type"},
 	"honor":  {"targetUserType"},
 	"oppo":   {"click_action_type", "click_action_activity", "click_action_url", "action_parameters"},
@@ -204,44 +205,45 @@ var makers = map[string][]string{
 	"meizu":  {"clickTypeInfo", "advanceInfo"},
 }
 
-// makerWords takes them out of the app's own keys.
-func makerWords(kind string, own object) object {
+// takeVendorFields removes a vendor's keys from the app's custom data, and returns them.
+func takeVendorFields(kind string, custom object) object {
 	all := object{}
-	for _, key := range makers[kind] {
-		if value, ok := own[key]; ok {
+	for _, key := range vendorKeys[kind] {
+		if value, ok := custom[key]; ok {
 			all[key] = value
-			delete(own, key)
+			delete(custom, key)
 		}
 	}
 	return all
 }
 
-// appleWords takes what Apple has words for out of the app's own keys.
-func appleWords(words, alert, own object) object {
+// takeAppleFields removes the APNs keys from the app's custom data, and returns them as an "aps" object and APNs
+// headers.
+func takeAppleFields(payload, alert, custom object) object {
 	aps, all := object{}, object{}
-	if native := (object{}); json.Unmarshal(own["aps"], &native) == nil && native != nil {
+	if native := (object{}); json.Unmarshal(custom["aps"], &native) == nil && native != nil {
 		aps = native
 	}
-	delete(own, "aps")
+	delete(custom, "aps")
 	for _, key := range []string{"category", "thread-id", "mutable-content", "interruption-level", "relevance-score", "url-args", "target-content-id"} {
-		if value, ok := own[key]; ok {
+		if value, ok := custom[key]; ok {
 			aps[key] = value
-			delete(own, key)
+			delete(custom, key)
 		}
 	}
 	if len(alert) > 0 {
-		aps["alert"] = words["alert"]
+		aps["alert"] = payload["alert"]
 	}
-	if len(words["sound"]) > 0 && words["sound"][0] == '{' {
-		aps["sound"] = words["sound"]
+	if len(payload["sound"]) > 0 && payload["sound"][0] == '{' {
+		aps["sound"] = payload["sound"]
 	}
-	if words.isTrue("content-available") {
+	if payload.isTrue("content-available") {
 		aps["content-available"] = json.RawMessage("1")
 	}
 	for key, header := range map[string]string{"collapse-id": "apns-collapse-id", "apns-priority": "apns-priority", "apns-push-type": "apns-push-type"} {
-		if value, ok := own[key]; ok {
+		if value, ok := custom[key]; ok {
 			all[header] = value
-			delete(own, key)
+			delete(custom, key)
 		}
 	}
 	if len(aps) > 0 {
@@ -250,10 +252,11 @@ func appleWords(words, alert, own object) object {
 	return all
 }
 
-// content is what is shown of a message; nil: nothing. What no device could show counts as if it
-// were not there, and so does what a sender has written against the word lists.
-func (a *App) content(ctx context.Context, m subject, ofHook []byte) (*content, error) {
-	if c, err := parse(ofHook); err == nil {
+// content returns the content of a message's notification, or nil if there is none. The hook's content comes first,
+// then the message's push data, then the app's template. Invalid push data is ignored, and so is a sender's text that
+// fails the word filters.
+func (a *App) content(ctx context.Context, m subject, fromHook []byte) (*content, error) {
+	if c, err := parse(fromHook); err == nil {
 		return c, nil
 	}
 	c, err := parse(m.Push)
@@ -261,11 +264,11 @@ func (a *App) content(ctx context.Context, m subject, ofHook []byte) (*content, 
 		return a.render(ctx, m, Overrides{})
 	}
 	o, overrides := overridesIn(c)
-	words, _ := json.Marshal(c.words) // they were JSON
+	payload, _ := json.Marshal(c.payload) // they were JSON
 	if overrides {
-		words, _ = json.Marshal([]string{o.Title, o.Description})
+		payload, _ = json.Marshal([]string{o.Title, o.Description})
 	}
-	switch allowed, err := a.host.Allows(ctx, a.id, words); {
+	switch allowed, err := a.host.Allows(ctx, a.id, payload); {
 	case err != nil:
 		return nil, err
 	case !allowed:

@@ -31,7 +31,7 @@ func TestWordsOfMakers(t *testing.T) {
 		"fcm":  `["chat",{"cups":2,"payload":{"cups":2}},null]`,
 		"vivo": `["chat",{"cups":3},{"skipType":4}]`,
 	} {
-		n := c.notice(kind)
+		n := c.notification(kind)
 		if got, _ := json.Marshal([]any{n.Channel, n.Data, n.Own}); string(got) != want {
 			t.Errorf("%s: channel, data and its own words are %s, want %s", kind, got, want)
 		}

@@ -13,39 +13,38 @@ import (
 )
 
 const (
-	// mostPlans is how many plans an app has in memory. They are all there for services that need
-	// them later than others.
-	mostPlans = 2000
-	// mostPlanned is how many devices all of them may have.
-	mostPlanned = 50_000
-	// planLife is how old a plan may be: after that people may have come back, or have signed out.
-	planLife = 30 * time.Second
+	// maxPlans is how many plans an app keeps in memory. Plans are cached so that slower services can reuse them.
+	maxPlans = 2000
+	// maxPlannedDevices limits the total number of devices in those plans.
+	maxPlannedDevices = 50_000
+	// planTTL is how long a plan is cached. After that, users may have come back online or signed out.
+	planTTL = 30 * time.Second
 )
 
-// place is where a message is, or which announcement something is.
-type place struct {
+// pushKey identifies what is being pushed: either a message's position in a log, or an announcement.
+type pushKey struct {
 	conversation wire.ConversationID
 	offset       wire.Offset
 	announcement string
 }
 
-// errand is a notice, and the devices that it is for.
-type errand struct {
-	at      place
-	id      string // the same whenever it is sent
-	page    string // of an announcement: the device after which these come
+// job is a notification, and the devices that it must be sent to.
+type job struct {
+	at      pushKey
+	id      string // notification ID; the same on every attempt
+	page    string // for an announcement: the ID of the row that this page starts after
 	group   string
-	seq     wire.Seq // of its message; 0: it has none
+	seq     wire.Seq // the message's sequence number; 0 without a message
 	until   time.Time
 	content *content
 	devices []*device
-	source  *state.Message // as the log has it, for retries; nil: it has none
+	source  *state.Message // the message as it is in the log, for retries; nil without a message
 	hook    *hookAnswer    // nil: the app's hook was not called
-	queued  time.Time      // when it first entered the retry queue; zero: this is no retry
+	queued  time.Time      // when it first entered the retry queue; zero if this is not a retry
 
 	stale   bool            // its devices may have changed their owners since they were read
-	probe   bool            // it is sent ahead of its turn
-	keep    bool            // whatever fails stays in the log, because no attempt waits for the answer
+	probe   bool            // it is sent out of order, as a probe
+	keep    bool            // failures stay in the log, because no attempt is waiting for the response
 	blocked map[string]bool // rows that a probe leaves out, because they wait for an earlier message
 
 	keepBadge bool // the notification leaves the badge as it is
@@ -54,108 +53,109 @@ type errand struct {
 	streamed  bool // its message was streamed
 }
 
-// hookAnswer is what the app's hook has said about one version of a message. Retries reuse it, because
-// the hook may notify users by itself.
+// hookAnswer is the response of the app's hook for one version of a message. Retries reuse it, because the hook may
+// send notifications itself.
 type hookAnswer struct {
 	hooks.Waking
 
 	message *state.Message
 }
 
-// plan is the errand of a message.
+// plan is the job for a message, with the devices of all services.
 type plan struct {
-	errand
+	job
 
-	message *state.Message // as it was when the plan was made
-	begun   time.Time
-	held    int           // devices that count; those of a plan that is being made do not yet
-	made    chan struct{} // closed when it is
-	err     error
+	message     *state.Message // the version that the plan was built for
+	begun       time.Time
+	deviceCount int           // its share of planCache.deviceCount; 0 while it is being built
+	ready       chan struct{} // closed once the plan is built
+	err         error
 }
 
-// plans makes one plan for all services.
-type plans struct {
-	fill func(context.Context, subject, *errand) error
+// planCache builds each message's plan once, and shares it among all services.
+type planCache struct {
+	fill func(context.Context, subject, *job) error
 
-	mu    sync.Mutex
-	known map[place]*plan
-	order []place // the oldest first
-	held  int     // devices in all of them
+	mu          sync.Mutex
+	known       map[pushKey]*plan
+	order       []pushKey // oldest first
+	deviceCount int       // total devices in all plans
 }
 
-// shows reports whether the plan was made for this version of its message.
-func (p *plan) shows(m *state.Message) bool { return sameVersion(p.message, m) }
+// matches reports whether the plan was built for this version of its message.
+func (p *plan) matches(m *state.Message) bool { return sameVersion(p.message, m) }
 
 func sameVersion(was, m *state.Message) bool {
 	return was.Edited == m.Edited && was.ContentType == m.ContentType && bytes.Equal(was.Body, m.Body) && bytes.Equal(was.Push, m.Push)
 }
 
-// of returns the plan of a message as it is now. A retry passes the hook's earlier answer.
-func (p *plans) of(ctx context.Context, at place, m subject, earlier *hookAnswer) (*plan, error) {
+// of returns the plan for the given version of a message, and builds it if necessary. A retry passes the hook's earlier
+// answer.
+func (p *planCache) of(ctx context.Context, at pushKey, m subject, earlier *hookAnswer) (*plan, error) {
 	p.mu.Lock()
-	p.tidy()
+	p.evict()
 	one := p.known[at]
-	if one != nil && !one.shows(m.Message) {
+	if one != nil && !one.matches(m.Message) {
 		p.drop(at, one)
 		one = nil
 	}
 	first := one == nil
 	if first {
-		one = &plan{message: m.Message, begun: time.Now(), made: make(chan struct{})}
-		one.errand = errand{at: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
+		one = &plan{message: m.Message, begun: time.Now(), ready: make(chan struct{})}
+		one.job = job{at: at, id: string(m.ID), seq: m.Seq, until: expiryOf(m.Message), keepBadge: m.Is(state.TraitKeepBadge)}
 		one.inThread, one.streamed = m.Is(state.TraitThreadReply), m.Is(state.TraitStreamed)
 		one.hook = earlier
 		p.known[at], p.order = one, append(p.order, at)
 	}
 	p.mu.Unlock()
 	if first {
-		if one.err = p.fill(ctx, m, &one.errand); one.err != nil {
-			p.forget(at, one)
+		if one.err = p.fill(ctx, m, &one.job); one.err != nil {
+			p.discard(at, one)
 		} else {
-			p.hold(at, one)
+			p.countDevices(at, one)
 		}
-		close(one.made)
+		close(one.ready)
 	}
 	select {
-	case <-one.made:
+	case <-one.ready:
 		return one, one.err
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
 }
 
-// tidy forgets plans that are old, or too many. The caller has the lock.
-func (p *plans) tidy() {
+// evict drops the oldest plans while they are expired or the cache is over its limits. The caller holds the lock.
+func (p *planCache) evict() {
 	for len(p.order) > 0 {
 		oldest := p.known[p.order[0]]
-		if len(p.order) < mostPlans && p.held <= mostPlanned && time.Since(oldest.begun) < planLife {
+		if len(p.order) < maxPlans && p.deviceCount <= maxPlannedDevices && time.Since(oldest.begun) < planTTL {
 			return
 		}
 		p.drop(p.order[0], oldest)
 	}
 }
 
-// drop forgets a plan. The caller has the lock.
-func (p *plans) drop(at place, one *plan) {
+// drop removes a plan. The caller holds the lock.
+func (p *planCache) drop(at pushKey, one *plan) {
 	delete(p.known, at)
-	i := slices.Index(p.order, at) // mostly the first
+	i := slices.Index(p.order, at) // usually 0
 	copy(p.order[1:], p.order[:i])
 	p.order = p.order[1:]
-	p.held -= one.held
+	p.deviceCount -= one.deviceCount
 }
 
-// hold counts the devices of a plan that was just made.
-func (p *plans) hold(at place, one *plan) {
+// countDevices adds the devices of a newly built plan to the cache's total.
+func (p *planCache) countDevices(at pushKey, one *plan) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.known[at] == one {
-		one.held = len(one.devices)
-		p.held += one.held
+		one.deviceCount = len(one.devices)
+		p.deviceCount += one.deviceCount
 	}
 }
 
-// forget lets the next one make a plan anew.
-func (p *plans) forget(at place, one *plan) {
+// discard removes a plan that could not be built, so that the next caller builds it again.
+func (p *planCache) discard(at pushKey, one *plan) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.known[at] == one {
@@ -164,12 +164,12 @@ func (p *plans) forget(at place, one *plan) {
 }
 
 // fillPlan works out the notification for a message and the devices that get it.
-func (a *App) fillPlan(ctx context.Context, m subject, e *errand) error {
+func (a *App) fillPlan(ctx context.Context, m subject, e *job) error {
 	to, err := a.audience(e.at.conversation, m.Message)
 	if err != nil {
 		return err
 	}
-	away, all, err := a.reach(ctx, to.users, a.freshFor(m.Message))
+	away, all, err := a.notifiable(ctx, to.users, a.freshFor(m.Message))
 	if err != nil || len(away) == 0 {
 		return err
 	}
@@ -178,27 +178,27 @@ func (a *App) fillPlan(ctx context.Context, m subject, e *errand) error {
 			return err
 		}
 	}
-	if m.Is(state.TraitMissed) { // others may have answered, but not those who are pushed
+	if m.Is(state.TraitMissed) { // others may have answered the call, but the recipients have missed it
 		m.Message = new(*m.Message)
 		m.Body = []byte(state.MissedCallText)
 	}
-	said, err := a.askHook(ctx, e, to.conversation, m.Message, away)
+	response, err := a.callHook(ctx, e, to.conversation, m.Message, away)
 	if err != nil {
 		return err
 	}
-	woken := to.woken(&said)
-	if all = slices.DeleteFunc(all, func(d *device) bool { return !woken(d.user) }); len(all) == 0 {
+	notified := to.filter(&response)
+	if all = slices.DeleteFunc(all, func(d *device) bool { return !notified(d.user) }); len(all) == 0 {
 		return nil
 	}
 	m.conversation = to.conversation
-	if e.content, err = a.content(ctx, m, said.Content); e.content != nil {
+	if e.content, err = a.content(ctx, m, response.Content); e.content != nil {
 		e.group, e.devices = to.conversation, all
 	}
 	return err
 }
 
-// askHook lets the app's hook, if it has one, decide about those who are away and still to be pushed.
-func (a *App) askHook(ctx context.Context, e *errand, conversation string, m *state.Message, away []wire.UserID) (hooks.Waking, error) {
+// callHook calls the app's hook, if there is one, with the users who are away and should still be notified.
+func (a *App) callHook(ctx context.Context, e *job, conversation string, m *state.Message, away []wire.UserID) (hooks.Waking, error) {
 	hook := a.settings.Load().Hook
 	if hook == nil {
 		return hooks.Waking{}, nil
@@ -211,15 +211,15 @@ func (a *App) askHook(ctx context.Context, e *errand, conversation string, m *st
 		return hooks.Waking{Skip: true}, err
 	}
 	e.hook = &hookAnswer{hook(ctx, conversation, m, away), m}
-	return e.hook.Waking, context.Cause(ctx) // if that has ended, the hook has not had its say
+	return e.hook.Waking, context.Cause(ctx) // if ctx has ended, the hook may not have responded
 }
 
-// freshFor returns the time from which answers about logins are good for a message's notification.
+// freshFor returns the earliest time at which login data may have been read to be used for a message's notification.
 func (a *App) freshFor(m *state.Message) int64 { return max(m.Arrived(), a.host.Millis()-maxLoginAge) }
 
-// expiryOf returns until when a push service may hold a message's notification for a device that is off.
+// expiryOf returns until when a push service may hold a message's notification for an offline device.
 func expiryOf(m *state.Message) time.Time {
-	until := time.UnixMilli(m.Arrived()).Add(longest)
+	until := time.UnixMilli(m.Arrived()).Add(notificationTTL)
 	if at := m.Disappears(); at != 0 && at < until.UnixMilli() {
 		return time.UnixMilli(at)
 	}

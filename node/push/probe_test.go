@@ -113,7 +113,7 @@ type sentMessage struct {
 	at   time.Time
 }
 
-func allServices() []string { return append(slices.Sorted(maps.Keys(parts)), "webhook") }
+func allServices() []string { return append(slices.Sorted(maps.Keys(platformKeys)), "webhook") }
 
 // lead runs a test in which each user has a device at each service, and has got one notification on it.
 func lead(t *testing.T, kinds []string, users []wire.UserID, test func(t *testing.T, l *leader)) {
@@ -156,7 +156,7 @@ func (l *leader) addService(kind string, users []wire.UserID) {
 		s.next = &httputil.ReverseProxy{Transport: l.toApple, Rewrite: func(r *httputil.ProxyRequest) {
 			r.Out.URL.Scheme, r.Out.URL.Host = "https", "apns.test:443"
 		}}
-		l.app.vault.options.Bases[kind] = "https://" + address
+		l.app.credentials.options.Bases[kind] = "https://" + address
 	case "fcm":
 		s.peer = l.android().Peer
 	case "webpush":
@@ -209,7 +209,7 @@ func (l *leader) addService(kind string, users []wire.UserID) {
 // start begins to lead, with nothing in memory.
 func (l *leader) start() {
 	logger, settings := slog.New(slog.DiscardHandler), l.app.settings.Load()
-	l.app = NewApp(app, l, l.app.vault.options, logger)
+	l.app = NewApp(app, l, l.app.credentials.options, logger)
 	l.replica = telling.New(l.shard.State, telling.Options{Millis: l.Millis, Logger: logger, Counts: &l.counts})
 	l.replica.Want(map[wire.AppID][]telling.Outlet{app: l.app.Outlets(settings)})
 	l.replica.Lead(true)
@@ -263,7 +263,7 @@ func (l *leader) chatter(user wire.UserID) (stop func()) {
 	ctx, cancel := context.WithCancel(l.t.Context())
 	var running sync.WaitGroup
 	running.Go(func() {
-		for clock.Sleep(ctx, beat) == nil {
+		for clock.Sleep(ctx, checkInterval) == nil {
 			l.send("other", user)
 		}
 	})
@@ -367,7 +367,7 @@ func TestNoDeviceDelaysAnother(t *testing.T) {
 						time.Sleep(inTime)
 					}
 					stop()
-					time.Sleep(2 * patience)
+					time.Sleep(2 * requestTimeout)
 					limit := inTime
 					if name == "no answer" {
 						limit += slowService
@@ -404,7 +404,7 @@ func TestTokenBreaksInSharedRequest(t *testing.T) {
 						stop = l.chatter("hal")
 					}
 					if f.status == 0 {
-						limit += patience
+						limit += requestTimeout
 					}
 					if load == "busy webhook" {
 						limit *= 2
@@ -461,7 +461,7 @@ func TestProbeBehindOldBacklog(t *testing.T) {
 		l.send("tea", "fay")
 		time.Sleep(inTime)
 		l.fail(fault{})
-		time.Sleep(2 * longestPause)
+		time.Sleep(2 * maxBackoff)
 		l.wantNotified(inTime, "fay")
 		l.wantNotified(time.Hour, "eve")
 	})
@@ -512,7 +512,7 @@ func TestOutageLosesNothing(t *testing.T) {
 				for range 4 * 60 {
 					time.Sleep(retryInterval / 2)
 					for kind := range l.services {
-						q := &l.app.outlet(kind).queue
+						q := &l.app.sink(kind).queue
 						q.mu.Lock()
 						queued := q.kib
 						q.mu.Unlock()
@@ -551,10 +551,10 @@ func TestOutageKeepsBackoff(t *testing.T) {
 // A service that answers late has not failed, and waiting for it writes nothing further.
 func TestSlowServiceHasNotFailed(t *testing.T) {
 	lead(t, []string{"webhook"}, []wire.UserID{"eve"}, func(t *testing.T, l *leader) {
-		l.services["webhook"].peer.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{Delay: patience - time.Second} })
+		l.services["webhook"].peer.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{Delay: requestTimeout - time.Second} })
 		l.send("tea", "eve")
-		time.Sleep(patience + inTime)
-		l.wantNotified(patience+inTime, "eve")
+		time.Sleep(requestTimeout + inTime)
+		l.wantNotified(requestTimeout+inTime, "eve")
 		if late, _ := l.replica.Behind(); late != 0 || l.counts.Failed.Load() != 0 {
 			t.Errorf("%d conversations wait after %d failures, want none", late, l.counts.Failed.Load())
 		}
@@ -569,21 +569,21 @@ func TestSlowServiceHasNotFailed(t *testing.T) {
 // The progress of a message that is no longer pushed takes no room from the others.
 func TestProgressIsForgotten(t *testing.T) {
 	begin(t, "hi", func(t *testing.T, w *world) {
-		o := w.app.outlet("apns")
-		for i := range wire.Offset(mostPartly) {
-			o.after(place{conversation: "tea", offset: i}, newPartly(""))
+		o := w.app.sink("apns")
+		for i := range wire.Offset(maxProgressEntries) {
+			o.saveProgress(pushKey{conversation: "tea", offset: i}, newProgress(""))
 		}
 		w.tell(w.say(func(m *state.Message) { m.Recalled = true }))
-		w.tell(w.say(func(m *state.Message) { m.Timestamp -= worth + 1 }))
-		if got := mostPartly - len(o.partly); got != 2 {
+		w.tell(w.say(func(m *state.Message) { m.Timestamp -= maxAgeMillis + 1 }))
+		if got := maxProgressEntries - len(o.progress); got != 2 {
 			t.Errorf("%d skipped messages are forgotten, want 2", got)
 		}
-		time.Sleep(worth*time.Millisecond + time.Second)
+		time.Sleep(maxAgeMillis*time.Millisecond + time.Second)
 		for i := range wire.Offset(3) {
-			o.after(place{conversation: "other", offset: i}, newPartly(""))
+			o.saveProgress(pushKey{conversation: "other", offset: i}, newProgress(""))
 		}
-		if len(o.partly) != 3 {
-			t.Errorf("a full table keeps %d records, want the 3 that have not expired", len(o.partly))
+		if len(o.progress) != 3 {
+			t.Errorf("a full table keeps %d records, want the 3 that have not expired", len(o.progress))
 		}
 	})
 }
@@ -597,7 +597,7 @@ func TestWebhookRetriesKeepTheirID(t *testing.T) {
 		l.send("tea", users...)
 		time.Sleep(time.Minute)
 		l.fail(fault{})
-		time.Sleep(4 * longestPause)
+		time.Sleep(4 * maxBackoff)
 		l.wantNotified(time.Hour, users...)
 		s := l.services["webhook"]
 		s.mu.Lock()
@@ -618,7 +618,7 @@ func TestWebhookProbesWholeMessages(t *testing.T) {
 				l.send("tea", "fay")
 				time.Sleep(inTime)
 			}
-			time.Sleep(patience)
+			time.Sleep(requestTimeout)
 			l.wantNotified(inTime+slowService, "fay")
 		})
 	}

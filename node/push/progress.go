@@ -8,37 +8,37 @@ import (
 	"github.com/quorate/quorate/node/push/service"
 )
 
-// mostPartly is for how many messages an outlet remembers which devices were sent them. Beyond it,
-// some devices are sent a notification again, which shows once.
-const mostPartly = 10_000
+// maxProgressEntries is the number of messages for which a sink tracks which devices were notified. Beyond it, some
+// devices get a duplicate, which has the same ID and is shown once.
+const maxProgressEntries = 10_000
 
-// partly is the progress of a message, or of an announcement's page, that is still on disk. Each
-// attempt works on a copy, and the outlet's own never changes.
-type partly struct {
-	page     string // as its errand has it
+// progress is the delivery state of a message, or of an announcement's page, that is still pending on disk. A value is
+// immutable once the sink has saved it. Each attempt works on a copy.
+type progress struct {
+	page     string // see job.page
 	since    time.Time
-	done     map[string]service.Outcome // by the ids of their rows
-	refused  string                     // why the last of them will not have it; empty: all have
-	inFlight []*parcel                  // requests that an attempt has stopped waiting for
+	done     map[string]service.Outcome // by the device's row ID
+	refused  string                     // the reason for the latest final failure; empty if there was none
+	inFlight []*request                 // requests that an attempt has stopped waiting for
 	hook     *hookAnswer
 
 	// These describe the last attempt.
 	waiting  map[string]bool // rows without an outcome, up to one more than maxSuspects
-	outage   bool            // the host of one of them is down
-	probe    bool            // it was ahead of the message's turn
+	outage   bool            // the host of a waiting device is down
+	probe    bool            // it was a probe
 	finished bool            // nothing is left to send
 
 	// These are for an announcement's probes.
-	ahead    map[string]service.Outcome // of rows on later pages
+	ahead    map[string]service.Outcome // outcomes of rows on later pages
 	searched string                     // the row after which the next probe looks for a device
 }
 
-func newPartly(page string) *partly {
-	return &partly{page: page, since: time.Now(), done: map[string]service.Outcome{}}
+func newProgress(page string) *progress {
+	return &progress{page: page, since: time.Now(), done: map[string]service.Outcome{}}
 }
 
-// wait notes that a device has no outcome yet.
-func (p *partly) wait(d *device) {
+// wait records that a device has no outcome yet.
+func (p *progress) wait(d *device) {
 	if p.waiting == nil {
 		p.waiting = map[string]bool{}
 	}
@@ -47,10 +47,10 @@ func (p *partly) wait(d *device) {
 	}
 }
 
-// collect takes the outcomes of the abandoned requests that have ended, and returns the rows of the others.
-func (p *partly) collect() map[string]bool {
+// collect records the outcomes of the abandoned requests that have ended. It returns the rows of those still in flight.
+func (p *progress) collect() map[string]bool {
 	rows := map[string]bool{}
-	p.inFlight = slices.DeleteFunc(p.inFlight, func(c *parcel) bool {
+	p.inFlight = slices.DeleteFunc(p.inFlight, func(c *request) bool {
 		select {
 		case <-c.done:
 			maps.Copy(p.done, c.outcomes)
@@ -65,43 +65,43 @@ func (p *partly) collect() map[string]bool {
 	return rows
 }
 
-// progress returns what earlier attempts have left; nil: there was none.
-func (o *outlet) progress(at place) *partly {
+// savedProgress returns the progress of earlier attempts, or nil if there is none.
+func (o *sink) savedProgress(at pushKey) *progress {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	return o.partly[at]
+	return o.progress[at]
 }
 
-// before returns the progress with which an attempt begins.
-func (o *outlet) before(e *errand) *partly {
-	had, p := newPartly(e.page), o.progress(e.at)
-	had.hook, had.probe = e.hook, e.probe
+// startProgress returns the progress that a new attempt starts with.
+func (o *sink) startProgress(e *job) *progress {
+	prog, p := newProgress(e.page), o.savedProgress(e.at)
+	prog.hook, prog.probe = e.hook, e.probe
 	if p == nil {
-		return had
+		return prog
 	}
-	if had.ahead = p.ahead; p.page != e.page {
-		return had
+	if prog.ahead = p.ahead; p.page != e.page {
+		return prog
 	}
-	had.done, had.refused, had.inFlight, had.searched = maps.Clone(p.done), p.refused, slices.Clone(p.inFlight), p.searched
-	if p.probe == e.probe { // a success from before the message's turn does not rule out an outage now
-		had.since = p.since
+	prog.done, prog.refused, prog.inFlight, prog.searched = maps.Clone(p.done), p.refused, slices.Clone(p.inFlight), p.searched
+	if p.probe == e.probe { // a success during an earlier probe does not rule out an outage now
+		prog.since = p.since
 	}
-	return had
+	return prog
 }
 
-// after remembers an attempt's progress; nil: no further attempt follows.
-func (o *outlet) after(at place, p *partly) {
+// saveProgress saves an attempt's progress. Passing nil deletes it, when no further attempt will follow.
+func (o *sink) saveProgress(at pushKey, p *progress) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if p == nil {
-		delete(o.partly, at)
+		delete(o.progress, at)
 		return
 	}
-	if len(o.partly) >= mostPartly { // no attempt follows for a message that has left this node's logs
-		maps.DeleteFunc(o.partly, func(at place, p *partly) bool {
-			return at.announcement == "" && time.Since(p.since) > worth*time.Millisecond
+	if len(o.progress) >= maxProgressEntries { // drop expired entries, such as those of shards that have moved away
+		maps.DeleteFunc(o.progress, func(at pushKey, p *progress) bool {
+			return at.announcement == "" && time.Since(p.since) > maxAgeMillis*time.Millisecond
 		})
 	}
-	makeRoom(o.partly, mostPartly, func(p *partly) bool { return len(p.done)+len(p.inFlight) == 0 })
-	o.partly[at] = p
+	evictIfFull(o.progress, maxProgressEntries, func(p *progress) bool { return len(p.done)+len(p.inFlight) == 0 })
+	o.progress[at] = p
 }

@@ -21,7 +21,7 @@ func TestHours(t *testing.T) {
 	} {
 		h, err := parseHours(c.hours, c.zone)
 		at, _ := time.Parse(time.DateTime, c.utc)
-		if got := h.contain(at.UnixMilli()); err != nil || got != c.want {
+		if got := h.contains(at.UnixMilli()); err != nil || got != c.want {
 			t.Errorf("%+v: %t, %v", c, got, err)
 		}
 	}

@@ -19,24 +19,25 @@ import (
 )
 
 const (
-	// grace is how old a message is at least when it is looked who is away: who comes back so soon
-	// needs no notice.
+	// grace is the minimum age of a message before its recipients' presence is checked. A user who comes back that soon
+	// needs no notification.
 	grace = time.Second
-	// beat is how often that is looked at. All shards do it at the same moment, and share their questions.
-	beat = 2 * time.Second
+	// checkInterval is how often presence is checked. All shards check at the same moment, so that their queries can be
+	// batched.
+	checkInterval = 2 * time.Second
 	// membersPage is how many members are read at a time.
 	membersPage = 500
 )
 
-// audience is who is to know of a message.
+// audience holds the possible recipients of a message's notification.
 type audience struct {
-	conversation string // as apps call it
+	conversation string // the ID that apps use
 	users        []wire.UserID
-	muted        map[wire.UserID]bool // those of them who want no notices of it
+	muted        map[wire.UserID]bool // the users who have muted it
 }
 
-// members returns a page of those who may be pushed. Who has left a chat room without a word stays its
-// member for a while, and is not.
+// members returns a page of the members who may be pushed. It is empty for a chat room, because a user who disconnects
+// from a room stays a member for a while.
 func (a *App) members(id wire.ConversationID, after wire.UserID) (state.MemberPage, error) {
 	page, err := a.host.Members(a.id, id, after, membersPage)
 	if _, gone := errors.AsType[*kernel.RefusedError](err); gone || page.Preset == state.PresetRoom {
@@ -45,7 +46,7 @@ func (a *App) members(id wire.ConversationID, after wire.UserID) (state.MemberPa
 	return page, err
 }
 
-// candidates is members for one message. A reply in a thread is pushed only to its followers.
+// candidates is like members, but for one message. A reply in a thread is pushed only to the thread's followers.
 func (a *App) candidates(id wire.ConversationID, m *state.Message, after wire.UserID) (state.MemberPage, error) {
 	if !m.Is(state.TraitThreadReply) {
 		return a.members(id, after)
@@ -86,7 +87,7 @@ func (a *App) audience(id wire.ConversationID, m *state.Message) (*audience, err
 	}
 }
 
-// stillDue returns those of the users for whom a message is still to be pushed.
+// stillDue returns the users who should still be notified of a message.
 func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID) (map[wire.UserID]bool, error) {
 	of := make(map[wire.UserID][]wire.Seq, len(users))
 	for _, user := range users {
@@ -100,7 +101,7 @@ func (a *App) stillDue(id wire.ConversationID, seq wire.Seq, users []wire.UserID
 	return due, err
 }
 
-// isBanned reports whether the app has banned a user. A stream that they had open is then not pushed.
+// isBanned reports whether the app has banned a user. A message that they were streaming is then not pushed.
 func (a *App) isBanned(ctx context.Context, user wire.UserID) (bool, error) {
 	if bans, ok := a.host.(capability.BanChecker); ok && user != "" {
 		return bans.IsBanned(ctx, a.id, user)
@@ -108,33 +109,33 @@ func (a *App) isBanned(ctx context.Context, user wire.UserID) (bool, error) {
 	return false, nil
 }
 
-// woken returns a test for who of them is pushed, after what the app has said.
-func (a *audience) woken(said *hooks.Waking) func(wire.UserID) bool {
+// filter returns a function that reports whether a user is notified, given mutes and the response of the app's hook.
+func (a *audience) filter(response *hooks.Waking) func(wire.UserID) bool {
 	named := map[wire.UserID]bool{}
-	if said.Only != nil {
-		for _, u := range *said.Only {
+	if response.Only != nil {
+		for _, u := range *response.Only {
 			named[u] = true
 		}
 	}
 	return func(u wire.UserID) bool {
-		return !said.Skip && (!a.muted[u] || said.Force) && (said.Only == nil || named[u])
+		return !response.Skip && (!a.muted[u] || response.Force) && (response.Only == nil || named[u])
 	}
 }
 
 var (
-	_ telling.Sieve   = (*outlet)(nil)
-	_ telling.Resting = (*outlet)(nil)
+	_ telling.Sieve   = (*sink)(nil)
+	_ telling.Resting = (*sink)(nil)
 )
 
-// Sift implements [telling.Sieve]: a conversation costs nothing for each message while none of its
-// members has a device of this service to wake.
-func (o *outlet) Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool {
-	due := time.UnixMilli(until).Add(grace + beat - time.Millisecond).Truncate(beat)
-	_ = clock.Sleep(ctx, min(due.Sub(time.UnixMilli(o.app.host.Millis())), grace+beat)) // what follows ends with the context, too
+// Sift implements [telling.Sieve]. It skips conversations in which no member has a wakeable device of this service, so
+// they have no cost per message.
+func (o *sink) Sift(ctx context.Context, ids []wire.ConversationID, until int64) map[wire.ConversationID]bool {
+	due := time.UnixMilli(until).Add(grace + checkInterval - time.Millisecond).Truncate(checkInterval)
+	_ = clock.Sleep(ctx, min(due.Sub(time.UnixMilli(o.app.host.Millis())), grace+checkInterval)) // the steps below also stop when ctx ends
 	wanted, in := map[wire.ConversationID]bool{}, map[wire.UserID][]wire.ConversationID{}
 	for _, id := range ids {
-		users, known := o.app.roster(cmp.Or(id.Community(), id))
-		if !known || len(in) >= mostHeld {
+		users, known := o.app.cachedMembers(cmp.Or(id.Community(), id))
+		if !known || len(in) >= maxCachedDeviceUsers {
 			wanted[id] = true
 			continue
 		}
@@ -150,12 +151,12 @@ func (o *outlet) Sift(ctx context.Context, ids []wire.ConversationID, until int6
 	return wanted
 }
 
-// reachable returns those of the users for whom this outlet may have something to do.
-func (o *outlet) reachable(ctx context.Context, users []wire.UserID, since int64) []wire.UserID {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// reachable returns the users whom this sink may have to notify. After an error it returns all of them.
+func (o *sink) reachable(ctx context.Context, users []wire.UserID, since int64) []wire.UserID {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	s := o.app.settings.Load()
-	away, all, err := o.app.reach(ctx, users, since)
+	away, all, err := o.app.notifiable(ctx, users, since)
 	if err != nil {
 		return users
 	}

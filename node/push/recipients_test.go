@@ -75,11 +75,11 @@ func TestSift(t *testing.T) {
 				t.Errorf("%s: wanted is %t", name, got)
 			}
 		}
-		wants("iPhones are away", w.app.outlet("apns"), true)
-		wants("another service", w.app.outlet("fcm"), false)
+		wants("iPhones are away", w.app.sink("apns"), true)
+		wants("another service", w.app.sink("fcm"), false)
 		w.online, w.members = []wire.UserID{"ann", "bob", "cat"}, append(w.members, state.Member{User: "dan"})
 		w.app.Changed("tea")
-		wants("who is away has no device", w.app.outlet("apns"), false)
+		wants("who is away has no device", w.app.sink("apns"), false)
 		alone := w.app.Outlets(&Settings{Hook: func(context.Context, string, *state.Message, []wire.UserID) hooks.Waking { return hooks.Waking{} }})
 		wants("a hook without services", alone[0].(telling.Sieve), true)
 	})

@@ -54,7 +54,7 @@ func TestRetriesReuseTheHookAnswer(t *testing.T) {
 		w.replace(edited.Seq, &edited)
 		time.Sleep(time.Hour)
 		w.apple.Disturb(nil)
-		time.Sleep(2 * longestRetry)
+		time.Sleep(2 * maxRetryBackoff)
 		if got := w.phones(new(0)); got != "bob: hook edited" || calls.Load() != 2 {
 			t.Errorf("the phones show %q after %d calls of the hook, want the edited text after 2", got, calls.Load())
 		}
@@ -110,7 +110,7 @@ func TestCallsAndWithdrawalsGoToThePresentOwner(t *testing.T) {
 			w.tell(w.say(nil))
 			w.apple.Disturb(throttle)
 			w.app.Read("tea", "dan", 1)
-			time.Sleep(retryWithdrawal - inTime)
+			time.Sleep(withdrawRetryDelay - inTime)
 		},
 	} {
 		for _, owner := range []wire.UserID{"dan", "eve"} {
@@ -156,7 +156,7 @@ func TestAnnouncementRetryChecksItsDevices(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.apple.Disturb(nil)
-		time.Sleep(2 * longestRetry)
+		time.Sleep(2 * maxRetryBackoff)
 		if got := w.phones(new(0)); got != "ann: news, bob: news" {
 			t.Errorf("the phones show %q, want only ann's and bob's", got)
 		}

@@ -16,22 +16,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Calls bypass event delivery, which waits for seconds and retries for hours. Every replica tracks
-// a new call in memory, and whichever leads sends its pushes. So a new leader may send them again.
+// Calls bypass event delivery, which waits for seconds and retries for hours. Every replica tracks a new call in
+// memory, and the current leader sends its pushes. So a new leader may send them again.
 
 const (
 	// ringWindow is how long after its start a call is pushed, and its notifications are withdrawn.
 	ringWindow = 2 * time.Minute
 	// ringInterval is how often a call is checked for answers, failed pushes, and devices that have left the foreground.
 	ringInterval = time.Second
-	// A node tracks maxRings calls of an app, and maxQueuedRings more wait. Further ones are not pushed.
+	// A node tracks up to maxRings calls of an app, and queues up to maxQueuedRings more. Further calls are not pushed.
 	maxRings, maxQueuedRings = 10_000, 1024
 )
 
 // Ringing is the current state of a call.
 type Ringing struct {
 	Call  *state.Call
-	Users []wire.UserID // whose devices should ring; none: the call needs no more pushes
+	Users []wire.UserID // users whose devices should ring; if empty, the call needs no more pushes
 	Leads bool          // this node leads the call's shard
 }
 
@@ -41,16 +41,16 @@ type ring struct {
 	until int64 // the end of its ringWindow
 	read  func() (Ringing, error)
 
-	errand  *errand            // without devices; nil until one needs it
+	job     *job               // without devices; nil until it is first needed
 	done    map[string]bool    // rows that need no more pushes
 	noVoIP  map[string]bool    // rows whose VoIP token Apple has refused
-	showing map[string]*device // by row: those that got an ordinary notification
+	showing map[string]*device // devices that got an ordinary notification, by row
 
 	requests ringRequests
 }
 
-// Ring pushes a call that started at a time, in milliseconds since 1970. Read returns its state
-// from the local replica. Ring never waits.
+// Ring starts pushing a call. Its start time is in milliseconds since 1970. The function read returns the call's state
+// from the local replica. Ring never blocks.
 func (a *App) Ring(started int64, read func() (Ringing, error)) {
 	until := started + ringWindow.Milliseconds()
 	if a.host.Millis() >= until { // the log is being replayed
@@ -70,7 +70,7 @@ func (a *App) runRings(ctx context.Context) {
 	for {
 		select {
 		case r := <-a.rings:
-			running <- struct{}{} // the others end with the context
+			running <- struct{}{} // cannot block forever: the running calls end with ctx
 			all.Go(func() {
 				r.run(ctx)
 				<-running
@@ -102,7 +102,7 @@ func (r *ring) run(ctx context.Context) {
 	}
 }
 
-// push rings the devices that should ring and have not.
+// push rings the devices that should ring and have not been pushed yet.
 func (r *ring) push(ctx context.Context, now Ringing) error {
 	a, s := r.app, r.app.settings.Load()
 	devices, err := a.devices.of(ctx, now.Users)
@@ -115,16 +115,16 @@ func (r *ring) push(ctx context.Context, now Ringing) error {
 	if devices, err = a.wakeable(ctx, devices, a.host.Millis()); err != nil || len(devices) == 0 {
 		return err
 	}
-	if r.errand != nil { // this may be a retry
+	if r.job != nil { // this may be a retry
 		if devices, err = a.devices.stillOwned(ctx, devices); err != nil {
 			return err
 		}
 	}
-	if err := cmp.Or(a.vault.load(ctx, s.Version), r.prepare(ctx, now.Call)); err != nil {
+	if err := cmp.Or(a.credentials.load(ctx, s.Version), r.prepare(ctx, now.Call)); err != nil {
 		return err
 	}
-	// All that may have taken long, and an iPhone must ring for each VoIP push.
-	if now, err = r.read(); err != nil || a.host.Millis() >= r.errand.until.UnixMilli() {
+	// Check the call again, because the steps above may have been slow, and an iPhone must ring for every VoIP push.
+	if now, err = r.read(); err != nil || a.host.Millis() >= r.job.until.UnixMilli() {
 		return err
 	}
 	r.send(ctx, s, slices.DeleteFunc(devices, func(d *device) bool { return !slices.Contains(now.Users, d.user) }))
@@ -133,7 +133,7 @@ func (r *ring) push(ctx context.Context, now Ringing) error {
 
 // prepare builds the notification, once.
 func (r *ring) prepare(ctx context.Context, call *state.Call) error {
-	if r.errand != nil {
+	if r.job != nil {
 		return nil
 	}
 	name, err := r.app.host.ProfileName(ctx, r.app.id, call.Caller)
@@ -156,9 +156,9 @@ func (r *ring) prepare(ctx context.Context, call *state.Call) error {
 	summary, _ := json.Marshal(map[string]any{ // never fails
 		"id": call.ID, "conversation": call.Conversation, "caller": call.Caller, "title": o.Title, "video": call.Video, "deadline_millis": call.Deadline,
 	})
-	r.errand = &errand{
+	r.job = &job{
 		id: call.ID, group: string(call.Conversation), until: time.UnixMilli(min(call.Deadline, r.until)), call: true,
-		content: &content{words: object{"call": summary, "sound": quote("default")}, overrides: o},
+		content: &content{payload: object{"call": summary, "sound": quote("default")}, overrides: o},
 	}
 	return nil
 }
@@ -171,10 +171,10 @@ func (r *ring) send(ctx context.Context, s *Settings, devices []*device) {
 			byRow[d.row.ID] = d.overVoIP()
 		}
 	}
-	r.requests.start(ctx, r.app, r.errand, slices.Collect(maps.Values(byRow)))
+	r.requests.start(ctx, r.app, r.job, slices.Collect(maps.Values(byRow)))
 }
 
-// collect notes the outcomes of the pushes that have ended.
+// collect records the outcomes of the pushes that have ended.
 func (r *ring) collect() {
 	for _, result := range r.requests.collect() {
 		row, voip, sent := result.device.row.ID, result.device.token.Fields[service.FieldVoIP] != "", result.outcome == service.Sent
@@ -194,10 +194,10 @@ func (r *ring) collect() {
 func (r *ring) withdraw(ctx context.Context, ringing []wire.UserID) {
 	over := slices.DeleteFunc(slices.Collect(maps.Values(r.showing)), func(d *device) bool { return slices.Contains(ringing, d.user) })
 	withdrawn := make([]bool, len(over))
-	tasks.ForEach(len(over), withdrawers, func(i int) {
-		left, err := r.app.stillReached(ctx, over[i:i+1])
-		w := &withdrawal{notices: []shown{{id: r.errand.id, group: r.errand.group}}}
-		w.urgent = r.app.host.Millis() < r.errand.until.UnixMilli() // afterwards the device has stopped by itself
+	tasks.ForEach(len(over), maxConcurrentWithdrawals, func(i int) {
+		left, err := r.app.stillReachable(ctx, over[i:i+1])
+		w := &withdrawal{notices: []shownNotification{{id: r.job.id, group: r.job.group}}}
+		w.urgent = r.app.host.Millis() < r.job.until.UnixMilli() // after the deadline the device stops ringing by itself
 		withdrawn[i] = err == nil && (len(left) == 0 || r.app.withdraw(ctx, w, left[0]))
 	})
 	for i, d := range over {
@@ -207,7 +207,8 @@ func (r *ring) withdraw(ctx context.Context, ringing []wire.UserID) {
 	}
 }
 
-// overVoIP returns an Apple device as PushKit reaches it, or unchanged if it has no such token.
+// overVoIP returns a copy of an Apple device that is addressed by its PushKit token. If it has none, it returns the
+// device unchanged.
 func (d *device) overVoIP() *device {
 	token := object(d.row.Columns).text(columnVoIP)
 	if token == "" {
@@ -216,6 +217,6 @@ func (d *device) overVoIP() *device {
 	other := *d
 	other.token = service.Token{Value: token, Fields: map[string]string{service.FieldVoIP: "true"}}
 	maps.Copy(other.token.Fields, d.token.Fields)
-	other.steered = true // a refusal says nothing about the row's ordinary token
+	other.rerouted = true // a refusal says nothing about the row's ordinary token
 	return &other
 }

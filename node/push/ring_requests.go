@@ -11,25 +11,25 @@ import (
 // service or endpoint that hangs delays neither the other invitees' pushes nor their withdrawal.
 type ringRequests struct {
 	running sync.WaitGroup
-	rows    map[string]bool // in flight, or not collected yet; only for the call's goroutine
+	rows    map[string]bool // in flight, or not collected yet; owned by the call's goroutine
 
 	mu    sync.Mutex
 	ended []ringResult
 }
 
-// ringResult is what came of a push to one device. The outcome is zero if it must be retried.
+// ringResult is the result of a push to one device. The outcome is zero if it must be retried.
 type ringResult struct {
 	device  *device
 	outcome service.Outcome
 }
 
 // start pushes a call to devices.
-func (q *ringRequests) start(ctx context.Context, a *App, call *errand, devices []*device) {
+func (q *ringRequests) start(ctx context.Context, a *App, call *job, devices []*device) {
 	type batch struct{ kind, row string }
 	s, batches := a.settings.Load(), map[batch][]*device{}
 	for _, d := range devices {
 		b := batch{kind: s.route(d).kind}
-		if b.kind == kindWebPush || b.kind == "apns" || b.kind == "fcm" { // a request takes one token
+		if b.kind == kindWebPush || b.kind == "apns" || b.kind == "fcm" { // these services take one token per request
 			b.row = d.row.ID
 		}
 		batches[b], q.rows[d.row.ID] = append(batches[b], d), true
@@ -38,17 +38,17 @@ func (q *ringRequests) start(ctx context.Context, a *App, call *errand, devices 
 		e := *call
 		e.devices = these
 		q.running.Go(func() {
-			had, _ := a.outlet(b.kind).deliver(ctx, &e) // devices that wait have no outcome
+			prog, _ := a.sink(b.kind).deliver(ctx, &e) // a device that needs a retry has no outcome
 			q.mu.Lock()
 			defer q.mu.Unlock()
 			for _, d := range these {
-				q.ended = append(q.ended, ringResult{d, had.done[d.row.ID]})
+				q.ended = append(q.ended, ringResult{d, prog.done[d.row.ID]})
 			}
 		})
 	}
 }
 
-// collect returns the pushes that have ended since the last time.
+// collect returns the results of the pushes that have ended since the last call.
 func (q *ringRequests) collect() (ended []ringResult) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -18,10 +18,10 @@ const keyPayload = "payload"
 // senderData restricts the push data of a user's message.
 type senderData struct {
 	verified bool     // see [Settings.VerifiedSender]
-	template *content // with verified: the app's notification for the message; nil: it has none
+	template *content // if verified: the app's own notification for the message, or nil
 }
 
-// fromSender returns a message's own push data as far as its sender may set them.
+// fromSender returns a message's push data, restricted to the fields that its sender may set.
 func (a *App) fromSender(ctx context.Context, m subject, c *content) (_ *content, err error) {
 	if m.From == "" {
 		return c, nil
@@ -39,49 +39,51 @@ func (a *App) fromSender(ctx context.Context, m subject, c *content) (_ *content
 	return c, err
 }
 
-// verifiedName returns the name in a user's profile, else their id. A nickname would be their own choice
-// even where the app writes the profiles.
+// verifiedName returns the name in a user's profile, or else their ID. It ignores nicknames, because users choose those
+// even if the app controls the profiles.
 func (a *App) verifiedName(ctx context.Context, user wire.UserID) (string, error) {
 	name, err := a.host.ProfileName(ctx, a.id, user)
 	return service.Shorten(cmp.Or(name, string(user)), maxNameBytes), err
 }
 
-// restrict returns the words for a kind of service, without those that are not the sender's to set.
-func (s *senderData) restrict(kind string, words object) object {
-	words = maps.Clone(words)
-	maps.DeleteFunc(words, func(key string, _ json.RawMessage) bool {
-		return isReserved(key) || s.verified && steersDevice(kind, key)
+// restrict returns the payload for a kind of service, without the keys that a sender may not set.
+func (s *senderData) restrict(kind string, payload object) object {
+	payload = maps.Clone(payload)
+	maps.DeleteFunc(payload, func(key string, _ json.RawMessage) bool {
+		return isReserved(key) || s.verified && controlsPresentation(kind, key)
 	})
-	if inner, err := parse(words[keyPayload]); err == nil && slices.ContainsFunc(slices.Collect(maps.Keys(inner.words)), isReserved) {
-		delete(words, keyPayload)
+	if inner, err := parse(payload[keyPayload]); err == nil && slices.ContainsFunc(slices.Collect(maps.Keys(inner.payload)), isReserved) {
+		delete(payload, keyPayload)
 	}
-	if pushType := words.text("apns-push-type"); pushType != "alert" && pushType != "background" {
-		delete(words, "apns-push-type") // "voip" would be a call
+	if pushType := payload.text("apns-push-type"); pushType != "alert" && pushType != "background" {
+		delete(payload, "apns-push-type") // "voip" would be a call
 	}
 	if !s.verified {
-		return words
+		return payload
 	}
-	if alert := (object{}); json.Unmarshal(words["alert"], &alert) == nil {
-		words["alert"] = quote(alert.text("body")) // without titles and localized keys
+	if alert := (object{}); json.Unmarshal(payload["alert"], &alert) == nil {
+		payload["alert"] = quote(alert.text("body")) // without titles and localized keys
 	}
 	if s.template != nil {
 		for key, value := range s.template.of(kind) {
-			if !isOurs(key) || key == keyChannel {
-				words[key] = value
+			if !isControlKey(key) || key == keyChannel {
+				payload[key] = value
 			}
 		}
 	}
-	return words
+	return payload
 }
 
-// isReserved reports whether apps take a key as the cluster's word. Some decoders ignore the case of keys.
+// isReserved reports whether a key is reserved for the server, so that apps trust it. The comparison ignores case,
+// because some decoders do.
 func isReserved(key string) bool {
 	return strings.EqualFold(key, "call") || strings.EqualFold(key, "withdraw")
 }
 
-// steersDevice reports whether a key decides how a notification is presented, which other one it replaces, or what a tap opens.
-func steersDevice(kind, key string) bool {
-	return slices.Contains(makers[kind], key) || slices.Contains([]string{
+// controlsPresentation reports whether a key decides how a notification is presented, which other one it replaces, or
+// what a tap opens.
+func controlsPresentation(kind, key string) bool {
+	return slices.Contains(vendorKeys[kind], key) || slices.Contains([]string{
 		"aps", "category", "thread-id", "collapse-id", "interruption-level", "url-args", "target-content-id", keyChannel, keyPayload,
 	}, key)
 }

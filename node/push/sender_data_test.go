@@ -37,7 +37,7 @@ func TestWhatASenderCanPush(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			n := content.notice(c.kind)
+			n := content.notification(c.kind)
 			if got, _ := json.Marshal([]any{n.Title, n.Text, n.Channel, n.Data, n.Own}); string(got) != c.want {
 				t.Errorf("%s:\n%s, want\n%s", c.name, got, c.want)
 			}
@@ -56,7 +56,7 @@ func TestTitleOfACall(t *testing.T) {
 				t.Fatal(err)
 			}
 			var summary object
-			n := r.errand.notice("fcm")
+			n := r.job.notification("fcm")
 			if err := json.Unmarshal(n.Data["call"], &summary); err != nil || n.Title != want || summary.text("title") != want {
 				t.Errorf("verified %t: the title is %q, and the call %s; want %q", verified, n.Title, n.Data["call"], want)
 			}

@@ -15,38 +15,39 @@ import (
 )
 
 const (
-	// A backoff begins at firstPause, and doubles up to longestPause. For a call it ends after callPause.
-	firstPause, longestPause, callPause = time.Second, time.Minute, 5 * time.Second
+	// A backoff starts at firstBackoff, and doubles up to maxBackoff. For a call it is at most callBackoff.
+	firstBackoff, maxBackoff, callBackoff = time.Second, time.Minute, 5 * time.Second
 	// maxRetryAfter bounds the backoff that a service can ask for.
 	maxRetryAfter = time.Hour
-	// hiccups is after how many failures in a row a host's Retry-After counts: Apple asks for a
-	// quarter of an hour whenever one request fails.
-	hiccups = 3
-	// outageUsers is for how many users a host must fail in a row before all its devices back off.
+	// toleratedFailures is how many consecutive failures it takes before a host's Retry-After is honored. Apple asks
+	// for 15 minutes whenever a single request fails.
+	toleratedFailures = 3
+	// outageUsers is the number of different users for whom a host must fail in a row before all its devices back off.
 	outageUsers = 3
-	// falseOutages is after how many outages, in which a token failed and after which it never worked,
-	// its failure says nothing about its host. Otherwise a few broken tokens would pause it again and again.
+	// falseOutages limits how many outages one broken token can contribute to. After failing in that many without a
+	// success in between, the token no longer counts against its host. Otherwise a few broken tokens would pause the
+	// host again and again.
 	falseOutages = 2
-	// A profile remembers maxTokens push tokens that fail, and maxHosts hosts, at up to 1 KiB each.
-	// Beyond that it forgets some, which costs each of them one early request.
+	// A profile tracks up to maxTokens failing push tokens and maxHosts hosts, at up to 1 KiB each. Beyond that it
+	// evicts some, which then get one request before their backoff would have ended.
 	maxTokens, maxHosts = 10_000, 1000
-	// quiet is how long the operator is not told the same again.
-	quiet = 10 * time.Minute
+	// logInterval is the minimum time between two warnings with the same reason.
+	logInterval = 10 * time.Minute
 )
 
-// kindWebPush is the service whose hosts users choose.
+// kindWebPush is the Web Push service. It is the only one whose hosts are chosen by users.
 const kindWebPush = "webpush"
 
-// health holds the backoffs of one set of credentials. A failure pauses its push token. It pauses
-// the host only if the tokens of several users fail with no success between, so that no user can
-// pause others. The zero value is ready, and its methods may be called from any goroutine.
+// health holds the backoffs of one set of credentials. A failure pauses its push token. It pauses the host only if the
+// tokens of several users fail with no success in between, so that no user can pause others. The zero value is ready to
+// use, and its methods may be called from any goroutine.
 type health struct {
 	mu      sync.Mutex
 	seed    maphash.Seed
 	tokens  map[uint64]*failures
 	hosts   map[string]*host
-	running map[uint64]time.Time // tokens with a request of their own in flight, and when it began
-	told    map[string]time.Time // to the operator, by reason
+	running map[uint64]time.Time // start time of each single-token request in flight, by token
+	logged  map[string]time.Time // when each reason was last logged
 	probed  []string             // hosts that have accepted nothing since a probe; Web Push needs no probes
 }
 
@@ -57,24 +58,24 @@ type failures struct {
 	since      time.Time      // when the first one began
 	began      time.Time      // when the latest one began
 	last       time.Time      // when the latest one ended
-	answer     service.Answer // to the latest one
-	retryAfter time.Duration  // the part of answer.After that counts
-	rechecked  time.Time      // when a probe ended one of its backoffs; zero: none has
-	outages    int            // how many have ended for other tokens since this one last worked
-	shared     bool           // the latest one failed for several tokens together
-	suspect    bool           // this token may be their cause, so requests that name it are divided
+	answer     service.Answer // the answer to the latest one
+	retryAfter time.Duration  // the part of answer.After that is honored
+	rechecked  time.Time      // when a probe ended one of its backoffs; zero if none has
+	outages    int            // outages that have ended since this token last worked
+	shared     bool           // the latest one was a batch that failed as a whole
+	suspect    bool           // this token may be the cause, so batches that contain it are split
 }
 
 // host is one server of a service.
 type host struct {
-	outage   failures
-	users    []string  // up to outageUsers for whom it has failed since it has last accepted a request
-	accepted time.Time // when that was
-	prompt   time.Time // when it last did so within slowRequest; zero if it was slow since
+	outage     failures
+	users      []string  // users for whom it has failed since it last accepted a request, up to outageUsers
+	accepted   time.Time // when it last accepted a request
+	lastPrompt time.Time // when it last accepted one within slowRequest; zero if it has been slow since
 }
 
-// add counts a failure, unless its request began before the last one was known, or before a recheck.
-func (f *failures) add(a *service.Answer, began time.Time, obey bool) {
+// add counts a failure. It ignores a request that began before the previous failure was recorded, or before a recheck.
+func (f *failures) add(a *service.Answer, began time.Time, honorRetryAfter bool) {
 	if f.count > 0 && !began.After(f.last) || began.Before(f.rechecked) {
 		return
 	}
@@ -82,24 +83,24 @@ func (f *failures) add(a *service.Answer, began time.Time, obey bool) {
 		f.since = began
 	}
 	f.began, f.last, f.answer, f.retryAfter = began, time.Now(), *a, 0
-	if obey || f.count > hiccups {
+	if honorRetryAfter || f.count > toleratedFailures {
 		f.retryAfter = min(a.After, maxRetryAfter)
 	}
 }
 
-// pauses reports whether a request must wait. A call waits long only for a token that is throttled.
+// pauses reports whether a request must wait. A call waits at most callBackoff, unless the token itself is throttled.
 func (f *failures) pauses(call bool) bool {
 	if f == nil || f.count == 0 {
 		return false
 	}
-	pause := max(backoff.Policy{First: firstPause, Max: longestPause}.Delay(f.count-1), f.retryAfter)
+	pause := max(backoff.Policy{First: firstBackoff, Max: maxBackoff}.Delay(f.count-1), f.retryAfter)
 	if call && !f.answer.PerToken {
-		pause = min(pause, callPause)
+		pause = min(pause, callBackoff)
 	}
 	return time.Since(f.last) < pause
 }
 
-// hostOf names the server that takes a device's notifications.
+// hostOf returns the name of the server that handles a device's notifications, or "" for the service's default one.
 func hostOf(d *device) string {
 	switch d.kind {
 	case kindWebPush:
@@ -114,7 +115,7 @@ func hostOf(d *device) string {
 	return ""
 }
 
-// key stands for a push token, which may be long. The caller has the lock.
+// key returns a hash of a push token, which may be long. It also initializes the maps. The caller holds the lock.
 func (h *health) key(d *device) uint64 {
 	if h.tokens == nil {
 		h.seed, h.tokens, h.hosts, h.running = maphash.MakeSeed(), map[uint64]*failures{}, map[string]*host{}, map[uint64]time.Time{}
@@ -143,9 +144,9 @@ func (h *health) paused(d *device, call bool) (string, bool) {
 	return "", false
 }
 
-// tokenPauses reports whether a token is in its backoff. The Retry-After of a shared request may be meant
-// for another of its tokens. So it does not stop the first divided retry, and ends when the host accepts
-// a request. The caller has the lock.
+// tokenPauses reports whether a token is in its backoff. The Retry-After of a batch may be meant for another of its
+// tokens. So it is ignored for the first retry in split batches, and once the host has accepted a request. The caller
+// holds the lock.
 func (h *health) tokenPauses(f failures, call bool) bool {
 	if f.shared && (f.suspect && f.count == 1 || h.acceptedSince(f.host, f.began)) {
 		f.retryAfter = 0
@@ -153,14 +154,15 @@ func (h *health) tokenPauses(f failures, call bool) bool {
 	return f.pauses(call)
 }
 
-// acceptedSince reports whether a host has accepted a request since some time. The caller has the lock.
+// acceptedSince reports whether a host has accepted a request since the given time. The caller holds the lock.
 func (h *health) acceptedSince(name string, since time.Time) bool {
 	at := h.hosts[name]
 	return at != nil && !at.accepted.Before(since)
 }
 
-// hangs reports whether a device gets no further request while one has been open so long. A phone
-// must have failed before, because its service may just be slow. The caller has the lock.
+// hangs reports whether a device's request has been in flight for so long that it should get no further ones. Except
+// for Web Push, the device must also have failed before, because its service may just be slow. The caller holds the
+// lock.
 func (h *health) hangs(d *device, waited time.Duration) bool {
 	if d.kind == kindWebPush {
 		return waited >= slowRequest
@@ -174,11 +176,11 @@ func (h *health) down(d *device) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	at := h.hosts[hostOf(d)]
-	return at != nil && at.outage.count > hiccups && at.outage.pauses(false)
+	return at != nil && at.outage.count > toleratedFailures && at.outage.pauses(false)
 }
 
-// suspects reports whether a device may fail a request that it shares with others.
-func (h *health) suspects(d *device) bool {
+// isSuspect reports whether a device may cause a batch that contains it to fail.
+func (h *health) isSuspect(d *device) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	key := h.key(d)
@@ -186,8 +188,8 @@ func (h *health) suspects(d *device) bool {
 	return f != nil && f.suspect && !f.answer.PerToken
 }
 
-// isolated reports whether the trouble of a device, whose notification was first tried at some
-// time, spares other devices of the service. If not, the service may be down.
+// isolated reports whether a device's failure leaves the service's other devices unaffected. If not, the service may be
+// down. The notification was first tried at since.
 func (h *health) isolated(d *device, since time.Time) bool {
 	if d.kind == kindWebPush || hostOf(d) == development {
 		return true
@@ -204,17 +206,17 @@ func (h *health) isolated(d *device, since time.Time) bool {
 	return at != nil && len(at.users) < outageUsers && !at.accepted.Before(since)
 }
 
-// prompt returns when a host last accepted a request without delay; zero if it was slow since.
-func (h *health) prompt(name string) time.Time {
+// lastPrompt returns when a host last accepted a request promptly, or zero if it has been slow since.
+func (h *health) lastPrompt(name string) time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if at := h.hosts[name]; at != nil {
-		return at.prompt
+		return at.lastPrompt
 	}
 	return time.Time{}
 }
 
-// track notes that a request for a device is in flight, until done is called.
+// track records that a request for a device is in flight, until done is called.
 func (h *health) track(d *device) (done func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -230,8 +232,8 @@ func (h *health) track(d *device) (done func()) {
 	}
 }
 
-// wake ends all backoffs.
-func (h *health) wake() {
+// resetBackoffs ends all backoffs.
+func (h *health) resetBackoffs() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, f := range h.tokens {
@@ -242,8 +244,8 @@ func (h *health) wake() {
 	}
 }
 
-// note takes the answers to one request.
-func (h *health) note(devices []*device, answers []service.Answer, began time.Time) {
+// record updates the backoffs from the answers to one request.
+func (h *health) record(devices []*device, answers []service.Answer, began time.Time) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	name, accepted, witness := hostOf(devices[0]), false, -1
@@ -252,42 +254,43 @@ func (h *health) note(devices []*device, answers []service.Answer, began time.Ti
 		case a.Outcome != service.Wait:
 			accepted = true
 			delete(h.tokens, h.key(d))
-		case h.noteToken(d, a, began, len(devices) > 1) && (!a.PerToken || d.kind == kindWebPush):
+		case h.recordTokenFailure(d, a, began, len(devices) > 1) && (!a.PerToken || d.kind == kindWebPush):
 			witness = i
 		}
 	}
 	at := h.hosts[name]
 	if at == nil {
-		makeRoom(h.hosts, maxHosts, func(at *host) bool { return at.prompt.IsZero() })
+		evictIfFull(h.hosts, maxHosts, func(at *host) bool { return at.lastPrompt.IsZero() })
 		at = &host{}
 		h.hosts[name] = at
 	}
 	switch {
 	case accepted:
-		h.noteAccepted(name, at)
+		h.recordAccepted(name, at)
 	case witness >= 0:
 		at.fail(cmp.Or(string(devices[witness].holder()), devices[witness].row.ID), &answers[witness], began)
 	}
 	if time.Since(began) >= slowRequest {
-		at.prompt = time.Time{}
+		at.lastPrompt = time.Time{}
 	}
 }
 
-// noteToken pauses a push token, and reports whether this is its first failure in a row. Only that
-// says something about the host: one token may fail for ever.
-func (h *health) noteToken(d *device, a *service.Answer, began time.Time, shared bool) (first bool) {
+// recordTokenFailure pauses a push token, and reports whether this is its first consecutive failure. Only the first one
+// counts against the host, because a single token may fail indefinitely.
+func (h *health) recordTokenFailure(d *device, a *service.Answer, began time.Time, shared bool) (first bool) {
 	key := h.key(d)
-	if a.PerToken && a.After >= worth*time.Millisecond && d.kind != kindWebPush {
+	if a.PerToken && a.After >= maxAgeMillis*time.Millisecond && d.kind != kindWebPush {
 		return false // the phone is off or silenced, and may be back for the next notification
 	}
 	f := h.tokens[key]
 	if f == nil {
-		makeRoom(h.tokens, maxTokens, func(f *failures) bool { return !f.pauses(false) })
+		evictIfFull(h.tokens, maxTokens, func(f *failures) bool { return !f.pauses(false) })
 		f = &failures{host: hostOf(d)}
 		h.tokens[key] = f
 	}
 	first = f.count == 0 && f.outages < falseOutages
-	// A webhook's token needs evidence: it began to fail alone, or it fails again although the host works.
+	// A webhook's token becomes suspect only with evidence: it first failed in a request of its own, or it fails again
+	// although the host works.
 	if !keepsRequests(d.kind) || f.count == 0 && !shared || f.count > 0 && h.acceptedSince(f.host, f.since) {
 		f.suspect = true
 	}
@@ -296,16 +299,17 @@ func (h *health) noteToken(d *device, a *service.Answer, began time.Time, shared
 	return first
 }
 
-// noteAccepted ends an outage, and with it the backoffs of the tokens that failed in it.
-func (h *health) noteAccepted(name string, at *host) {
+// recordAccepted ends a host's outage, and the backoffs of the tokens that failed during it.
+func (h *health) recordAccepted(name string, at *host) {
 	if at.outage.count > 0 {
 		h.endOutage(name)
 	}
 	now := time.Now()
-	*at = host{accepted: now, prompt: now}
+	*at = host{accepted: now, lastPrompt: now}
 }
 
-// endOutage forgets the failures of a host's tokens. If they are few, they may have been its only cause.
+// endOutage resets the failures of a host's tokens. If only a few have failed, they may have caused the outage, so
+// their outage counts are kept.
 func (h *health) endOutage(name string) {
 	var failed []uint64
 	for key, f := range h.tokens {
@@ -330,8 +334,8 @@ func (at *host) fail(user string, a *service.Answer, began time.Time) {
 	}
 }
 
-// makeRoom frees a quarter of a table that is full, beginning with the entries that matter least.
-func makeRoom[K comparable, V any](table map[K]V, limit int, expendable func(V) bool) {
+// evictIfFull frees a quarter of a full table, starting with the expendable entries.
+func evictIfFull[K comparable, V any](table map[K]V, limit int, expendable func(V) bool) {
 	if len(table) < limit {
 		return
 	}
@@ -339,7 +343,7 @@ func makeRoom[K comparable, V any](table map[K]V, limit int, expendable func(V) 
 	maps.DeleteFunc(table, func(K, V) bool { return len(table) > limit*3/4 })
 }
 
-// describe is an answer for people.
+// describe formats an answer for logs and error messages.
 func describe(a *service.Answer) string {
 	text := a.Code
 	if a.Detail != "" {
@@ -354,17 +358,18 @@ func describe(a *service.Answer) string {
 	return text
 }
 
-// isNews tells whether the operator was not told of an answer lately.
-func (h *health) isNews(a *service.Answer) bool {
+// shouldLog reports whether an answer's reason has not been logged within logInterval. If so, it marks the reason as
+// logged.
+func (h *health) shouldLog(a *service.Answer) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	now, reason := time.Now(), describe(a)
-	if at, ok := h.told[reason]; ok && now.Sub(at) < quiet {
+	if at, ok := h.logged[reason]; ok && now.Sub(at) < logInterval {
 		return false
 	}
-	if h.told == nil || len(h.told) >= 100 {
-		h.told = map[string]time.Time{}
+	if h.logged == nil || len(h.logged) >= 100 {
+		h.logged = map[string]time.Time{}
 	}
-	h.told[reason] = now
+	h.logged[reason] = now
 	return true
 }

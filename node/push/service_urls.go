@@ -8,19 +8,19 @@ import (
 	"strings"
 )
 
-// bases are the names of the addresses that can be others than the real ones.
+// baseURLNames lists the service addresses that can be overridden.
 //
 //nolint:gochecknoglobals // a table
-var bases = []string{
+var baseURLNames = []string{
 	"apns", "apns.sandbox", "fcm", "fcm.login", "harmony", "honor", "honor.login", "huawei", "huawei.login", "meizu",
 	"oppo", "oppo.abroad", "vivo", "xiaomi",
 }
 
-// CheckBases says what is wrong with base URLs of services.
+// CheckBases validates overrides of the services' base URLs.
 func CheckBases(urls map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(urls)) {
-		if !slices.Contains(bases, name) {
-			return fmt.Errorf("there is no address %q, but %s", name, strings.Join(bases, ", "))
+		if !slices.Contains(baseURLNames, name) {
+			return fmt.Errorf("there is no address %q, but %s", name, strings.Join(baseURLNames, ", "))
 		}
 		u, err := url.Parse(urls[name])
 		if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" {

@@ -57,7 +57,7 @@ func TestForegroundSilencesItsOwnDevice(t *testing.T) {
 				}
 				w.set(func(s *Settings) { s.PerUser = c.perUser })
 				w.logins = map[wire.UserID]Logins{"bob": {devicesNamed("iphone", "desk"), c.foreground}}
-				wanted := w.app.outlet("apns").Sift(t.Context(), []wire.ConversationID{"tea"}, w.Millis())
+				wanted := w.app.sink("apns").Sift(t.Context(), []wire.ConversationID{"tea"}, w.Millis())
 				w.tell(w.say(nil))
 				if got := w.phones(new(0)); (got != "") != c.pushed || c.pushed && !wanted["tea"] {
 					t.Errorf("the phone shows %q, want a notification: %t; wanted conversations: %v", got, c.pushed, wanted)
@@ -112,14 +112,14 @@ func (w *world) sayDuringOutage() *state.Entry {
 	}
 	w.apple.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{} })
 	time.Sleep(100 * time.Millisecond) // of the bubble's clock
-	w.app.outlet("apns").Hurry()
+	w.app.sink("apns").Hurry()
 	return e
 }
 
 // A user who was kicked under an older release may have signed in again, which nothing records.
 func TestOldTokenOutlivesAnOldKick(t *testing.T) {
 	l := Logins{Devices: state.Devices{ValidAfter: 20, All: []state.Device{{DeviceInfo: state.DeviceInfo{Name: "kicked"}}}}}
-	if !l.reachesOld("", 10) || l.reachesOld("kicked", 10) {
-		t.Errorf("an unrecorded device is reached: %t; a recorded one that is signed out: %t", l.reachesOld("", 10), l.reachesOld("kicked", 10))
+	if !l.signedInLegacy("", 10) || l.signedInLegacy("kicked", 10) {
+		t.Errorf("an unrecorded device is reached: %t; a recorded one that is signed out: %t", l.signedInLegacy("", 10), l.signedInLegacy("kicked", 10))
 	}
 }

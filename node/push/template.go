@@ -16,25 +16,25 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Longer texts and names are cut, so that a payload fits into the 4 KiB of Apple and Google. The
-// unit is bytes of JSON.
+// Longer texts and names are truncated, so that a payload fits the 4 KiB limit of Apple and Google. The unit is bytes
+// of JSON.
 const (
 	maxTextBytes = 600
 	maxNameBytes = 120
 )
 
-// The variables of a template that show what users wrote.
+// These template variables expand to text that users wrote.
 const (
 	varSender  = "${senderName}"
 	varText    = "${text}"
 	varPreview = "${preview}"
 )
 
-// subject is a message, and what a template can show of its conversation.
+// subject is a message, with the details of its conversation that a template can show.
 type subject struct {
 	*state.Message
 
-	conversation string // its id, as apps know it
+	conversation string // the ID that apps use
 	name         string // empty for a direct chat
 }
 
@@ -51,7 +51,7 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 		if text = cmp.Or(text, service.Shorten(textOf(m.Message, s.Placeholders), maxTextBytes)); text == "" {
 			return nil, nil
 		}
-		shown.Description = "" // the template says where it goes
+		shown.Description = "" // the template already places the text
 	}
 	var sender string
 	if preview || strings.Contains(template, varSender) {
@@ -61,7 +61,7 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 		}
 	}
 	sender, group := service.Shorten(sender, maxNameBytes), service.Shorten(m.name, maxNameBytes)
-	c, _ := parse([]byte(fill(template, strings.NewReplacer( // it was checked when it was set
+	c, _ := parse([]byte(fill(template, strings.NewReplacer( // the template was validated when it was set
 		"${convId}", m.conversation, "${fromClientId}", string(authorOf(m.Message)), "${timestamp}", strconv.FormatInt(m.Timestamp/1000, 10),
 		varSender, cmp.Or(sender, string(authorOf(m.Message))), "${groupName}", group, varText, text, varPreview, previewOf(sender, group, text),
 	))))
@@ -71,7 +71,8 @@ func (a *App) render(ctx context.Context, m subject, o Overrides) (*content, err
 	return c, nil
 }
 
-// authorOf returns who wrote a message's present text. Another user may edit it while its notification waits.
+// authorOf returns the author of a message's current text. Another user may edit the message while its notification is
+// pending.
 func authorOf(m *state.Message) wire.UserID {
 	if m.More == nil {
 		return m.From

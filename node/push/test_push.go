@@ -13,32 +13,32 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Tried is what became of a notice that was sent to one device to try it.
+// Tried is the result of a test notification to one device.
 type Tried struct {
 	Device  string          `json:"device"`            // the id of its row
-	Service string          `json:"service,omitempty"` // with the name of the credentials
-	Token   string          `json:"token,omitempty"`   // how it begins
-	Sent    json.RawMessage `json:"sent,omitempty"`    // the notice, in words that all services have
+	Service string          `json:"service,omitempty"` // includes the profile's name
+	Token   string          `json:"token,omitempty"`   // only the first characters
+	Sent    json.RawMessage `json:"sent,omitempty"`    // the notification, in a form that is the same for all services
 	Outcome string          `json:"outcome"`
-	Reason  string          `json:"reason,omitempty"` // as the service says it
+	Reason  string          `json:"reason,omitempty"` // the service's error, or another explanation
 }
 
-// outcomes says how outcomes are called.
+// outcomeNames holds the name of each outcome.
 //
 //nolint:gochecknoglobals // a table
-var outcomes = map[service.Outcome]string{
+var outcomeNames = map[service.Outcome]string{
 	service.Sent: "sent", service.Dead: "dead token", service.Wait: "busy", service.Credentials: "credentials refused", service.Size: "too large",
 	service.Quota: "quota used up", service.Wrong: "not understood",
 }
 
-// notSent is the outcome where no service was asked.
+// notSent is the outcome if no request was made.
 const notSent = "not sent"
 
-// Try sends a notice to all devices of a user, also if they are there, and says what became of it. Without a
-// text it is the app's own notice.
+// Try sends a test notification to all of a user's devices, even those in the foreground, and returns the results. If
+// text is empty, it uses the app's template.
 func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, error) {
 	s := a.settings.Load()
-	if err := a.vault.load(ctx, s.Version); err != nil {
+	if err := a.credentials.load(ctx, s.Version); err != nil {
 		return nil, err
 	}
 	of, err := classes.NewDevices(a.host.Objects()).Of(ctx, a.id, []string{string(user)})
@@ -54,9 +54,9 @@ func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, 
 		return nil, err
 	}
 	if c == nil {
-		c, _ = parse([]byte("This is a test")) // a text is always good
+		c, _ = parse([]byte("This is a test")) // plain text always parses
 	}
-	e := &errand{id: string(m.ID), group: "test", until: time.UnixMilli(m.Timestamp).Add(longest), content: c}
+	e := &job{id: string(m.ID), group: "test", until: time.UnixMilli(m.Timestamp).Add(notificationTTL), content: c}
 	all := make([]Tried, 0, len(of[string(user)]))
 	for _, row := range of[string(user)] {
 		all = append(all, a.try(ctx, e, row, user))
@@ -64,7 +64,7 @@ func (a *App) Try(ctx context.Context, user wire.UserID, text string) ([]Tried, 
 	return all, nil
 }
 
-func (a *App) try(ctx context.Context, e *errand, row *data.Object, user wire.UserID) Tried {
+func (a *App) try(ctx context.Context, e *job, row *data.Object, user wire.UserID) Tried {
 	t := Tried{Device: row.ID, Outcome: notSent}
 	d := deviceOf(row, user, a.host.Millis())
 	if d == nil {
@@ -78,29 +78,29 @@ func (a *App) try(ctx context.Context, e *errand, row *data.Object, user wire.Us
 		t.Reason = "the device's login has ended: it must sign in and register again"
 		return t
 	}
-	d = e.content.steer(a.settings.Load().route(d))
+	d = e.content.apply(a.settings.Load().route(d))
 	t.Service, t.Token = d.kind, d.token.Value[:min(8, len(d.token.Value))]+"…"
-	one := a.vault.take(d, e.content.team)
+	one := a.credentials.acquire(d, e.content.team)
 	if one == nil {
 		t.Reason = "the app has no credentials for this service"
 		return t
 	}
-	defer a.vault.give(one)
-	parcel := &parcel{profile: one, notice: e.notice(d.kind), devices: []*device{d}, at: time.UnixMilli(a.host.Millis())}
-	parcel.send(ctx)
+	defer a.credentials.release(one)
+	req := &request{profile: one, notice: e.notification(d.kind), devices: []*device{d}, at: time.UnixMilli(a.host.Millis())}
+	req.send(ctx)
 	t.Service = one.name
-	t.Sent, _ = json.Marshal(map[string]any{"title": parcel.notice.Title, "text": parcel.notice.Text, "data": parcel.notice.Data}) // never fails
-	if len(parcel.answers) == 0 {
-		t.Reason = parcel.answer(0).Detail
+	t.Sent, _ = json.Marshal(map[string]any{"title": req.notice.Title, "text": req.notice.Text, "data": req.notice.Data}) // never fails
+	if len(req.answers) == 0 {
+		t.Reason = req.answer(0).Detail
 		return t
 	}
-	answer := parcel.answers[0]
-	t.Outcome = outcomes[answer.Outcome]
+	answer := req.answers[0]
+	t.Outcome = outcomeNames[answer.Outcome]
 	if answer.Outcome != service.Sent {
 		t.Reason = describe(&answer)
 	} else if _, err := hoursOf(row.Columns); err != nil {
 		t.Reason = "the device is never quiet: " + err.Error()
-	} else if d.quiet.contain(a.host.Millis()) {
+	} else if d.quiet.contains(a.host.Millis()) {
 		t.Reason = "the device is in its quiet hours, so it gets no other notifications now"
 	}
 	return t

@@ -6,32 +6,32 @@ import (
 )
 
 const (
-	// spread is over how long the messages of one beat are pushed. All at once they would take the
-	// processors from those who send meanwhile. It ends in time for the next beat's grace.
-	spread = (beat - grace) * 4 / 5
-	// widestGap is between two of them while they are few.
-	widestGap = time.Millisecond
+	// spread is the time over which the messages of one checkInterval are pushed. Pushing them all at once would take
+	// CPU time from concurrent sends. It ends before the next interval's grace period starts.
+	spread = (checkInterval - grace) * 4 / 5
+	// maxGap is the delay between two messages while there are few.
+	maxGap = time.Millisecond
 )
 
-// pace spaces messages by how many there were in the beat before. So it is no limit: when more wait,
-// each beat takes more than twice as many as the last.
+// pacer spaces out pushes according to the number of messages in the previous interval. It does not limit throughput:
+// under a backlog, each interval handles more than twice as many messages as the one before.
 //
 // Without it, the slowest sends take eight times as long.
-type pace struct {
-	mu           sync.Mutex
-	next, window time.Time
-	now, before  int // messages in the window, and in the one before
+type pacer struct {
+	mu                sync.Mutex
+	next, window      time.Time
+	current, previous int // messages in the current window, and in the previous one
 }
 
-// wait returns how long the next message waits for its turn.
-func (p *pace) wait(at time.Time) time.Duration {
+// wait reserves a time for the next message, and returns the delay until then.
+func (p *pacer) wait(at time.Time) time.Duration {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if window := at.Truncate(beat); !window.Equal(p.window) {
-		p.window, p.before, p.now = window, p.now, 0
+	if window := at.Truncate(checkInterval); !window.Equal(p.window) {
+		p.window, p.previous, p.current = window, p.current, 0
 	}
-	p.now++
+	p.current++
 	wait := max(p.next.Sub(at), 0)
-	p.next = at.Add(wait + min(widestGap, spread/time.Duration(p.before+1)))
+	p.next = at.Add(wait + min(maxGap, spread/time.Duration(p.previous+1)))
 	return wait
 }

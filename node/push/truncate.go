@@ -2,13 +2,13 @@ package push
 
 import "github.com/quorate/quorate/internal/truncate"
 
-// shortText is how long a text is that was too long, in bytes.
-const shortText = 200
+// shortTextBytes is the length to which an oversized text is truncated.
+const shortTextBytes = 200
 
-// shorten cuts a text that a service does not take.
+// shorten truncates a text that a service has rejected as too large.
 func shorten(text string) string {
-	if len(text) <= shortText {
+	if len(text) <= shortTextBytes {
 		return text
 	}
-	return truncate.UTF8(text, shortText) + "…"
+	return truncate.UTF8(text, shortTextBytes) + "…"
 }

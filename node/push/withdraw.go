@@ -14,63 +14,63 @@ import (
 )
 
 const (
-	// withdrawers is how many withdrawals are sent at the same time.
-	withdrawers = 32
-	// withdrawEvery is the least time between two rounds. It bounds the work for a busy conversation.
-	withdrawEvery = time.Second
-	// A withdrawal that fails is tried maxWithdrawTries times, retryWithdrawal apart.
-	retryWithdrawal  = 30 * time.Second
-	maxWithdrawTries = 120
+	// maxConcurrentWithdrawals is how many withdrawals are sent at the same time.
+	maxConcurrentWithdrawals = 32
+	// withdrawInterval is the minimum time between two rounds. It limits the work for a busy conversation.
+	withdrawInterval = time.Second
+	// A withdrawal that fails is tried up to maxWithdrawTries times, withdrawRetryDelay apart.
+	withdrawRetryDelay = 30 * time.Second
+	maxWithdrawTries   = 120
 )
 
-// Read says that a user has read a conversation up to a message. It never waits.
+// Read must be called when a user has read a conversation up to a message. It never blocks.
 func (a *App) Read(id wire.ConversationID, user wire.UserID, upto wire.Seq) {
 	streamed := false
-	a.screens.expire(reader{id, user}, func(n shown) bool {
+	a.shown.expire(reader{id, user}, func(n shownNotification) bool {
 		read := n.seq <= upto && !n.inThread
 		streamed = streamed || read && n.streamed
 		return read && !n.streamed
 	})
-	if streamed { // only the state knows whether they have seen its end
-		a.screens.doubt(id)
+	if streamed { // the state must be checked for whether the user has seen the stream's end
+		a.shown.markDirty(id)
 	}
 }
 
-// MessagesChanged says that messages of a conversation may be gone, for all members or for some.
-// It never waits.
-func (a *App) MessagesChanged(id wire.ConversationID) { a.screens.doubt(id) }
+// MessagesChanged must be called when messages of a conversation may have been removed, for some or all members. It
+// never blocks.
+func (a *App) MessagesChanged(id wire.ConversationID) { a.shown.markDirty(id) }
 
-// runWithdrawals withdraws notifications until the context ends. Whatever changed in a
-// conversation, the state decides which of its messages are still unread.
+// runWithdrawals withdraws notifications until the context ends. After any change to a conversation, it checks the
+// state for which messages are still unread.
 func (a *App) runWithdrawals(ctx context.Context) {
 	var failed []withdrawal
 	var retry <-chan time.Time
 	for {
 		var round []withdrawal
 		select {
-		case <-a.screens.changed:
+		case <-a.shown.changed:
 		case <-retry:
 			round, failed, retry = failed, nil, nil
 		case <-ctx.Done():
 			return
 		}
-		for _, id := range a.screens.takeSuspects() {
-			a.compare(id)
+		for _, id := range a.shown.takeDirty() {
+			a.reconcile(id)
 		}
-		for r, all := range a.screens.takeDue() {
+		for r, all := range a.shown.takeDue() {
 			round = append(round, withdrawalsOf(r, all)...)
 		}
 		failed = append(failed, a.withdrawAll(ctx, round)...)
 		if failed = failed[max(0, len(failed)-maxTracked/10):]; retry == nil && len(failed) > 0 {
-			retry = time.After(retryWithdrawal)
+			retry = time.After(withdrawRetryDelay)
 		}
-		_ = clock.Sleep(ctx, withdrawEvery) // the select ends with the context
+		_ = clock.Sleep(ctx, withdrawInterval) // the select ends with the context
 	}
 }
 
-// compare queues the notifications of a conversation whose messages are no longer unread.
-func (a *App) compare(id wire.ConversationID) {
-	of := a.screens.messages(id)
+// reconcile queues a withdrawal for each of a conversation's notifications whose message is no longer unread.
+func (a *App) reconcile(id wire.ConversationID) {
+	of := a.shown.messages(id)
 	left, err := a.host.StillUnread(a.id, id, of)
 	if err != nil {
 		a.logger.Debug("push notifications cannot be compared with their conversation", "error", err)
@@ -78,22 +78,24 @@ func (a *App) compare(id wire.ConversationID) {
 	}
 	for user, seqs := range of {
 		if len(left[user]) < len(seqs) {
-			a.screens.expire(reader{id, user}, func(n shown) bool { return slices.Contains(seqs, n.seq) && !slices.Contains(left[user], n.seq) })
+			a.shown.expire(reader{id, user}, func(n shownNotification) bool {
+				return slices.Contains(seqs, n.seq) && !slices.Contains(left[user], n.seq)
+			})
 		}
 	}
 }
 
-// withdrawal takes notifications of one conversation from one device.
+// withdrawal removes notifications of one conversation from one device.
 type withdrawal struct {
 	reader
 
-	notices []shown
+	notices []shownNotification
 	tries   int
-	urgent  bool // it ends a ring
+	urgent  bool // it stops a call from ringing
 }
 
-func withdrawalsOf(r reader, all []shown) (each []withdrawal) {
-	byRow := map[string][]shown{}
+func withdrawalsOf(r reader, all []shownNotification) (each []withdrawal) {
+	byRow := map[string][]shownNotification{}
 	for i := range all {
 		byRow[all[i].row] = append(byRow[all[i].row], all[i])
 	}
@@ -109,7 +111,7 @@ func withdrawalsOf(r reader, all []shown) (each []withdrawal) {
 func (a *App) withdrawAll(ctx context.Context, round []withdrawal) (failed []withdrawal) {
 	devices, err := a.devicesFor(ctx, round)
 	again := make([]bool, len(round))
-	tasks.ForEach(len(round), withdrawers, func(i int) {
+	tasks.ForEach(len(round), maxConcurrentWithdrawals, func(i int) {
 		w := &round[i]
 		at := slices.IndexFunc(devices[w.user], func(d *device) bool { return d.row.ID == w.notices[0].row })
 		again[i] = err != nil || at >= 0 && !a.withdraw(ctx, w, devices[w.user][at])
@@ -123,7 +125,7 @@ func (a *App) withdrawAll(ctx context.Context, round []withdrawal) (failed []wit
 }
 
 func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.UserID][]*device, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	of := map[wire.UserID][]*device{}
 	for i := range round {
@@ -134,7 +136,7 @@ func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.User
 		return nil, err
 	}
 	if slices.ContainsFunc(round, func(w withdrawal) bool { return w.tries > 0 }) {
-		all, err = a.stillReached(ctx, all)
+		all, err = a.stillReachable(ctx, all)
 	} else {
 		all, _, err = a.signedIn(ctx, all, a.host.Millis())
 	}
@@ -144,8 +146,8 @@ func (a *App) devicesFor(ctx context.Context, round []withdrawal) (map[wire.User
 	return of, err
 }
 
-// stillReached returns those of the devices that their users still own, and are signed in on.
-func (a *App) stillReached(ctx context.Context, all []*device) ([]*device, error) {
+// stillReachable returns the devices that still belong to their users and are signed in.
+func (a *App) stillReachable(ctx context.Context, all []*device) ([]*device, error) {
 	all, err := a.devices.stillOwned(ctx, all)
 	if err != nil {
 		return nil, err
@@ -154,23 +156,23 @@ func (a *App) stillReached(ctx context.Context, all []*device) ([]*device, error
 	return all, err
 }
 
-// withdraw sends one withdrawal. It returns false if that is worth a retry.
+// withdraw sends one withdrawal. It returns false if it should be retried.
 func (a *App) withdraw(ctx context.Context, w *withdrawal, d *device) bool {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	last, badge := &w.notices[len(w.notices)-1], ""
-	n := &service.Notice{ID: last.id, Group: last.group, Silent: true, Urgent: w.urgent, Until: time.UnixMilli(a.host.Millis()).Add(longest)}
+	n := &service.Notice{ID: last.id, Group: last.group, Silent: true, Urgent: w.urgent, Until: time.UnixMilli(a.host.Millis()).Add(notificationTTL)}
 	for i := range w.notices {
 		n.Withdraws, badge = append(n.Withdraws, w.notices[i].id), cmp.Or(w.notices[i].badge, badge)
 	}
-	if d = last.route.steer(a.settings.Load().route(d)); !service.Withdraws(d.kind) {
+	if d = last.route.apply(a.settings.Load().route(d)); !service.Withdraws(d.kind) {
 		return true
 	}
-	c := &parcel{profile: a.vault.take(d, last.route.team), notice: n, devices: []*device{d}}
+	c := &request{profile: a.credentials.acquire(d, last.route.team), notice: n, devices: []*device{d}}
 	if c.profile == nil {
 		return true
 	}
-	defer a.vault.give(c.profile)
+	defer a.credentials.release(c.profile)
 	if badge != "" {
 		c.count = a.totalOf(w.reader, badge)
 	}

@@ -10,25 +10,25 @@ import (
 )
 
 const (
-	// maxTracked is how many notifications of an app are remembered. Beyond it a conversation's are
-	// forgotten, and stay on their devices.
+	// maxTracked is how many notifications of an app are tracked. Beyond it, those of an arbitrary conversation are
+	// dropped from tracking, and stay on their devices.
 	maxTracked = 200_000
-	// maxShown is how many of them for one device and conversation, the last ones. Phones keep no
-	// more, and their ids fit into one payload.
+	// maxShown is how many of the latest notifications are tracked for one device and conversation. Phones keep no more
+	// than that, and their IDs fit into one payload.
 	maxShown = 100
 )
 
-// screens remembers which notifications devices show, until their messages are no longer unread.
-// It is in memory only: a write for each notification would cost more than one that stays.
-type screens struct {
+// shownTracker tracks the notifications that devices show, until their messages are no longer unread. It is kept only
+// in memory, because a write for each notification would cost more than an occasional stale notification.
+type shownTracker struct {
 	changed chan struct{} // signalled when there may be something to withdraw
 
-	mu      sync.Mutex
-	shown   map[wire.ConversationID]map[wire.UserID][]shown
-	count   int                          // of notifications in shown
-	suspect map[wire.ConversationID]bool // conversations to be compared with the state
-	due     map[reader][]shown           // to be withdrawn
-	queued  int                          // notifications in due
+	mu     sync.Mutex
+	shown  map[wire.ConversationID]map[wire.UserID][]shownNotification
+	count  int                            // of notifications in shown
+	dirty  map[wire.ConversationID]bool   // conversations to be compared with the state
+	due    map[reader][]shownNotification // to be withdrawn
+	queued int                            // notifications in due
 }
 
 type reader struct {
@@ -36,28 +36,28 @@ type reader struct {
 	user         wire.UserID
 }
 
-// shown is a notification on one device. It holds nothing of the message's text.
-type shown struct {
+// shownNotification is a notification on one device. It holds none of the message's text.
+type shownNotification struct {
 	seq     wire.Seq
-	id, row string // of the notification, and of the device
+	id, row string // the notification's ID, and the ID of the device's row
 	group   string
-	badge   string // the name of the total that the badge shows; empty: none
+	badge   string // which unread total the badge shows; empty for none
 	route   route
 
 	inThread bool // the conversation's read cursor does not cover it
 	streamed bool // the cursor may have passed it before it was complete
 }
 
-func newScreens() *screens {
-	return &screens{
-		changed: make(chan struct{}, 1), shown: map[wire.ConversationID]map[wire.UserID][]shown{},
-		suspect: map[wire.ConversationID]bool{}, due: map[reader][]shown{},
+func newShownTracker() *shownTracker {
+	return &shownTracker{
+		changed: make(chan struct{}, 1), shown: map[wire.ConversationID]map[wire.UserID][]shownNotification{},
+		dirty: map[wire.ConversationID]bool{}, due: map[reader][]shownNotification{},
 	}
 }
 
-// show notes that a device was sent the notification of a message.
-func (s *screens) show(e *errand, d *device) {
-	one := shown{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.total(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
+// add records that a device was sent the notification of a message.
+func (s *shownTracker) add(e *job, d *device) {
+	one := shownNotification{seq: e.seq, id: e.id, row: d.row.ID, group: e.group, badge: e.content.total(d.kind), route: e.content.route, inThread: e.inThread, streamed: e.streamed}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id, users := range s.shown {
@@ -70,11 +70,11 @@ func (s *screens) show(e *errand, d *device) {
 		delete(s.shown, id)
 	}
 	if s.shown[e.at.conversation] == nil {
-		s.shown[e.at.conversation] = map[wire.UserID][]shown{}
+		s.shown[e.at.conversation] = map[wire.UserID][]shownNotification{}
 	}
 	users := s.shown[e.at.conversation]
 	had, kept := len(users[d.user]), 0
-	all := slices.DeleteFunc(users[d.user], func(n shown) bool { return n.row == one.row && n.id == one.id })
+	all := slices.DeleteFunc(users[d.user], func(n shownNotification) bool { return n.row == one.row && n.id == one.id })
 	all = append(all, one)
 	for i, n := range slices.Backward(all) {
 		if n.row == one.row {
@@ -86,36 +86,36 @@ func (s *screens) show(e *errand, d *device) {
 	users[d.user], s.count = all, s.count+len(all)-had
 }
 
-// doubt has a conversation's notifications compared with the state.
-func (s *screens) doubt(id wire.ConversationID) {
+// markDirty schedules a conversation's notifications to be compared with the state.
+func (s *shownTracker) markDirty(id wire.ConversationID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.shown[id] != nil {
-		s.suspect[id] = true
+		s.dirty[id] = true
 		tasks.Signal(s.changed)
 	}
 }
 
-// doubtAll has all notifications compared with the state.
-func (s *screens) doubtAll() {
+// markAllDirty schedules all notifications to be compared with the state.
+func (s *shownTracker) markAllDirty() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id := range s.shown {
-		s.suspect[id] = true
+		s.dirty[id] = true
 	}
 	tasks.Signal(s.changed)
 }
 
-// takeSuspects returns the conversations that were doubted since the last call.
-func (s *screens) takeSuspects() []wire.ConversationID {
+// takeDirty returns the conversations that were marked dirty since the last call.
+func (s *shownTracker) takeDirty() []wire.ConversationID {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	defer clear(s.suspect)
-	return slices.Collect(maps.Keys(s.suspect))
+	defer clear(s.dirty)
+	return slices.Collect(maps.Keys(s.dirty))
 }
 
-// messages returns which messages of a conversation each user is shown.
-func (s *screens) messages(id wire.ConversationID) map[wire.UserID][]wire.Seq {
+// messages returns, for each user, the conversation's messages whose notifications are shown.
+func (s *shownTracker) messages(id wire.ConversationID) map[wire.UserID][]wire.Seq {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	of := map[wire.UserID][]wire.Seq{}
@@ -127,14 +127,14 @@ func (s *screens) messages(id wire.ConversationID) map[wire.UserID][]wire.Seq {
 	return of
 }
 
-// expire queues a reader's notifications of some messages for withdrawal.
-func (s *screens) expire(r reader, over func(shown) bool) {
+// expire queues for withdrawal those of a reader's notifications for which obsolete returns true.
+func (s *shownTracker) expire(r reader, obsolete func(shownNotification) bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	users := s.shown[r.conversation]
-	var gone []shown
-	left := slices.DeleteFunc(users[r.user], func(n shown) bool {
-		if !over(n) {
+	var gone []shownNotification
+	left := slices.DeleteFunc(users[r.user], func(n shownNotification) bool {
+		if !obsolete(n) {
 			return false
 		}
 		gone = append(gone, n)
@@ -149,17 +149,17 @@ func (s *screens) expire(r reader, over func(shown) bool) {
 	if len(users) == 0 {
 		delete(s.shown, r.conversation)
 	}
-	if s.queued < maxTracked { // else they stay
+	if s.queued < maxTracked { // otherwise they stay on the device
 		s.due[r], s.queued = append(s.due[r], gone...), s.queued+len(gone)
 		tasks.Signal(s.changed)
 	}
 }
 
-// takeDue returns what was queued for withdrawal since the last call.
-func (s *screens) takeDue() map[reader][]shown {
+// takeDue returns the notifications that were queued for withdrawal since the last call.
+func (s *shownTracker) takeDue() map[reader][]shownNotification {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	due := s.due
-	s.due, s.queued = map[reader][]shown{}, 0
+	s.due, s.queued = map[reader][]shownNotification{}, 0
 	return due
 }

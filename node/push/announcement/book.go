@@ -16,7 +16,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Class has the records. No client reads it.
+// Class is the storage class of announcement records. Clients cannot read it.
 const Class = "_Announcement"
 
 const (
@@ -27,33 +27,33 @@ const (
 	columnOpen     = "open"
 	columnRequest  = "request"
 
-	// MaxOpen is about how many announcements of an app may wait, scheduled ones too. Beyond it Add fails
-	// with ErrFull.
+	// MaxOpen is the approximate limit on an app's unfinished announcements, including scheduled ones. Beyond it Add
+	// fails with ErrFull.
 	MaxOpen = 5000
-	// keptMillis is how long a record stays after it is done.
-	keptMillis = 7 * 24 * 60 * 60 * 1000
-	// requestMillis is how long a request that is repeated makes no second announcement.
-	requestMillis = 5 * 60 * 1000
-	// page is how many records are gone through at a time.
-	page = 200
+	// retentionMillis is how long a record is kept after its announcement has finished.
+	retentionMillis = 7 * 24 * 60 * 60 * 1000
+	// dedupMillis is how long a repeated request is deduplicated.
+	dedupMillis = 5 * 60 * 1000
+	// pageSize is how many records are scanned at a time.
+	pageSize = 200
 )
 
-// ErrFull is why no announcement is added for now.
+// ErrFull is returned by [Book.Add] while MaxOpen announcements are unfinished.
 var ErrFull = fmt.Errorf("%d pushes are scheduled or under way: wait, or cancel some", MaxOpen)
 
-// Book has the announcements of an app.
+// Book stores the announcements of an app.
 type Book struct {
 	App    wire.AppID
 	Store  data.Store
 	Millis func() int64 // the wall clock
 }
 
-// Place is where the record of one is.
+// Place returns the location of an announcement's record.
 func Place(app wire.AppID, id string) data.Place { return data.Place{App: app, Class: Class, ID: id} }
 
-func node() data.Asker { return data.Asker{Node: true} }
+func asNode() data.Asker { return data.Asker{Node: true} }
 
-// encoded is for values of this package, whose raw parts were JSON when they came.
+// encoded marshals a value of this package. That cannot fail, because its raw fields were validated as JSON on input.
 func encoded(value any) json.RawMessage {
 	text, _ := json.Marshal(value)
 	return text
@@ -63,14 +63,15 @@ func set(column string, value any) data.Change {
 	return data.Change{Path: column, Op: jsonop.Set, Value: encoded(value)}
 }
 
-// Add adds one. A request with an id may be repeated, and returns the first one's record.
+// Add stores a new announcement. The argument request is an optional idempotency key: a repeated request returns the
+// first one's record.
 func (b Book) Add(ctx context.Context, o Order, request string) (*Record, error) {
 	if request != "" {
-		if first, err := b.repeated(ctx, request); first != nil || err != nil {
+		if first, err := b.findDuplicate(ctx, request); first != nil || err != nil {
 			return first, err
 		}
 	}
-	open, err := b.Store.Find(ctx, &data.Search{App: b.App, Class: Class, By: node(), Where: encoded(map[string]any{columnOpen: true}), Count: true})
+	open, err := b.Store.Find(ctx, &data.Search{App: b.App, Class: Class, By: asNode(), Where: encoded(map[string]any{columnOpen: true}), Count: true})
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +80,7 @@ func (b Book) Add(ctx context.Context, o Order, request string) (*Record, error)
 	}
 	id := newID()
 	o.Name = cmp.Or(o.Name, id)
-	s := &data.Save{Place: Place(b.App, id), By: node(), Mode: data.Create, Changes: []data.Change{
+	s := &data.Save{Place: Place(b.App, id), By: asNode(), Mode: data.Create, Changes: []data.Change{
 		set(columnOrder, o), set(columnProgress, Progress{}), set(columnName, o.Name), set(columnAt, o.At), set(columnOpen, true),
 	}}
 	if request != "" {
@@ -87,7 +88,7 @@ func (b Book) Add(ctx context.Context, o Order, request string) (*Record, error)
 	}
 	saved, err := b.Store.Save(ctx, s)
 	if errors.Is(err, data.ErrTaken) {
-		if first, err := b.repeated(ctx, request); first != nil || err != nil {
+		if first, err := b.findDuplicate(ctx, request); first != nil || err != nil {
 			return first, err
 		}
 		err = wire.Errorf(wire.CodeUnavailable, "", "a request with this id is in progress, try again")
@@ -98,22 +99,24 @@ func (b Book) Add(ctx context.Context, o Order, request string) (*Record, error)
 	return recordOf(saved)
 }
 
-// newID makes one of 16 digits, below 2^53. Whoever knows it may read the record.
+// newID returns a random 16-digit number below 2^53. It must be unguessable, because anyone who has the ID may read the
+// record.
 func newID() string {
 	var random [8]byte
 	_, _ = rand.Read(random[:]) // never fails
 	return strconv.FormatUint(1e15+binary.BigEndian.Uint64(random[:])%8e15, 10)
 }
 
-// repeated returns what a request has made lately; nil: nothing, and its id is free.
-func (b Book) repeated(ctx context.Context, request string) (*Record, error) {
-	o, err := b.Store.Holder(ctx, Place(b.App, ""), columnRequest, request, node())
-	if err == nil && b.Millis()-o.Created < requestMillis {
+// findDuplicate returns the record that was recently created with this idempotency key, or nil if the key is free. It
+// frees a key that has expired.
+func (b Book) findDuplicate(ctx context.Context, request string) (*Record, error) {
+	o, err := b.Store.Holder(ctx, Place(b.App, ""), columnRequest, request, asNode())
+	if err == nil && b.Millis()-o.Created < dedupMillis {
 		return recordOf(o)
 	}
 	if err == nil {
 		_, err = b.Store.Save(ctx, &data.Save{
-			Place: Place(b.App, o.ID), By: node(), Changes: []data.Change{{Path: columnRequest, Op: jsonop.Delete}}, Unique: []string{columnRequest},
+			Place: Place(b.App, o.ID), By: asNode(), Changes: []data.Change{{Path: columnRequest, Op: jsonop.Delete}}, Unique: []string{columnRequest},
 		})
 	}
 	if errors.Is(err, data.ErrNotFound) {
@@ -132,30 +135,30 @@ func recordOf(o *data.Object) (*Record, error) {
 
 // Get returns a record.
 func (b Book) Get(ctx context.Context, id string) (*Record, error) {
-	o, err := b.Store.Get(ctx, Place(b.App, id), node())
+	o, err := b.Store.Get(ctx, Place(b.App, id), asNode())
 	if err != nil {
 		return nil, err
 	}
 	return recordOf(o)
 }
 
-// Note saves the progress of a record, unless that has changed since it was read.
+// Note saves the progress of a record. It fails if the record has changed since it was read.
 func (b Book) Note(ctx context.Context, r *Record) error {
 	_, err := b.Store.Save(ctx, &data.Save{
-		Place: Place(b.App, r.ID), By: node(), If: r.version, Changes: []data.Change{set(columnProgress, r.Progress), set(columnOpen, r.Due() != 0)},
+		Place: Place(b.App, r.ID), By: asNode(), If: r.version, Changes: []data.Change{set(columnProgress, r.Progress), set(columnOpen, r.Due() != 0)},
 	})
 	return err
 }
 
-// Remove removes a record, and so cancels what is left of its announcement.
+// Remove deletes a record, which cancels the rest of its announcement.
 func (b Book) Remove(ctx context.Context, id string) error {
-	return b.Store.Delete(ctx, Place(b.App, id), node(), nil)
+	return b.Store.Delete(ctx, Place(b.App, id), asNode(), nil)
 }
 
-// Wanted says which records somebody wants to see.
+// Wanted is the filter for [Book.List].
 type Wanted struct {
 	Name        string // empty: any
-	Scheduled   bool   // only those whose time has not come
+	Scheduled   bool   // only those scheduled for the future
 	Skip, Limit int
 }
 
@@ -168,7 +171,7 @@ func (b Book) List(ctx context.Context, w Wanted) ([]*Record, error) {
 	if w.Scheduled {
 		query[columnOpen], query[columnAt] = true, map[string]any{"$gt": b.Millis()}
 	}
-	found, err := b.Store.Find(ctx, &data.Search{App: b.App, Class: Class, By: node(), Where: encoded(query), Order: "-createdAt", Skip: w.Skip, Limit: w.Limit})
+	found, err := b.Store.Find(ctx, &data.Search{App: b.App, Class: Class, By: asNode(), Where: encoded(query), Order: "-createdAt", Skip: w.Skip, Limit: w.Limit})
 	if err != nil {
 		return nil, err
 	}
@@ -181,7 +184,7 @@ func (b Book) List(ctx context.Context, w Wanted) ([]*Record, error) {
 	return all, nil
 }
 
-// EachOpen hands over the ids of those that are not done.
+// EachOpen calls f with the ID of each unfinished announcement.
 func (b Book) EachOpen(ctx context.Context, f func(id string)) error {
 	return b.each(ctx, map[string]any{columnOpen: true}, func(id string) error {
 		f(id)
@@ -189,14 +192,14 @@ func (b Book) EachOpen(ctx context.Context, f func(id string)) error {
 	})
 }
 
-// Tidy removes the records that have been done for seven days.
+// Tidy removes the records of announcements that finished more than seven days ago.
 func (b Book) Tidy(ctx context.Context) error {
-	old := map[string]any{columnOpen: false, "updatedAt": map[string]any{"$lt": leandoc.Date(b.Millis() - keptMillis)}}
+	old := map[string]any{columnOpen: false, "updatedAt": map[string]any{"$lt": leandoc.Date(b.Millis() - retentionMillis)}}
 	return b.each(ctx, old, func(id string) error { return b.Remove(ctx, id) })
 }
 
 func (b Book) each(ctx context.Context, query map[string]any, f func(id string) error) error {
-	s := &data.Search{App: b.App, Class: Class, By: node(), Where: encoded(query), Order: leandoc.ColumnID, Limit: page, Only: []string{columnOpen}}
+	s := &data.Search{App: b.App, Class: Class, By: asNode(), Where: encoded(query), Order: leandoc.ColumnID, Limit: pageSize, Only: []string{columnOpen}}
 	for {
 		found, err := b.Store.Find(ctx, s)
 		if err != nil {
@@ -208,7 +211,7 @@ func (b Book) each(ctx context.Context, query map[string]any, f func(id string) 
 				return err
 			}
 		}
-		if len(found.Objects) < page {
+		if len(found.Objects) < pageSize {
 			return nil
 		}
 	}

@@ -1,11 +1,11 @@
-// Package announcement keeps the pushes that an app sends without a message: what is to be shown, on which
-// devices and when, and how far that has come.
+// Package announcement stores the pushes that an app sends outside a conversation. A record holds the content, the
+// target devices, the schedule and the progress.
 //
-// Each is one object, so it is on a majority of disks when it is acknowledged. A door adds it to the app's
-// [Book]; package push sends it, beside the leader of the object's shard.
+// Each announcement is one stored object, so it is on a majority of disks when it is acknowledged. A protocol frontend
+// adds it to the app's [Book]. Package push sends it from the leader of the object's shard.
 //
 // What always holds:
 //
-//   - Progress is noted only over the version that was read: two leaders never count a device twice.
-//   - An announcement whose record is removed goes to no further page of devices.
+//   - Progress is saved only if the record's version is unchanged, so two leaders never count a device twice.
+//   - Once its record is removed, an announcement is sent to no further page of devices.
 package announcement

@@ -8,20 +8,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ErasedWith reports whether a record goes when a user is erased: it is addressed to their channel,
-// and no other channel still waits for it.
+// ErasedWith reports whether a record must be deleted when a user is erased. That is the case if it is addressed to the
+// user's channel, and no other channel is still waiting for it.
 func ErasedWith(record *document.Document, user wire.UserID) bool {
 	channels := channelsIn(OrderOf(record).Where)
 	return slices.Contains(channels, user) && (len(channels) == 1 || string(record.Column(columnOpen)) != "true")
 }
 
-// OrderOf returns the order in a record, as far as it is valid.
+// OrderOf returns the order in a record. Fields that cannot be decoded are left zero.
 func OrderOf(record *document.Document) (order Order) {
 	_ = json.Unmarshal(record.Column(columnOrder), &order)
 	return order
 }
 
-// channelsIn returns the channels that a query about devices asks for.
+// channelsIn returns the channels that a device query selects.
 func channelsIn(where json.RawMessage) (channels []wire.UserID) {
 	var query struct {
 		Channels json.RawMessage   `json:"channels"`

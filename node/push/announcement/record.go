@@ -10,31 +10,31 @@ import (
 // MaxDevices is how many devices an announcement can name by their tokens.
 const MaxDevices = 500
 
-// mostErrors is how many different reasons a record keeps.
-const mostErrors = 10
+// maxErrors is how many distinct errors a record keeps.
+const maxErrors = 10
 
-// Order is what an app wants to be announced. It is stored as JSON: fields are only ever added.
+// Order is an app's request for an announcement. It is stored as JSON, so fields may only be added.
 type Order struct {
-	Name string          `json:"name"` // by which the app asks for it; several may share one
+	Name string          `json:"name"` // for looking it up; need not be unique
 	Data json.RawMessage `json:"data"` // push data
 
 	// Message names a message to all users, whose notification is sent instead of Data. It needs format level 22.
 	Message wire.MessageID `json:"message,omitempty"`
 
-	Where json.RawMessage `json:"where,omitempty"` // a query about the rows of devices; none: all
-	To    Named           `json:"to,omitzero"`     // in its place
+	Where json.RawMessage `json:"where,omitempty"` // a query on the devices' rows; empty matches all
+	To    Named           `json:"to,omitzero"`     // explicit push tokens, instead of Where
 
-	At    int64 `json:"at,omitempty"`   // not before, in milliseconds since 1970
-	Until int64 `json:"until"`          // and not from then on
-	Rate  int   `json:"rate,omitempty"` // devices a second; 0: as fast as services take it
+	At    int64 `json:"at,omitempty"`   // start time, in milliseconds since 1970
+	Until int64 `json:"until"`          // expiry time, in the same unit
+	Rate  int   `json:"rate,omitempty"` // devices per second; 0 is unlimited
 
-	Sandbox bool   `json:"sandbox,omitempty"` // of Apple
+	Sandbox bool   `json:"sandbox,omitempty"` // use the APNs sandbox
 	Topic   string `json:"topic,omitempty"`
 	Team    string `json:"team,omitempty"`
-	Channel string `json:"channel,omitempty"` // of notifications on Android
+	Channel string `json:"channel,omitempty"` // Android notification channel
 }
 
-// Named are devices of one kind that need no rows.
+// Named lists devices of one kind by their push tokens. They need not be registered.
 type Named struct {
 	Type    string   `json:"type"`
 	Vendor  string   `json:"vendor,omitempty"`
@@ -42,36 +42,37 @@ type Named struct {
 	Tokens  []string `json:"tokens"`
 }
 
-// Progress is how far an announcement has come. It is stored as an Order is.
+// Progress is the delivery state of an announcement. It is stored as JSON, so fields may only be added.
 type Progress struct {
 	Begun bool            `json:"begun,omitempty"`
-	Lanes map[string]Lane `json:"lanes,omitempty"` // by the services that are not done with it
+	Lanes map[string]Lane `json:"lanes,omitempty"` // one for each service that has not finished
 
-	Devices int      `json:"devices,omitempty"` // that a service was asked for
+	Devices int      `json:"devices,omitempty"` // devices that have an outcome
 	Sent    int      `json:"sent,omitempty"`
 	Dead    int      `json:"dead,omitempty"`
 	Errors  []string `json:"errors,omitempty"`
 }
 
-// Lane is the place of one service among the devices: one that is down holds up no other.
+// Lane is one service's cursor in the list of devices. Each service has its own, so that one that is down delays no
+// other.
 type Lane struct {
-	After string `json:"after,omitempty"` // the id of a device's row
-	Due   int64  `json:"due,omitempty"`   // of the next page, in milliseconds since 1970
-	Tries int    `json:"tries,omitempty"` // of that page
-	Why   string `json:"why,omitempty"`   // it waits
+	After string `json:"after,omitempty"` // row ID after which the next page starts
+	Due   int64  `json:"due,omitempty"`   // when the next page is due, in milliseconds since 1970
+	Tries int    `json:"tries,omitempty"` // failed attempts for that page
+	Why   string `json:"why,omitempty"`   // the last attempt's error
 }
 
-// Record is an announcement, and what has become of it.
+// Record is an announcement with its progress.
 type Record struct {
 	Order
 	Progress
 
-	ID               string // a number that JavaScript keeps whole
+	ID               string // a number that JavaScript can represent exactly
 	Created, Updated int64
 	version          uint64
 }
 
-// Due says when there is something to do, in milliseconds since 1970; 0: it is done.
+// Due returns when the next step is due, in milliseconds since 1970, or 0 if the announcement has finished.
 func (r *Record) Due() int64 {
 	switch {
 	case !r.Begun:
@@ -86,7 +87,7 @@ func (r *Record) Due() int64 {
 	return due
 }
 
-// Begin gives each service a lane, unless it has begun.
+// Begin creates a lane for each service. It does nothing if the announcement has already begun.
 func (p *Progress) Begin(services []string) {
 	if p.Begun {
 		return
@@ -97,7 +98,7 @@ func (p *Progress) Begin(services []string) {
 	}
 }
 
-// Count counts a device.
+// Count records the outcome for one device.
 func (p *Progress) Count(sent, dead bool) {
 	p.Devices++
 	if sent {
@@ -108,20 +109,20 @@ func (p *Progress) Count(sent, dead bool) {
 	}
 }
 
-// Blame keeps why some devices were not sent it, if there is a reason.
+// Blame records why some devices did not get the announcement. It ignores an empty or duplicate reason.
 func (p *Progress) Blame(reason string) {
-	if reason != "" && len(p.Errors) < mostErrors && !slices.Contains(p.Errors, reason) {
+	if reason != "" && len(p.Errors) < maxErrors && !slices.Contains(p.Errors, reason) {
 		p.Errors = append(p.Errors, reason)
 	}
 }
 
-// End gives up.
+// End aborts the announcement, and records the reason.
 func (p *Progress) End(reason string) {
 	p.Blame(reason)
 	p.Errors, p.Lanes = p.Troubles(), nil
 }
 
-// Troubles says why devices were not sent it, or not yet.
+// Troubles returns the recorded errors and the current errors of the lanes, sorted and without duplicates.
 func (p *Progress) Troubles() []string {
 	all := slices.Clone(p.Errors)
 	for _, lane := range p.Lanes {
