@@ -15,7 +15,7 @@ import (
 func TestLoginIsRenewedOnce(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		fetched := 0
-		l := newLogin(func(context.Context) (string, time.Duration, *Answer) {
+		l := newTokenSource(func(context.Context) (string, time.Duration, *Answer) {
 			time.Sleep(time.Second) // of the bubble's clock
 			fetched++
 			return "token" + strconv.Itoa(fetched), time.Hour, nil
@@ -40,7 +40,7 @@ func TestLoginIsRenewedOnce(t *testing.T) {
 		if l.refused("token2") {
 			t.Error("a new token that was refused is worth another try")
 		}
-		time.Sleep(youngest) // of the bubble's clock
+		time.Sleep(minTokenAge) // of the bubble's clock
 		for range 100 {
 			if !l.refused("token2") {
 				t.Error("an old token that was refused is not worth another try")
@@ -55,7 +55,7 @@ func TestLoginIsRenewedOnce(t *testing.T) {
 func TestLoginFails(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		fetched := 0
-		l := newLogin(func(ctx context.Context) (string, time.Duration, *Answer) {
+		l := newTokenSource(func(ctx context.Context) (string, time.Duration, *Answer) {
 			fetched++
 			select {
 			case <-time.After(time.Second):
@@ -77,7 +77,7 @@ func TestLoginFails(t *testing.T) {
 		if fetched != 2 {
 			t.Errorf("the service was asked %d times, want 2", fetched)
 		}
-		time.Sleep(failedFor) // of the bubble's clock
+		time.Sleep(failureTTL) // of the bubble's clock
 		if l.get(t.Context()); fetched != 3 {
 			t.Errorf("the service was asked %d times, want 3", fetched)
 		}
@@ -88,8 +88,8 @@ func FuzzReadAccess(f *testing.F) {
 	f.Add(200, []byte(`{"access_token":"x","expires_in":"3600"}`))
 	f.Add(400, []byte(`{"error":"invalid_grant","error_description":"no"}`))
 	f.Fuzz(func(t *testing.T, status int, body []byte) {
-		token, life, failed := readAccess(&reply{status: status, body: body})
-		if (token == "") != (failed != nil) || failed == nil && (life <= 0 || life > longestWait) || failed != nil && failed.Outcome != Wait && failed.Outcome != Credentials {
+		token, life, failed := parseTokenResponse(&reply{status: status, body: body})
+		if (token == "") != (failed != nil) || failed == nil && (life <= 0 || life > maxRetryAfter) || failed != nil && failed.Outcome != Wait && failed.Outcome != Credentials {
 			t.Errorf("%d %q: %q, %v, %+v", status, body, token, life, failed)
 		}
 	})

@@ -20,27 +20,27 @@ import (
 )
 
 const (
-	apnsProduction  = "https://api.push.apple.com"
-	apnsSandbox     = "https://api.sandbox.push.apple.com"
-	apnsMaxBytes    = 4096
-	apnsMaxVoIP     = 5120
-	apnsMaxCollapse = 64                  // bytes of an id for what replaces each other
-	apnsLongest     = 30 * 24 * time.Hour // that Apple keeps a notification
-	apnsLongestVoIP = 5 * time.Second     // a late VoIP push would ring for a call that is over
-	apnsLogin       = 55 * time.Minute    // renewed after 50; Apple takes new ones after 20, and none after 60
-	apnsTrouble     = 15 * time.Minute    // that Apple wants to be left alone when it is in trouble
+	apnsProduction   = "https://api.push.apple.com"
+	apnsSandbox      = "https://api.sandbox.push.apple.com"
+	apnsMaxBytes     = 4096
+	apnsMaxVoIP      = 5120
+	apnsMaxCollapse  = 64                  // maximum bytes of a collapse ID
+	apnsMaxTTL       = 30 * 24 * time.Hour // the longest that Apple stores a notification
+	apnsMaxVoIPTTL   = 5 * time.Second     // a late VoIP push would ring for a call that is over
+	apnsTokenTTL     = 55 * time.Minute    // renewed after 50; Apple allows renewal after 20, and expires a token after 60
+	apnsErrorBackoff = 15 * time.Minute    // the backoff that Apple requires after a server error
 )
 
-// apnsCredentials are for Apple's devices.
+// apnsCredentials are the credentials for the Apple Push Notification service.
 type apnsCredentials struct {
-	// Key is the text of the file AuthKey_….p8 that Apple gives out, with its first and last line.
+	// Key is the content of Apple's AuthKey_….p8 file, including its first and last lines.
 	Key    string `json:"key"`
 	KeyID  string `json:"key_id"`
 	TeamID string `json:"team_id"`
-	// Topic is the bundle id of the app. The field "topic" of a token wins.
+	// Topic is the app's bundle ID. A token's "topic" field overrides it.
 	Topic string `json:"topic"`
-	// Sandbox is for builds that come from Xcode. The field "environment" of a token wins, with
-	// "production" or "development".
+	// Sandbox selects the environment for builds that come from Xcode. A token's "environment" field, either
+	// "production" or "development", overrides it.
 	Sandbox bool `json:"sandbox,omitempty"`
 }
 
@@ -48,12 +48,12 @@ type apns struct {
 	*apnsCredentials
 
 	options *Options
-	login   *login
-	links   map[bool]*link // by whether it is the sandbox: Apple ties a connection to one team and its keys
+	login   *tokenSource
+	clients map[bool]*http2Client // true is the sandbox; never shared, since Apple ties a connection to one team
 }
 
 func openAPNs(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[apnsCredentials](credentials)
+	c, err := parseCredentials[apnsCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
@@ -61,10 +61,10 @@ func openAPNs(credentials json.RawMessage, o *Options) (Service, error) {
 	if err != nil || key.Curve != elliptic.P256() {
 		return nil, errors.New("key must be the text of a .p8 file, from -----BEGIN PRIVATE KEY----- on")
 	}
-	a := &apns{apnsCredentials: c, options: o, links: map[bool]*link{}}
-	a.login = newLogin(func(context.Context) (string, time.Duration, *Answer) { return a.sign(key) })
+	a := &apns{apnsCredentials: c, options: o, clients: map[bool]*http2Client{}}
+	a.login = newTokenSource(func(context.Context) (string, time.Duration, *Answer) { return a.sign(key) })
 	for sandbox, base := range map[bool]string{false: o.base("apns", apnsProduction), true: o.base("apns.sandbox", apnsSandbox)} {
-		if a.links[sandbox], err = newLink(o, base); err != nil {
+		if a.clients[sandbox], err = newHTTP2Client(o, base); err != nil {
 			return nil, err
 		}
 	}
@@ -74,13 +74,13 @@ func openAPNs(credentials json.RawMessage, o *Options) (Service, error) {
 func (*apns) Most() int { return 1 }
 
 func (a *apns) Close() {
-	for _, l := range a.links {
+	for _, l := range a.clients {
 		l.close()
 	}
 }
 
 func (a *apns) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
-	return each(tokens, func(to Token) Answer {
+	return sendEach(tokens, func(to Token) Answer {
 		if _, err := hex.DecodeString(to.Value); err != nil || to.Value == "" {
 			return Answer{Outcome: Dead, Detail: "Apple's tokens are hexadecimal"}
 		}
@@ -88,14 +88,14 @@ func (a *apns) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 		if refusal != nil {
 			return *refusal
 		}
-		l := a.links[a.isSandbox(to)]
+		l := a.clients[a.isSandbox(to)]
 		var answer Answer
 		failed := a.login.use(ctx, func(token string) bool {
 			header.Set("Authorization", "bearer "+token)
 			r, err := l.post(ctx, "/3/device/"+to.Value, header, body)
 			if err != nil {
 				answer = unanswered(err)
-				if pause, ok := errors.AsType[*pauseError](err); ok {
+				if pause, ok := errors.AsType[*backoffError](err); ok {
 					answer.After = pause.left
 				}
 				return true
@@ -124,26 +124,26 @@ func (a *apns) sign(key *ecdsa.PrivateKey) (string, time.Duration, *Answer) {
 	if err != nil {
 		return "", 0, &Answer{Outcome: Credentials, Detail: "the key cannot sign"}
 	}
-	return text, apnsLogin, nil
+	return text, apnsTokenTTL, nil
 }
 
-// request is what Apple gets, or why it gets nothing. An app's own words are those of the
-// payload, and the headers apns-push-type, apns-priority, apns-topic and apns-collapse-id.
+// request builds the headers and body for APNs, or returns why the notification cannot be sent. [Notice.Own] can
+// override the payload, and the headers apns-push-type, apns-priority, apns-topic and apns-collapse-id.
 func (a *apns) request(n *Notice, to Token) (http.Header, []byte, *Answer) {
-	words := map[string]string{"apns-push-type": "alert", "apns-priority": "10", "apns-topic": a.Topic, "apns-collapse-id": apnsCollapse(n.ID)}
+	headers := map[string]string{"apns-push-type": "alert", "apns-priority": "10", "apns-topic": a.Topic, "apns-collapse-id": apnsCollapse(n.ID)}
 	if n.Silent {
-		words["apns-push-type"], words["apns-priority"] = apnsSilent(n), "5"
+		headers["apns-push-type"], headers["apns-priority"] = apnsSilent(n), "5"
 	}
 	if topic := to.Fields["topic"]; topic != "" {
-		words["apns-topic"] = topic
+		headers["apns-topic"] = topic
 	}
-	longest := apnsLongest
+	maxTTL := apnsMaxTTL
 	if to.Fields[FieldVoIP] != "" {
-		words["apns-push-type"], words["apns-topic"], longest = "voip", words["apns-topic"]+".voip", apnsLongestVoIP
+		headers["apns-push-type"], headers["apns-topic"], maxTTL = "voip", headers["apns-topic"]+".voip", apnsMaxVoIPTTL
 	}
 	own := maps.Clone(n.Own)
 	header := http.Header{}
-	for name, value := range words {
+	for name, value := range headers {
 		if other, ok := own[name]; ok {
 			value = asText(other)
 			delete(own, name)
@@ -156,20 +156,20 @@ func (a *apns) request(n *Notice, to Token) (http.Header, []byte, *Answer) {
 		}
 	}
 	now := a.options.Wall()
-	header.Set("apns-expiration", strconv.FormatInt(now.Unix()+n.left(now, longest), 10))
+	header.Set("apns-expiration", strconv.FormatInt(now.Unix()+n.secondsLeft(now, maxTTL), 10))
 	if n.ID != "" && len(n.Withdraws) == 0 {
 		header.Set("apns-id", apnsID(n.ID, to.Value))
 	}
-	most := apnsMaxBytes
+	limit := apnsMaxBytes
 	if header.Get("apns-push-type") == "voip" {
-		most = apnsMaxVoIP
+		limit = apnsMaxVoIP
 	}
 	body, err := encode(apnsPayload(n, own))
 	if err != nil {
 		return nil, nil, &Answer{Outcome: Wrong, Detail: "the app's own words are no JSON"}
 	}
-	if len(body) > most {
-		return nil, nil, &Answer{Outcome: Size, Detail: fmt.Sprintf("%d bytes, and Apple takes %d", len(body), most)}
+	if len(body) > limit {
+		return nil, nil, &Answer{Outcome: Size, Detail: fmt.Sprintf("%d bytes, and Apple takes %d", len(body), limit)}
 	}
 	return header, body, nil
 }
@@ -179,8 +179,8 @@ func apnsPayload(n *Notice, own map[string]json.RawMessage) map[string]any {
 	for key, value := range n.Data {
 		payload[key] = value
 	}
-	n.withdrawIn(payload)
-	aps := apnsWords(n)
+	n.addWithdrawals(payload)
+	aps := apsFields(n)
 	if !n.Silent {
 		alert := map[string]any{}
 		setTexts(alert, map[string]string{"title": n.Title, "body": n.Text})
@@ -191,7 +191,8 @@ func apnsPayload(n *Notice, own map[string]json.RawMessage) map[string]any {
 	return payload
 }
 
-// apnsSilent is the type of a silent notice. One that sets the number at the icon back is an alert to Apple.
+// apnsSilent returns the push type of a silent notification. A withdrawal that updates the badge must have the type
+// "alert".
 func apnsSilent(n *Notice) string {
 	if len(n.Withdraws) > 0 && n.Badge != nil {
 		return "alert"
@@ -199,8 +200,8 @@ func apnsSilent(n *Notice) string {
 	return "background"
 }
 
-// apnsWords are what Apple's own part of the payload has beside title and text.
-func apnsWords(n *Notice) map[string]any {
+// apsFields returns the fields of the "aps" object, except for the alert.
+func apsFields(n *Notice) map[string]any {
 	if n.Silent && apnsSilent(n) == "alert" {
 		return map[string]any{"content-available": 1, "badge": *n.Badge}
 	}
@@ -215,7 +216,7 @@ func apnsWords(n *Notice) map[string]any {
 	return aps
 }
 
-// apnsCollapse makes an id that fits into the header: what has the same one shows once.
+// apnsCollapse returns a collapse ID that fits into the header. Notifications with the same one are shown only once.
 func apnsCollapse(id string) string {
 	if len(id) <= apnsMaxCollapse && printable(id) {
 		return id
@@ -228,10 +229,10 @@ func printable(text string) bool {
 	return strings.IndexFunc(text, func(r rune) bool { return r <= ' ' || r > '~' }) < 0
 }
 
-// apnsID makes a UUID that is the same whenever a notice is sent again to a device.
+// apnsID derives a UUID from a notification and a device, so that retries have the same one.
 func apnsID(notice, device string) string {
 	sum := sha256.Sum256([]byte(notice + "\x00" + device))
-	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80 // version 8: made of what one likes
+	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80 // UUID version 8: custom
 	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
@@ -243,7 +244,7 @@ func apnsAnswer(r *reply) Answer {
 		Reason string `json:"reason"`
 		Since  int64  `json:"timestamp"` // in milliseconds
 	}
-	_ = json.Unmarshal(r.body, &refusal) // the status counts then
+	_ = json.Unmarshal(r.body, &refusal) // on failure, the HTTP status decides
 	a := Answer{Outcome: r.outcome(), Code: detail(refusal.Reason), After: r.after}
 	switch refusal.Reason {
 	case "Unregistered", "ExpiredToken":
@@ -262,7 +263,7 @@ func apnsAnswer(r *reply) Answer {
 	case "IdleTimeout":
 		a.Outcome = Wait
 	case "InternalServerError", "ServiceUnavailable":
-		a.After = max(a.After, apnsTrouble)
+		a.After = max(a.After, apnsErrorBackoff)
 	}
 	return a
 }

@@ -12,12 +12,12 @@ import (
 	"github.com/quorate/quorate/wire/jsontext"
 )
 
-// fieldName is what a field can be called. What looks otherwise may be a secret at the wrong place.
+// fieldName matches plausible field names. Errors never quote other names, which may be misplaced secrets.
 var fieldName = regexp.MustCompile(`^[a-z]{1,16}(_[a-z]{1,16}){0,3}$`)
 
-// read decodes credentials into a struct whose fields all have a name for JSON, and are
-// obligatory but for those with omitempty. An error names fields, and never a value.
-func read[T any](credentials json.RawMessage) (*T, error) {
+// parseCredentials decodes credentials into a struct whose fields all have JSON tags. Fields without omitempty are
+// required. Errors name fields, but never include a value.
+func parseCredentials[T any](credentials json.RawMessage) (*T, error) {
 	text, err := jsontext.Clean(credentials)
 	if err != nil {
 		return nil, errors.New("they are not UTF-8")
@@ -35,16 +35,16 @@ func read[T any](credentials json.RawMessage) (*T, error) {
 		value, ok := given[name]
 		delete(given, name)
 		if ok && json.Unmarshal(value, fields.Field(i).Addr().Interface()) != nil {
-			return nil, fmt.Errorf("%s must be %s", name, described(fields.Field(i).Type()))
+			return nil, fmt.Errorf("%s must be %s", name, describeType(fields.Field(i).Type()))
 		}
 		if fields.Field(i).IsZero() && options != "omitempty" {
 			return nil, fmt.Errorf("%s is missing", name)
 		}
 	}
-	return &c, unknown(given, known)
+	return &c, checkUnknownFields(given, known)
 }
 
-func described(t reflect.Type) string {
+func describeType(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.String:
 		return "a text"
@@ -59,7 +59,7 @@ func described(t reflect.Type) string {
 	}
 }
 
-func unknown(given map[string]json.RawMessage, known []string) error {
+func checkUnknownFields(given map[string]json.RawMessage, known []string) error {
 	if len(given) == 0 {
 		return nil
 	}

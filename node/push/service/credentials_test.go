@@ -31,7 +31,7 @@ func TestRead(t *testing.T) {
 		`{"app_id":"hid`:                                              "they must be a JSON object",
 		"{\"app_id\":\"\xff\"}":                                       "they are not UTF-8",
 	} {
-		c, err := read[credentials](json.RawMessage(given))
+		c, err := parseCredentials[credentials](json.RawMessage(given))
 		if err == nil && (want != "" || c.ID != "1" || c.Secret != "hidden") || err != nil && err.Error() != want {
 			t.Errorf("%s: %+v, %v; want %q", given, c, err, want)
 		}

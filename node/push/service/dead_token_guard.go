@@ -7,37 +7,39 @@ import (
 )
 
 const (
-	// round is how many answers are judged together.
-	round = 200
-	// mostDoubtful of them are believed: more than these are not by chance.
-	mostDoubtful = 6
-	// fewTokens are believed too, however often they are asked for in a round.
+	// roundSize is how many answers are evaluated together.
+	roundSize = 200
+	// maxDoubtful is how many doubtful answers in a round are still plausible. More suggest a wrong configuration.
+	maxDoubtful = 6
+	// fewTokens is how many distinct tokens can always be considered dead, however often they fail in a round.
 	fewTokens = 3
-	// early is how many doubtful answers are too many for credentials that reach nobody.
-	early = 10
+	// maxDoubtfulWithoutSuccess is the number of doubtful answers that ends a round early if nothing has been sent
+	// successfully.
+	maxDoubtfulWithoutSuccess = 10
 )
 
-// Guard keeps tokens that a wrong configuration makes look dead: the wrong topic, another
-// project, a new key. It sees all answers that one set of credentials gets, and believes the
-// doubtful ones only when most others are good. Who changes the credentials makes a new one.
-// Its methods may be called from any goroutine; the zero value is ready to use.
+// Guard protects push tokens that only look dead because of a wrong configuration, such as the wrong topic, another
+// project or a new key. It sees all answers for one set of credentials, and trusts the doubtful ones only if most
+// others are successes. New credentials need a new Guard.
+//
+// Its methods may be called from any goroutine. The zero value is ready to use.
 type Guard struct {
 	mu       sync.Mutex
-	sent     int // in this round, as all that follows
+	sent     int // sent, doubtful and suspects cover the current round
 	doubtful int
-	suspects map[string]time.Time // tokens with such an answer, and when it was asked for
-	code     string               // of the last such answer
-	blamed   *Answer              // of an earlier round, until one is good
+	suspects map[string]time.Time // tokens with a doubtful answer, and when the request was sent
+	code     string               // code of the last doubtful answer
+	blamed   *Answer              // set if the last completed round pointed to the credentials
 }
 
-// Gone is a token to forget, unless its device has registered again since then.
+// Gone is a dead token. It should be deleted, unless its device has registered again after Since.
 type Gone struct {
 	Token string
 	Since time.Time
 }
 
-// Add takes the answer to what was sent to a token at some time, and returns what is to be
-// forgotten now: the token, or none, or tokens of earlier answers.
+// Add records the answer for a token whose request was sent at the given time. It returns the tokens that are now
+// confirmed dead, which may include those of earlier answers.
 func (g *Guard) Add(token string, at time.Time, a Answer) []Gone {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -58,34 +60,34 @@ func (g *Guard) Add(token string, at time.Time, a Answer) []Gone {
 		g.doubtful++
 		g.suspects[token], g.code = at, a.Code
 	}
-	return g.judge()
+	return g.evaluate()
 }
 
-func (g *Guard) judge() []Gone {
+func (g *Guard) evaluate() []Gone {
 	switch all := g.sent + g.doubtful; {
-	case g.sent == 0 && g.doubtful >= early, all >= round && g.doubtful > mostDoubtful && len(g.suspects) > fewTokens:
-		g.begin(&Answer{
+	case g.sent == 0 && g.doubtful >= maxDoubtfulWithoutSuccess, all >= roundSize && g.doubtful > maxDoubtful && len(g.suspects) > fewTokens:
+		g.startRound(&Answer{
 			Outcome: Credentials, Code: g.code,
 			Detail: fmt.Sprintf("%d of %d push notifications were refused because of their push tokens: check that the credentials are right, and are those of the right app", g.doubtful, all),
 		})
 		return nil
-	case all >= round:
+	case all >= roundSize:
 		var gone []Gone
 		for token, at := range g.suspects {
 			gone = append(gone, Gone{token, at})
 		}
-		g.begin(nil)
+		g.startRound(nil)
 		return gone
 	default:
 		return nil
 	}
 }
 
-func (g *Guard) begin(blamed *Answer) {
+func (g *Guard) startRound(blamed *Answer) {
 	g.sent, g.doubtful, g.suspects, g.blamed = 0, 0, nil, blamed
 }
 
-// Blamed returns what an operator should know, if too many tokens look dead to be it.
+// Blamed returns an explanation for the operator if implausibly many tokens look dead.
 func (g *Guard) Blamed() (Answer, bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

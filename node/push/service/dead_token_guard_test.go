@@ -31,7 +31,7 @@ func TestGuard(t *testing.T) {
 			}
 			return strconv.Itoa(i), sent
 		}, 50, false},
-		{"one of two has left", round, func(i int) (string, Answer) {
+		{"one of two has left", roundSize, func(i int) (string, Answer) {
 			if i%2 == 1 {
 				return "b", doubtful
 			}
@@ -68,9 +68,9 @@ func TestGuardKnowsSince(t *testing.T) {
 		t.Errorf("%v", gone)
 	}
 	g.Add("b", at, Answer{Outcome: Dead, Doubtful: true})
-	for i := 1; i < round; i++ {
+	for i := 1; i < roundSize; i++ {
 		gone := g.Add("a", at.Add(time.Hour), Answer{Outcome: Sent})
-		if (len(gone) == 1) != (i == round-1) || len(gone) == 1 && gone[0] != (Gone{"b", at}) {
+		if (len(gone) == 1) != (i == roundSize-1) || len(gone) == 1 && gone[0] != (Gone{"b", at}) {
 			t.Errorf("after %d: %v", i, gone)
 		}
 	}

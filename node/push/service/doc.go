@@ -1,14 +1,14 @@
-// Package service sends notices to devices, through the services of those who make the
-// devices and their systems.
+// Package service sends push notifications to devices, through the push services of platform and phone vendors.
 //
-// [Open] makes a [Service] ready. Each kind has a file of its own, which turns a notice into the
-// words of its service, and an answer into one of seven outcomes; what they share is one way to
-// call (caller), to keep an access token (login), and to keep a single connection for who wants
-// that (link). A [Guard] decides which tokens to forget, because some services call a token dead
-// when in truth the configuration is wrong.
+// [Open] returns a [Service]. Each kind of service has its own file, which converts a notification to the service's
+// format, and maps its response to one of seven outcomes. They share an HTTP client (httpClient) and an access token
+// cache (tokenSource). APNs uses a single HTTP/2 connection instead (http2Client). A [Guard] decides which push tokens
+// to delete, because some services report a token as dead when the configuration is wrong.
 //
-// What always holds: a service gives one answer for each token, never an error beside it;
-// a secret is in no answer and in no log; and no address is dialled but those of the
-// options, whose defaults are the real ones, and those that browsers and webhooks name, which
-// must be public.
+// What always holds:
+//
+//   - A service returns one answer for each token, and never a separate error.
+//   - No answer or log line contains a secret.
+//   - Only two kinds of address are dialed: those in the options, which default to the real services, and those of
+//     browser endpoints and webhooks, which must be public.
 package service

@@ -19,14 +19,14 @@ import (
 const (
 	fcmGoogle   = "https://fcm.googleapis.com"
 	fcmAudience = "https://oauth2.googleapis.com/token"
-	fcmMaxBytes = 4096                // of a message; beyond it Google's answer looks like that for a dead token
-	fcmLongest  = 28 * 24 * time.Hour // that Google keeps a message
-	fcmPause    = time.Minute         // after too many messages, if Google does not say how long
+	fcmMaxBytes = 4096                // per message; Google's error for a larger one looks like that for a dead token
+	fcmMaxTTL   = 28 * 24 * time.Hour // the longest that Google stores a message
+	fcmBackoff  = time.Minute         // backoff after a 429 without Retry-After
 )
 
-// fcmCredentials are for Firebase Cloud Messaging: for Android with Google's services.
+// fcmCredentials are the credentials for Firebase Cloud Messaging, which serves Android devices with Google's services.
 type fcmCredentials struct {
-	// Account is the key file of a service account, as Google's console gives it out.
+	// Account is the key file of a service account, as downloaded from Google's console.
 	Account struct {
 		Project string `json:"project_id"`
 		Email   string `json:"client_email"`
@@ -38,14 +38,14 @@ type fcmCredentials struct {
 }
 
 type fcm struct {
-	*caller
-	login   *login
+	*httpClient
+	login   *tokenSource
 	to      string
 	channel string
 }
 
 func openFCM(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[fcmCredentials](credentials)
+	c, err := parseCredentials[fcmCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
@@ -56,9 +56,9 @@ func openFCM(credentials json.RawMessage, o *Options) (Service, error) {
 	if err != nil {
 		return nil, errors.New("private_key in service_account is no RSA key in PEM")
 	}
-	f := &fcm{caller: o.caller(), channel: c.Channel}
+	f := &fcm{httpClient: o.newHTTPClient(), channel: c.Channel}
 	f.to = o.base("fcm", fcmGoogle) + "/v1/projects/" + url.PathEscape(c.Account.Project) + "/messages:send"
-	f.login = newLogin(func(ctx context.Context) (string, time.Duration, *Answer) {
+	f.login = newTokenSource(func(ctx context.Context) (string, time.Duration, *Answer) {
 		return f.signIn(ctx, o.base("fcm.login", fcmAudience), c, key)
 	})
 	return f, nil
@@ -68,7 +68,7 @@ func (*fcm) Most() int { return 1 }
 func (f *fcm) Close()  { f.close() }
 
 func (f *fcm) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
-	return each(tokens, func(to Token) Answer {
+	return sendEach(tokens, func(to Token) Answer {
 		message, refusal := f.message(n, to)
 		if refusal != nil {
 			return *refusal
@@ -90,9 +90,9 @@ func (f *fcm) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	})
 }
 
-// signIn gets an access token for a JWT that the account's key has signed.
+// signIn exchanges a JWT, signed with the account's key, for an access token.
 func (f *fcm) signIn(ctx context.Context, at string, c *fcmCredentials, key *rsa.PrivateKey) (string, time.Duration, *Answer) {
-	now := f.wall().Add(-30 * time.Second) // Google takes nothing from the future
+	now := f.wall().Add(-30 * time.Second) // allow for clock skew: Google rejects an issue time in the future
 	t := jwt.NewWithClaims(jwt.SigningMethodRS256, jwt.MapClaims{
 		"iss": c.Account.Email, "scope": "https://www.googleapis.com/auth/firebase.messaging",
 		"aud": fcmAudience, "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
@@ -107,21 +107,21 @@ func (f *fcm) signIn(ctx context.Context, at string, c *fcmCredentials, key *rsa
 		failed := unanswered(err)
 		return "", 0, &failed
 	}
-	return readAccess(r)
+	return parseTokenResponse(r)
 }
 
-// message is what Google gets, or why it gets nothing.
+// message builds the FCM message, or returns why the notification cannot be sent.
 func (f *fcm) message(n *Notice, to Token) (map[string]any, *Answer) {
 	android := map[string]any{"priority": "HIGH"}
 	if !n.Until.IsZero() {
-		android["ttl"] = fmt.Sprintf("%ds", n.left(f.wall(), fcmLongest))
+		android["ttl"] = fmt.Sprintf("%ds", n.secondsLeft(f.wall(), fcmMaxTTL))
 	}
 	data := map[string]any{}
 	for key, value := range n.Data {
 		data[key] = value
 	}
-	if n.withdrawIn(data); len(n.Withdraws) > 0 && !n.Urgent {
-		android["priority"] = "NORMAL" // Google slows down apps whose urgent messages show nothing
+	if n.addWithdrawals(data); len(n.Withdraws) > 0 && !n.Urgent {
+		android["priority"] = "NORMAL" // Google throttles apps whose high-priority messages show nothing
 	}
 	message := map[string]any{"android": android, "data": data, "apns": fcmApple(n)}
 	if !n.Silent && !n.Call { // Android wakes an app in the background only for a message without a notification
@@ -135,7 +135,7 @@ func (f *fcm) message(n *Notice, to Token) (map[string]any, *Answer) {
 	}
 	overlay(message, n.Own)
 	for _, target := range []string{"token", "fid", "topic", "condition"} {
-		delete(message, target) // Google takes one, and an app's own words never choose who gets it
+		delete(message, target) // Google allows one target, and overrides must never choose the recipient
 	}
 	for key, value := range data {
 		if fcmReserved(key) {
@@ -152,15 +152,15 @@ func (f *fcm) message(n *Notice, to Token) (map[string]any, *Answer) {
 	return message, nil
 }
 
-// fcmApple is what Google passes on to Apple, for apps that have their tokens from Google there
-// too. Title and text are in the notification.
+// fcmApple returns the part that FCM forwards to APNs, for iOS apps that use FCM tokens. The title and text are in the
+// message's "notification" field.
 func fcmApple(n *Notice) map[string]any {
 	header := map[string]any{}
 	setTexts(header, map[string]string{"apns-collapse-id": apnsCollapse(n.ID)})
 	if n.Silent {
 		header["apns-push-type"], header["apns-priority"] = apnsSilent(n), "5"
 	}
-	aps := apnsWords(n)
+	aps := apsFields(n)
 	if n.Call {
 		aps["alert"] = map[string]any{"title": n.Title, "body": n.Text}
 		header["apns-expiration"] = strconv.FormatInt(n.Until.Unix(), 10)
@@ -168,13 +168,13 @@ func fcmApple(n *Notice) map[string]any {
 	return map[string]any{"headers": header, "payload": map[string]any{"aps": aps}}
 }
 
-// fcmReserved tells which keys make Google refuse a message, with an answer that looks like the
-// one for a dead token.
+// fcmReserved reports whether a data key makes Google reject the message. That error looks like the one for a dead
+// token.
 func fcmReserved(key string) bool {
 	return key == "from" || key == "message_type" || strings.HasPrefix(key, "google") || strings.HasPrefix(key, "gcm")
 }
 
-// fcmRefusal is the body of every answer but success.
+// fcmRefusal is the body of an error response.
 type fcmRefusal struct {
 	Error struct {
 		Message string `json:"message"`
@@ -193,9 +193,9 @@ func fcmAnswer(r *reply) Answer {
 		return Answer{Outcome: Sent}
 	}
 	var refusal fcmRefusal
-	_ = json.Unmarshal(r.body, &refusal) // a proxy on the way has other words; the status counts then
+	_ = json.Unmarshal(r.body, &refusal) // a proxy may send another format; the HTTP status then decides
 	a := Answer{Outcome: r.outcome(), Code: refusal.Error.Status, Detail: detail(refusal.Error.Message), After: r.after}
-	aboutToken := false // and about nothing else
+	aboutToken := false // the error concerns only the token
 	for _, d := range refusal.Error.Details {
 		if d.Code != "" {
 			a.Code, aboutToken = d.Code, true
@@ -215,9 +215,9 @@ func fcmAnswer(r *reply) Answer {
 		a.Outcome, a.Doubtful = Dead, true
 	}
 	if r.status == http.StatusTooManyRequests {
-		// The quota of a whole project has Google's general error, which names its consumer.
+		// An exceeded project quota returns Google's generic error, which names the consumer.
 		a.PerToken = a.Code == "QUOTA_EXCEEDED" && !strings.Contains(refusal.Error.Message, "for consumer")
-		a.After = cmp.Or(a.After, fcmPause)
+		a.After = cmp.Or(a.After, fcmBackoff)
 	}
 	return a
 }

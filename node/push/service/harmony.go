@@ -12,12 +12,12 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// harmonyLogin is whom the tokens of service accounts are for. Nobody is asked there.
-const harmonyLogin = "https://oauth-login.cloud.huawei.com/oauth2/v3/token"
+// harmonyAudience is the audience of a service account's JWT. No request is sent to this URL.
+const harmonyAudience = "https://oauth-login.cloud.huawei.com/oauth2/v3/token"
 
-// harmonyCredentials open Huawei's service for phones with HarmonyOS 5 and later.
+// harmonyCredentials are the credentials for Huawei's service for HarmonyOS 5 and later.
 type harmonyCredentials struct {
-	// Account is the key file of a service account, as Huawei's console gives it out.
+	// Account is the key file of a service account, as downloaded from Huawei's console.
 	Account struct {
 		Project    string `json:"project_id"`
 		KeyID      string `json:"key_id"`
@@ -25,23 +25,23 @@ type harmonyCredentials struct {
 		SubAccount string `json:"sub_account"`
 	} `json:"service_account"`
 
-	// Category is what Huawei let the app call its notices. Without this right, or with
-	// another category, they come without a sound, and two a day. Default: IM.
+	// Category is the notification category that Huawei has approved for the app. Without approval, or with another
+	// category, notifications have no sound and are limited to two a day. Default: IM.
 	Category string `json:"category,omitempty"`
-	// Client is the client id of the app, not that of its project. Without it no notice is taken back.
+	// Client is the client ID of the app, not of its project. Without it, notifications cannot be withdrawn.
 	Client string `json:"client_id,omitempty"`
 }
 
 type harmony struct {
 	*harmonyCredentials
-	*caller
+	*httpClient
 	key   *rsa.PrivateKey
-	login *login
+	login *tokenSource
 	base  string
 }
 
 func openHarmony(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[harmonyCredentials](credentials)
+	c, err := parseCredentials[harmonyCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
@@ -52,17 +52,17 @@ func openHarmony(credentials json.RawMessage, o *Options) (Service, error) {
 	if err != nil {
 		return nil, errors.New("private_key in service_account is no RSA key in PEM")
 	}
-	s := &harmony{harmonyCredentials: c, caller: o.caller(), key: key}
+	s := &harmony{harmonyCredentials: c, httpClient: o.newHTTPClient(), key: key}
 	s.base = o.base("harmony", "https://push-api.cloud.huawei.com")
-	s.login = newLogin(s.sign)
+	s.login = newTokenSource(s.sign)
 	return s, nil
 }
 
-// sign makes an access token for an hour, which the service checks by its own clock.
+// sign creates an access token that is valid for an hour. The service checks it against its own clock.
 func (s *harmony) sign(context.Context) (string, time.Duration, *Answer) {
 	now := s.wall()
 	t := jwt.NewWithClaims(jwt.SigningMethodPS256, jwt.MapClaims{
-		"iss": s.Account.SubAccount, "aud": harmonyLogin, "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
+		"iss": s.Account.SubAccount, "aud": harmonyAudience, "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
 	})
 	t.Header["kid"] = s.Account.KeyID
 	signed, err := t.SignedString(s.key)
@@ -72,7 +72,7 @@ func (s *harmony) sign(context.Context) (string, time.Duration, *Answer) {
 	return signed, time.Hour, nil
 }
 
-func (s *harmony) Most() int { return makerTokens }
+func (s *harmony) Most() int { return vendorMaxTokens }
 func (s *harmony) Close()    { s.close() }
 
 func (s *harmony) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
@@ -81,51 +81,51 @@ func (s *harmony) Send(ctx context.Context, n *Notice, tokens []Token) []Answer 
 	}
 	message, kind := s.message(n)
 	overlay(message, n.Own)
-	if no := tooLarge(message); no != nil {
-		return same(len(tokens), *no)
+	if refusal := checkSize(message); refusal != nil {
+		return repeatAnswer(len(tokens), *refusal)
 	}
 	message["target"] = map[string]any{"token": values(tokens)}
 	return s.call(ctx, "/v3/"+url.PathEscape(s.Account.Project)+"/messages:send", kind, message, tokens)
 }
 
-// withdraw takes notices back, each with a request of its own, and answers for the last one.
+// withdraw revokes notifications with one request each, and returns the answers to the last request.
 func (s *harmony) withdraw(ctx context.Context, ids []string, tokens []Token) (answers []Answer) {
 	if s.Client == "" {
 		return refuse(len(tokens), "the credentials have no client_id")
 	}
 	for _, id := range ids {
-		message := map[string]any{"notifyId": number(&Notice{ID: id}), "token": values(tokens)}
+		message := map[string]any{"notifyId": numericID(&Notice{ID: id}), "token": values(tokens)}
 		answers = s.call(ctx, "/v1/"+url.PathEscape(s.Client)+"/messages:revoke", "0", message, tokens)
 	}
 	return answers
 }
 
 func (s *harmony) call(ctx context.Context, path, kind string, message map[string]any, tokens []Token) []Answer {
-	return signedIn(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
+	return withAccessToken(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
 		header := bearer(token)
 		header.Set("push-type", kind)
 		r, err := s.postJSON(ctx, s.base+path, header, message)
 		if err != nil {
-			return same(len(tokens), unanswered(err)), false
+			return repeatAnswer(len(tokens), unanswered(err)), false
 		}
 		return huaweiAnswers(r, tokens, s.wall())
 	})
 }
 
-// message is the notice without its tokens, and the service's number for its kind. The app's
-// own words are for the whole.
+// message builds the message without its tokens, and returns it with the value of the push-type header. [Notice.Own] is
+// later applied to the whole message.
 func (s *harmony) message(n *Notice) (message map[string]any, kind string) {
-	options := map[string]any{"ttl": int(life(n, s.wall(), time.Second, 15*24*time.Hour) / time.Second)}
+	options := map[string]any{"ttl": int(clampTTL(n, s.wall(), time.Second, 15*24*time.Hour) / time.Second)}
 	if n.Silent {
 		return map[string]any{"payload": map[string]any{"extraData": dataText(n)}, "pushOptions": options}, "6"
 	}
-	title, body := shown(n)
+	title, body := titleAndText(n)
 	click := map[string]any{"actionType": 0}
 	if len(n.Data) > 0 {
 		click["data"] = n.Data
 	}
 	notification := map[string]any{
-		"category": cmp.Or(s.Category, "IM"), "notifyId": number(n), "clickAction": click,
+		"category": cmp.Or(s.Category, "IM"), "notifyId": numericID(n), "clickAction": click,
 		"title": cut(title, huaweiTitle, characters), "body": cut(body, huaweiText, characters),
 	}
 	setTexts(notification, map[string]string{"sound": n.SoundFile})

@@ -10,83 +10,83 @@ import (
 	"time"
 )
 
-// honorCredentials open Honor's service.
+// honorCredentials are the credentials for Honor's push service.
 type honorCredentials struct {
 	AppID        string `json:"app_id"`
 	ClientID     string `json:"client_id"`
 	ClientSecret string `json:"client_secret"`
 
-	// Marketing says that notices are not of people and services. They come without a sound
-	// then, and two a day, as they do if Honor did not let the app classify them.
+	// Marketing classifies notifications as marketing, rather than as service and communication messages. They then
+	// have no sound and are limited to two a day. The same applies if Honor has not approved the app to classify its
+	// own notifications.
 	Marketing bool `json:"marketing,omitempty"`
-	// BadgeClass is the activity that the launcher starts, such as com.example.MainActivity.
-	// Without it the app's icon has no number.
+	// BadgeClass is the app's launcher activity, such as com.example.MainActivity. Without it, the app's icon shows no
+	// badge.
 	BadgeClass string `json:"badge_class,omitempty"`
-	// ClickHost makes a click open what apps with LeanCloud's SDK listen for: there the host
-	// is cn.leancloud.push, if the app did not choose another one. Default: a click starts the app.
+	// ClickHost makes a tap open the intent that LeanCloud's SDK handles. That SDK uses the host cn.leancloud.push,
+	// unless the app has chosen another. By default a tap starts the app.
 	ClickHost string `json:"click_host,omitempty"`
 }
 
 type honor struct {
 	*honorCredentials
-	*caller
-	login  *login
+	*httpClient
+	login  *tokenSource
 	to     string
-	failed failures
+	failed failedTokens
 }
 
 func openHonor(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[honorCredentials](credentials)
+	c, err := parseCredentials[honorCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
-	s := &honor{honorCredentials: c, caller: o.caller()}
-	// Both hosts have older names, of the domain hihonor.com.
+	s := &honor{honorCredentials: c, httpClient: o.newHTTPClient()}
+	// Both hosts also have older names in the domain hihonor.com.
 	s.to = o.base("honor", "https://push-api.cloud.honor.com") + "/api/v1/" + url.PathEscape(c.AppID) + "/sendMessage"
-	s.login = newLogin(s.clientCredentials(o.base("honor.login", "https://iam.developer.honor.com")+"/auth/token", c.ClientID, c.ClientSecret))
+	s.login = newTokenSource(s.clientCredentials(o.base("honor.login", "https://iam.developer.honor.com")+"/auth/token", c.ClientID, c.ClientSecret))
 	return s, nil
 }
 
-func (s *honor) Most() int { return makerTokens }
+func (s *honor) Most() int { return vendorMaxTokens }
 func (s *honor) Close()    { s.close() }
 
 func (s *honor) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
-	message, no := s.message(n)
-	if no != nil {
-		return same(len(tokens), *no)
+	message, refusal := s.message(n)
+	if refusal != nil {
+		return repeatAnswer(len(tokens), *refusal)
 	}
 	message["token"] = values(tokens)
-	return signedIn(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
+	return withAccessToken(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
 		header := bearer(token)
 		header.Set("timestamp", strconv.FormatInt(s.wall.Millis(), 10))
 		r, err := s.postJSON(ctx, s.to, header, message)
 		if err != nil {
-			return same(len(tokens), unanswered(err)), false
+			return repeatAnswer(len(tokens), unanswered(err)), false
 		}
 		answers, refused := honorAnswers(r, tokens, s.wall())
-		s.failed.judge(tokens, answers)
+		s.failed.update(tokens, answers)
 		return answers, refused
 	})
 }
 
-// message is the notice without its tokens. The app's own words are for the part "android", but
-// for "message", which is for the whole.
+// message builds the message without its tokens. See applyOverrides for how [Notice.Own] is applied.
 func (s *honor) message(n *Notice) (map[string]any, *Answer) {
-	// A day is what the service keeps a notice if nobody says how long; more is not promised.
-	ttl := life(n, s.wall(), time.Second, 24*time.Hour)
+	// The service stores a notification for a day by default, and guarantees no more.
+	ttl := clampTTL(n, s.wall(), time.Second, 24*time.Hour)
 	android := map[string]any{"ttl": strconv.Itoa(int(ttl/time.Second)) + "s"}
 	message := map[string]any{"android": android}
 	if n.Silent {
 		message["data"] = dataText(n)
-		return own(n, message, android)
+		return applyOverrides(n, message, android)
 	}
 	if len(n.Data) > 0 && s.ClickHost == "" {
 		android["data"] = dataText(n)
 	}
-	title, body := shown(n)
+	title, body := titleAndText(n)
 	notification := map[string]any{
 		"title": cut(title, huaweiTitle, characters), "body": cut(body, huaweiText, characters),
-		"importance": "NORMAL", "notifyId": number(n), "clickAction": map[string]any{"type": 3},
+		"importance": "NORMAL", "notifyId": numericID(n), "clickAction": map[string]any{"type": 3},
 	}
 	if s.Marketing {
 		notification["importance"] = "LOW"
@@ -103,7 +103,7 @@ func (s *honor) message(n *Notice) (map[string]any, *Answer) {
 		notification["badge"] = map[string]any{"addNum": 1, "badgeClass": s.BadgeClass}
 	}
 	android["notification"] = notification
-	return own(n, message, android)
+	return applyOverrides(n, message, android)
 }
 
 type honorReply struct {
@@ -116,46 +116,46 @@ type honorReply struct {
 	} `json:"data"`
 }
 
-// honorAnswers reads the verdict. Refused tells that the service wants another access token.
+// honorAnswers parses a response. The result refused is true if a new access token is needed.
 func honorAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, refused bool) {
-	var verdict honorReply
-	if json.Unmarshal(r.body, &verdict) != nil || verdict.Code == "" || r.status >= 500 {
+	var result honorReply
+	if json.Unmarshal(r.body, &result) != nil || result.Code == "" || r.status >= 500 {
 		a := byStatus(r)
-		return blanket(len(tokens), a), a.Outcome == Credentials
+		return requestAnswers(len(tokens), a), a.Outcome == Credentials
 	}
-	a := r.judged(honorCode(verdict.Code), verdict.Code, verdict.Message)
-	switch verdict.Code {
+	a := r.withCode(honorCode(result.Code), result.Code, result.Message)
+	switch result.Code {
 	case "10001", "10207":
-		a.Detail = cmp.Or(skew(r, now), "the service refuses the time of the request")
-		return blanket(len(tokens), a), false
+		a.Detail = cmp.Or(describeSkew(r, now), "the service refuses the time of the request")
+		return requestAnswers(len(tokens), a), false
 	}
 	if a.Outcome != Sent {
-		return blanket(len(tokens), a), a.Outcome == Credentials
+		return requestAnswers(len(tokens), a), a.Outcome == Credentials
 	}
 	named := map[string]Answer{}
-	for _, token := range verdict.Data.Failed {
+	for _, token := range result.Data.Failed {
 		named[token] = Answer{Outcome: Wait, PerToken: true, Code: "failTokens"}
 	}
-	for _, token := range verdict.Data.Expired {
+	for _, token := range result.Data.Expired {
 		named[token] = Answer{Outcome: Dead, Code: "expireTokens"}
 	}
-	if verdict.Data.Sent != nil && !*verdict.Data.Sent && len(named) == 0 {
-		a.Outcome = Wait // it does not say why
+	if result.Data.Sent != nil && !*result.Data.Sent && len(named) == 0 {
+		a.Outcome = Wait // the service gave no reason
 	}
-	answers = blanket(len(tokens), a)
-	mark(answers, tokens, named)
+	answers = requestAnswers(len(tokens), a)
+	setTokenAnswers(answers, tokens, named)
 	return answers, false
 }
 
 func honorCode(code code) Answer {
 	switch code {
-	case "200", "80000000", "80100000": // the last with some tokens that it names
+	case "200", "80000000", "80100000": // 80100000 is a partial success that lists the failed tokens
 		return Answer{Outcome: Sent}
-	case "80300007": // all tokens are invalid: those of another app are, too
+	case "80300007": // all tokens are invalid, which also happens if they belong to another app
 		return Answer{Outcome: Dead, Doubtful: true}
 	case "80300008":
 		return Answer{Outcome: Size}
-	case "80200047": // of test messages
+	case "80200047": // the quota of test messages
 		return Answer{Outcome: Quota}
 	case "80200022", "10205", "10001", "10207", "401", "403":
 		return Answer{Outcome: Credentials}
@@ -165,31 +165,32 @@ func honorCode(code code) Answer {
 	return Answer{Outcome: Wrong}
 }
 
-// remembered is how many tokens that failed once are remembered; then all are forgotten.
-const remembered = 10000
+// maxFailedTokens is the capacity of a failedTokens set. When it is full, it is cleared.
+const maxFailedTokens = 10000
 
-// failures know which tokens failed before: Honor does not say whether those that fail are dead.
-type failures struct {
+// failedTokens tracks the tokens that have failed before, because Honor does not report whether a failed token is dead.
+type failedTokens struct {
 	mu     sync.Mutex
-	before map[string]bool // guarded by mu
+	tokens map[string]bool // guarded by mu
 }
 
-// judge lets who fails again and again die, with doubt.
-func (f *failures) judge(tokens []Token, answers []Answer) {
+// update records failures and successes. It changes the answer for a token that fails again to [Dead] with Doubtful
+// set.
+func (f *failedTokens) update(tokens []Token, answers []Answer) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for i := range answers {
 		token := tokens[i].Value
 		switch {
 		case answers[i].Outcome == Sent:
-			delete(f.before, token)
-		case answers[i].Code == "failTokens" && f.before[token]:
+			delete(f.tokens, token)
+		case answers[i].Code == "failTokens" && f.tokens[token]:
 			answers[i].Outcome, answers[i].Doubtful, answers[i].PerToken = Dead, true, false
 		case answers[i].Code == "failTokens":
-			if f.before == nil || len(f.before) >= remembered {
-				f.before = map[string]bool{}
+			if f.tokens == nil || len(f.tokens) >= maxFailedTokens {
+				f.tokens = map[string]bool{}
 			}
-			f.before[token] = true
+			f.tokens[token] = true
 		}
 	}
 }

@@ -18,38 +18,38 @@ import (
 )
 
 const (
-	patience    = 20 * time.Second // for one call, with the way of both bodies
-	maxAnswer   = 1 << 20          // bytes: a thousand tokens that are dead fit in
-	longestWait = 24 * time.Hour   // whatever Retry-After says
-	maxDetail   = 200              // bytes of what a service says, for the operator
+	requestTimeout   = 20 * time.Second // for one request, including the transfer of both bodies
+	maxResponseBytes = 1 << 20          // enough for a list of a thousand dead tokens
+	maxRetryAfter    = 24 * time.Hour   // caps Retry-After
+	maxDetail        = 200              // bytes of a service's error text that are shown to the operator
 )
 
-// caller calls one service. Its methods may be called from any goroutine.
-type caller struct {
+// httpClient makes HTTP requests to one service. Its methods may be called from any goroutine.
+type httpClient struct {
 	client http.Client
 	wall   clock.Wall
 }
 
-// reply is what a service answered, whatever its status.
+// reply is a service's HTTP response, with any status.
 type reply struct {
 	status int
 	header http.Header
 	body   []byte
-	after  time.Duration // of Retry-After; 0 without one
+	after  time.Duration // from Retry-After; 0 if absent
 }
 
-func (o *Options) caller() *caller {
-	return &caller{wall: o.Wall, client: http.Client{
+func (o *Options) newHTTPClient() *httpClient {
+	return &httpClient{wall: o.Wall, client: http.Client{
 		Transport:     o.transport(),
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }
 
-// close ends the connections, when no call runs.
-func (c *caller) close() { c.client.CloseIdleConnections() }
+// close closes the connections. No request may be in flight.
+func (c *httpClient) close() { c.client.CloseIdleConnections() }
 
 // postJSON sends a value as JSON.
-func (c *caller) postJSON(ctx context.Context, to string, header http.Header, value any) (*reply, error) {
+func (c *httpClient) postJSON(ctx context.Context, to string, header http.Header, value any) (*reply, error) {
 	body, err := encode(value)
 	if err != nil {
 		return nil, err
@@ -58,14 +58,14 @@ func (c *caller) postJSON(ctx context.Context, to string, header http.Header, va
 }
 
 // postForm sends fields as a form.
-func (c *caller) postForm(ctx context.Context, to string, header http.Header, form url.Values) (*reply, error) {
+func (c *httpClient) postForm(ctx context.Context, to string, header http.Header, form url.Values) (*reply, error) {
 	return c.post(ctx, to, header, "application/x-www-form-urlencoded", []byte(form.Encode()))
 }
 
-// post calls once. An error says that nothing, or not all, came back; the service may have
-// done what it was asked for all the same. It names no path, because paths have tokens in them.
-func (c *caller) post(ctx context.Context, to string, header http.Header, kind string, body []byte) (*reply, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// post sends one request. An error means that no complete response arrived, although the service may still have
+// processed the request. Errors omit the URL, because paths contain tokens.
+func (c *httpClient) post(ctx context.Context, to string, header http.Header, kind string, body []byte) (*reply, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, to, bytes.NewReader(body))
 	if err != nil {
@@ -75,15 +75,15 @@ func (c *caller) post(ctx context.Context, to string, header http.Header, kind s
 		r.Header = header.Clone()
 	}
 	r.Header.Set("Content-Type", kind)
-	answer, err := c.client.Do(r) // the dialer decides who may be called
+	answer, err := c.client.Do(r) // the dialer enforces which addresses are allowed
 	if err != nil {
-		return nil, pathless(err)
+		return nil, withoutURL(err)
 	}
 	defer answer.Body.Close()
 	return readReply(answer, c.wall)
 }
 
-func pathless(err error) error {
+func withoutURL(err error) error {
 	if whole, ok := errors.AsType[*url.Error](err); ok {
 		return whole.Err
 	}
@@ -91,34 +91,35 @@ func pathless(err error) error {
 }
 
 func readReply(answer *http.Response, wall clock.Wall) (*reply, error) {
-	body, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer+1))
+	body, err := io.ReadAll(io.LimitReader(answer.Body, maxResponseBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("read the answer: %w", err)
 	}
-	if len(body) > maxAnswer {
-		return nil, fmt.Errorf("the answer has more than %d bytes", maxAnswer)
+	if len(body) > maxResponseBytes {
+		return nil, fmt.Errorf("the answer has more than %d bytes", maxResponseBytes)
 	}
 	return &reply{answer.StatusCode, answer.Header, body, retryAfter(answer.Header, wall())}, nil
 }
 
-// retryAfter reads the header of this name, in seconds or as a date. A date counts from that of
-// the answer, so that a wrong clock here does no harm.
+// retryAfter parses the Retry-After header, given in seconds or as a date. A date is taken relative to the response's
+// Date header, so that a wrong local clock does no harm.
 func retryAfter(header http.Header, now time.Time) time.Duration {
 	text := strings.TrimSpace(header.Get("Retry-After"))
 	if seconds, err := strconv.ParseUint(text, 10, 64); err == nil {
-		return time.Duration(min(seconds, uint64(longestWait/time.Second))) * time.Second // a day at most
+		return time.Duration(min(seconds, uint64(maxRetryAfter/time.Second))) * time.Second // a day at most
 	}
 	until, err := http.ParseTime(text)
 	if err != nil {
 		return 0
 	}
-	if said, err := http.ParseTime(header.Get("Date")); err == nil {
-		now = said
+	if date, err := http.ParseTime(header.Get("Date")); err == nil {
+		now = date
 	}
-	return min(max(until.Sub(now), 0), longestWait)
+	return min(max(until.Sub(now), 0), maxRetryAfter)
 }
 
-// encode writes JSON as services count it: without < and & as six characters.
+// encode marshals JSON without HTML escaping, which would make each < and & count as six bytes against a service's size
+// limit.
 func encode(value any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -129,7 +130,7 @@ func encode(value any) ([]byte, error) {
 	return bytes.TrimSpace(b.Bytes()), nil
 }
 
-// outcome is what a status means where a service has no clearer word.
+// outcome maps the HTTP status to an outcome. It is the default when a service gives no more specific code.
 func (r *reply) outcome() Outcome {
 	switch {
 	case r.status >= 200 && r.status < 300:
@@ -145,12 +146,12 @@ func (r *reply) outcome() Outcome {
 	}
 }
 
-// unanswered is what came of a call without an answer.
+// unanswered returns the answer for a request that got no response.
 func unanswered(err error) Answer {
 	return Answer{Outcome: Wait, Detail: detail(err.Error())}
 }
 
-// detail cuts what a service says to what an operator can read.
+// detail truncates a service's error text, and removes control characters, so that it can be shown to the operator.
 func detail(text string) string {
 	text = strings.ToValidUTF8(text, "?")
 	if len(text) > maxDetail {

@@ -18,42 +18,44 @@ import (
 )
 
 const (
-	// lasting is how long a connection must have been there to be replaced at once.
-	lasting      = time.Minute
-	firstPause   = time.Second // before the connection after one that did not last; doubled each time
-	longestPause = 2 * time.Minute
-	// mostTries bounds how often a request is sent that the server did not take.
-	mostTries = 5
+	// stableAfter is how long a connection must have lasted to be replaced without a backoff.
+	stableAfter  = time.Minute
+	firstBackoff = time.Second // after a short-lived connection; doubles each time
+	maxBackoff   = 2 * time.Minute
+	// maxTries limits the attempts for a request that the server has not processed.
+	maxTries = 5
 )
 
-// link keeps one connection of HTTP/2 to a server that takes many for an attack: its requests
-// share it, and after one that did not last the next one waits, longer each time. [http.Client]
-// makes new connections at will, and thousands when each is ended politely.
-type link struct {
+// http2Client keeps a single HTTP/2 connection to a server that treats frequent connecting as an attack. All requests
+// share the connection. After a short-lived one, it reconnects with exponential backoff.
+//
+// [http.Client] is unsuitable, because it opens connections freely, and opens thousands if the server ends each one
+// with a graceful GOAWAY.
+type http2Client struct {
 	transport *http.Transport
 	to        *url.URL
 	wall      clock.Wall
 
-	turn  chan struct{} // has one place, for who may look at the fields below, and connect
-	wire  *wire         // nil: none
-	old   []*wire       // those before, on which something may be under way
-	since time.Time     // when it was made, or could not be
-	pause time.Duration // before the next one
-	why   error         // there is none
+	lock  chan struct{} // a lock that can be awaited with a context; guards the fields below, and dialing
+	conn  *http2Conn    // nil if there is no connection
+	old   []*http2Conn  // earlier connections, which may still have requests in flight
+	since time.Time     // time of the last attempt to connect
+	delay time.Duration // the wait before the next attempt
+	err   error         // why there is no connection
 }
 
-// wire is one connection. Until a first request was answered, there is one at a time: before,
-// the server takes no more, and its limit is not known.
-type wire struct {
+// http2Conn is one connection. It sends one request at a time until the first response arrives. Before that, the server
+// allows only one stream, and its real limit is unknown.
+type http2Conn struct {
 	*http.ClientConn
 
-	alone  chan struct{} // has one place, for the request that goes first
-	proven chan struct{} // closed by the first answer
-	once   sync.Once
-	over   time.Time // since when no new request is sent on it
+	first   chan struct{} // semaphore of size 1, used until the first response
+	ready   chan struct{} // closed on the first response
+	once    sync.Once
+	retired time.Time // when it stopped being used for new requests
 }
 
-func newLink(o *Options, base string) (*link, error) {
+func newHTTP2Client(o *Options, base string) (*http2Client, error) {
 	to, err := url.Parse(base)
 	if err != nil || to.Host == "" {
 		return nil, errors.New("this is no URL")
@@ -65,26 +67,26 @@ func newLink(o *Options, base string) (*link, error) {
 	t.IdleConnTimeout = 0
 	t.Protocols = new(http.Protocols)
 	t.Protocols.SetHTTP2(true)
-	t.HTTP2 = &http.HTTP2Config{SendPingTimeout: patience, PingTimeout: patience / 2}
-	return &link{transport: t, to: to, wall: o.Wall, turn: make(chan struct{}, 1)}, nil
+	t.HTTP2 = &http.HTTP2Config{SendPingTimeout: requestTimeout, PingTimeout: requestTimeout / 2}
+	return &http2Client{transport: t, to: to, wall: o.Wall, lock: make(chan struct{}, 1)}, nil
 }
 
-// close ends the connection, when no request runs.
-func (l *link) close() {
-	l.turn <- struct{}{}
-	defer func() { <-l.turn }()
-	if l.wire != nil {
-		l.old = append(l.old, l.wire)
+// close closes all connections. No request may be in flight.
+func (l *http2Client) close() {
+	l.lock <- struct{}{}
+	defer func() { <-l.lock }()
+	if l.conn != nil {
+		l.old = append(l.old, l.conn)
 	}
 	for _, w := range l.old {
 		_ = w.Close()
 	}
 }
 
-// post sends a request, over the next connection too if this one did not take it. An error
-// says that there is no answer; the server may have done what it was asked for all the same.
-func (l *link) post(ctx context.Context, path string, header http.Header, body []byte) (*reply, error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+// post sends a request. It retries if the server has certainly not processed it, on a new connection if necessary. An
+// error means that no response arrived, although the server may still have processed the request.
+func (l *http2Client) post(ctx context.Context, path string, header http.Header, body []byte) (*reply, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	for try := 1; ; try++ {
 		w, err := l.get(ctx)
@@ -93,34 +95,34 @@ func (l *link) post(ctx context.Context, path string, header http.Header, body [
 		}
 		r, err := http.NewRequestWithContext(ctx, http.MethodPost, l.to.JoinPath(path).String(), bytes.NewReader(body))
 		if err != nil {
-			return nil, pathless(err)
+			return nil, withoutURL(err)
 		}
 		r.Header = header
 		answer, err := w.post(r, l.wall)
-		if missed := (*missedError)(nil); !errors.As(err, &missed) || try == mostTries || ctx.Err() != nil {
+		if unprocessed := (*unprocessedError)(nil); !errors.As(err, &unprocessed) || try == maxTries || ctx.Err() != nil {
 			return answer, err
-		} else if missed.over {
+		} else if unprocessed.connClosed {
 			l.drop(w, err)
 		}
 	}
 }
 
-// get returns the connection, or makes one for all who want it.
-func (l *link) get(ctx context.Context) (*wire, error) {
+// get returns the current connection, or dials one that all callers share.
+func (l *http2Client) get(ctx context.Context) (*http2Conn, error) {
 	select {
-	case l.turn <- struct{}{}:
-		defer func() { <-l.turn }()
+	case l.lock <- struct{}{}:
+		defer func() { <-l.lock }()
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
-	if l.wire != nil && l.wire.Err() == nil {
-		return l.wire, nil
+	if l.conn != nil && l.conn.Err() == nil {
+		return l.conn, nil
 	}
-	if l.wire != nil {
+	if l.conn != nil {
 		l.ended(errors.New("the server has ended the connection"))
 	}
-	if left := l.pause - time.Since(l.since); left > 0 {
-		return nil, &pauseError{left, l.why}
+	if left := l.delay - time.Since(l.since); left > 0 {
+		return nil, &backoffError{left, l.err}
 	}
 	l.since = time.Now()
 	conn, err := l.transport.NewClientConn(ctx, l.to.Scheme, l.to.Host)
@@ -130,20 +132,20 @@ func (l *link) get(ctx context.Context) (*wire, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.wire = &wire{ClientConn: conn, alone: make(chan struct{}, 1), proven: make(chan struct{})}
-	return l.wire, nil
+	l.conn = &http2Conn{ClientConn: conn, first: make(chan struct{}, 1), ready: make(chan struct{})}
+	return l.conn, nil
 }
 
-// drop lets the next request make a new connection. What is under way on this one goes on.
-func (l *link) drop(w *wire, why error) {
-	l.turn <- struct{}{}
-	defer func() { <-l.turn }()
-	if l.wire != w {
+// drop retires a connection, so that the next request dials a new one. Its requests in flight continue.
+func (l *http2Client) drop(w *http2Conn, why error) {
+	l.lock <- struct{}{}
+	defer func() { <-l.lock }()
+	if l.conn != w {
 		return
 	}
-	w.over = time.Now()
-	l.old = append(slices.DeleteFunc(l.old, func(w *wire) bool {
-		done := time.Since(w.over) > patience
+	w.retired = time.Now()
+	l.old = append(slices.DeleteFunc(l.old, func(w *http2Conn) bool {
+		done := time.Since(w.retired) > requestTimeout
 		if done {
 			_ = w.Close()
 		}
@@ -152,43 +154,44 @@ func (l *link) drop(w *wire, why error) {
 	l.ended(why)
 }
 
-// ended says how long the next connection waits. The caller has the turn.
-func (l *link) ended(why error) {
-	l.wire, l.why = nil, why
-	if time.Since(l.since) > lasting {
-		l.pause = 0
+// ended records that the connection has ended or failed, and sets the backoff for the next one. The caller holds the
+// lock.
+func (l *http2Client) ended(why error) {
+	l.conn, l.err = nil, why
+	if time.Since(l.since) > stableAfter {
+		l.delay = 0
 		return
 	}
-	l.pause = backoff.Policy{First: firstPause, Max: longestPause}.Next(l.pause)
+	l.delay = backoff.Policy{First: firstBackoff, Max: maxBackoff}.Next(l.delay)
 }
 
-// pauseError is the reason when there is no connection, and none is made at the moment.
-type pauseError struct {
+// backoffError means that there is no connection, and that the backoff before the next one has not ended.
+type backoffError struct {
 	left time.Duration
-	why  error
+	err  error
 }
 
-func (e *pauseError) Error() string {
-	return "no new connection yet, because the last one did not last: " + e.why.Error()
+func (e *backoffError) Error() string {
+	return "no new connection yet, because the last one did not last: " + e.err.Error()
 }
 
-func (e *pauseError) Unwrap() error { return e.why }
+func (e *backoffError) Unwrap() error { return e.err }
 
-// missedError says that a server has surely not taken a request.
-type missedError struct {
+// unprocessedError means that the server has certainly not processed a request.
+type unprocessedError struct {
 	error
 
-	over bool // the connection takes no more
+	connClosed bool // the connection accepts no more requests
 }
 
-func (e *missedError) Unwrap() error { return e.error }
+func (e *unprocessedError) Unwrap() error { return e.error }
 
-// post sends a request when it is its turn.
-func (w *wire) post(r *http.Request, wall clock.Wall) (*reply, error) {
+// post sends a request. Until the first response has arrived, it waits for the request before it.
+func (w *http2Conn) post(r *http.Request, wall clock.Wall) (*reply, error) {
 	select {
-	case <-w.proven:
-	case w.alone <- struct{}{}:
-		defer func() { <-w.alone }()
+	case <-w.ready:
+	case w.first <- struct{}{}:
+		defer func() { <-w.first }()
 	case <-r.Context().Done():
 		return nil, context.Cause(r.Context())
 	}
@@ -197,22 +200,22 @@ func (w *wire) post(r *http.Request, wall clock.Wall) (*reply, error) {
 		WroteRequest: func(info httptrace.WroteRequestInfo) { written.Store(info.Err == nil) },
 	})))
 	if err != nil {
-		return nil, missed(err, written.Load())
+		return nil, classifyError(err, written.Load())
 	}
 	defer answer.Body.Close()
-	w.once.Do(func() { close(w.proven) })
+	w.once.Do(func() { close(w.ready) })
 	return readReply(answer, wall)
 }
 
-// missed finds out whether the server has surely not taken a request. Package net/http tells that
-// by errors which it does not export; and nobody takes what was not written to its end.
-func missed(err error, written bool) error {
+// classifyError wraps err in an unprocessedError if the server has certainly not processed the request. That includes
+// any request that was not completely written. It matches error texts, because net/http does not export these errors.
+func classifyError(err error, written bool) error {
 	text := err.Error()
 	switch {
 	case strings.Contains(text, "REFUSED_STREAM"):
-		return &missedError{error: err}
+		return &unprocessedError{error: err}
 	case !written, strings.Contains(text, "graceful shutdown GOAWAY"):
-		return &missedError{error: err, over: true}
+		return &unprocessedError{error: err, connClosed: true}
 	default:
 		return err
 	}

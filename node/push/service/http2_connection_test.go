@@ -20,7 +20,7 @@ func TestLinkDoesNotHammer(t *testing.T) {
 		var last Answer
 		for range 3600 {
 			last = s.Send(t.Context(), &Notice{Text: "x"}, []Token{{Value: device}})[0]
-			if last.Outcome != Wait || last.After > longestPause {
+			if last.Outcome != Wait || last.After > maxBackoff {
 				t.Fatalf("%+v", last)
 			}
 			time.Sleep(time.Second) // of the bubble's clock
@@ -32,7 +32,7 @@ func TestLinkDoesNotHammer(t *testing.T) {
 			t.Errorf("the operator does not learn why: %+v", last)
 		}
 		peer.Disturb(nil)
-		time.Sleep(longestPause) // of the bubble's clock
+		time.Sleep(maxBackoff) // of the bubble's clock
 		if a := s.Send(t.Context(), &Notice{Text: "x"}, []Token{{Value: device}})[0]; a.Outcome != Sent {
 			t.Errorf("when it is over: %+v", a)
 		}
@@ -51,7 +51,7 @@ func TestLinkGoesOn(t *testing.T) {
 			}
 		}
 		once := func(trouble servicetest.Trouble) {
-			time.Sleep(2*lasting + time.Second) // of the bubble's clock; not when a ping is under way
+			time.Sleep(2*stableAfter + time.Second) // of the bubble's clock; not when a ping is under way
 			first := true
 			peer.Disturb(func(int) servicetest.Trouble {
 				defer func() { first = false }()
@@ -73,7 +73,7 @@ func TestLinkGoesOn(t *testing.T) {
 		once(servicetest.Trouble{Delay: time.Hour})
 		send(Wait)
 		send(Sent)
-		time.Sleep(2*lasting + time.Second) // of the bubble's clock
+		time.Sleep(2*stableAfter + time.Second) // of the bubble's clock
 		peer.Cut()
 		synctest.Wait()
 		send(Sent)
@@ -101,7 +101,7 @@ func TestLinkMovesOn(t *testing.T) {
 			}
 		}
 		send()
-		time.Sleep(2*lasting + time.Second) // of the bubble's clock
+		time.Sleep(2*stableAfter + time.Second) // of the bubble's clock
 		var all sync.WaitGroup
 		for range 100 {
 			all.Go(send)
@@ -137,7 +137,7 @@ func TestLinkNoticesSilence(t *testing.T) {
 			t.Fatalf("%+v", a)
 		}
 		peer.Silence()
-		time.Sleep(2 * lasting) // of the bubble's clock
+		time.Sleep(2 * stableAfter) // of the bubble's clock
 		if a := s.Send(t.Context(), &Notice{Text: "x"}, []Token{{Value: device}})[0]; a.Outcome != Sent || peer.Connections() != 2 {
 			t.Errorf("%+v, %d connections", a, peer.Connections())
 		}

@@ -26,12 +26,12 @@ func TestRetryAfter(t *testing.T) {
 		{" 120 ", "", 2 * time.Minute},
 		{"-1", "", 0},
 		{"soon", "", 0},
-		{"99999999999", "", longestWait},
+		{"99999999999", "", maxRetryAfter},
 		{"99999999999999999999999999", "", 0},
 		{"Tue, 01 Dec 2026 12:05:00 GMT", "", 5 * time.Minute},
 		{"Tue, 01 Dec 2026 11:05:00 GMT", "", 0},
 		{"Tue, 01 Dec 2026 12:05:00 GMT", "Tue, 01 Dec 2026 12:04:00 GMT", time.Minute}, // the clock here is late
-		{"Fri, 01 Jan 2999 00:00:00 GMT", "", longestWait},
+		{"Fri, 01 Jan 2999 00:00:00 GMT", "", maxRetryAfter},
 	} {
 		if got := retryAfter(http.Header{"Retry-After": {c.text}, "Date": {c.date}}, now); got != c.want {
 			t.Errorf("%q at %q: %v, want %v", c.text, c.date, got, c.want)
@@ -53,12 +53,12 @@ func TestPost(t *testing.T) {
 		case "/elsewhere":
 			http.Redirect(w, r, "/echo", http.StatusTemporaryRedirect)
 		case "/long":
-			_, _ = io.WriteString(w, strings.Repeat("x", maxAnswer+1))
+			_, _ = io.WriteString(w, strings.Repeat("x", maxResponseBytes+1))
 		default:
 			panic(http.ErrAbortHandler)
 		}
 	}))
-	c := options(n, nil).withDefaults().caller()
+	c := options(n, nil).withDefaults().newHTTPClient()
 	defer c.close()
 
 	r, err := c.postJSON(t.Context(), server+"/echo", nil, map[string]string{"a": "<&>"})
@@ -86,8 +86,8 @@ func TestPostHasPatience(t *testing.T) {
 		peer.Disturb(func(int) servicetest.Trouble { return servicetest.Trouble{Delay: time.Hour} })
 		begun := time.Now()
 		a := s.Send(t.Context(), &Notice{Text: "x"}, []Token{{Value: "one"}})[0]
-		if took := time.Since(begun); a.Outcome != Wait || took != patience {
-			t.Errorf("%+v after %v, want to wait after %v", a, took, patience)
+		if took := time.Since(begun); a.Outcome != Wait || took != requestTimeout {
+			t.Errorf("%+v after %v, want to wait after %v", a, took, requestTimeout)
 		}
 	})
 }
@@ -116,7 +116,7 @@ func TestCallerConnectsSeldom(t *testing.T) {
 			})
 		}
 		all.Wait()
-		if dialed := n.Dialed("fcm.test:443"); dialed > 3*mostConnections {
+		if dialed := n.Dialed("fcm.test:443"); dialed > 3*maxConnections {
 			t.Errorf("%d connections for 500 requests", dialed)
 		}
 		time.Sleep(time.Second) // of the bubble's clock: net/http is still connecting

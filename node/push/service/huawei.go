@@ -12,71 +12,70 @@ import (
 )
 
 const (
-	makerTokens = 1000 // that most makers take at once
-	makerBytes  = 4096 // of a notice, without its tokens
+	vendorMaxTokens = 1000 // tokens per request, for most vendors
+	vendorMaxBytes  = 4096 // bytes per message, without its tokens
 
-	// What a phone shows of a longer notice; the documentation names no limit.
+	// These are the lengths that a phone displays. The documentation gives no limit.
 	huaweiTitle = 40
 	huaweiText  = 256
 )
 
-// huaweiCredentials open Huawei's service for phones with Android, HarmonyOS 3, or 4.
+// huaweiCredentials are the credentials for Huawei's service for Android and HarmonyOS 3 and 4.
 type huaweiCredentials struct {
 	AppID     string `json:"app_id"`
 	AppSecret string `json:"app_secret"`
 
-	// Category is what Huawei let the app call its notices. Without this right, or with
-	// another category, they come without a sound, and two a day. Default: IM.
+	// Category is the notification category that Huawei has approved for the app. Without approval, or with another
+	// category, notifications have no sound and are limited to two a day. Default: IM.
 	Category string `json:"category,omitempty"`
-	// BadgeClass is the activity that the launcher starts, such as com.example.MainActivity.
-	// Without it the app's icon has no number.
+	// BadgeClass is the app's launcher activity, such as com.example.MainActivity. Without it, the app's icon shows no
+	// badge.
 	BadgeClass string `json:"badge_class,omitempty"`
-	// ClickHost makes a click open what apps with LeanCloud's SDK listen for: there the host
-	// is cn.leancloud.push, if the app did not choose another one. Default: a click starts the app.
+	// ClickHost makes a tap open the intent that LeanCloud's SDK handles. That SDK uses the host cn.leancloud.push,
+	// unless the app has chosen another. By default a tap starts the app.
 	ClickHost string `json:"click_host,omitempty"`
 }
 
 type huawei struct {
 	*huaweiCredentials
-	*caller
-	login *login
+	*httpClient
+	login *tokenSource
 	to    string
 }
 
 func openHuawei(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[huaweiCredentials](credentials)
+	c, err := parseCredentials[huaweiCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
-	s := &huawei{huaweiCredentials: c, caller: o.caller()}
+	s := &huawei{huaweiCredentials: c, httpClient: o.newHTTPClient()}
 	s.to = o.base("huawei", "https://push-api.cloud.huawei.com") + "/v1/" + url.PathEscape(c.AppID) + "/messages:send"
-	s.login = newLogin(s.clientCredentials(o.base("huawei.login", "https://oauth-login.cloud.huawei.com")+"/oauth2/v3/token", c.AppID, c.AppSecret))
+	s.login = newTokenSource(s.clientCredentials(o.base("huawei.login", "https://oauth-login.cloud.huawei.com")+"/oauth2/v3/token", c.AppID, c.AppSecret))
 	return s, nil
 }
 
-func (s *huawei) Most() int { return makerTokens }
+func (s *huawei) Most() int { return vendorMaxTokens }
 func (s *huawei) Close()    { s.close() }
 
 func (s *huawei) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	message, err := s.message(n)
 	if err != nil {
-		return same(len(tokens), *err)
+		return repeatAnswer(len(tokens), *err)
 	}
 	message["token"] = values(tokens)
-	return signedIn(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
+	return withAccessToken(ctx, s.login, len(tokens), func(token string) ([]Answer, bool) {
 		r, err := s.postJSON(ctx, s.to, bearer(token), map[string]any{"message": message})
 		if err != nil {
-			return same(len(tokens), unanswered(err)), false
+			return repeatAnswer(len(tokens), unanswered(err)), false
 		}
 		return huaweiAnswers(r, tokens, s.wall())
 	})
 }
 
-// message is the notice without its tokens. The app's own words are for the part "android", but
-// for "message", which is for the whole.
+// message builds the message without its tokens. See applyOverrides for how [Notice.Own] is applied.
 func (s *huawei) message(n *Notice) (map[string]any, *Answer) {
-	// A day is what the service keeps a notice if nobody says how long; more is not promised.
-	ttl := life(n, s.wall(), time.Second, 24*time.Hour)
+	// The service stores a notification for a day by default, and guarantees no more.
+	ttl := clampTTL(n, s.wall(), time.Second, 24*time.Hour)
 	android := map[string]any{"urgency": "HIGH", "ttl": strconv.Itoa(int(ttl/time.Second)) + "s"}
 	message := map[string]any{"android": android}
 	if n.Silent || len(n.Data) > 0 && s.ClickHost == "" {
@@ -86,14 +85,14 @@ func (s *huawei) message(n *Notice) (map[string]any, *Answer) {
 		android["category"] = cmp.Or(s.Category, "IM")
 		android["notification"] = s.notification(n)
 	}
-	return own(n, message, android)
+	return applyOverrides(n, message, android)
 }
 
 func (s *huawei) notification(n *Notice) map[string]any {
-	title, body := shown(n)
+	title, body := titleAndText(n)
 	notification := map[string]any{
 		"title": cut(title, huaweiTitle, characters), "body": cut(body, huaweiText, characters),
-		"importance": "NORMAL", "notify_id": number(n), "click_action": map[string]any{"type": 3},
+		"importance": "NORMAL", "notify_id": numericID(n), "click_action": map[string]any{"type": 3},
 	}
 	setTexts(notification, map[string]string{"group": n.Group, "channel_id": n.Channel})
 	if sound := n.androidSound(); sound != "" {
@@ -110,15 +109,16 @@ func (s *huawei) notification(n *Notice) map[string]any {
 	return notification
 }
 
-// own writes the app's own words over a message and its part for Android, and measures it.
-func own(n *Notice, message, android map[string]any) (map[string]any, *Answer) {
-	words := map[string]json.RawMessage{}
+// applyOverrides merges [Notice.Own] into a message, and checks the resulting size. Its key "message" applies to the
+// whole message, and all other keys to the "android" part.
+func applyOverrides(n *Notice, message, android map[string]any) (map[string]any, *Answer) {
+	overrides := map[string]json.RawMessage{}
 	for name, value := range n.Own {
 		if name != "message" {
-			words[name] = value
+			overrides[name] = value
 		}
 	}
-	overlay(android, words)
+	overlay(android, overrides)
 	if whole, ok := n.Own["message"]; ok {
 		inside := map[string]json.RawMessage{}
 		if json.Unmarshal(whole, &inside) != nil {
@@ -126,22 +126,23 @@ func own(n *Notice, message, android map[string]any) (map[string]any, *Answer) {
 		}
 		overlay(message, inside)
 	}
-	return message, tooLarge(message)
+	return message, checkSize(message)
 }
 
-// tooLarge is the answer to a message that the service would not take, or nil.
-func tooLarge(message map[string]any) *Answer {
+// checkSize returns the answer for a message that is too large or cannot be encoded, and otherwise nil.
+func checkSize(message map[string]any) *Answer {
 	body, err := encode(message)
 	if err != nil {
 		return &Answer{Outcome: Wrong, Detail: "the app's own keys are no JSON"}
 	}
-	if len(body) > makerBytes {
-		return &Answer{Outcome: Size, Detail: strconv.Itoa(len(body)) + " bytes, of at most " + strconv.Itoa(makerBytes)}
+	if len(body) > vendorMaxBytes {
+		return &Answer{Outcome: Size, Detail: strconv.Itoa(len(body)) + " bytes, of at most " + strconv.Itoa(vendorMaxBytes)}
 	}
 	return nil
 }
 
-// clickIntent starts the activity of LeanCloud's SDK, which reads the app's keys from content.
+// clickIntent returns the intent that starts the activity of LeanCloud's SDK. The SDK reads the app's custom data from
+// the extra "content".
 func clickIntent(host string, n *Notice) string {
 	return "intent://" + host + "/notify_detail#Intent;scheme=lcpushscheme;launchFlags=0x10000000;S.content=" +
 		strings.ReplaceAll(url.QueryEscape(dataText(n)), "+", "%20") + ";end"
@@ -151,39 +152,39 @@ func bearer(token string) http.Header {
 	return http.Header{"Authorization": {"Bearer " + token}}
 }
 
-// huaweiAnswers reads the verdict of all versions of the service. Refused tells that it wants
-// another access token.
+// huaweiAnswers parses a response from any version of the service. The result refused is true if a new access token is
+// needed.
 func huaweiAnswers(r *reply, tokens []Token, now time.Time) (answers []Answer, refused bool) {
-	var verdict struct {
+	var result struct {
 		Code code   `json:"code"`
 		Msg  string `json:"msg"`
 	}
-	if json.Unmarshal(r.body, &verdict) != nil || verdict.Code == "" || r.status >= 500 {
-		return blanket(len(tokens), byStatus(r)), r.status == http.StatusUnauthorized
+	if json.Unmarshal(r.body, &result) != nil || result.Code == "" || r.status >= 500 {
+		return requestAnswers(len(tokens), byStatus(r)), r.status == http.StatusUnauthorized
 	}
-	a := r.judged(huaweiCode(verdict.Code), verdict.Code, verdict.Msg)
+	a := r.withCode(huaweiCode(result.Code), result.Code, result.Msg)
 	if a.Code == "80100000" {
-		return fair(partly(verdict.Msg, tokens)), false
+		return narrowToTokens(partialAnswers(result.Msg, tokens)), false
 	}
-	switch verdict.Code {
+	switch result.Code {
 	case "80200001", "80200003", "80200005":
-		a.Detail = cmp.Or(skew(r, now), a.Detail)
-		return blanket(len(tokens), a), true
+		a.Detail = cmp.Or(describeSkew(r, now), a.Detail)
+		return requestAnswers(len(tokens), a), true
 	}
-	return blanket(len(tokens), a), false
+	return requestAnswers(len(tokens), a), false
 }
 
 func huaweiCode(code code) Answer {
 	switch code {
-	case "80000000", "80100000": // the second with some tokens that it names
+	case "80000000", "80100000": // 80100000 is a partial success that lists the failed tokens
 		return Answer{Outcome: Sent}
-	case "80300007": // all tokens are invalid: those of another app are, too
+	case "80300007": // all tokens are invalid, which also happens if they belong to another app
 		return Answer{Outcome: Dead, Doubtful: true}
 	case "80200001", "80200003", "80200005", "80300002", "80300036", "80300037":
 		return Answer{Outcome: Credentials}
 	case "80300008":
 		return Answer{Outcome: Size}
-	case "80300029", "80300030": // of test messages
+	case "80300029", "80300030": // the quotas of test messages
 		return Answer{Outcome: Quota}
 	case "81000001":
 		return Answer{Outcome: Wait}
@@ -191,28 +192,28 @@ func huaweiCode(code code) Answer {
 	return Answer{Outcome: Wrong}
 }
 
-// partly reads who did not get what others got. Where the list stands differs by
-// version, and is not documented for all, so it is whatever names tokens that were sent.
-func partly(msg string, tokens []Token) []Answer {
-	var list any // nothing, if it is no JSON
+// partialAnswers parses the failed tokens of a partial success. The position of their list differs between versions,
+// and is not always documented. So any string that equals a token of the request counts.
+func partialAnswers(msg string, tokens []Token) []Answer {
+	var list any // nil if msg is not JSON
 	_ = json.Unmarshal([]byte(msg), &list)
 	named := map[string]Answer{}
-	reasons(list, "", named)
-	answers := same(len(tokens), Answer{Outcome: Sent, Code: "80100000"})
-	mark(answers, tokens, named)
+	collectFailures(list, "", named)
+	answers := repeatAnswer(len(tokens), Answer{Outcome: Sent, Code: "80100000"})
+	setTokenAnswers(answers, tokens, named)
 	return answers
 }
 
-// reasons collects texts in lists, with what the name of the list means.
-func reasons(list any, name string, named map[string]Answer) {
+// collectFailures walks a JSON value, and maps each string in it to the answer that its enclosing key stands for.
+func collectFailures(list any, name string, named map[string]Answer) {
 	switch list := list.(type) {
 	case map[string]any:
 		for name, inside := range list {
-			reasons(inside, name, named)
+			collectFailures(inside, name, named)
 		}
 	case []any:
 		for _, inside := range list {
-			reasons(inside, name, named)
+			collectFailures(inside, name, named)
 		}
 	case string:
 		named[list] = huaweiReason(name)
@@ -220,7 +221,7 @@ func reasons(list any, name string, named map[string]Answer) {
 }
 
 func huaweiReason(reason string) Answer {
-	a := Answer{Outcome: Dead, Code: said(reason)}
+	a := Answer{Outcome: Dead, Code: redact(reason)}
 	switch reason {
 	case "tokenFormatError", "tokenPlatformNotSupport", "illegalTokens", "illegal_tokens":
 		return a

@@ -18,46 +18,46 @@ import (
 	"time"
 )
 
-// What the services of makers of phones have in common: one request is for many tokens, and
-// an HTTP status of 200 says nothing yet, because the verdict is a code in the body. How a
-// notice sounds is up to the channels that the app has made on the phone, or to its category.
+// This file has the code that the phone vendors' services share. One request carries many tokens. HTTP status 200 does
+// not mean success, because the result is a code in the body. A notification's sound depends on the channels that the
+// app has created on the phone, or on its category.
 
-// careful doubts that tokens are dead as long as none has got a notice: the credentials may be
-// those of another app, and makers do not document what they say of its tokens.
-type careful struct {
+// unverifiedService marks dead tokens as doubtful until one notification has been sent successfully. Until then, the
+// credentials may belong to another app, and vendors do not document how they respond to another app's tokens.
+type unverifiedService struct {
 	Service
-	reached atomic.Bool
+	verified atomic.Bool
 }
 
-// carefully opens a service that is careful.
-func carefully(open func(json.RawMessage, *Options) (Service, error)) func(json.RawMessage, *Options) (Service, error) {
+// withVerification wraps the services that open returns in an unverifiedService.
+func withVerification(open func(json.RawMessage, *Options) (Service, error)) func(json.RawMessage, *Options) (Service, error) {
 	return func(credentials json.RawMessage, o *Options) (Service, error) {
 		s, err := open(credentials, o)
 		if err != nil {
 			return nil, err
 		}
-		return &careful{Service: s}, nil
+		return &unverifiedService{Service: s}, nil
 	}
 }
 
-func (c *careful) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
+func (c *unverifiedService) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	if len(tokens) == 0 {
 		return nil
 	}
 	answers := c.Service.Send(ctx, n, tokens)
 	if slices.ContainsFunc(answers, func(a Answer) bool { return a.Outcome == Sent }) {
-		c.reached.Store(true)
+		c.verified.Store(true)
 	}
 	for i := range answers {
-		if answers[i].Outcome == Dead && !c.reached.Load() {
+		if answers[i].Outcome == Dead && !c.verified.Load() {
 			answers[i].Doubtful = true
 		}
 	}
 	return answers
 }
 
-// same is one answer for each of n tokens.
-func same(n int, a Answer) []Answer {
+// repeatAnswer returns n copies of an answer.
+func repeatAnswer(n int, a Answer) []Answer {
 	answers := make([]Answer, n)
 	for i := range answers {
 		answers[i] = a
@@ -65,15 +65,15 @@ func same(n int, a Answer) []Answer {
 	return answers
 }
 
-// blanket is the same answer for all tokens of a request. That they are dead is not sure then,
-// unless there is only one.
-func blanket(n int, a Answer) []Answer {
+// requestAnswers applies the result of a whole request to its n tokens. If there are several, a [Dead] outcome is
+// marked as doubtful.
+func requestAnswers(n int, a Answer) []Answer {
 	a.Doubtful = a.Doubtful || a.Outcome == Dead && n > 1
-	return same(n, a)
+	return repeatAnswer(n, a)
 }
 
-// mark gives tokens that a service has named their own answers.
-func mark(answers []Answer, tokens []Token, named map[string]Answer) {
+// setTokenAnswers replaces the answers of the tokens that the service has reported individually.
+func setTokenAnswers(answers []Answer, tokens []Token, named map[string]Answer) {
 	for i := range tokens {
 		if a, ok := named[tokens[i].Value]; ok {
 			answers[i] = a
@@ -81,9 +81,9 @@ func mark(answers []Answer, tokens []Token, named map[string]Answer) {
 	}
 }
 
-// fair keeps an app's service open if one token of a request got its notice: then what the
-// service has against others is not the fault of the credentials, and a quota is the phone's.
-func fair(answers []Answer) []Answer {
+// narrowToTokens turns service-wide failures into per-token failures if any token of the request succeeded. In that
+// case the credentials are valid, and an exceeded quota is that of one phone.
+func narrowToTokens(answers []Answer) []Answer {
 	sent := slices.ContainsFunc(answers, func(a Answer) bool { return a.Outcome == Sent })
 	for i := range answers {
 		switch {
@@ -96,9 +96,9 @@ func fair(answers []Answer) []Answer {
 	return answers
 }
 
-// signedIn sends with an access token, and once more with a new one if the service refuses the
-// first. It took no notice then, so that nobody gets two.
-func signedIn(ctx context.Context, l *login, n int, send func(token string) (answers []Answer, refused bool)) []Answer {
+// withAccessToken sends with an access token, and once more with a new one if the service rejects the first. A rejected
+// request delivers nothing, so the retry causes no duplicates.
+func withAccessToken(ctx context.Context, l *tokenSource, n int, send func(token string) (answers []Answer, refused bool)) []Answer {
 	var answers []Answer
 	failed := l.use(ctx, func(token string) bool {
 		var refused bool
@@ -106,24 +106,24 @@ func signedIn(ctx context.Context, l *login, n int, send func(token string) (ans
 		return !refused
 	})
 	if failed != nil {
-		return same(n, *failed)
+		return repeatAnswer(n, *failed)
 	}
 	return answers
 }
 
-// clientCredentials gets access tokens with an id and a secret, as OAuth has it.
-func (c *caller) clientCredentials(to, id, secret string) func(context.Context) (string, time.Duration, *Answer) {
+// clientCredentials returns a function that fetches an access token with OAuth's client credentials grant.
+func (c *httpClient) clientCredentials(to, id, secret string) func(context.Context) (string, time.Duration, *Answer) {
 	return func(ctx context.Context) (string, time.Duration, *Answer) {
 		r, err := c.postForm(ctx, to, nil, url.Values{"grant_type": {"client_credentials"}, "client_id": {id}, "client_secret": {secret}})
 		if err != nil {
-			return "", 0, unanswered(err).noLogin()
+			return "", 0, unanswered(err).asLoginFailure()
 		}
-		return readAccess(r)
+		return parseTokenResponse(r)
 	}
 }
 
-// noLogin is what came of a notice if this came of the request for an access token.
-func (a Answer) noLogin() *Answer {
+// asLoginFailure converts the answer to a failed access token request into the answer for the notification.
+func (a Answer) asLoginFailure() *Answer {
 	if a.Outcome != Wait {
 		a.Outcome = Credentials
 	}
@@ -131,7 +131,7 @@ func (a Answer) noLogin() *Answer {
 	return &a
 }
 
-// code is a number for some makers, and a text for others.
+// code is a result code. Some vendors send it as a JSON number, and others as a string.
 type code string
 
 func (c *code) UnmarshalJSON(text []byte) error {
@@ -144,34 +144,34 @@ func (c *code) UnmarshalJSON(text []byte) error {
 	return err
 }
 
-// byStatus is the answer of a service that gave no code of its own.
+// byStatus returns the answer for a response without a result code.
 func byStatus(r *reply) Answer {
 	a := Answer{Outcome: r.outcome(), After: r.after, Code: "HTTP " + strconv.Itoa(r.status)}
-	if a.Outcome == Sent { // something on the way says so, or the service has changed
+	if a.Outcome == Sent { // the response is from a proxy, or the API has changed
 		a.Outcome, a.Detail = Wait, "the answer is not in the words of this service"
 	}
 	return a
 }
 
-// judged is the answer for a code, with what the service wrote beside it. A success is one only
-// if the status says so too.
-func (r *reply) judged(a Answer, code code, text string) Answer {
+// withCode adds the service's code, error text and Retry-After to an answer. A success counts only if the HTTP status
+// agrees.
+func (r *reply) withCode(a Answer, code code, text string) Answer {
 	if a.Outcome == Sent && r.outcome() != Sent {
 		return byStatus(r)
 	}
-	a.Code, a.Detail, a.After = detail(string(code)), said(text), max(a.After, r.after)
+	a.Code, a.Detail, a.After = detail(string(code)), redact(text), max(a.After, r.after)
 	return a
 }
 
-// random is what secrets, access tokens and tokens of devices look like.
-var random = regexp.MustCompile(`[A-Za-z0-9+/=_:.%-]{16,}`)
+// secretLike matches strings that may be secrets, access tokens or push tokens.
+var secretLike = regexp.MustCompile(`[A-Za-z0-9+/=_:.%-]{16,}`)
 
-// said is what a service wrote, for the operator: without secrets, if it repeats some.
-func said(text string) string {
+// redact prepares a service's error text for the operator, and removes any secrets that it echoes.
+func redact(text string) string {
 	if len(text) > 16*maxDetail {
 		text = text[:16*maxDetail]
 	}
-	return detail(random.ReplaceAllStringFunc(text, func(run string) string {
+	return detail(secretLike.ReplaceAllStringFunc(text, func(run string) string {
 		if strings.ContainsAny(run, "0123456789") {
 			return "…"
 		}
@@ -179,9 +179,9 @@ func said(text string) string {
 	}))
 }
 
-// skew tells an operator that the clock of this node is why a service refuses it. It is
-// empty if that is not so.
-func skew(r *reply, now time.Time) string {
+// describeSkew returns a message for the operator if this node's clock differs from the service's by more than a
+// minute, and otherwise "".
+func describeSkew(r *reply, now time.Time) string {
 	there, err := http.ParseTime(r.header.Get("Date"))
 	if off := now.Sub(there).Round(time.Second); err == nil && off.Abs() > time.Minute {
 		return fmt.Sprintf("the clock of this node differs by %v from that of the service", off)
@@ -189,31 +189,30 @@ func skew(r *reply, now time.Time) string {
 	return ""
 }
 
-// number is the same for notices that tell the same, and else different: the later one takes
-// the earlier one's place on the screen.
-func number(n *Notice) int {
+// numericID hashes the notification's ID to 31 bits. On the screen, a notification replaces an earlier one with the
+// same number.
+func numericID(n *Notice) int {
 	h := fnv.New32a()
 	h.Write([]byte(n.ID))
 	return int(h.Sum32() >> 1)
 }
 
-// short is the same for notices that tell the same, in 32 characters.
-func short(n *Notice) string {
+// shortID hashes the notification's ID to 32 hexadecimal digits.
+func shortID(n *Notice) string {
 	sum := sha256.Sum256([]byte(n.ID))
 	return hex.EncodeToString(sum[:16])
 }
 
-// life is how long a service shall keep a notice: as long as it is worth something, within
-// what the service takes.
-func life(n *Notice, now time.Time, least, most time.Duration) time.Duration {
+// clampTTL returns how long a service should store a notification: until it expires, but within the service's limits.
+func clampTTL(n *Notice, now time.Time, lower, upper time.Duration) time.Duration {
 	if n.Until.IsZero() {
-		return most
+		return upper
 	}
-	return min(max(n.Until.Sub(now), least), most)
+	return min(max(n.Until.Sub(now), lower), upper)
 }
 
-// shown is what stands on the screen. Makers want both a title and a text.
-func shown(n *Notice) (title, text string) {
+// titleAndText returns the texts to display. Vendors require both, so an empty one is replaced by the other.
+func titleAndText(n *Notice) (title, text string) {
 	title, text = strings.TrimSpace(n.Title), strings.TrimSpace(n.Text)
 	if title == "" {
 		title = text
@@ -224,29 +223,29 @@ func shown(n *Notice) (title, text string) {
 	return title, text
 }
 
-// filled are the variables of a template, each with its text, in which {title} and {text} stand
-// for those of a notice.
-func filled(variables map[string]string, title, text string) map[string]string {
+// fillVariables returns a template's variables, with {title} and {text} in their values replaced by the notification's
+// title and text.
+func fillVariables(variables map[string]string, title, text string) map[string]string {
 	texts := make(map[string]string, len(variables))
-	for name, words := range variables {
-		texts[name] = strings.NewReplacer("{title}", title, "{text}", text).Replace(words)
+	for name, value := range variables {
+		texts[name] = strings.NewReplacer("{title}", title, "{text}", text).Replace(value)
 	}
 	return texts
 }
 
-// dataText is the app's keys as phones hand them to apps: an object inside a text.
+// dataText returns the app's custom data as a JSON object in a string, which is how phones pass it to apps.
 func dataText(n *Notice) string {
 	if len(n.Data) == 0 {
 		return "{}"
 	}
 	encoded, err := encode(n.Data)
 	if err != nil {
-		return "{}" // it was JSON when it came
+		return "{}" // cannot happen: it was validated as JSON
 	}
 	return string(encoded)
 }
 
-// values are the addresses of tokens.
+// values returns the value of each token.
 func values(tokens []Token) []string {
 	list := make([]string, len(tokens))
 	for i := range tokens {
@@ -255,7 +254,7 @@ func values(tokens []Token) []string {
 	return list
 }
 
-// refuse is the answer to a notice that is not sent at all.
+// refuse returns the answers for a notification that cannot be sent at all.
 func refuse(n int, why string) []Answer {
-	return same(n, Answer{Outcome: Wrong, Detail: why})
+	return repeatAnswer(n, Answer{Outcome: Wrong, Detail: why})
 }

@@ -267,7 +267,7 @@ func TestPlain(t *testing.T) {
 		"❤️":                 "",
 		"e\u0301 \U000E0FFF": "e\u0301",
 	} {
-		if got := plain(text); got != want {
+		if got := stripSymbols(text); got != want {
 			t.Errorf("plain(%q) = %q, want %q", text, got, want)
 		}
 	}

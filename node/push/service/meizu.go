@@ -18,27 +18,27 @@ const (
 	meizuText   = 100
 )
 
-// meizuCredentials open Meizu's service.
+// meizuCredentials are the credentials for Meizu's push service.
 type meizuCredentials struct {
 	AppID     code   `json:"app_id"`
 	AppSecret string `json:"app_secret"`
 
-	// Public says that notices are not of people and services. A phone shows three a day then.
+	// Public classifies notifications as public messages rather than private ones. A phone then shows only three a day.
 	Public bool `json:"public,omitempty"`
 }
 
 type meizu struct {
 	*meizuCredentials
-	*caller
+	*httpClient
 	to string
 }
 
 func openMeizu(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[meizuCredentials](credentials)
+	c, err := parseCredentials[meizuCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
-	return &meizu{meizuCredentials: c, caller: o.caller(), to: o.base("meizu", "https://server-api-push.meizu.com") + "/garcia/api/server/push/varnished/pushByPushId"}, nil
+	return &meizu{meizuCredentials: c, httpClient: o.newHTTPClient(), to: o.base("meizu", "https://server-api-push.meizu.com") + "/garcia/api/server/push/varnished/pushByPushId"}, nil
 }
 
 func (s *meizu) Most() int { return meizuTokens }
@@ -58,12 +58,12 @@ func (s *meizu) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
 	form.Set("sign", s.sign(form))
 	r, err := s.postForm(ctx, s.to, nil, form)
 	if err != nil {
-		return same(len(tokens), unanswered(err))
+		return repeatAnswer(len(tokens), unanswered(err))
 	}
 	return meizuAnswers(r, tokens)
 }
 
-// sign is over the values as they are, before the form escapes them.
+// sign computes the request's signature from the values before they are URL-encoded.
 func (s *meizu) sign(form url.Values) string {
 	var all strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(form)) {
@@ -73,9 +73,9 @@ func (s *meizu) sign(form url.Values) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// message is the notice without its tokens. The app's own words are for the whole.
+// message builds the message without its tokens. [Notice.Own] is later applied to the whole message.
 func (s *meizu) message(n *Notice) map[string]any {
-	title, text := shown(n)
+	title, text := titleAndText(n)
 	kind := 1
 	if s.Public {
 		kind = 0
@@ -84,29 +84,29 @@ func (s *meizu) message(n *Notice) map[string]any {
 	if len(n.Data) > 0 {
 		click["parameters"] = n.Data
 	}
-	hours := (life(n, s.wall(), time.Hour, 72*time.Hour) + time.Hour - 1) / time.Hour
+	hours := (clampTTL(n, s.wall(), time.Hour, 72*time.Hour) + time.Hour - 1) / time.Hour
 	return map[string]any{
 		"noticeBarInfo": map[string]any{"title": cut(title, meizuTitle, units), "content": cut(text, meizuText, units), "noticeMsgType": kind},
 		"clickTypeInfo": click,
 		"pushTimeInfo":  map[string]any{"offLine": 1, "validTime": int(hours)},
-		"advanceInfo":   map[string]any{"notifyKey": short(n)[:8]},
+		"advanceInfo":   map[string]any{"notifyKey": shortID(n)[:8]},
 	}
 }
 
-// meizuAnswers reads the verdict, and what the service says of single tokens.
+// meizuAnswers parses a response, including the results for individual tokens.
 func meizuAnswers(r *reply, tokens []Token) []Answer {
-	var verdict struct {
+	var result struct {
 		Code    code            `json:"code"`
 		Message string          `json:"message"`
 		Value   json.RawMessage `json:"value"`
 	}
-	if json.Unmarshal(r.body, &verdict) != nil || verdict.Code == "" || r.status >= 500 {
-		return blanket(len(tokens), byStatus(r))
+	if json.Unmarshal(r.body, &result) != nil || result.Code == "" || r.status >= 500 {
+		return requestAnswers(len(tokens), byStatus(r))
 	}
-	a := r.judged(meizuCode(verdict.Code), verdict.Code, verdict.Message)
-	answers := blanket(len(tokens), a)
-	var value map[string]json.RawMessage // a text, if there is nothing to say
-	if a.Outcome != Sent || json.Unmarshal(verdict.Value, &value) != nil {
+	a := r.withCode(meizuCode(result.Code), result.Code, result.Message)
+	answers := requestAnswers(len(tokens), a)
+	var value map[string]json.RawMessage // the service sends a string instead if no token failed
+	if a.Outcome != Sent || json.Unmarshal(result.Value, &value) != nil {
 		return answers
 	}
 	named := map[string]Answer{}
@@ -116,16 +116,16 @@ func meizuAnswers(r *reply, tokens []Token) []Answer {
 			continue
 		}
 		a := meizuToken(code)
-		a.Code = said(code)
+		a.Code = redact(code)
 		for _, token := range these {
 			named[token] = a
 		}
 	}
-	mark(answers, tokens, named)
-	return fair(answers)
+	setTokenAnswers(answers, tokens, named)
+	return narrowToTokens(answers)
 }
 
-// meizuCode is what a code says of a whole request.
+// meizuCode maps the result code of a whole request to an answer.
 func meizuCode(code code) Answer {
 	switch code {
 	case "200":
@@ -140,16 +140,16 @@ func meizuCode(code code) Answer {
 	return Answer{Outcome: Wrong}
 }
 
-// meizuToken is what a code says of one token. Some codes mean something else there.
+// meizuToken maps the result code of one token to an answer. Some codes have a different meaning than in meizuCode.
 func meizuToken(code string) Answer {
 	switch code {
 	case "110002", "110003":
 		return Answer{Outcome: Dead}
-	case "110010": // the owner wants no notices
+	case "110010": // the user has turned notifications off
 		return Answer{Outcome: Wait, PerToken: true, After: 24 * time.Hour}
 	case "501", "513", "519":
 		return Answer{Outcome: Wait}
-	case "520": // the phone folds what comes too often
+	case "520": // delivered, but collapsed because notifications were too frequent
 		return Answer{Outcome: Sent}
 	case "110011":
 		return Answer{Outcome: Quota}

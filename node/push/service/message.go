@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// overlay writes an app's own words over a message, which is made of maps: inside objects
-// that both have field by field, and elsewhere whole. A null takes a field away.
+// overlay merges an app's overrides into a message that is built from maps. Objects that are present in both are merged
+// field by field. Any other value replaces the existing one, and null deletes it.
 func overlay(message map[string]any, own map[string]json.RawMessage) {
 	for name, value := range own {
 		value = bytes.TrimSpace(value)
@@ -27,7 +27,7 @@ func overlay(message map[string]any, own map[string]json.RawMessage) {
 	}
 }
 
-// plainNotice is a notice for a receiver that has no format of its own: a service worker, or a server of the app.
+// plainNotice is the notification format for receivers without their own: a service worker, or the app's webhook.
 type plainNotice struct {
 	ID       string                     `json:"id,omitempty" help:"the same for each repetition, so that it shows only once"`
 	Group    string                     `json:"group,omitempty" help:"what belongs together on the screen, such as a conversation"`
@@ -43,8 +43,8 @@ type plainNotice struct {
 	Until    string                     `json:"until,omitempty" help:"the time after which it is not worth showing, as in RFC 3339"`
 }
 
-// words returns the fields of a [plainNotice] that are set, with the app's own words over them.
-func words(n *Notice) map[string]any {
+// plainFields returns the non-zero fields of a [plainNotice], merged with [Notice.Own].
+func plainFields(n *Notice) map[string]any {
 	plain := plainNotice{
 		ID: n.ID, Group: n.Group, Title: n.Title, Text: n.Text, Sound: n.Sound, Channel: n.Channel,
 		Silent: n.Silent, Badge: n.Badge, More: n.More && n.Badge == nil,
@@ -58,25 +58,25 @@ func words(n *Notice) map[string]any {
 	if !n.Until.IsZero() {
 		plain.Until = n.Until.UTC().Format(time.RFC3339Nano)
 	}
-	words := map[string]any{}
+	fields := map[string]any{}
 	for field, value := range reflect.ValueOf(plain).Fields() {
 		if name, _, _ := strings.Cut(field.Tag.Get("json"), ","); !value.IsZero() {
-			words[name] = value.Interface()
+			fields[name] = value.Interface()
 		}
 	}
-	overlay(words, n.Own)
-	return words
+	overlay(fields, n.Own)
+	return fields
 }
 
-// withdrawIn tells an app which notices to take from the screen, if any.
-func (n *Notice) withdrawIn(keys map[string]any) {
+// addWithdrawals adds the IDs of the notifications that the app should remove, if any, to a payload.
+func (n *Notice) addWithdrawals(keys map[string]any) {
 	if len(n.Withdraws) > 0 {
-		ids, _ := encode(n.Withdraws) // texts can be encoded
+		ids, _ := encode(n.Withdraws) // strings never fail
 		keys["withdraw"] = json.RawMessage(ids)
 	}
 }
 
-// setTexts writes those texts into an object that are not empty.
+// setTexts copies the non-empty values into an object.
 func setTexts(into map[string]any, values map[string]string) {
 	for name, value := range values {
 		if value != "" {
@@ -85,8 +85,8 @@ func setTexts(into map[string]any, values map[string]string) {
 	}
 }
 
-// asText returns a JSON value as services have it that take texts alone: a text as it is, and
-// anything else as JSON.
+// asText converts a JSON value for services that accept only strings. A string is unquoted, and any other value is
+// returned as JSON text.
 func asText(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) == nil {
@@ -95,16 +95,16 @@ func asText(value json.RawMessage) string {
 	return string(value)
 }
 
-// left returns how many seconds a notice is worth delivering, if a service keeps it that long.
-func (n *Notice) left(now time.Time, longest time.Duration) int64 {
+// secondsLeft returns the seconds until a notification expires, capped at the service's maximum.
+func (n *Notice) secondsLeft(now time.Time, longest time.Duration) int64 {
 	if n.Until.IsZero() {
 		return int64(longest / time.Second)
 	}
 	return int64(min(max(n.Until.Sub(now), 0), longest) / time.Second)
 }
 
-// each answers for one token after the other.
-func each(tokens []Token, send func(Token) Answer) []Answer {
+// sendEach calls send for each token in turn, and returns the answers.
+func sendEach(tokens []Token, send func(Token) Answer) []Answer {
 	answers := make([]Answer, len(tokens))
 	for i, to := range tokens {
 		answers[i] = send(to)

@@ -17,25 +17,25 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// Options say where the services are. The zero value, and nil, are for the real ones.
+// Options configure how the services are reached. The zero value and nil use the real services.
 type Options struct {
-	// Bases are URLs in place of the real ones, such as "https://127.0.0.1:8443", by the
-	// name that the kind gives them: "fcm", "fcm.login".
+	// Bases overrides base URLs, for example with "https://127.0.0.1:8443". The keys are names such as "fcm" and
+	// "fcm.login".
 	Bases map[string]string
 
-	// Roots are whose certificates count. Default: those of the system.
+	// Roots are the trusted CAs. Default: those of the system.
 	Roots *x509.CertPool
 
-	// Dial connects to host:port. Default: to public addresses alone, because some
-	// services are wherever a browser or an app says.
+	// Dial connects to host:port. The default connects only to public addresses, because browsers and apps supply some
+	// of the URLs.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
 
-	// Wall is the clock, which most services compare with theirs. Default: the system's.
+	// Wall is the wall clock, which most services compare with their own. Default: the system clock.
 	Wall clock.Wall
 }
 
-// kinds has each service in one line: what opens it, with the credentials that its type
-// of credentials documents. Opening connects to nobody.
+// kinds maps each kind of service to its constructor. The service's credentials struct documents the JSON that it
+// takes. Constructors open no connections.
 //
 //nolint:gochecknoglobals // a table that never changes
 var kinds = map[string]func(credentials json.RawMessage, o *Options) (Service, error){
@@ -44,17 +44,17 @@ var kinds = map[string]func(credentials json.RawMessage, o *Options) (Service, e
 	"webhook": openWebhook,
 	"webpush": openWebPush,
 
-	"huawei":  carefully(openHuawei),  // Android, HarmonyOS 3 and 4
-	"harmony": carefully(openHarmony), // HarmonyOS 5 and later
-	"honor":   carefully(openHonor),
-	"xiaomi":  carefully(openXiaomi),
-	"oppo":    carefully(openOPPO),
-	"vivo":    carefully(openVivo),
-	"meizu":   carefully(openMeizu),
+	"huawei":  withVerification(openHuawei),  // Android, HarmonyOS 3 and 4
+	"harmony": withVerification(openHarmony), // HarmonyOS 5 and later
+	"honor":   withVerification(openHonor),
+	"xiaomi":  withVerification(openXiaomi),
+	"oppo":    withVerification(openOPPO),
+	"vivo":    withVerification(openVivo),
+	"meizu":   withVerification(openMeizu),
 }
 
-// Open makes a service of a kind ready, with one set of credentials: a JSON object. Its errors
-// are for who wrote the credentials, and repeat none of them.
+// Open returns a service of the given kind, using one set of credentials in a JSON object. Its errors are meant for the
+// person who entered the credentials, and never quote them.
 func Open(kind string, credentials json.RawMessage, o *Options) (Service, error) {
 	open, ok := kinds[kind]
 	if !ok {
@@ -81,22 +81,22 @@ func (o *Options) withDefaults() *Options {
 	return &with
 }
 
-// base returns the URL that has a name, without a slash at its end.
-func (o *Options) base(name, usual string) string {
+// base returns the named base URL without a trailing slash, or fallback if it is not overridden.
+func (o *Options) base(name, fallback string) string {
 	if other := o.Bases[name]; other != "" {
 		return strings.TrimSuffix(other, "/")
 	}
-	return usual
+	return fallback
 }
 
-// mostConnections is how many one service gets. Without a limit each request that finds no
-// connection makes one, also when the first of them would do for all.
-const mostConnections = 32
+// maxConnections limits the connections to one host. Without a limit, every request that finds no open connection dials
+// one, even if a single connection could serve them all.
+const maxConnections = 32
 
 func (o *Options) transport() *http.Transport {
 	return &http.Transport{
 		DialContext: o.Dial, TLSClientConfig: &tls.Config{RootCAs: o.Roots, MinVersion: tls.VersionTLS12, Time: o.Wall},
-		ForceAttemptHTTP2: true, MaxConnsPerHost: mostConnections, MaxIdleConns: 100, MaxIdleConnsPerHost: mostConnections, IdleConnTimeout: 5 * time.Minute,
-		TLSHandshakeTimeout: patience / 2, MaxResponseHeaderBytes: 64 << 10,
+		ForceAttemptHTTP2: true, MaxConnsPerHost: maxConnections, MaxIdleConns: 100, MaxIdleConnsPerHost: maxConnections, IdleConnTimeout: 5 * time.Minute,
+		TLSHandshakeTimeout: requestTimeout / 2, MaxResponseHeaderBytes: 64 << 10,
 	}
 }

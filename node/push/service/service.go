@@ -7,47 +7,47 @@ import (
 	"time"
 )
 
-// Outcome is what came of a notice to one token.
+// Outcome is the result of sending a notification to one token.
 type Outcome uint8
 
-// What can come of it, and what it means for the token, or for all of them.
+// The possible outcomes.
 const (
-	Sent        Outcome = iota + 1 // the service has it, which proves no display
+	Sent        Outcome = iota + 1 // the service accepted it, which does not prove that it was displayed
 	Dead                           // the token will never work again
-	Wait                           // to be tried again, after a delay
-	Credentials                    // a key, a secret, or a right is wrong: nobody gets anything until the app's settings change
-	Size                           // the notice is too large
-	Quota                          // no more of this kind today
-	Wrong                          // the service cannot read the request; it is not worth a second try
+	Wait                           // retry after a delay
+	Credentials                    // a key, secret or permission is wrong: all sends fail until the app's settings change
+	Size                           // the notification is too large
+	Quota                          // today's quota for this kind of notification is used up
+	Wrong                          // the request is invalid, and a retry will not help
 )
 
-// Notice is what a person shall see, or an app learn, in words that all services have.
+// Notice is a push notification, in a form that is independent of the service.
 type Notice struct {
-	// ID is one for everything that tells the same: what is sent again shows once, where
-	// the service can do that.
+	// ID identifies the notification across retries. A duplicate is shown only once, if the service supports that.
 	ID     string
-	Group  string // what belongs together on the screen, such as a conversation
+	Group  string // groups notifications on the screen, for example by conversation
 	Title  string
 	Text   string
 	Sound  string
-	Silent bool // for the app alone: shows nothing
+	Silent bool // only passed to the app, and not displayed
 	Call   bool // an incoming call: where the service can wake the app, the app shows it
-	Urgent bool // a withdrawal that must wake the device, because it ends a ring
+	Urgent bool // a withdrawal that must wake the device, because it stops a call from ringing
 
-	// SoundFile is Sound if that is known to name a file in the app on every platform. Makers' services get only this.
+	// SoundFile equals Sound if that is known to name a file in the app on every platform. The phone vendors' services
+	// use only this field.
 	SoundFile string
-	// Channel is one of the app's on Android, in place of that of the credentials.
+	// Channel is an Android notification channel. It overrides the one in the credentials.
 	Channel string
-	// Withdraws has the ids of notices that this one, which is silent, takes back. It is for the services
-	// of which [Withdraws] says so.
+	// Withdraws lists the IDs of earlier notifications to remove. The notification must then be silent, and [Withdraws]
+	// must be true for the service.
 	Withdraws []string
 
-	Badge *int // the number at the app's icon
-	More  bool // one more than there was, if the service counts by itself and Badge is nil
+	Badge *int // the number on the app's icon
+	More  bool // increment the badge, if Badge is nil and the service can count
 
-	Data  map[string]json.RawMessage // the app's own keys
-	Own   map[string]json.RawMessage // in the words of this service; they win
-	Until time.Time                  // not worth delivering later; zero: as long as the service keeps it
+	Data  map[string]json.RawMessage // custom data for the app
+	Own   map[string]json.RawMessage // overrides in the service's own format; they take precedence
+	Until time.Time                  // expiry time; zero means the service's maximum
 }
 
 // androidSound returns the name of SoundFile among the raw resources of an Android app.
@@ -56,41 +56,40 @@ func (n *Notice) androidSound() string {
 	return name
 }
 
-// Withdraws tells whether a kind of service takes notices back, or wakes the app so that it can. Browsers
-// want to show something for each push, and the other makers wake no app.
+// Withdraws reports whether a kind of service can remove notifications, or wake the app to remove them. Browsers must
+// display something for every push, and the other vendors cannot wake an app.
 func Withdraws(kind string) bool {
 	return kind == "apns" || kind == "fcm" || kind == "harmony" || kind == "webhook"
 }
 
-// FieldVoIP is set among the fields of a token from Apple's PushKit.
+// FieldVoIP is the key in [Token.Fields] that marks a token from Apple's PushKit.
 const FieldVoIP = "voip"
 
-// Token is a device, in the words of its service.
+// Token is a push token: a device's address at its service.
 type Token struct {
 	Value string
-	// Fields are what only some services want, such as the topic of an Apple device or
-	// the keys of a browser.
+	// Fields holds service-specific values, such as an Apple device's topic or a browser's keys.
 	Fields map[string]string
 }
 
-// Answer is what a service said of one token.
+// Answer is a service's result for one token.
 type Answer struct {
 	Outcome  Outcome
-	Doubtful bool          // Dead, but a wrong configuration gets the same answer
-	PerToken bool          // Wait, and the service has said that the cause is this token alone
-	After    time.Duration // Wait: not earlier; 0: the service did not say
-	Died     time.Time     // Dead: since when, if the service said so
-	Code     string        // as the service wrote it
+	Doubtful bool          // for Dead: a wrong configuration would cause the same response
+	PerToken bool          // for Wait: the service reported that only this token is affected
+	After    time.Duration // for Wait: the minimum delay; 0 if unspecified
+	Died     time.Time     // for Dead: when the token became invalid, if reported
+	Code     string        // the service's own result code
 	Detail   string        // for the operator, without secrets
 }
 
-// Service sends to the devices of one maker, with one set of credentials. Its methods may
-// be called from any goroutine.
+// Service sends notifications through one push service, with one set of credentials. Its methods may be called from any
+// goroutine.
 type Service interface {
-	// Send sends a notice to at most Most tokens, and answers in their order.
+	// Send sends a notification to up to Most() tokens. It returns one answer for each token, in the same order.
 	Send(ctx context.Context, n *Notice, tokens []Token) []Answer
-	// Most is how many tokens one request of the service takes.
+	// Most returns the maximum number of tokens in one request.
 	Most() int
-	// Close ends its connections, when no Send runs.
+	// Close closes the service's connections. No Send may be in progress.
 	Close()
 }

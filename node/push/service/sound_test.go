@@ -12,7 +12,7 @@ func TestMakersPlaySoundFile(t *testing.T) {
 	for want, shown := range map[string]func(*Notice) any{
 		`"sound":"/raw/bell"`: func(n *Notice) any { return (&huawei{huaweiCredentials: &huaweiCredentials{}}).notification(n) },
 		`"sound":"bell.wav"`: func(n *Notice) any {
-			message, _ := (&harmony{harmonyCredentials: &harmonyCredentials{}, caller: &caller{wall: time.Now}}).message(n)
+			message, _ := (&harmony{harmonyCredentials: &harmonyCredentials{}, httpClient: &httpClient{wall: time.Now}}).message(n)
 			return message
 		},
 		`"extra.sound_uri":["android.resource://com.example/raw/bell"]`: func(n *Notice) any {

@@ -6,15 +6,15 @@ import (
 	"unicode/utf8"
 )
 
-// cut shortens a text to what a service takes, counted as that service counts. It cuts between
-// characters as people see them: a flag, or a family of four in one picture, stays whole or goes.
-func cut(text string, most int, count func(rune) int) string {
-	total, fits := 0, 0 // fits is where the text can end, with a sign that it goes on
+// cut truncates a text to a limit, measuring each rune with count, and appends an ellipsis if it removed anything. It
+// cuts only between grapheme clusters, so it never splits a flag or a combined emoji.
+func cut(text string, limit int, count func(rune) int) string {
+	total, fits := 0, 0 // fits is the last cut position that leaves space for the ellipsis
 	var before rune
-	flags := 0 // letters of flags in a row
+	flags := 0 // consecutive regional indicators; a flag is a pair of them
 	for at, r := range text {
 		if flags%2 == 0 || !isFlag(r) {
-			if !joins(before, r) && total+count('…') <= most {
+			if !joins(before, r) && total+count('…') <= limit {
 				fits = at
 			}
 		}
@@ -25,29 +25,29 @@ func cut(text string, most int, count func(rune) int) string {
 		total += count(r)
 		before = r
 	}
-	if total <= most {
+	if total <= limit {
 		return text
 	}
 	return text[:fits] + "…"
 }
 
-// joins tells whether a rune belongs to the character of the rune before it.
+// joins reports whether a rune continues the grapheme cluster of the rune before it.
 func joins(before, r rune) bool {
 	const joiner = 0x200D
 	return before == joiner || r == joiner || unicode.Is(unicode.M, r) ||
-		r >= 0x1F3FB && r <= 0x1F3FF || // colours of skin
-		r >= 0xE0020 && r <= 0xE007F // names of regions, in flags
+		r >= 0x1F3FB && r <= 0x1F3FF || // skin tone modifiers
+		r >= 0xE0020 && r <= 0xE007F // tag characters of subdivision flags
 }
 
 func isFlag(r rune) bool { return r >= 0x1F1E6 && r <= 0x1F1FF }
 
-// characters counts each character once.
+// characters counts each rune as one.
 func characters(rune) int { return 1 }
 
-// units counts as Java does: most emoji are two.
+// units counts UTF-16 code units, as Java does. Most emoji count as two.
 func units(r rune) int { return max(utf16.RuneLen(r), 1) }
 
-// columns counts what is not ASCII twice, as if all of it were Chinese.
+// columns counts non-ASCII runes as two, the width of a Chinese character.
 func columns(r rune) int {
 	if r <= unicode.MaxASCII {
 		return 1
@@ -55,10 +55,11 @@ func columns(r rune) int {
 	return 2
 }
 
-// Shorten cuts a text to so many bytes as a JSON string, between characters as people see them.
-func Shorten(text string, most int) string { return cut(text, most, jsonBytes) }
+// Shorten truncates a text so that it takes at most limit bytes inside a JSON string. It cuts only between grapheme
+// clusters.
+func Shorten(text string, limit int) string { return cut(text, limit, jsonBytes) }
 
-// jsonBytes counts as encoding/json writes, with HTML escaped.
+// jsonBytes returns a rune's size as encoding/json writes it, with HTML escaping.
 func jsonBytes(r rune) int {
 	switch r {
 	case '"', '\\', '\n', '\r', '\t':

@@ -17,12 +17,12 @@ import (
 )
 
 const (
-	vapidLife = 12 * time.Hour // push services take a day at most
-	// mostOrigins is how many push services have a signed token that waits for the next notice.
-	mostOrigins = 100
+	vapidTTL = 12 * time.Hour // push services accept at most 24 hours
+	// maxOrigins is the number of push service origins for which a signed token is cached.
+	maxOrigins = 100
 )
 
-// vapid is the key that a browser ties its subscription to, for life.
+// vapid signs Web Push requests (RFC 8292). A browser's subscription is permanently tied to its key.
 type vapid struct {
 	key     *ecdsa.PrivateKey
 	public  string
@@ -38,21 +38,21 @@ type signed struct {
 	until  time.Time
 }
 
-// NewVAPIDKey makes a private key for the credentials of web push. There is one for an app, and it
-// stays: with another one all subscriptions are lost.
+// NewVAPIDKey generates a private key for Web Push credentials. An app must keep its key, because changing it
+// invalidates all subscriptions.
 func NewVAPIDKey() string {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		panic(err) // this machine has no randomness
+		panic(err) // the system's random source has failed
 	}
 	raw, err := key.Bytes()
 	if err != nil {
-		panic(err) // it is a key
+		panic(err) // cannot fail for a valid key
 	}
 	return base64.RawURLEncoding.EncodeToString(raw)
 }
 
-// VAPIDPublicKey returns what a browser wants as applicationServerKey.
+// VAPIDPublicKey returns the public key, in the form that a browser takes as applicationServerKey.
 func VAPIDPublicKey(private string) (string, error) {
 	_, public, err := vapidKey(private)
 	return public, err
@@ -71,29 +71,29 @@ func vapidKey(private string) (*ecdsa.PrivateKey, string, error) {
 	return key, base64.RawURLEncoding.EncodeToString(public), err
 }
 
-// base64url decodes also what has padding, or the other two letters.
+// base64url decodes base64url. It also accepts padding and the standard alphabet.
 func base64url(text string) ([]byte, error) {
 	return base64.RawURLEncoding.DecodeString(strings.NewReplacer("+", "-", "/", "_", "=", "").Replace(text))
 }
 
-// authorize returns the header for the push service of an endpoint.
+// authorize returns the Authorization header for an endpoint's push service.
 func (v *vapid) authorize(to *url.URL) (string, error) {
 	now := v.wall()
 	origin := to.Scheme + "://" + strings.TrimSuffix(to.Host, ":443")
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if s := v.signed[origin]; now.Before(s.until) && s.until.Sub(now) < vapidLife { // the clock may have been wrong
+	if s := v.signed[origin]; now.Before(s.until) && s.until.Sub(now) < vapidTTL { // the second check detects a clock that was set back
 		return s.header, nil
 	}
-	t := jwt.NewWithClaims(jwt.SigningMethodES256, jwt.MapClaims{"aud": origin, "exp": now.Add(vapidLife).Unix(), "sub": v.contact})
+	t := jwt.NewWithClaims(jwt.SigningMethodES256, jwt.MapClaims{"aud": origin, "exp": now.Add(vapidTTL).Unix(), "sub": v.contact})
 	text, err := t.SignedString(v.key)
 	if err != nil {
 		return "", err
 	}
-	if v.signed == nil || len(v.signed) >= mostOrigins {
+	if v.signed == nil || len(v.signed) >= maxOrigins {
 		v.signed = map[string]signed{}
 	}
-	s := signed{"vapid t=" + text + ", k=" + v.public, now.Add(vapidLife / 2)}
+	s := signed{"vapid t=" + text + ", k=" + v.public, now.Add(vapidTTL / 2)}
 	v.signed[origin] = s
 	return s.header, nil
 }

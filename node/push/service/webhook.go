@@ -18,13 +18,13 @@ import (
 	"github.com/quorate/quorate/outbound"
 )
 
-// webhookMost is how many tokens one request has.
-const webhookMost = 100
+// webhookMaxTokens is the maximum number of tokens in one request.
+const webhookMaxTokens = 100
 
 // The types of request.
 const webhookPush, webhookWithdraw = "push", "push.withdraw"
 
-// webhookData is what [webhookWords] returns, unless the app adds words of its own.
+// webhookData documents the result of [webhookPayload], without any overrides from the app.
 type webhookData struct {
 	plainNotice
 
@@ -52,24 +52,24 @@ func DescribeWebhook() webhookdoc.Webhook {
 	}
 }
 
-// webhookCredentials are for a server of the app's own, which sends on to devices by ways that
-// Quorate does not know. It gets requests as the Standard Webhooks have them.
+// webhookCredentials are the credentials for an app's own server, which forwards notifications to devices by its own
+// means. Requests follow the Standard Webhooks specification.
 type webhookCredentials struct {
 	URL string `json:"url"`
 	// Secret signs each request: whsec_ and 24 to 64 bytes in base64.
 	Secret string `json:"secret"`
-	// OldSecret signs beside it while servers change from one to the other.
+	// OldSecret adds a second signature while the secret is being rotated.
 	OldSecret string `json:"old_secret,omitempty"`
 }
 
 type webhook struct {
-	*caller
+	*httpClient
 	url  string
 	keys outbound.Signer
 }
 
 func openWebhook(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[webhookCredentials](credentials)
+	c, err := parseCredentials[webhookCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
@@ -77,14 +77,14 @@ func openWebhook(credentials json.RawMessage, o *Options) (Service, error) {
 	if err != nil || to.Scheme != "https" && to.Scheme != "http" || to.Host == "" {
 		return nil, errors.New("url must begin with https:// or http://")
 	}
-	w := &webhook{caller: o.caller(), url: c.URL}
+	w := &webhook{httpClient: o.newHTTPClient(), url: c.URL}
 	if w.keys, err = outbound.NewSigner(c.Secret, c.OldSecret); err != nil {
 		return nil, err
 	}
 	return w, nil
 }
 
-func (*webhook) Most() int { return webhookMost }
+func (*webhook) Most() int { return webhookMaxTokens }
 func (w *webhook) Close()  { w.close() }
 
 func (w *webhook) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
@@ -93,7 +93,7 @@ func (w *webhook) Send(ctx context.Context, n *Notice, tokens []Token) []Answer 
 	if len(n.Withdraws) > 0 {
 		kind = webhookWithdraw
 	}
-	body, err := encode(map[string]any{"type": kind, "timestamp": now.UTC().Format(time.RFC3339Nano), "data": webhookWords(n, tokens)})
+	body, err := encode(map[string]any{"type": kind, "timestamp": now.UTC().Format(time.RFC3339Nano), "data": webhookPayload(n, tokens)})
 	if err != nil {
 		return slices.Repeat([]Answer{{Outcome: Wrong, Detail: "the notification is not valid JSON"}}, len(tokens))
 	}
@@ -106,7 +106,7 @@ func (w *webhook) Send(ctx context.Context, n *Notice, tokens []Token) []Answer 
 	return webhookAnswers(r, tokens)
 }
 
-// webhookID is the same whenever a notice is sent again to the same tokens.
+// webhookID returns the request's ID. It stays the same when a notification is resent to the same tokens.
 func webhookID(n *Notice, tokens []Token) string {
 	if n.ID == "" || len(n.Withdraws) > 0 {
 		return "push_" + rand.Text()
@@ -119,25 +119,25 @@ func webhookID(n *Notice, tokens []Token) string {
 	return "push_" + base64.RawURLEncoding.EncodeToString(sum.Sum(nil))
 }
 
-// webhookWords are what the server gets: a notice, and the devices that it is for.
-func webhookWords(n *Notice, tokens []Token) map[string]any {
+// webhookPayload returns the data of a request: a notification, and the devices that it is for.
+func webhookPayload(n *Notice, tokens []Token) map[string]any {
 	devices := make([]webhookDevice, len(tokens))
 	for i, to := range tokens {
 		devices[i] = webhookDevice{to.Value, to.Fields}
 	}
-	data := words(n)
+	data := plainFields(n)
 	data["devices"] = devices
 	return data
 }
 
-// webhookAnswers reads the status, which is for all, and of success the tokens that the server
-// knows to be dead: {"dead": ["…"]}.
+// webhookAnswers parses a response. The HTTP status applies to all tokens. A successful response may also list dead
+// tokens: {"dead": ["…"]}.
 func webhookAnswers(r *reply, tokens []Token) []Answer {
 	a := Answer{Outcome: r.outcome(), After: r.after, Code: strconv.Itoa(r.status)}
 	switch {
 	case a.Outcome == Sent:
 		a.Code = ""
-	case r.status == http.StatusNotFound: // as a proxy says while the server is deployed
+	case r.status == http.StatusNotFound: // a proxy may return this during a deployment
 		a.Outcome, a.Detail = Wait, "there is nothing at this URL"
 	case r.status == http.StatusGone, r.status/100 == 3:
 		a.Outcome, a.Detail = Credentials, "there is nothing at this URL"
@@ -145,12 +145,12 @@ func webhookAnswers(r *reply, tokens []Token) []Answer {
 		a.Detail = "the server does not take the signature: the secret may be wrong, or the clock of this machine"
 	}
 	answers := slices.Repeat([]Answer{a}, len(tokens))
-	var said webhookResponse
-	if a.Outcome != Sent || json.Unmarshal(r.body, &said) != nil {
+	var response webhookResponse
+	if a.Outcome != Sent || json.Unmarshal(r.body, &response) != nil {
 		return answers
 	}
 	for i, to := range tokens {
-		if slices.Contains(said.Dead, to.Value) {
+		if slices.Contains(response.Dead, to.Value) {
 			answers[i].Outcome = Dead
 		}
 	}

@@ -20,27 +20,27 @@ import (
 )
 
 const (
-	webpushMaxBytes = 2500                // of a text; browsers on phones take little more
-	webpushLongest  = 28 * 24 * time.Hour // that all push services keep a message
+	webpushMaxBytes = 2500                // of the plaintext; mobile browsers accept little more
+	webpushMaxTTL   = 28 * 24 * time.Hour // the longest TTL that all push services support
 )
 
-// webpushCredentials are for browsers.
+// webpushCredentials are the credentials for Web Push to browsers.
 type webpushCredentials struct {
-	// PrivateKey is of VAPID, as [NewVAPIDKey] makes it. Subscriptions are tied to it for life.
+	// PrivateKey is the VAPID key from [NewVAPIDKey]. Subscriptions are permanently tied to it.
 	PrivateKey string `json:"private_key"`
-	// Contact is where a push service reaches the operator: mailto: or https:. It must exist.
+	// Contact is a mailto: or https: URL at which a push service can reach the operator. It must be a real address.
 	Contact string `json:"contact"`
 }
 
-// webpush sends to browsers. The value of a token is the endpoint of the subscription, and its
-// fields p256dh and auth are the keys.
+// webpush sends to browsers. A token's value is the subscription's endpoint, and its fields p256dh and auth are the
+// subscription's keys.
 type webpush struct {
-	*caller
+	*httpClient
 	vapid *vapid
 }
 
 func openWebPush(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[webpushCredentials](credentials)
+	c, err := parseCredentials[webpushCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
@@ -48,14 +48,14 @@ func openWebPush(credentials json.RawMessage, o *Options) (Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !reachable(c.Contact) {
+	if !isValidContact(c.Contact) {
 		return nil, errors.New("contact must be mailto: and an address, or a URL that begins with https://")
 	}
-	return &webpush{caller: o.caller(), vapid: &vapid{key: key, public: public, contact: c.Contact, wall: o.Wall}}, nil
+	return &webpush{httpClient: o.newHTTPClient(), vapid: &vapid{key: key, public: public, contact: c.Contact, wall: o.Wall}}, nil
 }
 
-// reachable refuses what Apple refuses.
-func reachable(contact string) bool {
+// isValidContact reports whether a contact meets the requirements of Apple's push service.
+func isValidContact(contact string) bool {
 	if address, ok := strings.CutPrefix(contact, "mailto:"); ok {
 		parsed, err := mail.ParseAddress(address)
 		return err == nil && parsed.Address == address && !strings.HasSuffix(address, "@localhost")
@@ -68,16 +68,16 @@ func (*webpush) Most() int { return 1 }
 func (w *webpush) Close()  { w.close() }
 
 func (w *webpush) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
-	text, err := encode(words(n))
+	text, err := encode(plainFields(n))
 	if err != nil {
-		return each(tokens, func(Token) Answer { return Answer{Outcome: Wrong, Detail: "the app's own words are no JSON"} })
+		return sendEach(tokens, func(Token) Answer { return Answer{Outcome: Wrong, Detail: "the app's own words are no JSON"} })
 	}
 	if len(text) > webpushMaxBytes {
-		return each(tokens, func(Token) Answer {
+		return sendEach(tokens, func(Token) Answer {
 			return Answer{Outcome: Size, Detail: fmt.Sprintf("%d bytes, and browsers take %d", len(text), webpushMaxBytes)}
 		})
 	}
-	return each(tokens, func(to Token) Answer { return w.send(ctx, n, text, to) })
+	return sendEach(tokens, func(to Token) Answer { return w.send(ctx, n, text, to) })
 }
 
 func (w *webpush) send(ctx context.Context, n *Notice, text []byte, to Token) Answer {
@@ -99,14 +99,14 @@ func (w *webpush) send(ctx context.Context, n *Notice, text []byte, to Token) An
 	}
 	header := http.Header{
 		"Authorization": {authorization}, "Content-Encoding": {"aes128gcm"}, "Urgency": {"high"},
-		"Ttl": {strconv.FormatInt(max(n.left(w.wall(), webpushLongest), 1), 10)}, // Edge takes no 0
+		"Ttl": {strconv.FormatInt(max(n.secondsLeft(w.wall(), webpushMaxTTL), 1), 10)}, // Microsoft Edge rejects 0
 	}
 	if n.Silent {
 		header.Set("Urgency", "normal")
 	}
 	if n.ID != "" {
 		sum := sha256.Sum256([]byte(n.ID))
-		header.Set("Topic", base64.RawURLEncoding.EncodeToString(sum[:24])) // replaces the same one where it waits
+		header.Set("Topic", base64.RawURLEncoding.EncodeToString(sum[:24])) // replaces an undelivered duplicate
 	}
 	r, err := w.post(ctx, to.Value, header, "application/octet-stream", body)
 	if errors.Is(err, outbound.ErrPrivate) {
@@ -128,9 +128,9 @@ func sealOnce(reader *subscriber, text []byte) ([]byte, error) {
 	return reader.seal(text, own, salt)
 }
 
-// webpushAnswer reads the status. A refusal of the credentials counts against the token, and as
-// doubtful: endpoints are what browsers say, and a single one must not stop the others. If all
-// say so, the [Guard] blames the credentials.
+// webpushAnswer maps the HTTP status to an answer. Rejected credentials are reported as [Dead] with Doubtful set,
+// because clients choose the endpoints, and one endpoint must not stop the others. If all endpoints reject them, the
+// [Guard] reports the credentials as wrong.
 func webpushAnswer(r *reply) Answer {
 	a := Answer{Outcome: r.outcome(), After: r.after}
 	if a.Outcome == Sent {
@@ -143,7 +143,7 @@ func webpushAnswer(r *reply) Answer {
 	case a.Outcome == Credentials, r.status/100 == 3, strings.Contains(a.Detail, "VapidPkHashMismatch"):
 		a.Outcome, a.Doubtful = Dead, true
 	case r.status == http.StatusNotAcceptable && r.header.Get("X-Wns-Status") != "":
-		a.Outcome, a.PerToken = Wait, true // Microsoft's word for too many
+		a.Outcome, a.PerToken = Wait, true // Microsoft's response for throttling
 	case r.status == http.StatusTooManyRequests:
 		a.PerToken = true
 	}

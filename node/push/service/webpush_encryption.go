@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	sealedRecord = 4096 // bytes, the only record
-	lastRecord   = 2    // ends the text
+	recordSize = 4096 // in bytes; a message has a single record
+	lastRecord = 2    // the padding delimiter that marks the last record
 )
 
-// subscriber is whom a text is sealed for: the keys that a browser gave with its subscription.
+// subscriber holds the encryption keys of a browser's subscription.
 type subscriber struct {
 	key    *ecdh.PublicKey
 	secret []byte
@@ -38,7 +38,7 @@ func newSubscriber(fields map[string]string) (*subscriber, error) {
 	return &subscriber{key, secret}, nil
 }
 
-// seal encrypts a text as RFC 8291 has it, with a key and a salt that are for it alone.
+// seal encrypts a text as specified in RFC 8291. The key and the salt must be used only once.
 func (s *subscriber) seal(text []byte, own *ecdh.PrivateKey, salt []byte) ([]byte, error) {
 	shared, err := own.ECDH(s.key)
 	if err != nil {
@@ -65,7 +65,7 @@ func (s *subscriber) seal(text []byte, own *ecdh.PrivateKey, salt []byte) ([]byt
 	if err != nil {
 		return nil, err
 	}
-	sealed := binary.BigEndian.AppendUint32(append([]byte{}, salt...), sealedRecord)
+	sealed := binary.BigEndian.AppendUint32(append([]byte{}, salt...), recordSize)
 	sealed = append(append(sealed, byte(len(public))), public...)
 	return gcm.Seal(sealed, nonce, append(slices.Clip(text), lastRecord), nil), nil
 }

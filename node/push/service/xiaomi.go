@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	xiaomiTitle    = 49  // UTF-16 units, as for all of them
-	xiaomiText     = 127 // that stands beside a template
-	xiaomiVariable = 128 // of a template
+	xiaomiTitle    = 49  // this and the next two are in UTF-16 units
+	xiaomiText     = 127 // the description, which is also sent with a template
+	xiaomiVariable = 128 // one variable of a template
 	xiaomiPayload  = 4096
 )
 
-// xiaomiCredentials open Xiaomi's service.
+// xiaomiCredentials are the credentials for Xiaomi's push service.
 type xiaomiCredentials struct {
 	AppSecret string `json:"app_secret"`
 	Package   string `json:"package"` // such as com.example.chat
@@ -30,29 +30,29 @@ type xiaomiCredentials struct {
 	// Default: china.
 	Region string `json:"region,omitempty"`
 
-	// Channel and Template are what Xiaomi approved for private messages. Without both,
-	// a phone gets one notice a day, or none.
+	// Channel and Template are the IDs that Xiaomi has approved for private messages. Unless both are set, a phone gets
+	// at most one notification a day.
 	Channel  string `json:"channel_id,omitempty"`
 	Template string `json:"template_id,omitempty"`
-	// Variables are those of the template, each with its text, in which {title} and {text}
-	// stand for those of the notice, such as {"name": "{title}", "words": "{text}"}.
+	// Variables holds the template's variables. In their values, {title} and {text} are replaced by the notification's
+	// title and text, as in {"name": "{title}", "words": "{text}"}.
 	Variables map[string]string `json:"template_variables,omitempty"`
-	// Blank is what a variable says when nothing is left of a text, because Xiaomi takes no
-	// emoji there. Default: 新消息, a new message.
+	// Blank replaces a variable that is empty after emoji are removed, which Xiaomi does not accept there. Default: 新消息
+	// ("new message").
 	Blank string `json:"template_blank,omitempty"`
-	// Escaped escapes the app's keys once more than the form does, as Xiaomi's page asks.
-	// It is for apps that expect this: others want to find JSON. Default: false.
+	// Escaped URL-encodes the custom data a second time, as Xiaomi's documentation asks. Set it only for apps that
+	// expect this, since others expect plain JSON. Default: false.
 	Escaped bool `json:"escaped_payload,omitempty"`
 }
 
 type xiaomi struct {
 	*xiaomiCredentials
-	*caller
+	*httpClient
 	to string
 }
 
 func openXiaomi(credentials json.RawMessage, o *Options) (Service, error) {
-	c, err := read[xiaomiCredentials](credentials)
+	c, err := parseCredentials[xiaomiCredentials](credentials)
 	if err != nil {
 		return nil, err
 	}
@@ -69,36 +69,36 @@ func openXiaomi(credentials json.RawMessage, o *Options) (Service, error) {
 		return nil, errors.New("template_variables has more than 9")
 	case len(c.Variables) > 0 && c.Template == "":
 		return nil, errors.New("template_variables needs template_id")
-	case c.Blank != "" && plain(c.Blank) == "":
+	case c.Blank != "" && stripSymbols(c.Blank) == "":
 		return nil, errors.New("template_blank has nothing but emoji, symbols, and blanks")
 	}
-	return &xiaomi{xiaomiCredentials: c, caller: o.caller(), to: o.base("xiaomi", "https://"+host) + "/v3/message/regid"}, nil
+	return &xiaomi{xiaomiCredentials: c, httpClient: o.newHTTPClient(), to: o.base("xiaomi", "https://"+host) + "/v3/message/regid"}, nil
 }
 
-func (s *xiaomi) Most() int { return makerTokens }
+func (s *xiaomi) Most() int { return vendorMaxTokens }
 func (s *xiaomi) Close()    { s.close() }
 
 func (s *xiaomi) Send(ctx context.Context, n *Notice, tokens []Token) []Answer {
-	form, no := s.form(n)
-	if no != nil {
-		return same(len(tokens), *no)
+	form, refusal := s.form(n)
+	if refusal != nil {
+		return repeatAnswer(len(tokens), *refusal)
 	}
 	form.Set("registration_id", strings.Join(values(tokens), ","))
 	form.Set("restricted_package_name", s.Package)
 	r, err := s.postForm(ctx, s.to, http.Header{"Authorization": {"key=" + s.AppSecret}}, form)
 	if err != nil {
-		return same(len(tokens), unanswered(err))
+		return repeatAnswer(len(tokens), unanswered(err))
 	}
 	return xiaomiAnswers(r, tokens)
 }
 
-// form is the notice without its tokens. The app's own words are fields of the form.
+// form builds the request without its tokens. [Notice.Own] overrides fields of the form.
 func (s *xiaomi) form(n *Notice) (url.Values, *Answer) {
 	longest := 10 * 24 * time.Hour
 	if s.Channel == "" {
-		longest = 24 * time.Hour // of public messages
+		longest = 24 * time.Hour // the limit for public messages
 	}
-	ttl := life(n, s.wall(), time.Second, longest)
+	ttl := clampTTL(n, s.wall(), time.Second, longest)
 	form := url.Values{"pass_through": {"0"}, "time_to_live": {strconv.FormatInt(ttl.Milliseconds(), 10)}}
 	if payload := dataText(n); len(payload) > xiaomiPayload {
 		return nil, &Answer{Outcome: Size, Detail: fmt.Sprintf("%d bytes of data, of at most %d", len(payload), xiaomiPayload)}
@@ -108,7 +108,7 @@ func (s *xiaomi) form(n *Notice) (url.Values, *Answer) {
 		form.Set("payload", payload)
 	}
 	if n.Silent {
-		form.Set("pass_through", "1") // Xiaomi has announced to stop these
+		form.Set("pass_through", "1") // Xiaomi has announced that it will discontinue these
 	} else {
 		s.show(form, n)
 	}
@@ -119,12 +119,12 @@ func (s *xiaomi) form(n *Notice) (url.Values, *Answer) {
 }
 
 func (s *xiaomi) show(form url.Values, n *Notice) {
-	title, text := shown(n)
+	title, text := titleAndText(n)
 	form.Set("title", cut(title, xiaomiTitle, units))
 	form.Set("description", cut(text, xiaomiText, units))
 	form.Set("notify_type", "-1")
-	form.Set("notify_id", strconv.Itoa(number(n)))
-	form.Set("extra.notify_effect", "1") // a click starts the app
+	form.Set("notify_id", strconv.Itoa(numericID(n)))
+	form.Set("extra.notify_effect", "1") // a tap starts the app
 	if channel := cmp.Or(n.Channel, s.Channel); channel != "" {
 		form.Set("extra.channel_id", channel)
 	}
@@ -135,17 +135,17 @@ func (s *xiaomi) show(form url.Values, n *Notice) {
 		return
 	}
 	form.Set("extra.template_id", s.Template)
-	variables := filled(s.Variables, title, text)
-	for name, words := range variables {
-		variables[name] = cut(cmp.Or(plain(words), s.Blank, "新消息"), xiaomiVariable, units)
+	variables := fillVariables(s.Variables, title, text)
+	for name, value := range variables {
+		variables[name] = cut(cmp.Or(stripSymbols(value), s.Blank, "新消息"), xiaomiVariable, units)
 	}
-	encoded, _ := encode(variables) // texts can be encoded
+	encoded, _ := encode(variables) // strings never fail
 	form.Set("extra.template_param", string(encoded))
 }
 
-// plain leaves out what Xiaomi takes in no variable of a template: emoji and other symbols, what
-// joins and colours them, and what Unicode has not assigned.
-func plain(text string) string {
+// stripSymbols removes the characters that Xiaomi rejects in template variables: emoji and other symbols, their joiners
+// and modifiers, and unassigned code points.
+func stripSymbols(text string) string {
 	text = strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsSpace(r):
@@ -159,32 +159,32 @@ func plain(text string) string {
 	return strings.Join(strings.Fields(text), " ")
 }
 
-// xiaomiAnswers reads the verdict.
+// xiaomiAnswers parses a response.
 func xiaomiAnswers(r *reply, tokens []Token) []Answer {
-	var verdict struct {
+	var result struct {
 		Code        code            `json:"code"`
 		Description string          `json:"description"`
 		Reason      string          `json:"reason"`
 		Data        json.RawMessage `json:"data"`
 	}
-	if json.Unmarshal(r.body, &verdict) != nil || verdict.Code == "" || r.status >= 500 {
-		return blanket(len(tokens), byStatus(r))
+	if json.Unmarshal(r.body, &result) != nil || result.Code == "" || r.status >= 500 {
+		return requestAnswers(len(tokens), byStatus(r))
 	}
-	a := r.judged(xiaomiCode(verdict.Code), verdict.Code, strings.TrimSpace(verdict.Reason+" "+verdict.Description))
-	answers := blanket(len(tokens), a)
+	a := r.withCode(xiaomiCode(result.Code), result.Code, strings.TrimSpace(result.Reason+" "+result.Description))
+	answers := requestAnswers(len(tokens), a)
 	if a.Outcome != Sent {
 		return answers
 	}
 	var data struct {
 		Bad string `json:"bad_regids"`
 	}
-	if json.Unmarshal(verdict.Data, &data) == nil && data.Bad != "" {
-		// Only others' programs tell of this list, so there is doubt.
+	if json.Unmarshal(result.Data, &data) == nil && data.Bad != "" {
+		// This list is known only from third-party code, so the answer is marked as doubtful.
 		named := map[string]Answer{}
 		for token := range strings.SplitSeq(data.Bad, ",") {
 			named[token] = Answer{Outcome: Dead, Doubtful: true, Code: "bad_regids"}
 		}
-		mark(answers, tokens, named)
+		setTokenAnswers(answers, tokens, named)
 	}
 	return answers
 }
@@ -201,7 +201,7 @@ func xiaomiCode(code code) Answer {
 		return Answer{Outcome: Quota}
 	case "10018", "65009":
 		return Answer{Outcome: Size}
-	case "65003": // the phone is not there now
+	case "65003": // the phone is offline
 		return Answer{Outcome: Wait, PerToken: true}
 	case "1", "10001", "10002", "10003", "10009", "10010", "10011", "20607", "26003", "65029",
 		"10022", "10023", "10024", "10027", "10028", "22101", "26004", "200002":

@@ -26,12 +26,12 @@ const (
 	apnsKeyID = "KEY1234567"
 )
 
-// APNs stands for Apple's service. What it takes has the device as its token.
+// APNs is a fake of Apple's push service. Each [Push] that it records has the device token as its Token.
 type APNs struct {
 	*Peer
 
-	// Streams are how many requests a connection takes at a time, once it has taken a first one.
-	// Another number counts from the next request on. Default: 100.
+	// Streams is a connection's limit of concurrent requests after its first successful one. Until then the limit is 1.
+	// A change takes effect with the next request. Default: 100.
 	Streams atomic.Uint32
 
 	topics []string
@@ -40,10 +40,10 @@ type APNs struct {
 	ended  chan struct{}
 
 	mu    sync.Mutex
-	lines []*line
+	conns []*serverConn
 }
 
-// NewAPNs serves at host:port of a network, for apps with these bundle ids.
+// NewAPNs starts the fake at host:port on a network, for apps with the given bundle IDs.
 func NewAPNs(n *Network, address string, topics ...string) *APNs {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -64,54 +64,54 @@ func NewAPNs(n *Network, address string, topics ...string) *APNs {
 	return a
 }
 
-// Credentials are those that it knows, for one of its topics.
+// Credentials returns valid credentials for one of the fake's topics.
 func (a *APNs) Credentials(topic string) json.RawMessage {
 	der, err := x509.MarshalPKCS8PrivateKey(a.key)
 	if err != nil {
-		panic(err) // it is a key
+		panic(err) // cannot fail for a valid key
 	}
 	text, err := json.Marshal(map[string]string{
 		"key": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der})), "key_id": apnsKeyID, "team_id": apnsTeam, "topic": topic,
 	})
 	if err != nil {
-		panic(err) // it is all text
+		panic(err) // strings never fail
 	}
 	return text
 }
 
-// Cut ends all connections without a word.
+// Cut closes all connections abruptly.
 func (a *APNs) Cut() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for _, l := range a.lines {
+	for _, l := range a.conns {
 		_ = l.conn.Close()
 	}
 }
 
-// Silence makes all connections of this moment say nothing more, and stay.
+// Silence makes all current connections stop responding, without closing them.
 func (a *APNs) Silence() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for _, l := range a.lines {
+	for _, l := range a.conns {
 		l.silent.Store(true)
 	}
 }
 
-// Connections returns how many there were.
+// Connections returns the total number of connections so far.
 func (a *APNs) Connections() int {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return len(a.lines)
+	return len(a.conns)
 }
 
-// Most returns how many requests were on one connection at once, and how many came above the
-// limit of theirs.
+// Most returns the peak number of concurrent requests on one connection, and the number of requests that exceeded their
+// connection's limit.
 func (a *APNs) Most() (most, above int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for _, l := range a.lines {
+	for _, l := range a.conns {
 		l.mu.Lock()
-		most, above = max(most, l.most), above+l.above
+		most, above = max(most, l.peak), above+l.overLimit
 		l.mu.Unlock()
 	}
 	return most, above
@@ -123,27 +123,27 @@ func (a *APNs) serve(l net.Listener, config *tls.Config) {
 		if err != nil {
 			return
 		}
-		a.all.Go(func() { a.welcome(tls.Server(conn, config)) })
+		a.all.Go(func() { a.serveConn(tls.Server(conn, config)) })
 	}
 }
 
-func (a *APNs) welcome(conn *tls.Conn) {
+func (a *APNs) serveConn(conn *tls.Conn) {
 	c := &apnsClient{}
-	var l *line
-	l, err := newLine(conn, 1, func(s *stream, before uint32) { a.heard(l, c, s, before) })
+	var l *serverConn
+	l, err := newServerConn(conn, 1, func(s *stream, before uint32) { a.handleRequest(l, c, s, before) })
 	if err != nil {
 		_ = conn.Close()
 		return
 	}
 	a.mu.Lock()
-	a.lines = append(a.lines, l)
+	a.conns = append(a.conns, l)
 	a.mu.Unlock()
 	l.run()
 }
 
-// heard decides what becomes of a request, and answers it later.
-func (a *APNs) heard(l *line, c *apnsClient, s *stream, before uint32) {
-	trouble := a.next()
+// handleRequest applies any injected fault to a request, and responds from another goroutine.
+func (a *APNs) handleRequest(l *serverConn, c *apnsClient, s *stream, before uint32) {
+	trouble := a.nextTrouble()
 	if trouble.Refused {
 		l.refuseLocked(s.id)
 		return
@@ -165,7 +165,7 @@ func (a *APNs) heard(l *line, c *apnsClient, s *stream, before uint32) {
 		}
 		reply := APNsRefusal(trouble.Status, trouble.Body)
 		if trouble.Status == 0 {
-			reply = a.judge(c, s)
+			reply = a.process(c, s)
 		}
 		if trouble.GoAway != "" {
 			l.mu.Lock()
@@ -178,17 +178,17 @@ func (a *APNs) heard(l *line, c *apnsClient, s *stream, before uint32) {
 		}
 		l.answer(s, &reply)
 		if reply.Status == http.StatusOK {
-			l.allow(a.Streams.Load())
+			l.setLimit(a.Streams.Load())
 		}
 	})
 }
 
-// APNsRefusal is what Apple answers in place of success.
+// APNsRefusal returns an error response in Apple's format.
 func APNsRefusal(status int, reason string) Reply {
 	return Reply{Status: status, Body: map[string]any{"reason": reason}}
 }
 
-// apnsClient is what Apple remembers of a connection.
+// apnsClient is the authentication state of one connection.
 type apnsClient struct {
 	mu     sync.Mutex
 	login  string
@@ -196,8 +196,8 @@ type apnsClient struct {
 	issued time.Time
 }
 
-// judge checks a request as Apple does, and takes it.
-func (a *APNs) judge(c *apnsClient, s *stream) Reply {
+// process validates a request as Apple does, and records it if it is valid.
+func (a *APNs) process(c *apnsClient, s *stream) Reply {
 	if refusal := a.login(c, s.header.Get("Authorization")); refusal != nil {
 		return *refusal
 	}
@@ -217,7 +217,7 @@ func (a *APNs) judge(c *apnsClient, s *stream) Reply {
 	case len(s.body) > 4096:
 		return APNsRefusal(http.StatusRequestEntityTooLarge, "PayloadTooLarge")
 	}
-	if reason := badNotice(s); reason != "" {
+	if reason := checkPayload(s); reason != "" {
 		return APNsRefusal(http.StatusBadRequest, reason)
 	}
 	if refusal := a.Take(Push{Token: device, Header: s.header, Body: s.body}); refusal != nil {
@@ -226,8 +226,8 @@ func (a *APNs) judge(c *apnsClient, s *stream) Reply {
 	return Reply{Status: http.StatusOK, Header: map[string]string{"apns-id": s.header.Get("Apns-Id")}}
 }
 
-// badNotice returns the reason if payload and headers do not fit together.
-func badNotice(s *stream) string {
+// checkPayload returns Apple's reason code if the payload or the headers are invalid, and otherwise "".
+func checkPayload(s *stream) string {
 	var payload struct {
 		APS map[string]json.RawMessage `json:"aps"`
 	}
@@ -246,8 +246,8 @@ func badNotice(s *stream) string {
 	}
 }
 
-// login checks the token of a request. One that a connection has shown before is not verified
-// again, which is most of the work of a large test.
+// login checks a request's provider token. It skips verifying the signature if the connection's last request used the
+// same token, because that would dominate the run time of a large test.
 func (a *APNs) login(c *apnsClient, header string) *Reply {
 	refused := func(status int, reason string) *Reply {
 		r := APNsRefusal(status, reason)
@@ -277,7 +277,7 @@ func (a *APNs) login(c *apnsClient, header string) *Reply {
 	return nil
 }
 
-// verify returns when a token was issued, or no time if it is not of the team and its key.
+// verify returns when a provider token was issued, or the zero time if its team, key ID or signature is wrong.
 func (a *APNs) verify(text string) time.Time {
 	var claims jwt.RegisteredClaims
 	token, err := jwt.ParseWithClaims(text, &claims, func(*jwt.Token) (any, error) { return &a.key.PublicKey, nil },

@@ -1,6 +1,6 @@
-// Package servicetest has peers that stand for the push services in tests: small servers that
-// check what the real ones check, keep what they took, and make trouble when they are told to.
+// Package servicetest provides fakes of the push services for tests. Each fake, called a peer, is a small server. It
+// validates requests as the real service does, records the notifications that it accepts, and can inject faults.
 //
-// A [Network] leads to them and nowhere else, so that no test ever calls a real service. In
-// memory it also works in virtual time; on loopback it serves processes too.
+// A [Network] connects only to the fakes, so no test ever calls a real service. In-memory addresses also work with
+// virtual time. Loopback addresses can also be reached by other processes.
 package servicetest

@@ -22,20 +22,20 @@ const (
 	fcmEmail   = "push@quorate-test.example"
 )
 
-// FCM stands for Google's service. What it takes has the whole message as its body.
+// FCM is a fake of Firebase Cloud Messaging. Each [Push] that it records has the whole message as its Body.
 type FCM struct {
 	*Peer
 
-	Login *Peer // gives out access tokens
-	// Life is how long an access token is good for. Default: an hour.
+	Login *Peer // issues access tokens
+	// Life is the lifetime of an access token. Default: an hour.
 	Life time.Duration
 
 	key    *rsa.PrivateKey
 	mu     sync.Mutex
-	access map[string]time.Time // until when
+	access map[string]time.Time // expiry time of each access token
 }
 
-// NewFCM serves at host:port of a network, and logins at another one.
+// NewFCM starts the fake on a network. It serves sends at address and OAuth at login, both given as host:port.
 func NewFCM(n *Network, address, login string) *FCM {
 	key := accountKey()
 	if n.hasFCM.Swap(true) { // two peers of one test must not accept each other's credentials
@@ -50,23 +50,23 @@ func NewFCM(n *Network, address, login string) *FCM {
 	return f
 }
 
-// Bases are where it is, for the options of the senders.
+// Bases returns the fake's base URLs, for the sender's options.
 func (f *FCM) Bases() map[string]string {
 	return map[string]string{"fcm": f.URL, "fcm.login": f.Login.URL}
 }
 
-// Credentials are those that it knows.
+// Credentials returns credentials that the fake accepts.
 func (f *FCM) Credentials() json.RawMessage {
 	der, err := x509.MarshalPKCS8PrivateKey(f.key)
 	if err != nil {
-		panic(err) // it is a key
+		panic(err) // cannot fail for a valid key
 	}
 	text, err := json.Marshal(map[string]any{"service_account": map[string]string{
 		"type": "service_account", "project_id": fcmProject, "private_key_id": "k1", "client_email": fcmEmail, "client_id": "1",
 		"private_key": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der})),
 	}})
 	if err != nil {
-		panic(err) // it is all text
+		panic(err) // strings never fail
 	}
 	return text
 }
@@ -102,7 +102,7 @@ func (f *FCM) signIn(p *Peer, r *http.Request, body []byte) Reply {
 	return Reply{Status: http.StatusOK, Body: map[string]any{"access_token": token, "expires_in": int(f.Life.Seconds()), "token_type": "Bearer"}}
 }
 
-func (f *FCM) known(r *http.Request) bool {
+func (f *FCM) isAuthorized(r *http.Request) bool {
 	token, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -112,7 +112,7 @@ func (f *FCM) known(r *http.Request) bool {
 var ttl = regexp.MustCompile(`^\d+(\.\d+)?s$`)
 
 func (f *FCM) send(p *Peer, r *http.Request, body []byte) Reply {
-	if !f.known(r) {
+	if !f.isAuthorized(r) {
 		return FCMRefusal(http.StatusUnauthorized, "UNAUTHENTICATED", "")
 	}
 	if r.URL.Path != "/v1/projects/"+fcmProject+"/messages:send" {
@@ -153,8 +153,8 @@ func (f *FCM) send(p *Peer, r *http.Request, body []byte) Reply {
 	return Reply{Status: http.StatusOK, Body: map[string]string{"name": "projects/" + fcmProject + "/messages/1"}}
 }
 
-// FCMRefusal is what Google answers in place of success. The code is that of FCM, if it has
-// one for it.
+// FCMRefusal returns an error response in Google's format. The argument code is FCM's specific error code, and may be
+// empty.
 func FCMRefusal(status int, state, code string) Reply {
 	e := map[string]any{"code": status, "message": "no: " + state, "status": state}
 	if code != "" {
@@ -163,7 +163,7 @@ func FCMRefusal(status int, state, code string) Reply {
 	return Reply{Status: status, Body: map[string]any{"error": e}}
 }
 
-// Forget makes all access tokens that were given out worthless.
+// Forget invalidates all access tokens issued so far.
 func (f *FCM) Forget() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -18,26 +18,26 @@ import (
 	"golang.org/x/net/http2/hpack"
 )
 
-// line is one connection of HTTP/2, made of frames, because Go's own server can neither refuse
-// streams at will nor say why it ends a connection.
-type line struct {
+// serverConn is the server side of an HTTP/2 connection. It works with raw frames, because Go's own server can neither
+// refuse chosen streams nor send a reason with GOAWAY.
+type serverConn struct {
 	conn   net.Conn
 	frames *http2.Framer
-	// heard is called for each whole request, with the lock and with the highest stream that was
-	// heard before; it shall not wait.
-	heard func(s *stream, before uint32)
+	// onRequest is called for each complete request, with the highest stream ID received before it. It runs with mu
+	// held, and must not block.
+	onRequest func(s *stream, before uint32)
 
-	silent atomic.Bool // hears, and says nothing
+	silent atomic.Bool // read frames, but ignore them
 
-	mu     sync.Mutex // of all writes, and what follows
-	text   bytes.Buffer
-	header *hpack.Encoder
-	limit  uint32 // streams at a time
-	open   map[uint32]*stream
-	last   uint32 // the highest stream that was heard
-	most   int    // streams that were open at once
-	above  int    // streams that came above the limit
-	over   bool   // says that it takes no more streams
+	mu           sync.Mutex // guards all writes, and the fields below
+	headerBuffer bytes.Buffer
+	header       *hpack.Encoder
+	limit        uint32 // maximum concurrent streams
+	open         map[uint32]*stream
+	last         uint32 // the highest stream ID of a complete request
+	peak         int    // peak number of open streams
+	overLimit    int    // streams that exceeded the limit
+	goingAway    bool   // GOAWAY has been sent
 }
 
 // stream is one request.
@@ -49,13 +49,13 @@ type stream struct {
 	body   []byte
 }
 
-// wayBack is how long a client can send before it hears how many requests it may send.
-const wayBack = 10 * time.Millisecond
+// settingsDelay simulates latency: a client can send for this long before it learns the stream limit.
+const settingsDelay = 10 * time.Millisecond
 
 var errNoHTTP2 = errors.New("this is not HTTP/2")
 
-// newLine greets a client that has connected.
-func newLine(conn *tls.Conn, limit uint32, heard func(*stream, uint32)) (*line, error) {
+// newServerConn performs the TLS and HTTP/2 handshakes with a new client.
+func newServerConn(conn *tls.Conn, limit uint32, onRequest func(*stream, uint32)) (*serverConn, error) {
 	if err := conn.Handshake(); err != nil { //nolint:noctx // the test closes the connection
 		return nil, err
 	}
@@ -63,15 +63,15 @@ func newLine(conn *tls.Conn, limit uint32, heard func(*stream, uint32)) (*line, 
 	if _, err := io.ReadFull(conn, preface); err != nil || string(preface) != http2.ClientPreface {
 		return nil, errNoHTTP2
 	}
-	l := &line{conn: conn, frames: http2.NewFramer(conn, conn), heard: heard, limit: limit, open: map[uint32]*stream{}}
+	l := &serverConn{conn: conn, frames: http2.NewFramer(conn, conn), onRequest: onRequest, limit: limit, open: map[uint32]*stream{}}
 	l.frames.ReadMetaHeaders = hpack.NewDecoder(4096, nil)
-	l.header = hpack.NewEncoder(&l.text)
-	time.Sleep(wayBack) // of the bubble's clock, as a rule
+	l.header = hpack.NewEncoder(&l.headerBuffer)
+	time.Sleep(settingsDelay) // usually virtual time
 	return l, l.frames.WriteSettings(http2.Setting{ID: http2.SettingMaxConcurrentStreams, Val: limit})
 }
 
 // run reads frames until the connection ends.
-func (l *line) run() {
+func (l *serverConn) run() {
 	for {
 		frame, err := l.frames.ReadFrame()
 		if err == nil && l.silent.Load() {
@@ -84,7 +84,7 @@ func (l *line) run() {
 	}
 }
 
-func (l *line) read(frame http2.Frame) error {
+func (l *serverConn) read(frame http2.Frame) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch f := frame.(type) {
@@ -99,19 +99,19 @@ func (l *line) read(frame http2.Frame) error {
 	case *http2.RSTStreamFrame:
 		delete(l.open, f.StreamID)
 	case *http2.MetaHeadersFrame:
-		return l.begin(f)
+		return l.handleHeaders(f)
 	case *http2.DataFrame:
-		return l.more(f)
+		return l.handleData(f)
 	}
 	return nil
 }
 
-func (l *line) begin(f *http2.MetaHeadersFrame) error {
-	if l.over {
-		return nil // as who has sent GOAWAY does
+func (l *serverConn) handleHeaders(f *http2.MetaHeadersFrame) error {
+	if l.goingAway {
+		return nil // new streams are ignored after GOAWAY
 	}
 	if len(l.open) >= int(l.limit) {
-		l.above++
+		l.overLimit++
 		l.refuseLocked(f.StreamID)
 		return nil
 	}
@@ -120,14 +120,14 @@ func (l *line) begin(f *http2.MetaHeadersFrame) error {
 		s.header.Add(field.Name, field.Value)
 	}
 	l.open[s.id] = s
-	l.most = max(l.most, len(l.open))
+	l.peak = max(l.peak, len(l.open))
 	if f.StreamEnded() {
 		l.complete(s)
 	}
 	return nil
 }
 
-func (l *line) more(f *http2.DataFrame) error {
+func (l *serverConn) handleData(f *http2.DataFrame) error {
 	if n := uint32(len(f.Data())); n > 0 {
 		if err := l.frames.WriteWindowUpdate(0, n); err != nil {
 			return err
@@ -146,22 +146,22 @@ func (l *line) more(f *http2.DataFrame) error {
 	return nil
 }
 
-func (l *line) complete(s *stream) {
+func (l *serverConn) complete(s *stream) {
 	before := l.last
 	l.last = max(l.last, s.id)
-	l.heard(s, before)
+	l.onRequest(s, before)
 }
 
-// answer answers a stream, if the client still wants it, and returns whether it did.
-func (l *line) answer(s *stream, r *Reply) bool {
+// answer responds on a stream, unless the client has reset it. It reports whether the response was written.
+func (l *serverConn) answer(s *stream, r *Reply) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.open[s.id] == nil {
 		return false
 	}
 	delete(l.open, s.id)
-	l.text.Reset()
-	_ = l.header.WriteField(hpack.HeaderField{Name: ":status", Value: strconv.Itoa(r.Status)}) // into memory
+	l.headerBuffer.Reset()
+	_ = l.header.WriteField(hpack.HeaderField{Name: ":status", Value: strconv.Itoa(r.Status)}) // writes to a buffer
 	for name, value := range r.Header {
 		_ = l.header.WriteField(hpack.HeaderField{Name: strings.ToLower(name), Value: value})
 	}
@@ -169,48 +169,47 @@ func (l *line) answer(s *stream, r *Reply) bool {
 	if r.Body == nil {
 		body = nil
 	}
-	err := l.frames.WriteHeaders(http2.HeadersFrameParam{StreamID: s.id, BlockFragment: l.text.Bytes(), EndHeaders: true, EndStream: body == nil})
+	err := l.frames.WriteHeaders(http2.HeadersFrameParam{StreamID: s.id, BlockFragment: l.headerBuffer.Bytes(), EndHeaders: true, EndStream: body == nil})
 	if err == nil && body != nil {
 		err = l.frames.WriteData(s.id, true, body)
 	}
-	if l.over && len(l.open) == 0 {
-		l.hangUp()
+	if l.goingAway && len(l.open) == 0 {
+		l.closeSoon()
 	}
 	return err == nil
 }
 
-// allow changes how many streams there may be at a time.
-func (l *line) allow(streams uint32) {
+// setLimit changes the limit of concurrent streams.
+func (l *serverConn) setLimit(streams uint32) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.limit != streams {
 		l.limit = streams
-		_ = l.frames.WriteSettings(http2.Setting{ID: http2.SettingMaxConcurrentStreams, Val: streams}) // who reads sees the end
+		_ = l.frames.WriteSettings(http2.Setting{ID: http2.SettingMaxConcurrentStreams, Val: streams}) // the read loop notices a broken connection
 	}
 }
 
-// refuseLocked says that a request was not heard, as above the limit.
-func (l *line) refuseLocked(id uint32) {
+// refuseLocked resets a stream with REFUSED_STREAM, which means that its request was not processed.
+func (l *serverConn) refuseLocked(id uint32) {
 	delete(l.open, id)
-	_ = l.frames.WriteRSTStream(id, http2.ErrCodeRefusedStream) // who reads sees the end
+	_ = l.frames.WriteRSTStream(id, http2.ErrCodeRefusedStream) // the read loop notices a broken connection
 }
 
-// goAwayLocked says that the connection ends, and why. Streams above the last one that is named
-// were not heard, and are forgotten. The reader calls it, with the lock.
-func (l *line) goAwayLocked(last uint32, code http2.ErrCode, reason string) {
+// goAwayLocked sends GOAWAY with a reason, and discards the streams above last as unprocessed.
+func (l *serverConn) goAwayLocked(last uint32, code http2.ErrCode, reason string) {
 	text, _ := json.Marshal(map[string]string{"reason": reason})
-	l.over = true
-	_ = l.frames.WriteGoAway(last, code, text) // who reads sees the end
+	l.goingAway = true
+	_ = l.frames.WriteGoAway(last, code, text) // the read loop notices a broken connection
 	for id := range l.open {
 		if id > last {
 			delete(l.open, id)
 		}
 	}
 	if len(l.open) == 0 {
-		l.hangUp()
+		l.closeSoon()
 	}
 }
 
-// hangUp ends the connection, but not at once: over TCP, what a client writes before it has read the
-// end does not fail.
-func (l *line) hangUp() { time.AfterFunc(time.Millisecond, func() { _ = l.conn.Close() }) }
+// closeSoon closes the connection after a short delay. That mimics TCP, where a client's writes still succeed until it
+// has noticed the close.
+func (l *serverConn) closeSoon() { time.AfterFunc(time.Millisecond, func() { _ = l.conn.Close() }) }

@@ -13,25 +13,25 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// Harmony stands for the service of phones with HarmonyOS 5 and later. Tokens can have a
-// "tokenFormatError", or any other reason.
+// Harmony is a fake of the push service for HarmonyOS 5 and later. [Maker.SayOf] accepts any reason, such as
+// "tokenFormatError".
 type Harmony struct {
 	*Maker
 	ProjectID, ClientID, KeyID, SubAccount string
 }
 
-// accountKey is shared by the service accounts of all tests: to make one takes long.
+// accountKey is shared by the service accounts of all tests, because generating an RSA key is slow.
 //
 //nolint:gochecknoglobals // it never changes
 var accountKey = sync.OnceValue(func() *rsa.PrivateKey {
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	if err != nil {
-		panic(err) // there is no randomness
+		panic(err) // the system's random source has failed
 	}
 	return key
 })
 
-// NewHarmony has one service account.
+// NewHarmony starts the fake, with one service account.
 func NewHarmony(n *Network, address string) *Harmony {
 	h := &Harmony{ProjectID: "737518067794", ClientID: "5765880207", KeyID: "6a5b", SubAccount: "114500023"}
 	h.Maker = newMaker(n, address, h.answer)
@@ -39,11 +39,11 @@ func NewHarmony(n *Network, address string) *Harmony {
 }
 
 func harmonyPEM() string {
-	text, _ := x509.MarshalPKCS8PrivateKey(accountKey()) // an RSA key can be written
+	text, _ := x509.MarshalPKCS8PrivateKey(accountKey()) // cannot fail for an RSA key
 	return string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: text}))
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (h *Harmony) Credentials() json.RawMessage {
 	return credentials(map[string]any{"service_account": map[string]string{
 		"project_id": h.ProjectID, "key_id": h.KeyID, "sub_account": h.SubAccount, "private_key": harmonyPEM(),
@@ -51,7 +51,7 @@ func (h *Harmony) Credentials() json.RawMessage {
 	}})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (h *Harmony) Bases() map[string]string {
 	return map[string]string{"harmony": h.URL}
 }
@@ -62,7 +62,7 @@ func (h *Harmony) answer(m *Maker, r *http.Request, body []byte) Reply {
 		return Reply{Status: http.StatusNotFound}
 	}
 	if code := h.checkLogin(bearerOf(r)); code != "" {
-		return huaweiSays(code, "the token "+bearerOf(r)+" is refused")
+		return huaweiReply(code, "the token "+bearerOf(r)+" is refused")
 	}
 	message := object(body)
 	tokens := tokensAt(message, "target", "token")
@@ -70,20 +70,20 @@ func (h *Harmony) answer(m *Maker, r *http.Request, body []byte) Reply {
 	if revokes && r.Header.Get("push-type") == "0" && message["notifyId"] != nil {
 		tokens = tokensAt(message, "token")
 	} else if code := harmonyCheck(r.Header.Get("push-type"), message, tokens); code != "80000000" {
-		return huaweiSays(code, "")
+		return huaweiReply(code, "")
 	}
-	if code := m.said(); code != "" {
-		return huaweiSays(code, "as the test wants")
+	if code := m.forcedCode(); code != "" {
+		return huaweiReply(code, "as the test wants")
 	}
 	refused := m.deliver(r, tokens, message)
 	var illegal []string
 	for _, these := range refused {
 		illegal = append(illegal, these...)
 	}
-	return huaweiPartly(tokens, illegal, map[string]any{"illegalTokens": refused, "success": len(tokens) - len(illegal), "failure": len(illegal)})
+	return huaweiSendReply(tokens, illegal, map[string]any{"illegalTokens": refused, "success": len(tokens) - len(illegal), "failure": len(illegal)})
 }
 
-// checkLogin goes by the clock of this peer.
+// checkLogin validates an access token against the fake's clock. It returns an error code, or "".
 func (h *Harmony) checkLogin(token string) string {
 	claims := jwt.RegisteredClaims{}
 	parsed, err := jwt.ParseWithClaims(token, &claims, func(*jwt.Token) (any, error) { return &accountKey().PublicKey, nil },

@@ -6,27 +6,27 @@ import (
 	"strconv"
 )
 
-// Honor stands for the service of this name. Tokens can be in "expireTokens" or "failTokens".
+// Honor is a fake of Honor's push service. [Maker.SayOf] accepts "expireTokens" and "failTokens".
 type Honor struct {
 	*Maker
 	AppID, ClientID, ClientSecret string
 }
 
-// NewHonor serves both sending and logging in.
+// NewHonor starts the fake, which serves both sends and logins.
 func NewHonor(n *Network, address string) *Honor {
 	h := &Honor{AppID: "104400001", ClientID: "a1b2c3d4e5f60718", ClientSecret: "90d2b84e6e9c3b5a7f8e1d2c3b4f1c7a"}
 	h.Maker = newMaker(n, address, h.answer)
 	return h
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (h *Honor) Credentials() json.RawMessage {
 	return credentials(map[string]any{
 		"app_id": h.AppID, "client_id": h.ClientID, "client_secret": h.ClientSecret, "badge_class": "com.example.MainActivity",
 	})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (h *Honor) Bases() map[string]string {
 	return map[string]string{"honor": h.URL, "honor.login": h.URL}
 }
@@ -39,33 +39,33 @@ func (h *Honor) answer(m *Maker, r *http.Request, body []byte) Reply {
 	default:
 		return Reply{Status: http.StatusNotFound}
 	}
-	if !m.knows(bearerOf(r)) {
+	if !m.isAuthorized(bearerOf(r)) {
 		return Reply{Status: http.StatusUnauthorized, Body: map[string]any{"code": 401, "message": "Unauthorized"}}
 	}
 	millis, err := strconv.ParseInt(r.Header.Get("timestamp"), 10, 64)
 	if err != nil {
-		return honorSays("10001", nil)
+		return honorReply("10001", nil)
 	}
-	if !near(millis, 5) {
-		return honorSays("10207", nil)
+	if !nearNow(millis, 5) {
+		return honorReply("10207", nil)
 	}
 	message := object(body)
 	tokens := tokensAt(message, "token")
 	if code := honorCheck(message, tokens); code != "200" {
-		return honorSays(code, nil)
+		return honorReply(code, nil)
 	}
-	if code := m.said(); code != "" {
-		return honorSays(code, nil)
+	if code := m.forcedCode(); code != "" {
+		return honorReply(code, nil)
 	}
 	refused := m.deliver(r, tokens, message)
 	if len(refused["expireTokens"]) == len(tokens) {
-		return honorSays("80300007", nil)
+		return honorReply("80300007", nil)
 	}
-	return honorSays("200", map[string]any{"sendResult": true, "requestId": "1", "failTokens": refused["failTokens"], "expireTokens": refused["expireTokens"]})
+	return honorReply("200", map[string]any{"sendResult": true, "requestId": "1", "failTokens": refused["failTokens"], "expireTokens": refused["expireTokens"]})
 }
 
-func honorSays(code string, data map[string]any) Reply {
-	number, _ := strconv.Atoi(code) // tests write numbers
+func honorReply(code string, data map[string]any) Reply {
+	number, _ := strconv.Atoi(code) // tests use only numeric codes
 	return Reply{Status: http.StatusOK, Body: map[string]any{"code": number, "message": "code " + code, "data": data}}
 }
 

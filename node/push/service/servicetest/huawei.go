@@ -7,27 +7,27 @@ import (
 	"strings"
 )
 
-// Huawei stands for the service of phones with Android. Tokens can be "illegal".
+// Huawei is a fake of Huawei's push service for Android. [Maker.SayOf] accepts "illegal".
 type Huawei struct {
 	*Maker
 	AppID, AppSecret string
 }
 
-// NewHuawei serves both sending and logging in.
+// NewHuawei starts the fake, which serves both sends and logins.
 func NewHuawei(n *Network, address string) *Huawei {
 	h := &Huawei{AppID: "100001", AppSecret: "4f1c7a90d2b84e6e9c3b5a7f8e1d2c3b"}
 	h.Maker = newMaker(n, address, h.answer)
 	return h
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (h *Huawei) Credentials() json.RawMessage {
 	return credentials(map[string]any{
 		"app_id": h.AppID, "app_secret": h.AppSecret, "badge_class": "com.example.MainActivity",
 	})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (h *Huawei) Bases() map[string]string {
 	return map[string]string{"huawei": h.URL, "huawei.login": h.URL}
 }
@@ -40,33 +40,33 @@ func (h *Huawei) answer(m *Maker, r *http.Request, body []byte) Reply {
 	default:
 		return Reply{Status: http.StatusNotFound}
 	}
-	if !m.knows(bearerOf(r)) {
-		return huaweiSays("80200003", "the access token "+bearerOf(r)+" has expired")
+	if !m.isAuthorized(bearerOf(r)) {
+		return huaweiReply("80200003", "the access token "+bearerOf(r)+" has expired")
 	}
 	message, _ := object(body)["message"].(map[string]any)
 	tokens := tokensAt(message, "token")
 	if code := huaweiCheck(message, tokens); code != "80000000" {
-		return huaweiSays(code, "")
+		return huaweiReply(code, "")
 	}
-	if code := m.said(); code != "" {
-		return huaweiSays(code, "as the test wants")
+	if code := m.forcedCode(); code != "" {
+		return huaweiReply(code, "as the test wants")
 	}
 	illegal := m.deliver(r, tokens, message)["illegal"]
-	return huaweiPartly(tokens, illegal, map[string]any{"success": len(tokens) - len(illegal), "failure": len(illegal), "illegal_tokens": illegal})
+	return huaweiSendReply(tokens, illegal, map[string]any{"success": len(tokens) - len(illegal), "failure": len(illegal), "illegal_tokens": illegal})
 }
 
-func huaweiPartly(tokens, illegal []string, msg map[string]any) Reply {
+func huaweiSendReply(tokens, illegal []string, msg map[string]any) Reply {
 	switch len(illegal) {
 	case 0:
-		return huaweiSays("80000000", "Success")
+		return huaweiReply("80000000", "Success")
 	case len(tokens):
-		return huaweiSays("80300007", "all the tokens are invalid")
+		return huaweiReply("80300007", "all the tokens are invalid")
 	}
-	inside, _ := json.Marshal(msg) // of texts
-	return huaweiSays("80100000", string(inside))
+	inside, _ := json.Marshal(msg) // strings and numbers never fail
+	return huaweiReply("80100000", string(inside))
 }
 
-func huaweiSays(code, msg string) Reply {
+func huaweiReply(code, msg string) Reply {
 	return Reply{Status: http.StatusOK, Body: map[string]any{"code": code, "msg": msg, "requestId": "1"}}
 }
 

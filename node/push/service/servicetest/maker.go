@@ -11,61 +11,60 @@ import (
 	"time"
 )
 
-// Maker is what the peers of makers of phones have in common: a request is for many tokens, and
-// the verdict is a code in the answer. Its methods may be called from any goroutine.
+// Maker is the common part of the fakes of phone vendors' services. In these services a request carries many tokens,
+// and the result is a code in the response body. Its methods may be called from any goroutine.
 type Maker struct {
 	*Peer
 
-	mu      sync.Mutex
-	verdict string               // for all; empty: it works
-	of      map[string]string    // the same by token
-	access  map[string]time.Time // access tokens, and when they end
-	logins  int
+	mu         sync.Mutex
+	code       string               // returned for all requests; empty for normal operation
+	tokenCodes map[string]string    // error codes of individual push tokens
+	access     map[string]time.Time // expiry time of each access token
+	logins     int
 }
 
 func newMaker(n *Network, address string, answer func(m *Maker, r *http.Request, body []byte) Reply) *Maker {
-	m := &Maker{of: map[string]string{}, access: map[string]time.Time{}}
+	m := &Maker{tokenCodes: map[string]string{}, access: map[string]time.Time{}}
 	m.Peer = NewPeer(n, address, func(_ *Peer, r *http.Request, body []byte) Reply { return answer(m, r, body) })
 	return m
 }
 
-// Say makes the peer answer all requests with a code, and take nothing. With an empty one it
-// works again.
+// Say makes the fake reject all sends with an error code. An empty code restores normal operation.
 func (m *Maker) Say(code string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.verdict = code
+	m.code = code
 }
 
-// SayOf gives a token a verdict of its own, in the maker's words for single tokens. With an
-// empty one its phone is there again.
+// SayOf makes the fake reject one push token, with one of the vendor's per-token codes. An empty code makes the token
+// valid again.
 func (m *Maker) SayOf(token, code string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.of[token] = code
+	m.tokenCodes[token] = code
 }
 
-// Forget ends all access tokens before their time.
+// Forget invalidates all access tokens issued so far.
 func (m *Maker) Forget() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	clear(m.access)
 }
 
-// Logins returns how many access tokens were given out.
+// Logins returns how many access tokens were issued.
 func (m *Maker) Logins() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.logins
 }
 
-func (m *Maker) said() string {
+func (m *Maker) forcedCode() string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.verdict
+	return m.code
 }
 
-// login gives out an access token.
+// login issues an access token.
 func (m *Maker) login(life time.Duration) string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -74,23 +73,22 @@ func (m *Maker) login(life time.Duration) string {
 	return token
 }
 
-func (m *Maker) knows(access string) bool {
+func (m *Maker) isAuthorized(access string) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return time.Now().Before(m.access[access])
 }
 
-// deliver takes a notice for all tokens without a verdict of their own, and returns the others
-// by their verdicts.
+// deliver records a notification for each token without an error code. It returns the other tokens, grouped by code.
 func (m *Maker) deliver(r *http.Request, tokens []string, notice any) map[string][]string {
 	body, _ := json.Marshal(notice) // it was JSON
 	refused := map[string][]string{}
 	for _, token := range tokens {
 		m.mu.Lock()
-		verdict := m.of[token]
+		code := m.tokenCodes[token]
 		m.mu.Unlock()
-		if verdict != "" {
-			refused[verdict] = append(refused[verdict], token)
+		if code != "" {
+			refused[code] = append(refused[code], token)
 			continue
 		}
 		m.Take(Push{Token: token, Header: r.Header, Body: body})
@@ -98,7 +96,7 @@ func (m *Maker) deliver(r *http.Request, tokens []string, notice any) map[string
 	return refused
 }
 
-// clientCredentials is a login by OAuth with an id and a secret.
+// clientCredentials handles an OAuth client credentials grant.
 func (m *Maker) clientCredentials(body []byte, id, secret string) Reply {
 	form, err := url.ParseQuery(string(body))
 	if err != nil || form.Get("grant_type") != "client_credentials" || form.Get("client_id") != id || form.Get("client_secret") != secret {
@@ -108,7 +106,7 @@ func (m *Maker) clientCredentials(body []byte, id, secret string) Reply {
 }
 
 func credentials(fields map[string]any) json.RawMessage {
-	text, _ := json.Marshal(fields) // of texts and numbers
+	text, _ := json.Marshal(fields) // strings and numbers never fail
 	return text
 }
 
@@ -117,14 +115,14 @@ func bearerOf(r *http.Request) string {
 	return token
 }
 
-// object decodes JSON, or returns nothing.
+// object decodes a JSON object. It returns nil for anything else.
 func object(body []byte) map[string]any {
 	var o map[string]any
-	_ = json.Unmarshal(body, &o) // what is none has no fields
+	_ = json.Unmarshal(body, &o)
 	return o
 }
 
-// at follows names into an object.
+// at returns the value at a path of keys in nested objects, or nil.
 func at(value any, names ...string) any {
 	for _, name := range names {
 		inside, _ := value.(map[string]any)
@@ -146,7 +144,7 @@ func numberAt(value any, names ...string) float64 {
 	return number
 }
 
-// tokensAt takes a list of texts out of an object.
+// tokensAt removes the list of strings at a path of keys, and returns it.
 func tokensAt(value any, names ...string) []string {
 	last := len(names) - 1
 	around, _ := at(value, names[:last]...).(map[string]any)
@@ -160,19 +158,19 @@ func tokensAt(value any, names ...string) []string {
 	return tokens
 }
 
-// size is how long JSON is.
+// size returns the length of a value's JSON encoding.
 func size(value any) int {
 	body, _ := json.Marshal(value) // it was JSON
 	return len(body)
 }
 
-// near tells whether a time in milliseconds is that of this peer, within some minutes.
-func near(millis int64, minutes int) bool {
+// nearNow reports whether a time, in milliseconds since 1970, is within the given minutes of the fake's clock.
+func nearNow(millis int64, minutes int) bool {
 	return time.Since(time.UnixMilli(millis)).Abs() <= time.Duration(minutes)*time.Minute
 }
 
-// wide is how long a text is if what is not ASCII counts twice.
-func wide(text string) int {
+// displayWidth returns a text's length, counting non-ASCII runes as two.
+func displayWidth(text string) int {
 	n := 0
 	for _, r := range text {
 		n++
@@ -183,8 +181,8 @@ func wide(text string) int {
 	return n
 }
 
-// within tells whether a text has something, and at most so many UTF-16 units.
-func within(text string, most int) bool {
+// fitsUTF16 reports whether a text is not blank, and has at most limit UTF-16 units.
+func fitsUTF16(text string, limit int) bool {
 	n := 0
 	for _, r := range text {
 		n++
@@ -192,7 +190,7 @@ func within(text string, most int) bool {
 			n++
 		}
 	}
-	return n <= most && strings.TrimSpace(text) != ""
+	return n <= limit && strings.TrimSpace(text) != ""
 }
 
 func oneOf(text string, these ...string) bool { return slices.Contains(these, text) }

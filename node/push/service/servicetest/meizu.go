@@ -9,25 +9,25 @@ import (
 	"strings"
 )
 
-// Meizu stands for the service of this name. Tokens can have any code, such as "110002".
+// Meizu is a fake of Meizu's push service. [Maker.SayOf] accepts any code, such as "110002".
 type Meizu struct {
 	*Maker
 	AppID, AppSecret string
 }
 
-// NewMeizu makes a peer without logins.
+// NewMeizu starts the fake. This service uses no access tokens.
 func NewMeizu(n *Network, address string) *Meizu {
 	z := &Meizu{AppID: "110370", AppSecret: "e6e9c3b5a7f8e1d2c3b4f1c7a90d2b84"}
 	z.Maker = newMaker(n, address, z.answer)
 	return z
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (z *Meizu) Credentials() json.RawMessage {
 	return credentials(map[string]any{"app_id": z.AppID, "app_secret": z.AppSecret})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (z *Meizu) Bases() map[string]string {
 	return map[string]string{"meizu": z.URL}
 }
@@ -41,7 +41,7 @@ func (z *Meizu) answer(m *Maker, r *http.Request, body []byte) Reply {
 	sum := md5.Sum([]byte("appId=" + z.AppID + "messageJson=" + message + "pushIds=" + ids + z.AppSecret))
 	tokens := strings.Split(ids, ",")
 	notice := object([]byte(message))
-	code := m.said()
+	code := m.forcedCode()
 	switch {
 	case form.Get("appId") != z.AppID:
 		code = "110000"
@@ -51,21 +51,21 @@ func (z *Meizu) answer(m *Maker, r *http.Request, body []byte) Reply {
 		code = "110004"
 	}
 	if code != "" {
-		return meizuSays(code, "")
+		return meizuReply(code, "")
 	}
 	refused := m.deliver(r, tokens, notice)
 	if len(refused) == 0 {
-		return meizuSays("200", "")
+		return meizuReply("200", "")
 	}
-	return meizuSays("200", refused)
+	return meizuReply("200", refused)
 }
 
-func meizuSays(code string, value any) Reply {
+func meizuReply(code string, value any) Reply {
 	return Reply{Status: http.StatusOK, Body: map[string]any{"code": code, "message": "code " + code, "value": value, "msgId": "1"}}
 }
 
 func meizuCheck(notice map[string]any) bool {
 	hours := numberAt(notice, "pushTimeInfo", "validTime")
-	return within(textAt(notice, "noticeBarInfo", "title"), 32) && within(textAt(notice, "noticeBarInfo", "content"), 100) &&
+	return fitsUTF16(textAt(notice, "noticeBarInfo", "title"), 32) && fitsUTF16(textAt(notice, "noticeBarInfo", "content"), 100) &&
 		numberAt(notice, "clickTypeInfo", "clickType") >= 0 && hours >= 1 && hours <= 72 && len(textAt(notice, "advanceInfo", "notifyKey")) <= 8
 }

@@ -22,32 +22,31 @@ import (
 	"time"
 )
 
-// Network is where the peers of a test are. Its methods may be called from any goroutine.
+// Network hosts the fake services of one test. Its methods may be called from any goroutine.
 type Network struct {
 	t           testing.TB
 	certificate tls.Certificate
 	hasFCM      atomic.Bool
 
-	mu     sync.Mutex
-	places map[string]*place // by host:port, in memory
-	dialed map[string]int
+	mu        sync.Mutex
+	listeners map[string]*memoryListener // in-memory listeners, by host:port
+	dialed    map[string]int
 }
 
-// NewNetwork makes a network that the end of the test closes.
+// NewNetwork returns a network whose servers are closed when the test ends.
 func NewNetwork(t testing.TB) *Network {
 	t.Helper()
 	certificate, err := selfSigned()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &Network{t: t, certificate: certificate, places: map[string]*place{}, dialed: map[string]int{}}
+	return &Network{t: t, certificate: certificate, listeners: map[string]*memoryListener{}, dialed: map[string]int{}}
 }
 
-// Dial connects to a peer. Whatever else it is asked for it refuses, without a look at the
-// network of the machine.
+// Dial connects to an in-memory listener or a loopback address. Any other address fails the test, and is never dialed.
 func (n *Network) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	n.mu.Lock()
-	at := n.places[address]
+	at := n.listeners[address]
 	n.dialed[address]++
 	n.mu.Unlock()
 	if at != nil {
@@ -60,15 +59,14 @@ func (n *Network) Dial(ctx context.Context, network, address string) (net.Conn, 
 	return (&net.Dialer{}).DialContext(ctx, network, address)
 }
 
-// Dialed returns how many connections to host:port were asked for.
+// Dialed returns the number of attempts to connect to host:port.
 func (n *Network) Dialed(address string) int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.dialed[address]
 }
 
-// Listen takes connections at host:port: on loopback if the host is an address there, and else
-// in memory.
+// Listen listens at host:port. It uses TCP if the host is a loopback address, and an in-memory listener otherwise.
 func (n *Network) Listen(address string) net.Listener {
 	n.t.Helper()
 	if onLoopback(address) {
@@ -78,20 +76,20 @@ func (n *Network) Listen(address string) net.Listener {
 		}
 		return l
 	}
-	at := newPlace(address)
+	at := newMemoryListener(address)
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.places[address] = at
+	n.listeners[address] = at
 	return at
 }
 
-// Serve answers HTTPS at host:port until the test ends, and returns the URL.
+// Serve serves HTTPS at host:port until the test ends, and returns the URL.
 func (n *Network) Serve(address string, handler http.Handler) string {
 	n.t.Helper()
 	l := n.Listen(address)
 	server := &http.Server{
 		Handler: handler, TLSConfig: n.tls(), ReadHeaderTimeout: time.Minute, ErrorLog: log.New(io.Discard, "", 0),
-		ConnContext: func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connection{}, c) },
+		ConnContext: func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connKey{}, c) },
 	}
 	ended := make(chan struct{})
 	go func() {
@@ -105,24 +103,24 @@ func (n *Network) Serve(address string, handler http.Handler) string {
 	return "https://" + l.Addr().String()
 }
 
-// connection is under which a request's context has its connection.
-type connection struct{}
+// connKey is the context key for a request's connection.
+type connKey struct{}
 
-// cut ends the connection on which a request came, without a word.
-func cut(r *http.Request) {
-	if c, ok := r.Context().Value(connection{}).(*tls.Conn); ok {
+// abortConnection abruptly closes the connection that a request arrived on.
+func abortConnection(r *http.Request) {
+	if c, ok := r.Context().Value(connKey{}).(*tls.Conn); ok {
 		_ = c.NetConn().Close()
 	}
 }
 
-// Roots are whose certificates the peers have.
+// Roots returns a pool that trusts the fakes' certificate.
 func (n *Network) Roots() *x509.CertPool {
 	roots := x509.NewCertPool()
 	roots.AddCert(n.certificate.Leaf)
 	return roots
 }
 
-// RootsPEM is the same for a process, which finds it by the variable SSL_CERT_FILE.
+// RootsPEM returns the fakes' certificate as PEM, for another process to load through SSL_CERT_FILE.
 func (n *Network) RootsPEM() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: n.certificate.Certificate[0]})
 }
@@ -137,13 +135,13 @@ func selfSigned() (tls.Certificate, error) {
 	if err != nil {
 		return tls.Certificate{}, err
 	}
-	about := &x509.Certificate{
+	template := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "push services of a test"},
 		NotBefore: time.Unix(0, 0), NotAfter: time.Unix(1<<33, 0), // virtual time begins in 2000
 		DNSNames: []string{"*.test"}, IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1), net.IPv6loopback},
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
 	}
-	text, err := x509.CreateCertificate(rand.Reader, about, about, key.Public(), key)
+	text, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
 		return tls.Certificate{}, err
 	}

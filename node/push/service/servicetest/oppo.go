@@ -11,30 +11,29 @@ import (
 	"time"
 )
 
-// OPPO stands for the service of this name, in one of its two regions. Tokens can have any
-// code, such as "10000".
+// OPPO is a fake of one region of OPPO's push service. [Maker.SayOf] accepts any code, such as "10000".
 type OPPO struct {
 	*Maker
 	AppKey, MasterSecret, Channel string
 
-	got sync.Map // by phone and id of the message
+	delivered sync.Map // keyed by push token and message ID
 }
 
-// NewOPPO serves both sending and logging in.
+// NewOPPO starts the fake, which serves both sends and logins.
 func NewOPPO(n *Network, address string) *OPPO {
 	o := &OPPO{AppKey: "b4f1c7a90d2b84e6e9c3b5a7f8e1d2c3", MasterSecret: "0d2b84e6e9c3b5a7f8e1d2c3b4f1c7a9", Channel: "im"}
 	o.Maker = newMaker(n, address, o.answer)
 	return o
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (o *OPPO) Credentials() json.RawMessage {
 	return credentials(map[string]any{
 		"app_key": o.AppKey, "master_secret": o.MasterSecret, "channel_id": o.Channel, "badge_class": "com.example.MainActivity",
 	})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (o *OPPO) Bases() map[string]string {
 	return map[string]string{"oppo": o.URL, "oppo.abroad": o.URL}
 }
@@ -46,20 +45,20 @@ func (o *OPPO) answer(m *Maker, r *http.Request, body []byte) Reply {
 	}
 	switch r.URL.Path {
 	case "/server/v1/auth":
-		return o.enter(form)
+		return o.authenticate(form)
 	case "/server/v1/message/notification/unicast_batch":
 	default:
 		return Reply{Status: http.StatusNotFound}
 	}
-	if !m.knows(form.Get("auth_token")) {
-		return oppoSays("11", nil)
+	if !m.isAuthorized(form.Get("auth_token")) {
+		return oppoReply("11", nil)
 	}
 	var messages []map[string]any
 	if json.Unmarshal([]byte(form.Get("messages")), &messages) != nil || len(messages) == 0 || len(messages) > 1000 {
-		return oppoSays("41", nil)
+		return oppoReply("41", nil)
 	}
-	if code := m.said(); code != "" {
-		return oppoSays(code, nil)
+	if code := m.forcedCode(); code != "" {
+		return oppoReply(code, nil)
 	}
 	var phones []map[string]any
 	for _, message := range messages {
@@ -67,13 +66,13 @@ func (o *OPPO) answer(m *Maker, r *http.Request, body []byte) Reply {
 		phone := map[string]any{"registrationId": token, "messageId": "1"}
 		id := token + " " + textAt(message, "notification", "app_message_id")
 		code := o.check(message)
-		if _, had := o.got.Load(id); code == "" && !had { // it gets none twice
+		if _, had := o.delivered.Load(id); code == "" && !had { // duplicates are not delivered
 			for refused := range m.deliver(r, []string{token}, message["notification"]) {
 				code = refused
 			}
 		}
 		if code == "" {
-			o.got.Store(id, true)
+			o.delivered.Store(id, true)
 		}
 		if code != "" {
 			phone["errorCode"], _ = strconv.Atoi(code)
@@ -81,26 +80,26 @@ func (o *OPPO) answer(m *Maker, r *http.Request, body []byte) Reply {
 		}
 		phones = append(phones, phone)
 	}
-	return oppoSays("0", phones)
+	return oppoReply("0", phones)
 }
 
-func oppoSays(code string, data any) Reply {
-	number, _ := strconv.Atoi(code) // tests write numbers
+func oppoReply(code string, data any) Reply {
+	number, _ := strconv.Atoi(code) // tests use only numeric codes
 	return Reply{Status: http.StatusOK, Body: map[string]any{"code": number, "message": "code " + code, "data": data}}
 }
 
-func (o *OPPO) enter(form url.Values) Reply {
+func (o *OPPO) authenticate(form url.Values) Reply {
 	sum := sha256.Sum256([]byte(o.AppKey + form.Get("timestamp") + o.MasterSecret))
 	millis, _ := strconv.ParseInt(form.Get("timestamp"), 10, 64)
 	switch {
 	case form.Get("app_key") != o.AppKey:
-		return oppoSays("14", nil)
+		return oppoReply("14", nil)
 	case form.Get("sign") != hex.EncodeToString(sum[:]):
-		return oppoSays("16", nil)
-	case !near(millis, 10):
-		return oppoSays("19", nil)
+		return oppoReply("16", nil)
+	case !nearNow(millis, 10):
+		return oppoReply("19", nil)
 	}
-	return oppoSays("0", map[string]any{"auth_token": o.login(24 * time.Hour), "create_time": time.Now().UnixMilli()})
+	return oppoReply("0", map[string]any{"auth_token": o.login(24 * time.Hour), "create_time": time.Now().UnixMilli()})
 }
 
 func (o *OPPO) check(message map[string]any) string {

@@ -9,39 +9,40 @@ import (
 	"time"
 )
 
-// maxBody is how long a request may be, above all limits of the services.
+// maxBody limits a request's body. It is higher than the limit of any real service.
 const maxBody = 1 << 20
 
-// Push is what a peer took, as a phone would get it.
+// Push is a notification that a fake has accepted, as a phone would receive it.
 type Push struct {
 	Token  string
 	Header http.Header
-	Body   []byte // as it came, or decrypted
+	Body   []byte // as received; decrypted for Web Push
 	At     time.Time
 }
 
-// Trouble is what a peer makes of a request in place of its work.
+// Trouble is a fault that a fake injects into one request.
 type Trouble struct {
-	Delay  time.Duration // before anything else
-	Status int           // answers with it, without a look at the request
-	After  string        // in the header Retry-After
+	Delay  time.Duration // wait this long first
+	Status int           // respond with this status, without processing the request
+	After  string        // the Retry-After header
 	Body   string
 
-	Unheard    bool // cuts the connection before the request is taken
-	Unanswered bool // takes the request, and cuts the connection in place of the answer
+	Unheard    bool // close the connection before processing the request
+	Unanswered bool // process the request, then close the connection without responding
 
-	// GoAway is for APNs alone: a reason to end the connection with. With Unheard the request
-	// is not covered by it, so that the client may send it again; without both it is answered.
+	// GoAway makes the APNs fake send GOAWAY with this reason. If Unheard is set, GOAWAY marks the request as
+	// unprocessed, so the client may resend it. If neither Unheard nor Unanswered is set, the request gets its
+	// response.
 	GoAway string
-	// Refused is for APNs alone too: says that the connection has too many requests.
+	// Refused makes the APNs fake refuse the stream, as if the connection had too many requests.
 	Refused bool
 }
 
-// Peer is what all peers have in common. Its methods may be called from any goroutine.
+// Peer is the common part of all fake services. Its methods may be called from any goroutine.
 type Peer struct {
 	URL string
 
-	// answer looks at a request, and takes what is good.
+	// answer validates a request, records its notifications and returns the response.
 	answer func(r *http.Request, body []byte) Reply
 
 	mu       sync.Mutex
@@ -51,15 +52,15 @@ type Peer struct {
 	trouble  func(request int) Trouble
 }
 
-// Reply is what a peer answers.
+// Reply is a fake's HTTP response.
 type Reply struct {
 	Status int
 	Header map[string]string
-	Body   any // as JSON; nil: none
+	Body   any // encoded as JSON; nil for no body
 }
 
-// NewPeer serves at host:port of a network. For each request it calls answer, which calls
-// [Peer.Take] for what a phone would get.
+// NewPeer starts a fake at host:port on a network. It calls answer for each request. That function should call
+// [Peer.Take] for each notification that a phone would receive.
 func NewPeer(n *Network, address string, answer func(p *Peer, r *http.Request, body []byte) Reply) *Peer {
 	p := &Peer{}
 	p.answer = func(r *http.Request, body []byte) Reply { return answer(p, r, body) }
@@ -67,7 +68,8 @@ func NewPeer(n *Network, address string, answer func(p *Peer, r *http.Request, b
 	return p
 }
 
-// Take keeps what a phone would get, or returns how its token is refused.
+// Take records an accepted notification, and returns nil. If [Peer.Refuse] applies to its token, it returns that reply
+// instead.
 func (p *Peer) Take(push Push) *Reply {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -81,7 +83,7 @@ func (p *Peer) Take(push Push) *Reply {
 	return nil
 }
 
-// Refuse makes the peer answer so whatever is for a token, or with "" for all tokens.
+// Refuse makes the fake return a reply for every notification to a token. An empty token matches all tokens.
 func (p *Peer) Refuse(token string, reply Reply) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -91,29 +93,29 @@ func (p *Peer) Refuse(token string, reply Reply) {
 	p.refused[token] = reply
 }
 
-// Taken returns what was taken until now, in this order.
+// Taken returns the notifications accepted so far, in order.
 func (p *Peer) Taken() []Push {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Clone(p.taken)
 }
 
-// Requests returns how many came, whatever became of them.
+// Requests returns the number of requests received, including failed ones.
 func (p *Peer) Requests() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.requests
 }
 
-// Disturb makes the peer ask, for each request from now on, which trouble it shall make. The
-// first request of all has the number 1. With nil it works again.
+// Disturb sets a function that chooses the fault for each later request. Requests are numbered from 1, starting with
+// the fake's first. Passing nil restores normal operation.
 func (p *Peer) Disturb(trouble func(request int) Trouble) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.trouble = trouble
 }
 
-func (p *Peer) next() Trouble {
+func (p *Peer) nextTrouble() Trouble {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.requests++
@@ -129,14 +131,14 @@ func (p *Peer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		return
 	}
-	trouble := p.next()
+	trouble := p.nextTrouble()
 	select {
 	case <-time.After(trouble.Delay):
 	case <-r.Context().Done():
 		return
 	}
 	if trouble.Unheard {
-		cut(r)
+		abortConnection(r)
 		return
 	}
 	reply := Reply{Status: trouble.Status, Header: map[string]string{"Retry-After": trouble.After}, Body: json.RawMessage(trouble.Body)}
@@ -144,7 +146,7 @@ func (p *Peer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		reply = p.answer(r, body)
 	}
 	if trouble.Unanswered {
-		cut(r)
+		abortConnection(r)
 		return
 	}
 	reply.write(w)
@@ -158,7 +160,7 @@ func (r *Reply) write(w http.ResponseWriter) {
 	}
 	text, isText := r.Body.(json.RawMessage)
 	if r.Body != nil && !isText {
-		text, _ = json.Marshal(r.Body) // a test would see that nothing came
+		text, _ = json.Marshal(r.Body) // on failure the body is empty, which the test notices
 		w.Header().Set("Content-Type", "application/json")
 	}
 	w.WriteHeader(r.Status)

@@ -9,26 +9,26 @@ import (
 	"time"
 )
 
-// maxInPipe is how many bytes wait to be read before a write waits, as for a socket.
+// maxInPipe is how many unread bytes make a write block, like a socket's buffer.
 const maxInPipe = 64 << 10
 
-// place takes connections in memory.
-type place struct {
-	address string
-	coming  chan net.Conn
-	closed  chan struct{}
-	once    sync.Once
+// memoryListener is an in-memory net.Listener.
+type memoryListener struct {
+	address  string
+	incoming chan net.Conn
+	closed   chan struct{}
+	once     sync.Once
 }
 
-func newPlace(address string) *place {
-	return &place{address: address, coming: make(chan net.Conn), closed: make(chan struct{})}
+func newMemoryListener(address string) *memoryListener {
+	return &memoryListener{address: address, incoming: make(chan net.Conn), closed: make(chan struct{})}
 }
 
-func (p *place) dial(ctx context.Context) (net.Conn, error) {
-	there, back := newFlow(), newFlow()
+func (p *memoryListener) dial(ctx context.Context) (net.Conn, error) {
+	there, back := newPipeBuffer(), newPipeBuffer()
 	select {
-	case p.coming <- &end{in: there, out: back}:
-		return &end{in: back, out: there}, nil
+	case p.incoming <- &memoryConn{in: there, out: back}:
+		return &memoryConn{in: back, out: there}, nil
 	case <-p.closed:
 		return nil, net.ErrClosed
 	case <-ctx.Done():
@@ -37,9 +37,9 @@ func (p *place) dial(ctx context.Context) (net.Conn, error) {
 }
 
 // Accept implements net.Listener.
-func (p *place) Accept() (net.Conn, error) {
+func (p *memoryListener) Accept() (net.Conn, error) {
 	select {
-	case c := <-p.coming:
+	case c := <-p.incoming:
 		return c, nil
 	case <-p.closed:
 		return nil, net.ErrClosed
@@ -47,53 +47,53 @@ func (p *place) Accept() (net.Conn, error) {
 }
 
 // Close implements net.Listener.
-func (p *place) Close() error {
+func (p *memoryListener) Close() error {
 	p.once.Do(func() { close(p.closed) })
 	return nil
 }
 
 // Addr implements net.Listener.
-func (p *place) Addr() net.Addr { return memoryAddress(p.address) }
+func (p *memoryListener) Addr() net.Addr { return memoryAddress(p.address) }
 
 type memoryAddress string
 
 func (memoryAddress) Network() string  { return "memory" }
 func (a memoryAddress) String() string { return string(a) }
 
-// end is one end of a connection in memory. Unlike those of net.Pipe it has room for what was
-// written and not yet read, without which two peers that write at once wait for ever.
-type end struct{ in, out *flow }
+// memoryConn is one end of an in-memory connection. Unlike net.Pipe, it buffers writes. Without that, two ends that
+// write at the same time would deadlock.
+type memoryConn struct{ in, out *pipeBuffer }
 
-func (e *end) Read(b []byte) (int, error)  { return e.in.read(b) }
-func (e *end) Write(b []byte) (int, error) { return e.out.write(b) }
+func (e *memoryConn) Read(b []byte) (int, error)  { return e.in.read(b) }
+func (e *memoryConn) Write(b []byte) (int, error) { return e.out.write(b) }
 
-func (e *end) Close() error {
+func (e *memoryConn) Close() error {
 	e.in.close()
 	e.out.close()
 	return nil
 }
 
-func (*end) LocalAddr() net.Addr  { return memoryAddress("memory") }
-func (*end) RemoteAddr() net.Addr { return memoryAddress("memory") }
+func (*memoryConn) LocalAddr() net.Addr  { return memoryAddress("memory") }
+func (*memoryConn) RemoteAddr() net.Addr { return memoryAddress("memory") }
 
-func (e *end) SetDeadline(at time.Time) error {
-	e.in.until(&e.in.readBy, at)
-	e.out.until(&e.out.writeBy, at)
+func (e *memoryConn) SetDeadline(at time.Time) error {
+	e.in.setDeadline(&e.in.readBy, at)
+	e.out.setDeadline(&e.out.writeBy, at)
 	return nil
 }
 
-func (e *end) SetReadDeadline(at time.Time) error {
-	e.in.until(&e.in.readBy, at)
+func (e *memoryConn) SetReadDeadline(at time.Time) error {
+	e.in.setDeadline(&e.in.readBy, at)
 	return nil
 }
 
-func (e *end) SetWriteDeadline(at time.Time) error {
-	e.out.until(&e.out.writeBy, at)
+func (e *memoryConn) SetWriteDeadline(at time.Time) error {
+	e.out.setDeadline(&e.out.writeBy, at)
 	return nil
 }
 
-// flow is one direction. All fields are guarded by mu.
-type flow struct {
+// pipeBuffer is one direction of a connection. All fields are guarded by mu.
+type pipeBuffer struct {
 	mu              sync.Mutex
 	changed         *sync.Cond
 	waiting         []byte
@@ -101,20 +101,20 @@ type flow struct {
 	readBy, writeBy time.Time
 }
 
-func newFlow() *flow {
-	f := &flow{}
+func newPipeBuffer() *pipeBuffer {
+	f := &pipeBuffer{}
 	f.changed = sync.NewCond(&f.mu)
 	return f
 }
 
-func (f *flow) read(b []byte) (int, error) {
+func (f *pipeBuffer) read(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for len(f.waiting) == 0 {
 		if f.closed {
 			return 0, io.EOF
 		}
-		if over(f.readBy) {
+		if expired(f.readBy) {
 			return 0, os.ErrDeadlineExceeded
 		}
 		f.changed.Wait()
@@ -125,14 +125,14 @@ func (f *flow) read(b []byte) (int, error) {
 	return n, nil
 }
 
-func (f *flow) write(b []byte) (int, error) {
+func (f *pipeBuffer) write(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for {
 		if f.closed {
 			return 0, io.ErrClosedPipe
 		}
-		if over(f.writeBy) {
+		if expired(f.writeBy) {
 			return 0, os.ErrDeadlineExceeded
 		}
 		if len(f.waiting) < maxInPipe {
@@ -144,14 +144,14 @@ func (f *flow) write(b []byte) (int, error) {
 	}
 }
 
-func (f *flow) close() {
+func (f *pipeBuffer) close() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.closed = true
 	f.changed.Broadcast()
 }
 
-func (f *flow) until(field *time.Time, at time.Time) {
+func (f *pipeBuffer) setDeadline(field *time.Time, at time.Time) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	*field = at
@@ -161,10 +161,10 @@ func (f *flow) until(field *time.Time, at time.Time) {
 	}
 }
 
-func (f *flow) wake() {
+func (f *pipeBuffer) wake() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.changed.Broadcast()
 }
 
-func over(deadline time.Time) bool { return !deadline.IsZero() && !time.Now().Before(deadline) }
+func expired(deadline time.Time) bool { return !deadline.IsZero() && !time.Now().Before(deadline) }

@@ -11,20 +11,19 @@ import (
 	"time"
 )
 
-// Vivo stands for the service of this name. Tokens can be "1", which the service does not know,
-// or have another status.
+// Vivo is a fake of vivo's push service. [Maker.SayOf] accepts any status, such as "1" for an unknown token.
 type Vivo struct {
 	*Maker
 	AppID             int
 	AppKey, AppSecret string
 	mu                sync.Mutex
-	seen              map[string]bool           // ids of requests
-	lists             map[string]map[string]any // messages for lists, by task
-	MostLists         int                       // that a day has
-	asked             int                       // for lists
+	seen              map[string]bool           // request IDs
+	lists             map[string]map[string]any // stored list messages, by task ID
+	MostLists         int                       // the daily quota of list messages
+	listRequests      int                       // attempts to store a list message
 }
 
-// NewVivo serves both sending and logging in.
+// NewVivo starts the fake, which serves both sends and logins.
 func NewVivo(n *Network, address string) *Vivo {
 	v := &Vivo{
 		AppID: 10004, AppKey: "25509283-3767-4b9e-83fe-b6e55ac6b123", AppSecret: "8d1f3a52-77c0-4b1e-9d53-6a2b1c0e4f99",
@@ -34,19 +33,19 @@ func NewVivo(n *Network, address string) *Vivo {
 	return v
 }
 
-// Lists returns how many messages for lists were asked for.
+// Lists returns the number of attempts to store a list message.
 func (v *Vivo) Lists() int {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	return v.asked
+	return v.listRequests
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (v *Vivo) Credentials() json.RawMessage {
 	return credentials(map[string]any{"app_id": v.AppID, "app_key": v.AppKey, "app_secret": v.AppSecret})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (v *Vivo) Bases() map[string]string {
 	return map[string]string{"vivo": v.URL}
 }
@@ -54,50 +53,50 @@ func (v *Vivo) Bases() map[string]string {
 func (v *Vivo) answer(m *Maker, r *http.Request, body []byte) Reply {
 	message := object(body)
 	if r.URL.Path == "/message/auth" {
-		return v.enter(message)
+		return v.authenticate(message)
 	}
-	if !m.knows(r.Header.Get("authToken")) {
-		return vivoSays("10000", nil)
+	if !m.isAuthorized(r.Header.Get("authToken")) {
+		return vivoReply("10000", nil)
 	}
 	if code := v.checkRequest(message); code != "" {
-		return vivoSays(code, nil)
+		return vivoReply(code, nil)
 	}
-	if code := m.said(); code != "" {
-		return vivoSays(code, nil)
+	if code := m.forcedCode(); code != "" {
+		return vivoReply(code, nil)
 	}
 	switch r.URL.Path {
 	case "/message/send":
 		return v.send(r, message)
 	case "/message/saveListPayload":
-		return v.keep(message)
+		return v.saveList(message)
 	case "/message/pushToList":
 		return v.sendList(r, message)
 	}
 	return Reply{Status: http.StatusNotFound}
 }
 
-func vivoSays(code string, more map[string]any) Reply {
-	number, _ := strconv.Atoi(code) // tests write numbers
-	says := map[string]any{"result": number, "desc": "code " + code}
-	maps.Copy(says, more)
-	return Reply{Status: http.StatusOK, Body: says}
+func vivoReply(code string, more map[string]any) Reply {
+	number, _ := strconv.Atoi(code) // tests use only numeric codes
+	body := map[string]any{"result": number, "desc": "code " + code}
+	maps.Copy(body, more)
+	return Reply{Status: http.StatusOK, Body: body}
 }
 
-func (v *Vivo) enter(login map[string]any) Reply {
+func (v *Vivo) authenticate(login map[string]any) Reply {
 	millis := int64(numberAt(login, "timestamp"))
 	sum := md5.Sum([]byte(strconv.Itoa(v.AppID) + v.AppKey + strconv.FormatInt(millis, 10) + v.AppSecret))
 	switch {
 	case numberAt(login, "appId") != float64(v.AppID), textAt(login, "appKey") != v.AppKey:
-		return vivoSays("10200", nil)
+		return vivoReply("10200", nil)
 	case textAt(login, "sign") != hex.EncodeToString(sum[:]):
-		return vivoSays("10205", nil)
-	case !near(millis, 10):
-		return vivoSays("10207", nil)
+		return vivoReply("10205", nil)
+	case !nearNow(millis, 10):
+		return vivoReply("10207", nil)
 	}
-	return vivoSays("0", map[string]any{"authToken": v.login(24 * time.Hour)})
+	return vivoReply("0", map[string]any{"authToken": v.login(24 * time.Hour)})
 }
 
-// checkRequest wants the right app, and an id that no request had before.
+// checkRequest returns an error code unless the request has the right app ID and an unused request ID.
 func (v *Vivo) checkRequest(message map[string]any) string {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -130,9 +129,9 @@ func vivoCheck(message map[string]any) string {
 	switch {
 	case textAt(message, "title") == "":
 		return "10055"
-	case wide(textAt(message, "title")) > 40:
+	case displayWidth(textAt(message, "title")) > 40:
 		return "10056"
-	case textAt(message, "content") == "", wide(textAt(message, "content")) > 100:
+	case textAt(message, "content") == "", displayWidth(textAt(message, "content")) > 100:
 		return "10058"
 	case ttl < 60, ttl > 7*24*3600, len(keys) > 10, data > 1024, numberAt(message, "skipType") < 1, numberAt(message, "notifyType") < 1:
 		return "10060"
@@ -148,30 +147,30 @@ func (v *Vivo) send(r *http.Request, message map[string]any) Reply {
 	token := textAt(message, "regId")
 	delete(message, "regId")
 	if code := vivoCheck(message); code != "" {
-		return vivoSays(code, nil)
+		return vivoReply(code, nil)
 	}
 	for status := range v.deliver(r, []string{token}, message) {
 		if status == "1" {
-			return vivoSays("10302", nil)
+			return vivoReply("10302", nil)
 		}
-		return vivoSays("10311", nil)
+		return vivoReply("10311", nil)
 	}
-	return vivoSays("0", map[string]any{"taskId": "1"})
+	return vivoReply("0", map[string]any{"taskId": "1"})
 }
 
-func (v *Vivo) keep(message map[string]any) Reply {
+func (v *Vivo) saveList(message map[string]any) Reply {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	v.asked++
+	v.listRequests++
 	if len(v.lists) >= v.MostLists {
-		return vivoSays("10252", nil)
+		return vivoReply("10252", nil)
 	}
 	if code := vivoCheck(message); code != "" {
-		return vivoSays(code, nil)
+		return vivoReply(code, nil)
 	}
 	task := strconv.Itoa(len(v.lists) + 1)
 	v.lists[task] = message
-	return vivoSays("0", map[string]any{"taskId": task})
+	return vivoReply("0", map[string]any{"taskId": task})
 }
 
 func (v *Vivo) sendList(r *http.Request, list map[string]any) Reply {
@@ -180,7 +179,7 @@ func (v *Vivo) sendList(r *http.Request, list map[string]any) Reply {
 	v.mu.Unlock()
 	tokens := tokensAt(list, "regIds")
 	if message == nil || len(tokens) < 2 || len(tokens) > 1000 {
-		return vivoSays("10353", nil)
+		return vivoReply("10353", nil)
 	}
 	var invalid []map[string]any
 	for status, these := range v.deliver(r, tokens, message) {
@@ -189,5 +188,5 @@ func (v *Vivo) sendList(r *http.Request, list map[string]any) Reply {
 			invalid = append(invalid, map[string]any{"status": number, "userid": token})
 		}
 	}
-	return vivoSays("0", map[string]any{"invalidUsers": invalid})
+	return vivoReply("0", map[string]any{"invalidUsers": invalid})
 }

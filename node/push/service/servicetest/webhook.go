@@ -14,15 +14,15 @@ import (
 	"time"
 )
 
-// Webhook stands for the server of an app that gets signed requests. What it takes has the id of
-// the request as its token.
+// Webhook is a fake of an app's server, which verifies signed requests. Each [Push] that it records has the request's
+// ID as its Token.
 type Webhook struct {
 	*Peer
 
 	key []byte
 }
 
-// NewWebhook serves at host:port of a network.
+// NewWebhook starts the fake at host:port on a network.
 func NewWebhook(n *Network, address string) *Webhook {
 	w := &Webhook{key: make([]byte, 32)}
 	_, _ = rand.Read(w.key) // it never fails
@@ -30,7 +30,7 @@ func NewWebhook(n *Network, address string) *Webhook {
 	return w
 }
 
-// Credentials are those that it knows.
+// Credentials returns credentials that the fake accepts.
 func (w *Webhook) Credentials() json.RawMessage {
 	return json.RawMessage(fmt.Sprintf(`{"url": "%s/push", "secret": "whsec_%s"}`, w.URL, base64.StdEncoding.EncodeToString(w.key)))
 }

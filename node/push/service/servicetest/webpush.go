@@ -20,7 +20,7 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// WebPush stands for a browser's push service, and for the browsers: what it takes is decrypted.
+// WebPush is a fake of a browser push service and its browsers. It records notifications after decrypting them.
 type WebPush struct {
 	*Peer
 
@@ -34,7 +34,7 @@ type browser struct {
 	secret []byte
 }
 
-// NewWebPush serves at host:port of a network.
+// NewWebPush starts the fake at host:port on a network.
 func NewWebPush(n *Network, address string) *WebPush {
 	w := &WebPush{subscribers: map[string]*browser{}}
 	w.Peer = NewPeer(n, address, w.push)
@@ -46,7 +46,7 @@ func NewWebPush(n *Network, address string) *WebPush {
 func (w *WebPush) Subscribe(server string) (endpoint string, fields map[string]string) {
 	key, err := ecdh.P256().GenerateKey(rand.Reader)
 	if err != nil {
-		panic(err) // this machine has no randomness
+		panic(err) // the system's random source has failed
 	}
 	b := &browser{server: server, key: key, secret: make([]byte, 16)}
 	_, _ = rand.Read(b.secret) // it never fails
@@ -73,7 +73,7 @@ func (w *WebPush) push(p *Peer, r *http.Request, body []byte) Reply {
 	case len(body) > 4096:
 		return Reply{Status: http.StatusRequestEntityTooLarge}
 	}
-	if reason := w.stranger(b, r.Header.Get("Authorization")); reason != "" {
+	if reason := w.checkVAPID(b, r.Header.Get("Authorization")); reason != "" {
 		return Reply{Status: http.StatusForbidden, Body: map[string]string{"reason": reason}}
 	}
 	text, err := b.open(body)
@@ -86,8 +86,8 @@ func (w *WebPush) push(p *Peer, r *http.Request, body []byte) Reply {
 	return Reply{Status: http.StatusCreated, Header: map[string]string{"Location": w.URL + "/m/1"}}
 }
 
-// stranger returns why a server may not send to a browser.
-func (w *WebPush) stranger(b *browser, header string) string {
+// checkVAPID verifies that a server may send to a browser. It returns the reason for a rejection, or "".
+func (w *WebPush) checkVAPID(b *browser, header string) string {
 	text, k, ok := strings.Cut(strings.TrimPrefix(header, "vapid t="), ", k=")
 	raw, err := base64.RawURLEncoding.DecodeString(k)
 	if !ok || err != nil {
@@ -126,7 +126,7 @@ func (b *browser) open(body []byte) ([]byte, error) {
 	derive := func(secret, salt []byte, info string, n int) []byte {
 		key, err := hkdf.Key(sha256.New, secret, salt, info, n)
 		if err != nil {
-			panic(err) // it is short
+			panic(err) // fails only for much longer keys
 		}
 		return key
 	}

@@ -9,22 +9,22 @@ import (
 	"unicode"
 )
 
-// Xiaomi stands for the service of this name. Tokens can be "bad"; a request for bad ones alone
-// has the code 20301.
+// Xiaomi is a fake of Xiaomi's push service. [Maker.SayOf] accepts "bad". A request in which all tokens are bad gets
+// the code 20301.
 type Xiaomi struct {
 	*Maker
 	AppSecret, Package, Channel, Template string
-	Variables                             []string // of the template
+	Variables                             []string // names of the template's variables
 }
 
-// NewXiaomi has an app with one channel and one template.
+// NewXiaomi starts the fake, for an app with one channel and one template.
 func NewXiaomi(n *Network, address string) *Xiaomi {
 	x := &Xiaomi{AppSecret: "mJ2d8GkQ0zvW5xYt7RbNcA==", Package: "com.example.chat", Channel: "113541", Template: "P10001", Variables: []string{"name", "words"}}
 	x.Maker = newMaker(n, address, x.answer)
 	return x
 }
 
-// Credentials open this service.
+// Credentials returns credentials that the fake accepts.
 func (x *Xiaomi) Credentials() json.RawMessage {
 	return credentials(map[string]any{
 		"app_secret": x.AppSecret, "package": x.Package, "channel_id": x.Channel, "template_id": x.Template,
@@ -32,7 +32,7 @@ func (x *Xiaomi) Credentials() json.RawMessage {
 	})
 }
 
-// Bases are where it is.
+// Bases returns the fake's base URLs, for the sender's options.
 func (x *Xiaomi) Bases() map[string]string {
 	return map[string]string{"xiaomi": x.URL}
 }
@@ -43,16 +43,16 @@ func (x *Xiaomi) answer(m *Maker, r *http.Request, body []byte) Reply {
 		return Reply{Status: http.StatusNotFound}
 	}
 	if r.Header.Get("Authorization") != "key="+x.AppSecret {
-		return xiaomiSays("21301", "invalid "+r.Header.Get("Authorization"), nil)
+		return xiaomiReply("21301", "invalid "+r.Header.Get("Authorization"), nil)
 	}
 	tokens := strings.Split(form.Get("registration_id"), ",")
 	form.Del("registration_id")
-	code := m.said()
+	code := m.forcedCode()
 	if wrong := x.check(form, tokens); wrong != "" {
 		code = wrong
 	}
 	if code != "" {
-		return xiaomiSays(code, "", nil)
+		return xiaomiReply(code, "", nil)
 	}
 	fields := map[string]string{}
 	for name := range form {
@@ -60,22 +60,22 @@ func (x *Xiaomi) answer(m *Maker, r *http.Request, body []byte) Reply {
 	}
 	bad := m.deliver(r, tokens, fields)["bad"]
 	if len(bad) == len(tokens) {
-		return xiaomiSays("20301", "no valid targets", nil)
+		return xiaomiReply("20301", "no valid targets", nil)
 	}
 	data := map[string]any{"id": "scm1"}
 	if len(bad) > 0 {
 		data["bad_regids"] = strings.Join(bad, ",")
 	}
-	return xiaomiSays("0", "", data)
+	return xiaomiReply("0", "", data)
 }
 
-func xiaomiSays(code, reason string, data map[string]any) Reply {
-	number, _ := strconv.Atoi(code) // tests write numbers
-	says := map[string]any{"result": "ok", "code": number, "description": "code " + code, "trace_id": "1", "data": data}
+func xiaomiReply(code, reason string, data map[string]any) Reply {
+	number, _ := strconv.Atoi(code) // tests use only numeric codes
+	body := map[string]any{"result": "ok", "code": number, "description": "code " + code, "trace_id": "1", "data": data}
 	if code != "0" {
-		says["result"], says["reason"] = "error", reason
+		body["result"], body["reason"] = "error", reason
 	}
-	return Reply{Status: http.StatusOK, Body: says}
+	return Reply{Status: http.StatusOK, Body: body}
 }
 
 func (x *Xiaomi) check(form url.Values, tokens []string) string {
@@ -89,7 +89,7 @@ func (x *Xiaomi) check(form url.Values, tokens []string) string {
 		return "10018"
 	case form.Get("pass_through") == "1":
 		return ""
-	case !within(form.Get("title"), 49), !within(form.Get("description"), 127):
+	case !fitsUTF16(form.Get("title"), 49), !fitsUTF16(form.Get("description"), 127):
 		return "10041"
 	case !oneOf(form.Get("extra.notify_effect"), "1", "2", "3"), form.Get("notify_id") == "":
 		return "10016"
@@ -105,7 +105,7 @@ func (x *Xiaomi) checkTemplate(param string) string {
 		return "10041"
 	}
 	for _, name := range x.Variables {
-		if !within(given[name], 128) || strings.ContainsFunc(given[name], func(r rune) bool { return unicode.Is(unicode.So, r) || !unicode.IsPrint(r) }) {
+		if !fitsUTF16(given[name], 128) || strings.ContainsFunc(given[name], func(r rune) bool { return unicode.Is(unicode.So, r) || !unicode.IsPrint(r) }) {
 			return "10041"
 		}
 	}
