@@ -4,7 +4,8 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// announcements checks A36: an acknowledged announcement is there once, chat lists count it, and so does its reach.
+// announcements checks A36: an acknowledged announcement is stored exactly once, and its unread counts and reader count
+// are correct.
 func announcements(x *index) {
 	sent, copies := []int{}, map[string]int{}
 	for i := range x.h.Events {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// assistant checks A34 for a bot that is killed again and again. An answer repeats its question, and
-// each acknowledged question has exactly one.
+// assistant checks A34 for a bot that is killed repeatedly. The bot echoes each question, and each acknowledged
+// question must get exactly one answer.
 func assistant(x *index) {
 	asked := map[string]int{}
 	var acknowledged []string

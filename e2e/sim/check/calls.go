@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// calls checks A29: an acknowledged call is not lost, at most one answer to it succeeds, and it
-// leaves one record, which has that answer.
+// calls checks A29: an acknowledged call is not lost, and at most one attempt to accept, reject or cancel it succeeds.
+// The call leaves one record, which matches that attempt.
 func calls(x *index) {
 	var names []string
 	events, read := map[string][]int{}, false
@@ -26,14 +26,14 @@ func calls(x *index) {
 		}
 	}
 	for _, name := range names {
-		if problem := judgeCall(x.h, events[name]); read && problem != "" {
+		if problem := callProblem(x.h, events[name]); read && problem != "" {
 			x.report("A29", events[name], "%s %s", name, problem)
 		}
 	}
 }
 
-// judgeCall returns what is wrong with the events of one call, or "".
-func judgeCall(h *history.History, events []int) string {
+// callProblem describes what is wrong with the events of one call. It returns "" if they are consistent.
+func callProblem(h *history.History, events []int) string {
 	texts := func(op history.Op, outcome history.Outcome) (all []string) {
 		for _, i := range events {
 			if e := &h.Events[i]; e.Op == op && e.Outcome == outcome {

@@ -9,12 +9,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// changes checks A10: a recalled or edited message is never seen in its old form
-// by a read that begins after the acknowledgement of the change, on any node, and
-// the old form never comes back. That goes for strong reads after everybody's
-// changes and everybody's strong reads, for all reads of a session after its own
-// changes and after what it was shown, and for what the replicas hold at the end. Which of two forms is the older one is told by the time that
-// each carries, or by the calls that made them.
+// changes checks A10: once an edit or recall is acknowledged or observed, the old version of the message never
+// reappears.
+//
+//   - A strong read on any node must reflect all earlier changes and strong reads.
+//   - Every read must reflect the earlier changes, reads and pushes of its own session.
+//   - The final state of each replica must reflect all changes and strong reads.
+//
+// Two versions are ordered by their edit timestamps or, if one is unknown, by the real-time order of the edits.
 func changes(x *index) {
 	for _, t := range x.order {
 		v := newVersions(x, t)
@@ -28,36 +30,35 @@ func changes(x *index) {
 			}
 		}
 		for _, c := range t.logs {
-			r := reading{event: -1, at: forever, strong: true, where: "on " + string(c.node)}
+			r := readInfo{event: -1, at: forever, strong: true, where: "on " + string(c.node)}
 			for i := range c.log.Messages {
-				v.judge(r, &c.log.Messages[i])
+				v.verify(r, &c.log.Messages[i])
 			}
 			for i := range c.log.Entries {
 				if m := c.log.Entries[i].Message; m != nil {
-					v.judge(r, m)
+					v.verify(r, m)
 				}
 			}
 		}
 	}
 }
 
-// versions is what is known of the forms of the messages of a conversation.
+// versions tracks the known versions of the messages in one conversation.
 type versions struct {
 	x       *index
-	t       *talk
+	t       *conversation
 	changes map[wire.Seq][]change
-	edited  map[string]int64    // the time that a form carries, by its text
-	seen    map[viewed][]change // forms that were shown, each newer than the one before
+	edited  map[string]int64     // edit timestamp of each version, by message body
+	seen    map[viewKey][]change // observed versions, oldest first
 }
 
-// viewed is a message as one session has seen it, or with no session as strong
-// reads have shown it.
-type viewed struct {
+// viewKey identifies a message as observed by one session. An empty client stands for all strong reads.
+type viewKey struct {
 	client string
 	seq    wire.Seq
 }
 
-// change is an edit or recall that was tried, or a form that was seen.
+// change is an attempted edit or recall, or an observed version.
 type change struct {
 	event     int
 	at, until time.Duration
@@ -65,20 +66,20 @@ type change struct {
 	client    string
 	recall    bool
 	body      string
-	edited    int64 // of a form
+	edited    int64 // edit timestamp; set only for an observed version
 }
 
-// reading is who reads.
-type reading struct {
-	event  int // -1: the end of the run
+// readInfo describes the read that returned a message.
+type readInfo struct {
+	event  int // -1 for a replica's final state
 	at     time.Duration
 	strong bool
 	client string
 	where  string
 }
 
-func newVersions(x *index, t *talk) *versions {
-	v := &versions{x: x, t: t, changes: map[wire.Seq][]change{}, edited: map[string]int64{}, seen: map[viewed][]change{}}
+func newVersions(x *index, t *conversation) *versions {
+	v := &versions{x: x, t: t, changes: map[wire.Seq][]change{}, edited: map[string]int64{}, seen: map[viewKey][]change{}}
 	learn := func(m *history.Message) {
 		if m != nil && m.Edited != 0 && !m.Recalled {
 			v.edited[m.Body] = m.Edited
@@ -103,13 +104,13 @@ func newVersions(x *index, t *talk) *versions {
 }
 
 func (v *versions) page(i int, e *history.Event) {
-	r := reading{event: i, at: e.At, strong: e.Strong, client: e.Client, where: "in a read"}
+	r := readInfo{event: i, at: e.At, strong: e.Strong, client: e.Client, where: "in a read"}
 	each := func(m *history.Message) {
-		v.judge(r, m)
+		v.verify(r, m)
 		if r.strong {
-			v.note(viewed{"", m.Seq}, i, e.Until, m.Edited)
+			v.note(viewKey{"", m.Seq}, i, e.Until, m.Edited)
 		}
-		v.note(viewed{r.client, m.Seq}, i, e.Until, m.Edited)
+		v.note(viewKey{r.client, m.Seq}, i, e.Until, m.Edited)
 	}
 	for j := range e.Page.Messages {
 		each(&e.Page.Messages[j])
@@ -121,24 +122,24 @@ func (v *versions) page(i int, e *history.Event) {
 	}
 }
 
-// pushed notes what a session was shown without asking. It is not judged: what
-// is handed out late is what it was.
+// pushed records the versions that were pushed to a session. It does not verify them, because a delayed push may carry
+// an old version.
 func (v *versions) pushed(i int, e *history.Event) {
 	for j := range e.Page.Entries {
 		if m := e.Page.Entries[j].Message; m != nil {
-			v.note(viewed{e.Client, m.Seq}, i, e.Until, m.Edited)
+			v.note(viewKey{e.Client, m.Seq}, i, e.Until, m.Edited)
 		}
 	}
 }
 
-func (v *versions) note(what viewed, event int, until time.Duration, edited int64) {
+func (v *versions) note(what viewKey, event int, until time.Duration, edited int64) {
 	if edited > v.newest(what, math.MaxInt64).edited {
 		v.seen[what] = append(v.seen[what], change{event: event, until: until, edited: edited})
 	}
 }
 
-// newest returns the newest form of a message that was shown before a time.
-func (v *versions) newest(what viewed, before time.Duration) change {
+// newest returns the newest version of a message that was observed before the given time.
+func (v *versions) newest(what viewKey, before time.Duration) change {
 	for _, form := range slices.Backward(v.seen[what]) {
 		if form.until < before {
 			return form
@@ -147,31 +148,30 @@ func (v *versions) newest(what viewed, before time.Duration) change {
 	return change{event: -1}
 }
 
-func (v *versions) judge(r reading, m *history.Message) {
+func (v *versions) verify(r readInfo, m *history.Message) {
 	for _, c := range v.changes[m.Seq] {
 		if c.acked && c.until < r.at && (r.strong || c.client == r.client) && v.older(m, &c) {
 			what := "edited to say " + c.body
 			if c.recall {
 				what = "recalled"
 			}
-			v.x.report("A10", both(c.event, r.event), "message %d of %s was %s, and %s it says %q", m.Seq, v.t.id, what, r.where, m.Body)
+			v.x.report("A10", validEvents(c.event, r.event), "message %d of %s was %s, and %s it says %q", m.Seq, v.t.id, what, r.where, m.Body)
 		}
 	}
-	form := v.newest(viewed{"", m.Seq}, r.at)
-	if own := v.newest(viewed{r.client, m.Seq}, r.at); !r.strong || own.edited > form.edited {
+	form := v.newest(viewKey{"", m.Seq}, r.at)
+	if own := v.newest(viewKey{r.client, m.Seq}, r.at); !r.strong || own.edited > form.edited {
 		form = own
 	}
 	if form.edited > m.Edited {
-		v.x.report("A10", both(form.event, r.event), "message %d of %s was seen as it was after %d, and %s again as of %d", m.Seq, v.t.id, form.edited, r.where, m.Edited)
+		v.x.report("A10", validEvents(form.event, r.event), "message %d of %s was seen as it was after %d, and %s again as of %d", m.Seq, v.t.id, form.edited, r.where, m.Edited)
 	}
 }
 
-// older tells whether what is shown of a message is certainly older than a
-// change that was acknowledged.
+// older reports whether version m is certainly older than the acknowledged change c.
 func (v *versions) older(m *history.Message, c *change) bool {
 	switch {
 	case m.Recalled:
-		return false // nothing is newer than that
+		return false // a recall is always the last version
 	case c.recall, m.Edited == 0:
 		return true
 	case m.Body == c.body:

@@ -8,27 +8,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// circle is what a history says of the chatters.
-type circle struct {
+// chatIndex indexes the events of the chat workload. A "chatter" is a device in that workload.
+type chatIndex struct {
 	*index
-	calls       map[history.Op][]int // in the order in which they ended
+	calls       map[history.Op][]int // event indexes, in completion order
 	sets        map[setting][]int
 	transcripts []*transcript
-	views       map[wire.UserID]int // one of each user's last looks
+	views       map[wire.UserID]int // index of one final OpLook event for each user
 }
 
-// setting is something of which the last write holds. What it does not depend on is left out.
+// setting identifies a last-write-wins value. Fields that do not apply to the key are zero.
 type setting struct {
 	key  string
 	user wire.UserID
 	in   wire.ConversationID
 	seq  wire.Seq
-	of   wire.UserID // another user
+	of   wire.UserID // the other user that the setting is about
 }
 
-// chats checks what chatters were told, A18 to A21, and for their conversations A1, A3, A8, A12 and A14.
+// chats checks the chat workload: A18 to A21, and A1, A3, A8, A12, A14 and A34 for its conversations.
 func chats(x *index) {
-	c := &circle{index: x, calls: map[history.Op][]int{}, sets: map[setting][]int{}, views: map[wire.UserID]int{}}
+	c := &chatIndex{index: x, calls: map[history.Op][]int{}, sets: map[setting][]int{}, views: map[wire.UserID]int{}}
 	for i := range x.h.Events {
 		if e := &x.h.Events[i]; e.Chat() != nil {
 			c.add(i, e)
@@ -52,17 +52,17 @@ func chats(x *index) {
 	if len(x.h.Replicas) == 0 {
 		return
 	}
-	for _, checker := range []func(*circle){posts, browsing, receipts, counts, reactions, swaps, seats, lists, messageStreams} {
+	for _, checker := range []func(*chatIndex){posts, browsing, receipts, receiptCounts, reactions, swaps, memberSettings, lists, messageStreams} {
 		checker(c)
 	}
 }
 
-func (c *circle) add(i int, e *history.Event) {
+func (c *chatIndex) add(i int, e *history.Event) {
 	c.calls[e.Op] = append(c.calls[e.Op], i)
 	switch {
 	case e.Outcome == history.Unknown && i > c.final && e.At >= c.h.Events[c.final].At:
 		c.report("A14", []int{i}, "%s has no answer to %s though all faults are over (%s)", e.Client, e.Op, e.Error)
-	case e.Outcome == history.Refused && (e.Op == history.OpLook || e.Error == wire.CodeInvalid.String() && e.Chat().Value != history.Timed): // only a wrong clock makes chatters ask something invalid
+	case e.Outcome == history.Refused && (e.Op == history.OpLook || e.Error == wire.CodeInvalid.String() && e.Chat().Value != history.Timed): // chatters send an invalid request only when clock skew affects a timed mute
 		c.report("A14", []int{i}, "%s is refused %s %s (%s)", e.Client, e.Op, e.Chat().Key, e.Error)
 	case e.Op == history.OpLook && e.Outcome == history.OK && e.Strong:
 		c.views[e.Chat().User] = i
@@ -77,8 +77,8 @@ func (c *circle) add(i int, e *history.Event) {
 	c.addDeletion(i, e)
 }
 
-// addDeletion takes the deletion of a chat as a write of the settings that it empties.
-func (c *circle) addDeletion(i int, e *history.Event) {
+// addDeletion treats the deletion of a chat as a write to each setting that it clears.
+func (c *chatIndex) addDeletion(i int, e *history.Event) {
 	if e.Chat().Key != history.KeyDeleted || e.Outcome == history.Refused {
 		return
 	}
@@ -88,8 +88,8 @@ func (c *circle) addDeletion(i int, e *history.Event) {
 	}
 }
 
-// acknowledged calls f with each call of a kind that was answered with success.
-func (c *circle) acknowledged(op history.Op, f func(int, *history.Event)) {
+// acknowledged calls f for each successful call of the given operation.
+func (c *chatIndex) acknowledged(op history.Op, f func(int, *history.Event)) {
 	for _, i := range c.calls[op] {
 		if e := &c.h.Events[i]; e.Outcome == history.OK {
 			f(i, e)
@@ -97,9 +97,9 @@ func (c *circle) acknowledged(op history.Op, f func(int, *history.Event)) {
 	}
 }
 
-// holds reports a setting whose value at the end is not that of a write which can have been the last.
-// Where it may have been wiped, the empty value is right too.
-func (c *circle) holds(id string, s setting, value string, wiped bool) {
+// checkLastWrite reports a violation unless a setting's final value comes from a write that could have been the last.
+// If wiped is true, something else may have cleared the setting, so the empty value is also valid.
+func (c *chatIndex) checkLastWrite(id string, s setting, value string, wiped bool) {
 	writes := c.sets[s]
 	overwritten := func(e *history.Event) bool {
 		return slices.ContainsFunc(writes, func(i int) bool {
@@ -111,23 +111,24 @@ func (c *circle) holds(id string, s setting, value string, wiped bool) {
 		return
 	}
 	for _, i := range writes {
-		if e := &c.h.Events[i]; leaves(e.Chat().Value, value) && !overwritten(e) {
+		if e := &c.h.Events[i]; canResultIn(e.Chat().Value, value) && !overwritten(e) {
 			return
 		}
 	}
 	c.report(id, slices.Clone(writes), "%+v is %q at the end, which no last write has made it", s, value)
 }
 
-// leaves reports whether a write can leave a value at the end. A timed mute has ended by then.
-func leaves(written, value string) bool {
+// canResultIn reports whether writing one value can result in the given final value. Timed mutes have expired by the
+// end of the run.
+func canResultIn(written, value string) bool {
 	return written == value || written == history.Timed && (value == "" || value == history.Mentions)
 }
 
-// transcript is a conversation of chatters at the end.
+// transcript is the final state of a conversation in the chat workload.
 type transcript struct{ *history.Transcript }
 
 // transcript returns nil for a conversation that no replica has.
-func (c *circle) transcript(id wire.ConversationID) *transcript {
+func (c *chatIndex) transcript(id wire.ConversationID) *transcript {
 	for _, t := range c.transcripts {
 		if t.Conversation == id {
 			return t
@@ -136,8 +137,9 @@ func (c *circle) transcript(id wire.ConversationID) *transcript {
 	return nil
 }
 
-// post returns the message that a call is about; nil: there is none, which posts reports.
-func (c *circle) post(call *history.Chat) (*transcript, *history.Post) {
+// post returns the message that a call refers to, or nil if it does not exist. The posts checker reports missing
+// messages.
+func (c *chatIndex) post(call *history.Chat) (*transcript, *history.Post) {
 	t := c.transcript(call.Conversation)
 	if t == nil || call.Seq == 0 || int(call.Seq) > len(t.Posts) {
 		return nil, nil
@@ -145,29 +147,30 @@ func (c *circle) post(call *history.Chat) (*transcript, *history.Post) {
 	return t, &t.Posts[call.Seq-1]
 }
 
-// theEnd is past all offsets.
+// theEnd is greater than every log offset.
 const theEnd = ^wire.Offset(0)
 
-// outlook is what the log says of a user at one of its places. A new membership begins a new one.
-type outlook struct {
+// memberView is a user's membership and message visibility at one log offset. Rejoining resets it, except for the count
+// of memberships.
+type memberView struct {
 	user        wire.UserID
 	member      bool
 	memberships int
-	joined      wire.Seq // the last message before they came
-	after       wire.Seq // they see only later ones
+	joined      wire.Seq // the last message before the user joined
+	after       wire.Seq // the user sees only messages after this one
 	cleared     wire.Seq
 	hidden      []wire.Seq
 }
 
-func (t *transcript) outlook(user wire.UserID, at wire.Offset) outlook {
-	s := outlook{user: user}
+func (t *transcript) viewAt(user wire.UserID, at wire.Offset) memberView {
+	s := memberView{user: user}
 	for _, turn := range t.Turns {
 		if turn.User != user || turn.Offset > at {
 			continue
 		}
 		switch turn.Kind {
 		case history.EntryAdded:
-			s = outlook{user: user, member: true, memberships: s.memberships + 1, joined: t.lastAt(turn.Offset)}
+			s = memberView{user: user, member: true, memberships: s.memberships + 1, joined: t.lastAt(turn.Offset)}
 		case history.EntryRemoved:
 			s.member = false
 		case history.EntryCleared:
@@ -190,12 +193,13 @@ func (t *transcript) lastAt(at wire.Offset) (last wire.Seq) {
 	return last
 }
 
-func (s *outlook) sees(p *history.Post) bool {
+func (s *memberView) sees(p *history.Post) bool {
 	return s.member && p.Seq > s.after && messageFor(&p.Message, s.user) && !slices.Contains(s.hidden, p.Seq)
 }
 
-// posts checks that an acknowledged message is where its answer said, and that a client's id is there once.
-func posts(c *circle) {
+// posts checks that an acknowledged message has the sequence number in its response, and that no client ID occurs
+// twice.
+func posts(c *chatIndex) {
 	c.acknowledged(history.OpPost, func(i int, e *history.Event) {
 		_, p := c.post(e.Chat())
 		if p == nil || p.ClientID != e.Chat().Value || p.Edited == 0 && !p.Recalled && p.Body != e.Chat().Value {
@@ -214,27 +218,27 @@ func posts(c *circle) {
 	}
 }
 
-// seats checks that the last nickname and the last title of a member hold.
-func seats(c *circle) {
+// memberSettings checks that each member has the nickname and custom role that were written last.
+func memberSettings(c *chatIndex) {
 	for _, t := range c.transcripts {
 		for _, seat := range t.Seats {
-			left := t.outlook(seat.User, theEnd).memberships > 1
-			c.holds("A18", setting{key: history.KeyNickname, user: seat.User, in: t.Conversation}, seat.Nickname, left)
-			c.holds("A18", setting{key: history.KeyTitle, of: seat.User, in: t.Conversation}, seat.Title, left)
+			left := t.viewAt(seat.User, theEnd).memberships > 1
+			c.checkLastWrite("A18", setting{key: history.KeyNickname, user: seat.User, in: t.Conversation}, seat.Nickname, left)
+			c.checkLastWrite("A18", setting{key: history.KeyTitle, of: seat.User, in: t.Conversation}, seat.Title, left)
 		}
 	}
 }
 
-// browsing checks that a page has exactly what its reader saw at its place in the log: nothing from before
-// their time, and nothing that they have hidden or cleared.
-func browsing(c *circle) {
+// browsing checks that a page contains exactly the messages visible to its reader at the page's log offset. Hidden and
+// cleared messages must be absent. So must messages from before the reader joined, unless the policy allows them.
+func browsing(c *chatIndex) {
 	c.acknowledged(history.OpBrowse, func(i int, e *history.Event) {
 		t := c.transcript(e.Chat().Conversation)
 		if t == nil {
 			c.report("A1", []int{i}, "conversation %s was read, and no replica has it", e.Chat().Conversation)
 			return
 		}
-		s := t.outlook(e.Chat().User, e.Page.Last)
+		s := t.viewAt(e.Chat().User, e.Page.Last)
 		var got, want []wire.Seq
 		for j := range e.Page.Messages {
 			got = append(got, e.Page.Messages[j].Seq)
@@ -253,7 +257,7 @@ func browsing(c *circle) {
 		if p == nil {
 			return
 		}
-		if s := t.outlook(e.Chat().User, theEnd); s.memberships == 1 && s.sees(p) {
+		if s := t.viewAt(e.Chat().User, theEnd); s.memberships == 1 && s.sees(p) {
 			c.report("A8", []int{i}, "%s has hidden message %d of %s, and still sees it", s.user, p.Seq, t.Conversation)
 		}
 	})

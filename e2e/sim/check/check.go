@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// Violation is a broken promise.
+// Violation describes a broken guarantee.
 type Violation struct {
-	ID     string // the promise, as "A1"
-	Text   string // what is wrong, for people
-	Events []int  // places in History.Events that show it
+	ID     string // the guarantee, such as "A1"
+	Text   string // human-readable description
+	Events []int  // indexes of the relevant History.Events
 }
 
 func (v Violation) String() string {
@@ -22,12 +22,10 @@ func (v Violation) String() string {
 	return fmt.Sprintf("%s: %s (events %v)", v.ID, v.Text, v.Events)
 }
 
-// maxEach is how many violations of one promise are told. One bug tends to break
-// a promise in a hundred places.
+// maxEach limits the violations reported for one guarantee, because a single bug often causes hundreds.
 const maxEach = 5
 
-// All returns the violations that the checkers find: of each promise the first
-// ones.
+// All runs every checker and returns the first few violations of each guarantee.
 func All(h *history.History) []Violation {
 	x := newIndex(h)
 	for _, checker := range []func(*index){
@@ -44,7 +42,7 @@ func All(h *history.History) []Violation {
 	} {
 		checker(x)
 	}
-	if len(x.found) > 0 { // the verdict stands, and a broken history makes the search take minutes
+	if len(x.found) > 0 { // the run has already failed, and searching a broken history can take minutes
 		x.maxSteps /= 100
 	}
 	registers(x)
@@ -52,14 +50,14 @@ func All(h *history.History) []Violation {
 	return x.found
 }
 
-// number orders promises as they are numbered.
+// number returns the numeric part of a guarantee's ID, for sorting.
 func number(id string) int {
 	n := 0
-	_, _ = fmt.Sscanf(id, "A%d", &n) // what has no number comes first
+	_, _ = fmt.Sscanf(id, "A%d", &n) // an ID without a number sorts first
 	return n
 }
 
-// report adds a violation, unless enough of its kind were found.
+// report adds a violation, unless the guarantee already has maxEach of them.
 func (x *index) report(id string, events []int, format string, args ...any) {
 	x.counts[id]++
 	if x.counts[id] <= maxEach {

@@ -7,10 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// cursors checks A7: read and delivered cursors never go back, and are never past
-// the last message. What was read, or stored and acknowledged, is the least that
-// any read shows which begins later; what nobody has asked for is shown to
-// nobody. A removal forgets the cursors of the removed.
+// cursors checks A7: read and delivered cursors never move backward or past the last message. A read must return at
+// least the position of any earlier read or acknowledged update. It must not return a position that no client
+// requested. Removing a member resets their cursors.
 func cursors(x *index) {
 	for _, t := range x.order {
 		tracks := map[wire.UserID]*cursorTrack{}
@@ -29,34 +28,34 @@ func cursors(x *index) {
 			trackCursors(i, &x.h.Events[i], known, of)
 		}
 		for _, u := range users {
-			tracks[u].judge(x, t, u)
+			tracks[u].verify(x, t, u)
 		}
 	}
 }
 
-// cursorTrack is what happened to one member's cursors in one conversation.
+// cursorTrack records the history of one member's cursors in one conversation.
 type cursorTrack struct {
-	floors   []cursorSight // what a later read shows at least
-	reads    []cursorSight
-	asked    []cursorSight // how far somebody tried to move it
-	removals []cursorSight
+	floors    []cursorObservation // lower bounds for later reads
+	reads     []cursorObservation
+	requested []cursorObservation // attempted updates
+	removals  []cursorObservation
 }
 
-type cursorSight struct {
+type cursorObservation struct {
 	event           int
 	at, until       time.Duration
 	read, delivered wire.Seq
 }
 
-// trackCursors sorts an event into the tracks of those whom it concerns. known is
-// how far the conversation was known to go.
+// trackCursors adds an event to the tracks of the users it affects. known holds the highest sequence number observed so
+// far, and is updated too.
 func trackCursors(i int, e *history.Event, known *highWater, of func(wire.UserID) *cursorTrack) {
-	s := cursorSight{event: i, at: e.At, until: e.Until}
+	s := cursorObservation{event: i, at: e.At, until: e.Until}
 	switch {
 	case e.Op == history.OpMark && e.Outcome != history.Refused:
 		c := of(e.User)
 		s.read, s.delivered = e.State.Cursors[0].Read, max(e.State.Cursors[0].Delivered, e.State.Cursors[0].Read)
-		c.asked = append(c.asked, s)
+		c.requested = append(c.requested, s)
 		if e.Outcome == history.OK {
 			s.read = min(s.read, known.before(e.At).seq)
 			s.delivered = s.read
@@ -82,18 +81,18 @@ func trackCursors(i int, e *history.Event, known *highWater, of func(wire.UserID
 	}
 }
 
-// seqShown returns how far an event shows its conversation to go, or 0.
+// seqShown returns the highest sequence number that an event proves to exist, or 0.
 func seqShown(e *history.Event) wire.Seq {
 	if e.Outcome == history.Unknown || e.Outcome == history.Refused {
 		return 0
 	}
-	seq, _, _ := reach(e)
+	seq, _, _ := highestSeen(e)
 	return seq
 }
 
 const forever = time.Duration(1<<63 - 1)
 
-func (c *cursorTrack) judge(x *index, t *talk, u wire.UserID) {
+func (c *cursorTrack) verify(x *index, t *conversation, u wire.UserID) {
 	for _, r := range c.reads {
 		if t.log != nil && max(r.read, r.delivered) > t.log.LastSeq {
 			x.report("A7", []int{r.event}, "the cursors of %s in %s are at %d and %d, past the last message %d", u, t.id, r.read, r.delivered, t.log.LastSeq)
@@ -101,8 +100,8 @@ func (c *cursorTrack) judge(x *index, t *talk, u wire.UserID) {
 		if r.delivered < r.read {
 			x.report("A7", []int{r.event}, "%s has read %s up to %d, and received it up to %d", u, t.id, r.read, r.delivered)
 		}
-		var most cursorSight
-		for _, a := range c.asked {
+		var most cursorObservation
+		for _, a := range c.requested {
 			if a.at <= r.until {
 				most.read, most.delivered = max(most.read, a.read), max(most.delivered, a.delivered)
 			}
@@ -113,14 +112,14 @@ func (c *cursorTrack) judge(x *index, t *talk, u wire.UserID) {
 		}
 		for _, f := range c.floors {
 			if f.until < r.at && (f.read > r.read || f.delivered > r.delivered) && !c.removedBetween(f.at, r.until) {
-				x.report("A7", both(f.event, r.event), "the cursors of %s in %s went back from %d and %d to %d and %d",
+				x.report("A7", validEvents(f.event, r.event), "the cursors of %s in %s went back from %d and %d to %d and %d",
 					u, t.id, f.read, f.delivered, r.read, r.delivered)
 			}
 		}
 	}
 }
 
-// removedBetween tells whether the member may have been removed in a time.
+// removedBetween reports whether the member may have been removed during the given interval.
 func (c *cursorTrack) removedBetween(from, to time.Duration) bool {
 	for _, r := range c.removals {
 		if r.at <= to && r.until >= from {

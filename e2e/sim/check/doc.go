@@ -1,38 +1,32 @@
-// Package check judges histories: whether what clients were answered and
-// pushed in a run of the simulator, and what the replicas were at its end, can
-// be what the promises say. docs/design/promises.md has the promises by their numbers.
+// Package check verifies simulator histories. It checks the responses and pushes that clients received, and the final
+// state of the replicas, against the numbered guarantees in docs/design/promises.md.
 //
-// A checker is a pure function of one history. Nearly all are one pass over it:
-// a log needs no search for an order, since each message says which place it
-// has. Members and cursors are also given to porcupine, which searches, for a
-// bounded time; a search that was given up is a violation of its own kind, so
-// that nobody takes it for a pass. It also orders the few deeds of two friends,
-// without a bound.
+// A checker is a pure function of one history. Most need only one pass, because sequence numbers and offsets already
+// give the order of a log. Membership and cursors also go through the Porcupine linearizability checker, with a limit
+// on search steps. A search that reaches the limit is reported as its own kind of violation, so that it is not mistaken
+// for a pass. Porcupine also checks the few friendship operations between each two users, without a limit.
 //
-// What always holds:
+// Invariants:
 //
-//   - A violation is certain: no history that keeps the promises has one.
-//     Unknown outcomes may have happened or not, whatever suits.
-//   - The same history always has the same violations, in the same order.
-//   - Each checker has a table of histories with one thing wrong, which it must
-//     find, beside good ones, which it must pass.
+//   - There are no false positives: a history that meets the guarantees has no violation. A call with an unknown
+//     outcome may be treated as applied or not applied.
+//   - The same history always produces the same violations, in the same order.
+//   - Each checker is tested with valid histories that must pass, and with histories that contain one defect that it
+//     must find.
 //
-// The workloads are built so that each guarantee can be decided:
+// The workloads are designed so that each guarantee can be checked:
 //
-//   - Messages: whatever anyone reads or is pushed for an offset must be the same at all times, and
-//     each text has one sequence number. Each page and push is judged by what its reader could see at
-//     that offset.
-//   - Objects: each save appends a marker to a list and increments a counter. All readers must see the
-//     markers in one order, each once. At the end, every unique name must be free to claim again.
-//   - Chat lists: a watched list must equal a freshly read one, and both must follow from each
-//     replica's logs.
+//   - Messages: every read and push of an offset must return the same entry, and each text has one sequence number.
+//     Each page and push is compared with what its reader could see at that offset.
+//   - Objects: each save appends a marker to a list and increments a counter. All readers must see the markers in one
+//     order, each once. At the end, every unique name must be free to claim again.
+//   - Chat lists: a watched list must equal a freshly read one, and both must match each replica's logs.
 //   - Friends: some order of the two users' calls must explain every response and the final state.
-//   - Files, search and forwards: each step is repeated until it succeeds, so each read has one right
-//     result.
-//   - Calls: accept, reject and cancel race each other and the timeout, and the record must match the
-//     responses.
+//   - Files, search and forwards: each step is retried until it succeeds, so each read has one correct result.
+//   - Calls: accept, reject and cancel race each other and the timeout, and the record must match the responses.
 //
-// Lost disks and restores excuse no violation. Nothing checks who is admitted to a group or refused,
-// the expiry of a ban, remarks on friends, which messages "mark all read" covers, the title of a direct
-// chat, or how quickly a watch is updated.
+// The guarantees must also hold after disk loss and restores.
+//
+// The following are not checked: admission to a group, ban expiry, remarks on friends, which messages "mark all read"
+// covers, the title of a direct chat, and how quickly a watch is updated.
 package check

@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// exports checks A1 for a user's export: it has each message that was acknowledged before it began, once.
+// exports checks A1 for user exports: each message acknowledged before an export began must appear in it exactly once.
 func exports(x *index) {
 	var sent []int
 	for i := range x.h.Events {

@@ -5,16 +5,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// follows checks A9: who follows a log gets all of it that is for him, each
-// entry once and in order, over reconnects; a subscription ends only when its
-// user was removed, and at the end of the run those that are open have reached the
-// ends of their logs. Pages leave nothing out either.
+// follows checks A9: a subscriber receives every log entry visible to them, once and in order, across reconnects. The
+// cluster ends a subscription only if its user was removed. At the end of the run, every open subscription has reached
+// the end of its log. Pages must not have gaps either.
 func follows(x *index) {
 	for _, t := range x.order {
 		if t.log == nil {
 			continue
 		}
-		subs := map[string]*followed{}
+		subs := map[string]*subscription{}
 		for _, i := range t.events {
 			e := &x.h.Events[i]
 			switch {
@@ -30,52 +29,52 @@ func follows(x *index) {
 	ownLogs(x)
 }
 
-// followed is one subscription.
-type followed struct {
+// subscription tracks the progress of one subscription.
+type subscription struct {
 	began int
-	after wire.Offset // where it began
-	pos   wire.Offset // the last entry that was handed out
+	after wire.Offset // the starting offset
+	pos   wire.Offset // the last delivered entry
 }
 
-func followEvent(x *index, t *talk, subs map[string]*followed, i int) {
+func followEvent(x *index, t *conversation, subs map[string]*subscription, i int) {
 	e := &x.h.Events[i]
 	f := subs[e.Client]
 	switch {
 	case e.Op == history.OpFollow && e.Outcome == history.OK:
-		subs[e.Client] = &followed{began: i, after: e.Page.After, pos: e.Page.After}
+		subs[e.Client] = &subscription{began: i, after: e.Page.After, pos: e.Page.After}
 	case f == nil:
 	case e.Op == history.OpPush:
 		for j := range e.Page.Entries {
-			f.take(x, t, i, e.Page.Entries[j].Offset)
+			f.delivered(x, t, i, e.Page.Entries[j].Offset)
 		}
 	case e.Op == history.OpEnded:
 		f.ended(x, t, i)
 		delete(subs, e.Client)
 	case e.Op == history.OpOpen:
 		if o, ok := t.firstShown(e.User, f.pos, t.log.LastOffset); ok {
-			x.report("A9", both(f.began, i), "%s follows %s from %d on, and has got no further than %d at the end: entry %d is for him",
+			x.report("A9", validEvents(f.began, i), "%s follows %s from %d on, and has got no further than %d at the end: entry %d is for him",
 				e.Client, t.id, f.after, f.pos, o)
 		}
 	}
 }
 
-// take checks that an entry is the next one that is for the user.
-func (f *followed) take(x *index, t *talk, i int, o wire.Offset) {
+// delivered checks that the entry at o is the next one visible to the user, and advances the position.
+func (f *subscription) delivered(x *index, t *conversation, i int, o wire.Offset) {
 	e := &x.h.Events[i]
 	if o <= f.pos {
-		x.report("A9", both(f.began, i), "%s is handed entry %d of %s after %d", e.Client, o, t.id, f.pos)
+		x.report("A9", validEvents(f.began, i), "%s is handed entry %d of %s after %d", e.Client, o, t.id, f.pos)
 		return
 	}
 	if hole, ok := t.firstShown(e.User, f.pos, o-1); ok {
-		x.report("A9", both(f.began, i), "%s is handed entry %d of %s after %d, and never %d, which is for him", e.Client, o, t.id, f.pos, hole)
+		x.report("A9", validEvents(f.began, i), "%s is handed entry %d of %s after %d, and never %d, which is for him", e.Client, o, t.id, f.pos, hole)
 	}
 	f.pos = o
 }
 
-func (f *followed) ended(x *index, t *talk, i int) {
+func (f *subscription) ended(x *index, t *conversation, i int) {
 	e := &x.h.Events[i]
 	switch e.Text {
-	case "closed", "conflict": // the client ended: another device has taken the tag
+	case "closed", "conflict": // the client closed, or another device signed in with the same tag
 		return
 	case "not_member", "gone", "not_found", "forbidden":
 		for _, s := range t.spans[e.User] {
@@ -84,12 +83,12 @@ func (f *followed) ended(x *index, t *talk, i int) {
 			}
 		}
 	}
-	x.report("A9", both(f.began, i), "the subscription of %s to %s, from %d on, ended at %d with %q, and its user was never removed after its begin",
+	x.report("A9", validEvents(f.began, i), "the subscription of %s to %s, from %d on, ended at %d with %q, and its user was never removed after its begin",
 		e.Client, t.id, f.after, f.pos, e.Text)
 }
 
-// firstShown returns the first entry in (after, upto] that is for the user.
-func (t *talk) firstShown(u wire.UserID, after, upto wire.Offset) (wire.Offset, bool) {
+// firstShown returns the first entry in (after, upto] that is visible to the user.
+func (t *conversation) firstShown(u wire.UserID, after, upto wire.Offset) (wire.Offset, bool) {
 	for o := after + 1; o <= upto && int(o) <= len(t.log.Entries); o++ {
 		if shownTo(&t.log.Entries[o-1], u) {
 			return o, true
@@ -98,9 +97,8 @@ func (t *talk) firstShown(u wire.UserID, after, upto wire.Offset) (wire.Offset, 
 	return 0, false
 }
 
-// wholeLogPage checks that a page of the log has all entries of its range that
-// are for the reader.
-func wholeLogPage(x *index, t *talk, i int, e *history.Event) {
+// wholeLogPage checks that a log page contains every entry in its range that is visible to the reader.
+func wholeLogPage(x *index, t *conversation, i int, e *history.Event) {
 	has := map[wire.Offset]bool{}
 	for j := range e.Page.Entries {
 		has[e.Page.Entries[j].Offset] = true
@@ -118,9 +116,8 @@ func wholeLogPage(x *index, t *talk, i int, e *history.Event) {
 	}
 }
 
-// wholePage checks that a page of history has all messages between its begin and
-// its end that are for the reader.
-func wholePage(x *index, t *talk, i int, e *history.Event) {
+// wholePage checks that a history page contains every message in its range that is visible to the reader.
+func wholePage(x *index, t *conversation, i int, e *history.Event) {
 	p := e.Page
 	if len(p.Messages) == 0 && p.More {
 		return
@@ -151,8 +148,8 @@ func wholePage(x *index, t *talk, i int, e *history.Event) {
 	}
 }
 
-// ownLogs checks the logs of users: all of such a log is for its user, so what is
-// read and pushed of it has no hole at all.
+// ownLogs checks the per-user logs. A user can see every entry of their own log, so the offsets in reads and pushes
+// must be consecutive.
 func ownLogs(x *index) {
 	pos := map[string]wire.Offset{}
 	for i := range x.h.Events {

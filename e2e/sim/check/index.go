@@ -8,58 +8,57 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// index is a history as the checkers look at it, and what they find.
+// index holds a history, lookup tables over it, and the violations found so far.
 type index struct {
-	h      *history.History
-	talks  map[wire.ConversationID]*talk
-	order  []*talk // in the order in which they are first named
-	bodies map[string]*send
-	sends  []*send        // in the order in which their first try began
-	edits  map[string]int // the event of each edit, by its text
-	final  int            // the first event of the final phase; len(h.Events) if there is none
-	found  []Violation
-	counts map[string]int
+	h             *history.History
+	conversations map[wire.ConversationID]*conversation
+	order         []*conversation // in order of first appearance
+	bodies        map[string]*send
+	sends         []*send        // in the order in which their first attempts were recorded
+	edits         map[string]int // event index of each edit, by new message body
+	final         int            // the first event of the final phase; len(h.Events) if there is none
+	found         []Violation
+	counts        map[string]int
 
-	maxSteps int // of the search of one register
+	maxSteps int // step limit for the linearizability search of one register
 }
 
-// talk is a conversation.
-type talk struct {
-	id     wire.ConversationID
-	kind   string // "basic", "unique", "room", "temporary"; "" if nobody said
-	events []int  // that concern it
-	logs   []copyOf
-	log    *history.Log // the longest of logs; nil: no replica told it
-	spans  map[wire.UserID][]span
-	named  []wire.UserID   // who is named in its calls; see users
-	began  []time.Duration // by offset: it came into being no earlier than this
+// conversation holds the events and the replicas' logs of one conversation.
+type conversation struct {
+	id          wire.ConversationID
+	kind        string // "basic", "unique", "room", "temporary"; "" if unknown
+	events      []int  // indexes into History.Events
+	logs        []replicaLog
+	log         *history.Log // the longest of logs; nil if no replica has one
+	spans       map[wire.UserID][]span
+	cachedUsers []wire.UserID   // cached result of users
+	earliest    []time.Duration // by offset, the earliest time at which the entry can have existed
 }
 
-// copyOf is one replica's copy of a conversation.
-type copyOf struct {
+// replicaLog is one replica's copy of a conversation.
+type replicaLog struct {
 	node wire.NodeID
 	log  *history.Log
 }
 
-// span is a membership: the entry at from made it, that at to ended it.
-type span struct{ from, to wire.Offset } // to: 0 while it lasts
+// span is one period of membership, from the entry that added the user to the entry that removed them.
+type span struct{ from, to wire.Offset } // to is 0 while the user is still a member
 
-// send is a message that somebody tried to send, maybe several times under one
-// token.
+// send is a message that a client tried to send, possibly several times with the same idempotency key.
 type send struct {
-	talk    *talk
-	body    string
-	user    wire.UserID
-	tries   []int // events
-	first   time.Duration
-	acked   int // the event of the first OK; -1: none
-	refused int // the event of the last refusal; -1: none
-	unknown bool
+	conversation *conversation
+	body         string
+	user         wire.UserID
+	tries        []int // event indexes
+	first        time.Duration
+	acked        int // event index of the first success, or -1
+	refused      int // event index of the last refusal, or -1
+	unknown      bool
 }
 
 func newIndex(h *history.History) *index {
 	x := &index{
-		h: h, talks: map[wire.ConversationID]*talk{}, bodies: map[string]*send{}, edits: map[string]int{},
+		h: h, conversations: map[wire.ConversationID]*conversation{}, bodies: map[string]*send{}, edits: map[string]int{},
 		final: len(h.Events), counts: map[string]int{}, maxSteps: maxSteps,
 	}
 	for i := range h.Events {
@@ -73,16 +72,16 @@ func newIndex(h *history.History) *index {
 	}
 	for _, t := range x.order {
 		t.spans = spansOf(t.log)
-		t.began = x.beganOf(t.log)
+		t.earliest = x.earliestTimes(t.log)
 	}
 	return x
 }
 
-func (x *index) talk(id wire.ConversationID) *talk {
-	t := x.talks[id]
+func (x *index) conversation(id wire.ConversationID) *conversation {
+	t := x.conversations[id]
 	if t == nil {
-		t = &talk{id: id}
-		x.talks[id] = t
+		t = &conversation{id: id}
+		x.conversations[id] = t
 		x.order = append(x.order, t)
 	}
 	return t
@@ -95,7 +94,7 @@ func (x *index) addEvent(i int, e *history.Event) {
 	if e.Conversation == "" {
 		return
 	}
-	t := x.talk(e.Conversation)
+	t := x.conversation(e.Conversation)
 	t.events = append(t.events, i)
 	switch e.Op {
 	case history.OpCreate:
@@ -106,14 +105,14 @@ func (x *index) addEvent(i int, e *history.Event) {
 		x.addSend(i, e, t)
 	case history.OpEdit:
 		x.edits[e.Message.Body] = i
-	default: // of the conversation, and nothing more to be noted
+	default: // other events need no further indexing
 	}
 }
 
-func (x *index) addSend(i int, e *history.Event, t *talk) {
+func (x *index) addSend(i int, e *history.Event, t *conversation) {
 	s := x.bodies[e.Message.Body]
 	if s == nil {
-		s = &send{talk: t, body: e.Message.Body, user: e.User, first: e.At, acked: -1, refused: -1}
+		s = &send{conversation: t, body: e.Message.Body, user: e.User, first: e.At, acked: -1, refused: -1}
 		x.bodies[s.body] = s
 		x.sends = append(x.sends, s)
 	}
@@ -132,8 +131,8 @@ func (x *index) addSend(i int, e *history.Event, t *talk) {
 }
 
 func (x *index) addLog(node wire.NodeID, l *history.Log) {
-	t := x.talk(l.Conversation)
-	t.logs = append(t.logs, copyOf{node: node, log: l})
+	t := x.conversation(l.Conversation)
+	t.logs = append(t.logs, replicaLog{node: node, log: l})
 	if t.log == nil || l.LastOffset > t.log.LastOffset {
 		t.log = l
 	}
@@ -142,10 +141,10 @@ func (x *index) addLog(node wire.NodeID, l *history.Log) {
 	}
 }
 
-// hasMembers tells whether only members may see the conversation.
-func (t *talk) hasMembers() bool { return t.kind != "room" }
+// hasMembers reports whether only members may see the conversation.
+func (t *conversation) hasMembers() bool { return t.kind != "room" }
 
-// spansOf folds the memberships out of a log.
+// spansOf derives each user's periods of membership from a log.
 func spansOf(l *history.Log) map[wire.UserID][]span {
 	spans := map[wire.UserID][]span{}
 	if l == nil {
@@ -172,15 +171,15 @@ func spansOf(l *history.Log) map[wire.UserID][]span {
 			for u := range spans {
 				end(u, e.Offset)
 			}
-		default: // changes nobody's membership
+		default: // does not affect membership
 		}
 	}
 	return spans
 }
 
-// beganOf returns for each offset of a log a time before which it was not there:
-// when the first try began of a send that stands at or before it.
-func (x *index) beganOf(l *history.Log) []time.Duration {
+// earliestTimes returns, for each offset of a log, a lower bound on the time at which the entry was written. An entry
+// cannot be older than the first send attempt of any message at or before its offset.
+func (x *index) earliestTimes(l *history.Log) []time.Duration {
 	if l == nil {
 		return nil
 	}
@@ -197,8 +196,8 @@ func (x *index) beganOf(l *history.Log) []time.Duration {
 	return began
 }
 
-// memberAt tells whether the user is a member in the state after an offset.
-func (t *talk) memberAt(u wire.UserID, at wire.Offset) bool {
+// memberAt reports whether the user is a member after the entry at the given offset.
+func (t *conversation) memberAt(u wire.UserID, at wire.Offset) bool {
 	for _, s := range t.spans[u] {
 		if s.from <= at && (s.to == 0 || at < s.to) {
 			return true
@@ -207,12 +206,13 @@ func (t *talk) memberAt(u wire.UserID, at wire.Offset) bool {
 	return false
 }
 
-// shownTo tells whether an entry is for a member.
+// shownTo reports whether an entry is visible to member u.
 func shownTo(e *history.Entry, u wire.UserID) bool {
 	return e.Message == nil || messageFor(e.Message, u)
 }
 
-// messageFor tells whether a message is for a member.
+// messageFor reports whether a message is visible to member u. A targeted message is visible only to its sender and its
+// targets.
 func messageFor(m *history.Message, u wire.UserID) bool {
 	return len(m.Targets) == 0 || m.From == u || slices.Contains(m.Targets, u)
 }

@@ -7,24 +7,24 @@ import (
 
 // leaders checks A13: two nodes never both lead a shard in one term.
 func leaders(x *index) {
-	type reign struct {
+	type shardTerm struct {
 		shard wire.ShardID
 		term  uint64
 	}
-	who := map[reign]int{}
+	leaderEvent := map[shardTerm]int{}
 	for i := range x.h.Events {
 		e := &x.h.Events[i]
 		if e.Op != history.OpLeads {
 			continue
 		}
-		r := reign{e.Raft.Shard, e.Raft.Term}
-		first, seen := who[r]
+		r := shardTerm{e.Raft.Shard, e.Raft.Term}
+		first, seen := leaderEvent[r]
 		if !seen {
-			who[r] = i
+			leaderEvent[r] = i
 			continue
 		}
 		if x.h.Events[first].Node != e.Node {
-			x.report("A13", both(first, i), "%s and %s both lead shard %d in term %d", x.h.Events[first].Node, e.Node, r.shard, r.term)
+			x.report("A13", validEvents(first, i), "%s and %s both lead shard %d in term %d", x.h.Events[first].Node, e.Node, r.shard, r.term)
 		}
 	}
 }

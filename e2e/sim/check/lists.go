@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// watchedLists checks A20 as far as a device can by itself: when nothing changes, its watched list is the
-// one that it reads anew, with the pinned chats first and the latest first.
-func watchedLists(c *circle) {
+// watchedLists checks the part of A20 that needs no replica state. While nothing changes, a device's watched chat list
+// must equal a freshly read one. Pinned chats come first, and each part is ordered by most recent activity.
+func watchedLists(c *chatIndex) {
 	c.acknowledged(history.OpLook, func(i int, e *history.Event) {
 		watched, read := &e.Chat().View.Watched, &e.Chat().View.Read
 		if !slices.Equal(watched.Rows, read.Rows) || watched.Unread != read.Unread || watched.Loud != read.Loud {
@@ -25,16 +25,15 @@ func watchedLists(c *circle) {
 	})
 }
 
-// without returns a list without the rows that another has too.
+// without returns l without the rows that also appear in other.
 func without(l, other *history.List) history.List {
 	rest := *l
 	rest.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(row history.Row) bool { return slices.Contains(other.Rows, row) })
 	return rest
 }
 
-// lists checks A20: at the end a user's list is what follows from their conversations, and from what they
-// have set.
-func lists(c *circle) {
+// lists checks A20: each user's final chat list must match their conversations and their settings.
+func lists(c *chatIndex) {
 	c.acknowledged(history.OpLook, func(i int, e *history.Event) {
 		if e.Strong {
 			list(c, i, e.Chat().User, &e.Chat().View.Read)
@@ -42,11 +41,11 @@ func lists(c *circle) {
 	})
 }
 
-func list(c *circle, event int, user wire.UserID, got *history.List) {
+func list(c *chatIndex, event int, user wire.UserID, got *history.List) {
 	var unread, loud uint64
 	rest := slices.Clone(got.Rows)
 	for _, t := range c.transcripts {
-		s := t.outlook(user, theEnd)
+		s := t.viewAt(user, theEnd)
 		at := slices.IndexFunc(t.Seats, func(seat history.Seat) bool { return seat.User == user })
 		if s.member != (at >= 0) {
 			c.report("A20", nil, "the log of %s and its members differ about %s", t.Conversation, user)
@@ -60,11 +59,11 @@ func list(c *circle, event int, user wire.UserID, got *history.List) {
 				loud += want.Unread
 			}
 		}
-		c.holds("A20", setting{key: history.KeyArchived, user: user, in: t.Conversation}, want.Archived, s.memberships > 1)
-		c.holds("A20", setting{key: history.KeyNotify, user: user, in: t.Conversation}, want.Notify, s.memberships > 1)
+		c.checkLastWrite("A20", setting{key: history.KeyArchived, user: user, in: t.Conversation}, want.Archived, s.memberships > 1)
+		c.checkLastWrite("A20", setting{key: history.KeyNotify, user: user, in: t.Conversation}, want.Notify, s.memberships > 1)
 		switch at := slices.IndexFunc(rest, func(row history.Row) bool { return row.Conversation == t.Conversation }); {
 		case !listed && (at < 0 || rest[at].Draft == ""):
-			c.holds("A20", setting{key: history.KeyDraft, user: user, in: t.Conversation}, "", s.memberships > 1)
+			c.checkLastWrite("A20", setting{key: history.KeyDraft, user: user, in: t.Conversation}, "", s.memberships > 1)
 		case at < 0:
 			c.report("A20", []int{event}, "the list of %s lacks %+v", user, want)
 		default:
@@ -80,22 +79,24 @@ func list(c *circle, event int, user wire.UserID, got *history.List) {
 	}
 }
 
-func row(c *circle, event int, s *outlook, got, want *history.Row) {
+func row(c *chatIndex, event int, s *memberView, got, want *history.Row) {
 	of := func(key string) setting { return setting{key: key, user: s.user, in: got.Conversation} }
-	// A chat never moves down: a draft that is gone, or an earlier membership, may have left it higher.
+	// A chat never moves down the list, so a deleted draft or an earlier membership may have left it higher than
+	// expected.
 	higher := s.memberships > 1 || got.Draft == "" && slices.ContainsFunc(c.sets[of(history.KeyDraft)], func(i int) bool { return c.h.Events[i].Chat().Value != "" })
 	if active := max(want.Active, got.Drafted); got.Shown != want.Shown || got.Active < active || got.Active > active && !higher {
 		c.report("A20", []int{event}, "%s reads %+v, want %+v, active at %d", s.user, *got, want.Shown, active)
 	}
 	left := s.memberships > 1
-	c.holds("A20", of(history.KeyPinned), got.Pinned, left)
-	c.holds("A20", of(history.KeyStar), got.Star, left)
-	c.holds("A20", of(history.KeyFolder), got.Folder, left)
-	c.holds("A20", of(history.KeyDraft), got.Draft, left)
+	c.checkLastWrite("A20", of(history.KeyPinned), got.Pinned, left)
+	c.checkLastWrite("A20", of(history.KeyStar), got.Star, left)
+	c.checkLastWrite("A20", of(history.KeyFolder), got.Folder, left)
+	c.checkLastWrite("A20", of(history.KeyDraft), got.Draft, left)
 }
 
-// row returns a member's chat without their own settings, and whether their list has it.
-func (t *transcript) row(s *outlook, seat *history.Seat) (history.Row, bool) {
+// row returns the expected row for a member, without their pin, star, folder and draft. It also reports whether their
+// chat list should contain the row.
+func (t *transcript) row(s *memberView, seat *history.Seat) (history.Row, bool) {
 	r := history.Row{Conversation: t.Conversation, Active: seat.Joined}
 	r.Name, r.Notify, r.Read = t.Name, seat.Notify, max(seat.Read, s.joined, s.cleared, seat.Ignored)
 	r.Archived = seat.Archived
@@ -120,7 +121,7 @@ func (t *transcript) row(s *outlook, seat *history.Seat) (history.Row, bool) {
 	return r, listed || r.Unread > 0
 }
 
-// counts tells whether a message is unread until the user has read it.
-func (s *outlook) counts(p *history.Post) bool {
+// counts reports whether a message adds to the user's unread count until they read it.
+func (s *memberView) counts(p *history.Post) bool {
 	return s.sees(p) && p.Counted && !p.Recalled && p.From != s.user
 }

@@ -4,8 +4,8 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// liveRoom checks A31: a like counts once, one writer wins each version of an attribute, and the
-// log leads to the attributes that a read returns.
+// liveRoom checks A31: each like is counted once, and only one writer replaces each version of an attribute. Replaying
+// the log must produce the same attributes as a read.
 func liveRoom(x *index) {
 	var writes, reads []int
 	winners := map[uint64]int{}
@@ -34,7 +34,7 @@ func liveRoom(x *index) {
 	}
 }
 
-// roomReadContradicts says why a read cannot be right beside a write, or returns "".
+// roomReadContradicts describes why a read is inconsistent with a write. It returns "" if they are consistent.
 func roomReadContradicts(read, write *history.Event) string {
 	done := write.Outcome == history.OK && write.Until < read.At
 	if write.Op == history.OpTakeSeat {

@@ -7,9 +7,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// liveness checks A14: some seconds after all faults are over everybody is let
-// in, and every call has an answer; all replicas of a shard have applied the
-// same, and no replica is missing.
+// liveness checks A14: a few seconds after the faults end, every user can sign in and every call gets a response. All
+// replicas of a shard reach the same applied index, and no replica is missing.
 func liveness(x *index) {
 	in := map[wire.UserID]bool{}
 	var users []wire.UserID
@@ -25,7 +24,7 @@ func liveness(x *index) {
 		if i < x.final {
 			continue
 		}
-		answered := e.Error == "too_old" || e.Error == "unheard" // which tell nothing of the first copy
+		answered := e.Error == "too_old" || e.Error == "unheard" // these are responses, but they leave the first attempt's outcome unknown
 		if e.Outcome == history.Unknown && !answered && e.At >= x.h.Events[x.final].At {
 			x.report("A14", []int{i}, "%s has no answer to %s of %s though all faults are over (%s)", e.Client, e.Op, e.Conversation, e.Error)
 		}

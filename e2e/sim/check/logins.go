@@ -2,11 +2,11 @@ package check
 
 import "github.com/quorate/quorate/e2e/sim/history"
 
-// logins checks A23: after an acknowledged kick, the device's old token never signs in. Once the faults
-// are over, its client has stopped and gets no messages. A login that nobody tried to kick goes on.
+// logins checks A23: after an acknowledged kick, the device cannot sign in with its old token. Once the faults end, its
+// client has stopped and receives no messages. A login that nobody tried to kick keeps working.
 func logins(x *index) {
 	tried, kicked := map[string]bool{}, map[string]int{}
-	for i := range x.h.Events { // one goroutine acts for a login, so its events are in order
+	for i := range x.h.Events { // one goroutine drives each login, so its events are in order
 		e := &x.h.Events[i]
 		kick, ended := kicked[e.Client]
 		switch {

@@ -2,22 +2,21 @@ package check
 
 import "github.com/quorate/quorate/e2e/sim/history"
 
-// lost checks A1: no acknowledged message is ever lost. At the end every replica
-// has each message that was acknowledged, at the sequence and with the id that
-// the acknowledgement named; what was not edited since says what was sent.
+// lost checks A1: no acknowledged message is ever lost. At the end, every replica has each acknowledged message with
+// the sequence number and ID from its acknowledgement. Its body is unchanged unless it was edited or recalled.
 func lost(x *index) {
 	for _, s := range x.sends {
 		if s.acked < 0 {
 			continue
 		}
 		ack := x.h.Events[s.acked].Message
-		if len(s.talk.logs) == 0 && len(x.h.Replicas) > 0 {
-			x.report("A1", []int{s.acked}, "%q is acknowledged, and no replica has its conversation %s", s.body, s.talk.id)
+		if len(s.conversation.logs) == 0 && len(x.h.Replicas) > 0 {
+			x.report("A1", []int{s.acked}, "%q is acknowledged, and no replica has its conversation %s", s.body, s.conversation.id)
 			continue
 		}
-		for _, c := range s.talk.logs {
+		for _, c := range s.conversation.logs {
 			if why := missing(c.log, ack, s.body); why != "" {
-				x.report("A1", []int{s.acked}, "%q is acknowledged as message %d of %s, and on %s %s", s.body, ack.Seq, s.talk.id, c.node, why)
+				x.report("A1", []int{s.acked}, "%q is acknowledged as message %d of %s, and on %s %s", s.body, ack.Seq, s.conversation.id, c.node, why)
 			}
 		}
 	}
@@ -30,7 +29,7 @@ func lost(x *index) {
 	}
 }
 
-// missing says how a message that was acknowledged is not in a log, or "".
+// missing describes how the log differs from an acknowledged message. It returns "" if the log contains the message.
 func missing(l *history.Log, ack *history.Message, body string) string {
 	if ack.Seq == 0 || int(ack.Seq) > len(l.Messages) {
 		return "there are fewer messages"

@@ -8,47 +8,47 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// objects checks A15. Each save adds a mark to its object's list, so that the list
-// is the object's story: the saves before it, in their order, say what the object is.
+// objects checks A15. Each save appends a unique mark to a list in the object. The list therefore shows which saves
+// were applied and in what order, and that determines the object's other fields.
 func objects(x *index) {
 	all := objectsOf(x)
 	for _, o := range all {
-		o.longest()
-		o.oneStory(x)
-		o.saved(x)
-		o.neverBack(x)
+		o.findLongest()
+		o.checkSaveOrder(x)
+		o.checkDurable(x)
+		o.checkStaysDeleted(x)
 	}
 	unique(x, all)
-	free(x, all)
+	namesReleased(x, all)
 	numberedOnce(x, all)
 }
 
-// object is what a history says of one object.
+// object holds the saves and observations of one object.
 type object struct {
-	class, id string
-	saves     map[string]*saving // by mark
-	looks     []look
-	deleted   time.Duration // when somebody first wanted that; forever: nobody did
-	story     look          // with the most marks; without an object: nobody has seen it
+	class, id    string
+	saves        map[string]*save // by mark
+	observations []observation
+	deleted      time.Duration // start of the first delete attempt, or forever
+	longest      observation   // the observation with the most marks; its object is nil if the object was never seen
 }
 
-// saving is a save, with all its tries.
-type saving struct {
+// save is one save and all of its attempts.
+type save struct {
 	what    *history.Objects
 	events  []int
-	refused bool // and nothing else
+	refused bool // every attempt was definitely refused
 }
 
-// look is what the object was at some moment of an event.
-type look struct {
+// observation is the state of an object at some moment during an event.
+type observation struct {
 	event     int
 	at, until time.Duration
-	object    *history.Object // nil: it was not there
+	object    *history.Object // nil if the object did not exist
 }
 
-func (s *look) marks() int { return len(s.object.Marks) }
+func (s *observation) marks() int { return len(s.object.Marks) }
 
-// objectsOf gathers what is told of each object, in the order in which they are first named.
+// objectsOf groups the events by object. It returns the objects in order of first appearance.
 func objectsOf(x *index) []*object {
 	type key struct{ class, id string }
 	known := map[key]*object{}
@@ -56,7 +56,7 @@ func objectsOf(x *index) []*object {
 	of := func(class, id string) *object {
 		o := known[key{class, id}]
 		if o == nil {
-			o = &object{class: class, id: id, saves: map[string]*saving{}, deleted: forever}
+			o = &object{class: class, id: id, saves: map[string]*save{}, deleted: forever}
 			known[key{class, id}], all = o, append(all, o)
 		}
 		return o
@@ -78,14 +78,14 @@ func objectsOf(x *index) []*object {
 		}
 		for _, o := range all {
 			if o.class == e.Objects.Class && e.Outcome == history.OK {
-				o.see(i, e)
+				o.observe(i, e)
 			}
 		}
 	}
 	return all
 }
 
-// add notes a call about the object alone.
+// add records a call that targets only this object.
 func (o *object) add(i int, e *history.Event) {
 	if e.Op == history.OpDelete {
 		o.deleted = min(o.deleted, e.At)
@@ -93,81 +93,81 @@ func (o *object) add(i int, e *history.Event) {
 	if e.Op == history.OpSave {
 		s := o.saves[e.Objects.Mark]
 		if s == nil {
-			s = &saving{what: e.Objects, refused: true}
+			s = &save{what: e.Objects, refused: true}
 			o.saves[e.Objects.Mark] = s
 		}
 		s.events = append(s.events, i)
-		// What is missing now may have been there for an earlier copy.
+		// "Missing" is not a definite refusal: the object may have existed for an earlier copy of the request.
 		s.refused = s.refused && e.Outcome == history.Refused && e.Error != history.ErrorMissing
 	}
 	if e.Outcome == history.OK || e.Error == history.ErrorMissing {
-		o.see(i, e)
+		o.observe(i, e)
 	}
 }
 
-func (o *object) see(i int, e *history.Event) {
-	s := look{event: i, at: e.At, until: e.Until}
+func (o *object) observe(i int, e *history.Event) {
+	s := observation{event: i, at: e.At, until: e.Until}
 	for j := range e.Objects.Found {
 		if e.Objects.Found[j].ID == o.id {
 			s.object = &e.Objects.Found[j]
 		}
 	}
-	o.looks = append(o.looks, s)
+	o.observations = append(o.observations, s)
 }
 
-func (o *object) longest() {
-	for i := range o.looks {
-		if s := o.looks[i]; s.object != nil && (o.story.object == nil || s.marks() > o.story.marks()) {
-			o.story = s
+func (o *object) findLongest() {
+	for i := range o.observations {
+		if s := o.observations[i]; s.object != nil && (o.longest.object == nil || s.marks() > o.longest.marks()) {
+			o.longest = s
 		}
 	}
 }
 
-// oneStory checks that everybody sees the same saves, each once and whole, and that each was
-// made of what it was meant for.
-func (o *object) oneStory(x *index) {
-	if o.story.object == nil {
+// checkSaveOrder checks that all readers see the same sequence of saves. Each save must be applied atomically, at most
+// once, and only if its precondition held.
+func (o *object) checkSaveOrder(x *index) {
+	if o.longest.object == nil {
 		return
 	}
 	name, names := "", []string{""}
-	for i, mark := range o.story.object.Marks {
+	for i, mark := range o.longest.object.Marks {
 		s := o.saves[mark]
 		switch {
 		case s == nil:
-			x.report("A15", []int{o.story.event}, "%s %s has the mark %q, which nobody has saved there", o.class, o.id, mark)
+			x.report("A15", []int{o.longest.event}, "%s %s has the mark %q, which nobody has saved there", o.class, o.id, mark)
 			return
-		case slices.Index(o.story.object.Marks, mark) < i:
-			x.report("A15", slices.Concat(s.events, []int{o.story.event}), "%s %s has the mark %q twice", o.class, o.id, mark)
+		case slices.Index(o.longest.object.Marks, mark) < i:
+			x.report("A15", slices.Concat(s.events, []int{o.longest.event}), "%s %s has the mark %q twice", o.class, o.id, mark)
 		case s.refused:
-			x.report("A15", slices.Concat(s.events, []int{o.story.event}), "%s %s has the mark %q, whose save was refused", o.class, o.id, mark)
+			x.report("A15", slices.Concat(s.events, []int{o.longest.event}), "%s %s has the mark %q, whose save was refused", o.class, o.id, mark)
 		case s.what.If > 0 && s.what.If != i:
-			x.report("A15", slices.Concat(s.events, []int{o.story.event}), "%s %s has the mark %q behind %d others, and it was meant for %d", o.class, o.id, mark, i, s.what.If)
+			x.report("A15", slices.Concat(s.events, []int{o.longest.event}), "%s %s has the mark %q behind %d others, and it was meant for %d", o.class, o.id, mark, i, s.what.If)
 		}
 		if s.what.Name != "" {
 			name = s.what.Name
 		}
 		names = append(names, name)
 	}
-	for _, s := range o.looks {
+	for _, s := range o.observations {
 		if s.object == nil {
 			continue
 		}
 		n := s.marks()
-		if !slices.Equal(s.object.Marks, o.story.object.Marks[:n]) {
-			x.report("A15", []int{s.event, o.story.event}, "%s %s has the marks %v, and the marks %v", o.class, o.id, s.object.Marks, o.story.object.Marks)
+		if !slices.Equal(s.object.Marks, o.longest.object.Marks[:n]) {
+			x.report("A15", []int{s.event, o.longest.event}, "%s %s has the marks %v, and the marks %v", o.class, o.id, s.object.Marks, o.longest.object.Marks)
 		} else if s.object.Count != n || s.object.Name != names[n] {
 			x.report("A15", []int{s.event}, "%s %s is called %q and has counted %d saves, want %q and %d", o.class, o.id, s.object.Name, s.object.Count, names[n], n)
 		}
 	}
 }
 
-// saved checks that what was acknowledged or seen is there from then on.
-func (o *object) saved(x *index) {
-	seen := slices.Clone(o.looks) // by when they ended, as events are
-	slices.SortStableFunc(o.looks, func(a, b look) int { return cmp.Compare(a.at, b.at) })
-	next, most := 0, (*look)(nil)
-	for i := range o.looks {
-		s := &o.looks[i]
+// checkDurable checks that an acknowledged or observed save is visible to all later reads.
+func (o *object) checkDurable(x *index) {
+	seen := slices.Clone(o.observations) // still in completion order, like the events
+	slices.SortStableFunc(o.observations, func(a, b observation) int { return cmp.Compare(a.at, b.at) })
+	next, most := 0, (*observation)(nil)
+	for i := range o.observations {
+		s := &o.observations[i]
 		for ; next < len(seen) && seen[next].until < s.at; next++ {
 			if one := &seen[next]; one.object != nil && (most == nil || one.marks() > most.marks()) {
 				most = one
@@ -186,75 +186,75 @@ func (o *object) saved(x *index) {
 	}
 }
 
-// neverBack checks that an object that was there and is gone stays so.
-func (o *object) neverBack(x *index) {
-	there, gone := forever, (*look)(nil) // since when it was
-	for i := range o.looks {
-		if s := &o.looks[i]; s.object != nil {
+// checkStaysDeleted checks that a deleted object never reappears.
+func (o *object) checkStaysDeleted(x *index) {
+	there, gone := forever, (*observation)(nil) // when the object was first seen, and the first proof of its deletion
+	for i := range o.observations {
+		if s := &o.observations[i]; s.object != nil {
 			there = min(there, s.until)
 		}
 	}
-	for i := range o.looks {
-		s := &o.looks[i]
+	for i := range o.observations {
+		s := &o.observations[i]
 		if s.object == nil && (there < s.at || x.h.Events[s.event].Op == history.OpDelete && x.h.Events[s.event].Outcome == history.OK) && (gone == nil || s.until < gone.until) {
 			gone = s
 		}
 	}
-	for _, s := range o.looks {
+	for _, s := range o.observations {
 		if gone != nil && s.object != nil && s.at > gone.until {
 			x.report("A15", []int{gone.event, s.event}, "%s %s is there again after it was deleted", o.class, o.id)
 		}
 	}
 }
 
-// named is a time in which an object had a name.
-type named struct {
-	object   *object
-	name     string
-	looks    []*look
-	from, to time.Duration // for certain; none if from is later
+// namePeriod is a period during which an object kept one name.
+type namePeriod struct {
+	object       *object
+	name         string
+	observations []*observation
+	from, to     time.Duration // the interval in which it certainly had the name; empty if from > to
 }
 
-// namesOf returns when the object had which names, as far as anybody has seen.
-func (o *object) namesOf() []*named {
-	looks := make([]*look, 0, len(o.looks))
-	for i := range o.looks {
-		if o.looks[i].object != nil {
-			looks = append(looks, &o.looks[i])
+// namesOf returns the periods during which the object was observed with each name.
+func (o *object) namesOf() []*namePeriod {
+	looks := make([]*observation, 0, len(o.observations))
+	for i := range o.observations {
+		if o.observations[i].object != nil {
+			looks = append(looks, &o.observations[i])
 		}
 	}
-	slices.SortStableFunc(looks, func(a, b *look) int { return a.marks() - b.marks() })
-	var all []*named
+	slices.SortStableFunc(looks, func(a, b *observation) int { return a.marks() - b.marks() })
+	var all []*namePeriod
 	marks := 0
 	for _, s := range looks {
-		last := (*named)(nil)
+		last := (*namePeriod)(nil)
 		if len(all) > 0 {
 			last = all[len(all)-1]
 		}
 		if last == nil || last.name != s.object.Name || o.renamed(marks, s.marks()) {
-			last = &named{object: o, name: s.object.Name, from: forever}
+			last = &namePeriod{object: o, name: s.object.Name, from: forever}
 			all = append(all, last)
 		}
 		marks = s.marks()
-		last.looks, last.from, last.to = append(last.looks, s), min(last.from, s.until), max(last.to, s.at)
+		last.observations, last.from, last.to = append(last.observations, s), min(last.from, s.until), max(last.to, s.at)
 	}
 	return all
 }
 
-// renamed tells whether the object had another name between two numbers of marks at which it
-// had the same.
+// renamed reports whether any of the saves marks[from:to] set the name. If so, the name may have changed and changed
+// back between two observations.
 func (o *object) renamed(from, to int) bool {
-	marks := o.story.object.Marks
+	marks := o.longest.object.Marks
 	return slices.ContainsFunc(marks[min(from, len(marks)):min(to, len(marks))], func(mark string) bool {
 		s := o.saves[mark]
 		return s != nil && s.what.Name != ""
 	})
 }
 
-// unique checks that at no moment do two objects of a class have one name.
+// unique checks that two objects of a class never have the same name at the same time.
 func unique(x *index, all []*object) {
 	type key struct{ class, name string }
-	had := map[key][]*named{}
+	had := map[key][]*namePeriod{}
 	for _, o := range all {
 		for _, n := range o.namesOf() {
 			if n.name == "" {
@@ -282,7 +282,7 @@ func numberedOnce(x *index, all []*object) {
 	}
 	owners := map[key]*object{}
 	for _, o := range all {
-		for _, s := range o.looks {
+		for _, s := range o.observations {
 			if s.object == nil || s.object.Number == 0 {
 				continue
 			}
@@ -295,32 +295,30 @@ func numberedOnce(x *index, all []*object) {
 	}
 }
 
-// collides returns events that show that two objects had a name at the same time; nil: they
-// need not have.
-func (n *named) collides(other *named) []int {
+// collides returns the events that prove that two periods overlap, or nil if they may not overlap.
+func (n *namePeriod) collides(other *namePeriod) []int {
 	if max(n.from, other.from) < min(n.to, other.to) {
-		return []int{n.looks[0].event, other.looks[0].event}
+		return []int{n.observations[0].event, other.observations[0].event}
 	}
-	for _, two := range [][2]*named{{n, other}, {other, n}} {
-		for _, s := range two[0].looks {
+	for _, two := range [][2]*namePeriod{{n, other}, {other, n}} {
+		for _, s := range two[0].observations {
 			if two[1].from < s.at && s.until < two[1].to {
-				return []int{s.event, two[1].looks[0].event}
+				return []int{s.event, two[1].observations[0].event}
 			}
 		}
 	}
 	return nil
 }
 
-// free checks the other half of that: when all is quiet, a name is only refused if an object
-// has it.
-func free(x *index, all []*object) {
-	quiet := map[string]bool{} // classes of which all objects were read
+// namesReleased checks the converse of unique: in the final phase, a name is refused only if an object has it.
+func namesReleased(x *index, all []*object) {
+	listed := map[string]bool{} // classes whose objects have all been read
 	for i := x.final; i < len(x.h.Events); i++ {
 		e := &x.h.Events[i]
 		if e.Op == history.OpFind && e.Outcome == history.OK {
-			quiet[e.Objects.Class] = true
+			listed[e.Objects.Class] = true
 		}
-		if e.Error != history.ErrorTaken || !quiet[e.Objects.Class] {
+		if e.Error != history.ErrorTaken || !listed[e.Objects.Class] {
 			continue
 		}
 		has := slices.ContainsFunc(all, func(o *object) bool {
@@ -333,10 +331,10 @@ func free(x *index, all []*object) {
 	}
 }
 
-// last returns what the object was when it was seen last before an event; nil: not there.
+// last returns the object's last observed state before an event, or nil if it did not exist.
 func (o *object) last(event int) *history.Object {
-	last := look{event: -1}
-	for _, s := range o.looks {
+	last := observation{event: -1}
+	for _, s := range o.observations {
 		if s.event < event && s.event > last.event {
 			last = s
 		}

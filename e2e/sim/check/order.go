@@ -8,10 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// order checks A4: every member sees the same total order, and if a send was
-// begun after the acknowledgement of another, its sequence is higher. That all
-// see the same at each place is A2's; here pages and pushes go up (or down), by
-// sequence and by offset alike.
+// order checks A4: all members see the same total order, and a send that starts after another was acknowledged gets a
+// higher sequence number. The A2 checker verifies that all readers agree on each position. This one also checks that
+// pages are sorted by both sequence number and offset.
 func order(x *index) {
 	for _, t := range x.order {
 		for _, i := range t.events {
@@ -46,9 +45,8 @@ func inOrder(p *history.Page) bool {
 	return true
 }
 
-// realTime compares each send with the highest sequence that was acknowledged
-// before it began.
-func realTime(x *index, t *talk) {
+// realTime compares each send with the highest sequence number that was acknowledged before the send began.
+func realTime(x *index, t *conversation) {
 	type placed struct {
 		s   *send
 		seq wire.Seq
@@ -63,7 +61,7 @@ func realTime(x *index, t *talk) {
 		}
 	}
 	for _, s := range x.sends {
-		if s.talk != t {
+		if s.conversation != t {
 			continue
 		}
 		seq := seqs[s.body]

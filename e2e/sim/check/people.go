@@ -11,8 +11,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// person returns how a user saw another at the end; the zero value if they have not looked.
-func (c *circle) person(reader, user wire.UserID) history.Person {
+// person returns the reader's final view of another user, or the zero value if the reader has no final view.
+func (c *chatIndex) person(reader, user wire.UserID) history.Person {
 	if i, looked := c.views[reader]; looked {
 		return personIn(c.h.Events[i].Chat().View.People, user)
 	}
@@ -26,28 +26,28 @@ func personIn(all []history.Person, user wire.UserID) history.Person {
 	return history.Person{}
 }
 
-// friends checks A19: at the end both sides agree, and some order of their deeds explains each
-// answer and that end.
-func friends(c *circle) {
+// friends checks A19: both users agree on their final relationship, and some order of their operations explains every
+// response and that final state.
+func friends(c *chatIndex) {
 	users := slices.Sorted(maps.Keys(c.views))
 	for i, a := range users {
 		for _, b := range users[i+1:] {
 			ab, ba := c.person(a, b).Contact, c.person(b, a).Contact
 			if ab.Friend != ba.Reverse || ab.Reverse != ba.Friend || ab.Sent != ba.Received || ab.Received != ba.Sent {
-				c.report("A19", both(c.views[a], c.views[b]), "%s has %+v of %s, who has %+v of them", a, ab, b, ba)
+				c.report("A19", validEvents(c.views[a], c.views[b]), "%s has %+v of %s, who has %+v of them", a, ab, b, ba)
 				continue
 			}
-			end := bond{{friend: ab.Friend, blocks: ab.Blocked, asks: ab.Sent}, {friend: ba.Friend, blocks: ba.Blocked, asks: ba.Sent}}
-			if events, ok := explain(c, a, b, end); !ok {
+			end := relationship{{friend: ab.Friend, blocks: ab.Blocked, requested: ab.Sent}, {friend: ba.Friend, blocks: ba.Blocked, requested: ba.Sent}}
+			if events, ok := linearize(c, a, b, end); !ok {
 				c.report("A19", events, "no order of the deeds of %s and %s explains their answers, and %+v at the end", a, b, end)
 			}
 		}
 	}
 }
 
-// friendLists checks A19: a user's list has only friends and those whom they have asked, and its last
-// change holds unless that may have ended.
-func friendLists(c *circle) {
+// friendLists checks A19: a friend list contains only friends and users with a pending request from the list's owner.
+// The last change to the list wins, unless the relationship may have ended.
+func friendLists(c *chatIndex) {
 	for _, user := range slices.Sorted(maps.Keys(c.views)) {
 		for _, p := range c.h.Events[c.views[user]].Chat().View.People {
 			if p.Contact.Listed != "" && !p.Contact.Friend && !p.Contact.Sent {
@@ -57,7 +57,7 @@ func friendLists(c *circle) {
 				call := c.h.Events[i].Chat()
 				return between(call, user, p.User) && slices.Contains([]string{history.DeedPart, history.DeedBlock, history.DeedRefuse}, call.Key)
 			})
-			c.holds("A19", setting{key: history.KeyList, user: user, of: p.User}, p.Contact.Listed, parted)
+			c.checkLastWrite("A19", setting{key: history.KeyList, user: user, of: p.User}, p.Contact.Listed, parted)
 		}
 	}
 }
@@ -66,13 +66,15 @@ func between(call *history.Chat, a, b wire.UserID) bool {
 	return call.User == a && call.Other == b || call.User == b && call.Other == a
 }
 
-// bond is how two users stand to each other, the one with the lower id first.
-type bond [2]tie
+// relationship is the model state for two users. The user with the lower ID comes first.
+type relationship [2]side
 
-type tie struct{ friend, blocks, asks, oneWay bool }
+// side is one user's half of a relationship.
+type side struct{ friend, blocks, requested, oneWay bool }
 
-// explain searches for an order. Two users do about ten deeds, so it needs no bound.
-func explain(c *circle, a, b wire.UserID, end bond) (events []int, ok bool) {
+// linearize searches for an order of the operations between a and b that leads to the state end. Two users perform
+// about ten operations, so the search needs no limit.
+func linearize(c *chatIndex, a, b wire.UserID, end relationship) (events []int, ok bool) {
 	ops := []porcupine.Operation{{Call: math.MaxInt64 - 1, Return: math.MaxInt64}}
 	for _, i := range c.calls[history.OpRelate] {
 		e := &c.h.Events[i]
@@ -86,10 +88,10 @@ func explain(c *circle, a, b wire.UserID, end bond) (events []int, ok bool) {
 		ops, events = append(ops, op), append(events, i)
 	}
 	model := porcupine.NondeterministicModel{
-		Init: func() []any { return []any{bond{}} },
+		Init: func() []any { return []any{relationship{}} },
 		Step: func(state, input, _ any) []any {
-			was, _ := state.(bond)
-			if e, deed := input.(*history.Event); deed {
+			was, _ := state.(relationship)
+			if e, isCall := input.(*history.Event); isCall {
 				return was.after(e)
 			}
 			if was[0].oneWay, was[1].oneWay = false, false; was == end {
@@ -102,75 +104,75 @@ func explain(c *circle, a, b wire.UserID, end bond) (events []int, ok bool) {
 	return events, porcupine.CheckOperations(model.ToModel(), ops)
 }
 
-// after returns what a bond can be after a call with its answer. Whether the other one takes anybody
-// without asking is left open.
-func (b bond) after(e *history.Event) (next []any) {
+// after returns the states that can follow a call, given its response. The model does not track whether the other user
+// accepts friend requests automatically, so it tries both cases.
+func (b relationship) after(e *history.Event) (next []any) {
 	if e.Outcome == history.Unknown {
 		next = append(next, b)
 	}
-	for _, anybody := range []bool{false, true} {
+	for _, autoAccept := range []bool{false, true} {
 		now := b
 		own, other := &now[0], &now[1]
 		if e.Chat().User > e.Chat().Other {
 			own, other = other, own
 		}
-		done := own.do(other, e.Chat(), anybody)
-		if e.Outcome == history.Unknown || done == (e.Outcome == history.OK) && (!done || e.Chat().Key != history.DeedAsk || e.Chat().Pending == own.asks) {
+		done := own.apply(other, e.Chat(), autoAccept)
+		if e.Outcome == history.Unknown || done == (e.Outcome == history.OK) && (!done || e.Chat().Key != history.DeedAsk || e.Chat().Pending == own.requested) {
 			next = append(next, now)
 		}
 	}
 	return next
 }
 
-func (t *tie) befriend() { *t = tie{friend: true} }
+func (t *side) befriend() { *t = side{friend: true} }
 
-// do does a deed, or changes nothing and returns false.
-func (t *tie) do(other *tie, call *history.Chat, anybody bool) bool {
+// apply performs a friendship operation. If the operation is refused, it changes nothing and returns false.
+func (t *side) apply(other *side, call *history.Chat, autoAccept bool) bool {
 	switch call.Key {
 	case history.DeedAsk:
-		return t.ask(other, call.OneWay, anybody)
+		return t.request(other, call.OneWay, autoAccept)
 	case history.DeedAccept, history.DeedRefuse:
 		asked := *other
-		if other.asks, other.oneWay = false, false; asked.asks && call.Key == history.DeedAccept {
+		if other.requested, other.oneWay = false, false; asked.requested && call.Key == history.DeedAccept {
 			if other.befriend(); !call.OneWay && !asked.oneWay {
 				t.befriend()
 			}
 		}
-		return asked.asks
+		return asked.requested
 	case history.DeedPart:
-		if !t.friend && !t.asks && (call.OneWay || !other.friend) {
+		if !t.friend && !t.requested && (call.OneWay || !other.friend) {
 			return false
 		}
-		*t, other.friend = tie{}, other.friend && call.OneWay
+		*t, other.friend = side{}, other.friend && call.OneWay
 	case history.DeedBlock:
-		*t, *other = tie{blocks: true}, tie{blocks: other.blocks}
+		*t, *other = side{blocks: true}, side{blocks: other.blocks}
 	default:
 		t.blocks = false
 	}
 	return true
 }
 
-func (t *tie) ask(other *tie, oneWay, anybody bool) bool {
+func (t *side) request(other *side, oneWay, autoAccept bool) bool {
 	switch {
 	case t.blocks || other.blocks:
 		return false
-	case other.asks:
+	case other.requested:
 		t.befriend()
 		other.befriend()
 	case t.friend && (oneWay || other.friend):
-	case anybody:
+	case autoAccept:
 		if t.befriend(); !oneWay {
 			other.befriend()
 		}
 	default:
-		t.asks, t.oneWay = true, oneWay
+		t.requested, t.oneWay = true, oneWay
 	}
 	return true
 }
 
-// presence checks A21: at the end exactly those are online who have a session, for those who may know it,
-// and watchers were told what they read.
-func presence(c *circle) {
+// presence checks A21: at the end, a user appears online exactly if they have a session and the reader may see their
+// presence. The state pushed to a watcher must equal the state that it reads.
+func presence(c *chatIndex) {
 	var there []wire.UserID
 	for _, i := range c.calls[history.OpPresent] {
 		there = c.h.Events[i].Chat().Users
@@ -183,10 +185,10 @@ func presence(c *circle) {
 			if p.Private != private || p.Online != online || private && p.Seen != 0 || !online && p.Status != "" {
 				c.report("A21", []int{i}, "%s reads %+v, want private: %t, online: %t", e.Client, p, private, online)
 			}
-			c.holds("A21", setting{key: history.KeyName, user: p.User}, p.Name, false)
-			c.holds("A21", setting{key: history.KeyStatus, user: p.User}, p.Status, true)
+			c.checkLastWrite("A21", setting{key: history.KeyName, user: p.User}, p.Name, false)
+			c.checkLastWrite("A21", setting{key: history.KeyStatus, user: p.User}, p.Status, true)
 			if reader == p.User {
-				c.holds("A21", setting{key: history.KeyAudience, user: p.User}, p.Audience, false)
+				c.checkLastWrite("A21", setting{key: history.KeyAudience, user: p.User}, p.Audience, false)
 			}
 			watched := !v.FriendsOnly || p.Contact.Friend || reader == p.User
 			if p.Contact = (history.Contact{}); watched && personIn(v.Told, p.User) != p {
@@ -196,8 +198,8 @@ func presence(c *circle) {
 	})
 }
 
-// private tells whether a user keeps their presence from a reader at the end.
-func (c *circle) private(user, reader wire.UserID) bool {
+// private reports whether the user's final settings hide their presence from the reader.
+func (c *chatIndex) private(user, reader wire.UserID) bool {
 	audience, contact := c.person(user, user).Audience, c.person(user, reader).Contact
 	return reader != user && (contact.Blocked || audience == history.Nobody || audience == history.Friends && !contact.Friend)
 }

@@ -8,16 +8,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// places checks A2: the sequences of a conversation are 1, 2, 3 … without gap or
-// duplicate, its offsets too, and what stands at a place never changes, but for
-// edits and recalls: whoever reads, or is pushed, or is acknowledged something
-// at a sequence or an offset, at any time and anywhere, meets the same.
+// places checks A2: a conversation's sequence numbers and offsets are 1, 2, 3 … without gaps or duplicates. The content
+// at a position never changes, except by edits and recalls. All reads, pushes and acknowledgements must therefore agree
+// on each position, at any time and on any node.
 func places(x *index) {
 	for _, t := range x.order {
 		for _, c := range t.logs {
-			dense(x, t, &c)
+			contiguous(x, t, &c)
 		}
-		p := &placed{x: x, t: t, bySeq: map[wire.Seq]sight{}, byOffset: map[wire.Offset]sight{}}
+		p := &positions{x: x, t: t, bySeq: map[wire.Seq]observed{}, byOffset: map[wire.Offset]observed{}}
 		for _, i := range t.events {
 			p.event(i, &x.h.Events[i])
 		}
@@ -32,8 +31,8 @@ func places(x *index) {
 	}
 }
 
-// dense checks one replica's log by itself.
-func dense(x *index, t *talk, c *copyOf) {
+// contiguous checks that the offsets and sequence numbers in one replica's log are consecutive.
+func contiguous(x *index, t *conversation, c *replicaLog) {
 	l := c.log
 	if len(l.Messages) != int(l.LastSeq) {
 		x.report("A2", nil, "%s has %d messages of %s, and says that the last one is %d", c.node, len(l.Messages), t.id, l.LastSeq)
@@ -64,25 +63,25 @@ func dense(x *index, t *talk, c *copyOf) {
 	}
 }
 
-// placed is what was seen at the places of one conversation.
-type placed struct {
+// positions records what was observed at each sequence number and offset of one conversation.
+type positions struct {
 	x        *index
-	t        *talk
-	bySeq    map[wire.Seq]sight
-	byOffset map[wire.Offset]sight
+	t        *conversation
+	bySeq    map[wire.Seq]observed
+	byOffset map[wire.Offset]observed
 }
 
-// sight is what somebody saw at a place.
-type sight struct {
-	event   int // -1: at the end, in a replica
-	entry   *history.Entry
-	message *history.Message
-	body    string // of the message as it was sent, once it was seen so
-	said    int    // where that was
-	edited  int64  // the time of the last edit that was seen
+// observed is the content that was observed at one position.
+type observed struct {
+	event     int // -1 for a replica's final state
+	entry     *history.Entry
+	message   *history.Message
+	body      string // the original, unedited body, once it has been observed
+	bodyEvent int    // the event that showed body; -2 if there is none yet
+	edited    int64  // timestamp of the last observed edit
 }
 
-func (p *placed) event(i int, e *history.Event) {
+func (p *positions) event(i int, e *history.Event) {
 	switch e.Op {
 	case history.OpSend:
 		if e.Outcome == history.OK {
@@ -98,77 +97,74 @@ func (p *placed) event(i int, e *history.Event) {
 		for j := range e.Page.Entries {
 			p.entry(i, &e.Page.Entries[j])
 		}
-	default: // shows nothing of the log
+	default: // returns no log content
 	}
 }
 
-func (p *placed) entry(i int, e *history.Entry) {
+func (p *positions) entry(i int, e *history.Entry) {
 	old, seen := p.byOffset[e.Offset]
 	switch {
 	case !seen:
-		p.byOffset[e.Offset] = sight{event: i, entry: e}
+		p.byOffset[e.Offset] = observed{event: i, entry: e}
 	case !sameEntry(old.entry, e):
-		p.x.report("A2", both(old.event, i), "entry %d of %s is %s and %s", e.Offset, p.t.id, describe(old.entry), describe(e))
+		p.x.report("A2", validEvents(old.event, i), "entry %d of %s is %s and %s", e.Offset, p.t.id, describe(old.entry), describe(e))
 	}
 	if e.Message != nil {
 		p.message(i, e.Message)
 	}
 }
 
-func (p *placed) message(i int, m *history.Message) {
+func (p *positions) message(i int, m *history.Message) {
 	old, seen := p.bySeq[m.Seq]
 	if !seen {
-		old = sight{event: i, message: m, said: -2}
+		old = observed{event: i, message: m, bodyEvent: -2}
 	} else if o := old.message; o.ID != m.ID || o.Offset != m.Offset || o.From != m.From || o.Time != m.Time {
-		p.x.report("A2", both(old.event, i), "message %d of %s is %+v and %+v", m.Seq, p.t.id, *o, *m)
+		p.x.report("A2", validEvents(old.event, i), "message %d of %s is %+v and %+v", m.Seq, p.t.id, *o, *m)
 		return
 	}
 	if m.Edited == 0 && !m.Recalled {
 		switch {
-		case old.said == -2:
-			old.body, old.said = m.Body, i
-			p.known(i, m)
+		case old.bodyEvent == -2:
+			old.body, old.bodyEvent = m.Body, i
+			p.checkSent(i, m)
 		case old.body != m.Body:
-			p.x.report("A2", both(old.said, i), "message %d of %s says %q and %q", m.Seq, p.t.id, old.body, m.Body)
+			p.x.report("A2", validEvents(old.bodyEvent, i), "message %d of %s says %q and %q", m.Seq, p.t.id, old.body, m.Body)
 		}
 	}
 	if m.Edited != 0 && !m.Recalled && old.edited != m.Edited {
 		old.edited = m.Edited
-		p.editedBy(i, m)
+		p.checkEdit(i, m)
 	}
 	p.bySeq[m.Seq] = old
 }
 
-// editedBy checks that the sender has tried to edit the message so, and was not
-// refused.
-func (p *placed) editedBy(i int, m *history.Message) {
+// checkEdit checks that the message's sender attempted this edit, and that it was not refused.
+func (p *positions) checkEdit(i int, m *history.Message) {
 	by, tried := p.x.edits[m.Body]
 	if !tried {
-		p.x.report("A2", both(i), "message %d of %s says %q, to which nobody has edited it", m.Seq, p.t.id, m.Body)
+		p.x.report("A2", validEvents(i), "message %d of %s says %q, to which nobody has edited it", m.Seq, p.t.id, m.Body)
 		return
 	}
 	switch e := &p.x.h.Events[by]; {
 	case e.Message.ID != m.ID || e.User != m.From:
-		p.x.report("A2", both(i, by), "message %d of %s says %q, to which %s has edited %s", m.Seq, p.t.id, m.Body, e.User, e.Message.ID)
+		p.x.report("A2", validEvents(i, by), "message %d of %s says %q, to which %s has edited %s", m.Seq, p.t.id, m.Body, e.User, e.Message.ID)
 	case e.Outcome == history.Refused:
-		p.x.report("A3", both(i, by), "the edit of message %d of %s to %q was refused, and is done", m.Seq, p.t.id, m.Body)
+		p.x.report("A3", validEvents(i, by), "the edit of message %d of %s to %q was refused, and is done", m.Seq, p.t.id, m.Body)
 	}
 }
 
-// known checks that somebody has tried to send the message, here and as this
-// user.
-func (p *placed) known(i int, m *history.Message) {
+// checkSent checks that the message's sender attempted to send this body to this conversation.
+func (p *positions) checkSent(i int, m *history.Message) {
 	s := p.x.bodies[m.Body]
 	switch {
 	case s == nil:
-		p.x.report("A2", both(i), "message %d of %s says %q, which nobody has sent", m.Seq, p.t.id, m.Body)
-	case s.talk != p.t || s.user != m.From:
-		p.x.report("A2", both(i, s.tries[0]), "message %d of %s is from %s and says %q, which %s has sent to %s", m.Seq, p.t.id, m.From, m.Body, s.user, s.talk.id)
+		p.x.report("A2", validEvents(i), "message %d of %s says %q, which nobody has sent", m.Seq, p.t.id, m.Body)
+	case s.conversation != p.t || s.user != m.From:
+		p.x.report("A2", validEvents(i, s.tries[0]), "message %d of %s is from %s and says %q, which %s has sent to %s", m.Seq, p.t.id, m.From, m.Body, s.user, s.conversation.id)
 	}
 }
 
-// sameEntry compares what never changes of an entry. A member of a conversation
-// without notices is shown himself alone.
+// sameEntry compares the immutable fields of two entries.
 func sameEntry(a, b *history.Entry) bool {
 	if a.Kind != b.Kind || a.Actor != b.Actor {
 		return false
@@ -187,7 +183,7 @@ func describe(e *history.Entry) string {
 	return text
 }
 
-// both lists events, without those that are none.
-func both(events ...int) []int {
+// validEvents returns the given event indexes without the negative placeholders.
+func validEvents(events ...int) []int {
 	return slices.DeleteFunc(events, func(i int) bool { return i < 0 })
 }

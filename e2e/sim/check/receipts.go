@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// receipts checks A18 for receipts: each one that was acknowledged to somebody of the audience counts
-// once, and none that nobody sent.
-func receipts(c *circle) {
+// receipts checks A18 for read receipts: each acknowledged receipt from a recipient is counted once, and no receipt is
+// counted unless it was sent.
+func receipts(c *chatIndex) {
 	for _, t := range c.transcripts {
 		for i := range t.Posts {
 			if p := &t.Posts[i]; p.Tally != nil {
@@ -28,14 +28,15 @@ func receipts(c *circle) {
 	})
 }
 
-// counts checks A18 for what senders are told: it may lag until the end, and is never ahead.
-func counts(c *circle) {
+// receiptCounts checks A18 for the receipt counts that senders read. A count may lag until the final phase, but is
+// never too high.
+func receiptCounts(c *chatIndex) {
 	c.acknowledged(history.OpTally, func(i int, e *history.Event) {
 		_, p := c.post(e.Chat())
 		if p == nil || p.Tally == nil {
 			return
 		}
-		got, tried := e.Chat().Tally, c.triers(e.Chat().Conversation, p.Seq, i)
+		got, tried := e.Chat().Tally, c.receiptSenders(e.Chat().Conversation, p.Seq, i)
 		if got.Audience != p.Tally.Audience || got.Read > min(len(tried), p.Tally.Read) || !within(got.Readers, tried) || !within(got.Readers, p.Tally.Readers) ||
 			e.Strong && (got.Read != p.Tally.Read || !slices.Equal(got.Readers, p.Tally.Readers)) {
 			c.report("A18", []int{i}, "%s is told %+v of message %d; %v had sent receipts, and at the end it is %+v", e.Client, *got, p.Seq, tried, *p.Tally)
@@ -47,9 +48,9 @@ func within(some, all []wire.UserID) bool {
 	return !slices.ContainsFunc(some, func(u wire.UserID) bool { return !slices.Contains(all, u) })
 }
 
-// triers returns who had begun to send a receipt when an event ended; -1: ever. A refusal counts: it may
-// be the answer to a repetition.
-func (c *circle) triers(in wire.ConversationID, seq wire.Seq, event int) (users []wire.UserID) {
+// receiptSenders returns the users who had started to send a receipt by the end of the given event, or at any time if
+// event is -1. Refused attempts are included, because the refusal may be the response to a retry.
+func (c *chatIndex) receiptSenders(in wire.ConversationID, seq wire.Seq, event int) (users []wire.UserID) {
 	for _, i := range c.calls[history.OpReceipt] {
 		e := &c.h.Events[i]
 		if e.Chat().Conversation == in && e.Chat().Seq == seq && (event < 0 || e.At <= c.h.Events[event].Until) {
@@ -60,10 +61,11 @@ func (c *circle) triers(in wire.ConversationID, seq wire.Seq, event int) (users 
 	return slices.Compact(users)
 }
 
-// audience returns for whom a message was as far as its sender knows, in order.
+// audience returns the sorted recipients of a message as its sender sees them. They include a recipient who has blocked
+// the sender.
 func (t *transcript) audience(p *history.Post) (users []wire.UserID) {
 	for _, turn := range t.Turns {
-		if u := turn.User; u != p.From && t.outlook(u, p.Offset).member && (p.Dropped || messageFor(&p.Message, u)) {
+		if u := turn.User; u != p.From && t.viewAt(u, p.Offset).member && (p.Dropped || messageFor(&p.Message, u)) {
 			users = append(users, u)
 		}
 	}
@@ -71,18 +73,18 @@ func (t *transcript) audience(p *history.Post) (users []wire.UserID) {
 	return slices.Compact(users)
 }
 
-// stillFor tells whether a message was for a user, who has not joined anew since.
+// stillFor reports whether u received the message and has not rejoined the conversation since.
 func (t *transcript) stillFor(p *history.Post, u wire.UserID) bool {
-	return !p.Dropped && slices.Contains(t.audience(p), u) && t.outlook(u, theEnd).joined < p.Seq
+	return !p.Dropped && slices.Contains(t.audience(p), u) && t.viewAt(u, theEnd).joined < p.Seq
 }
 
-func tally(c *circle, t *transcript, p *history.Post) {
+func tally(c *chatIndex, t *transcript, p *history.Post) {
 	got, audience := p.Tally, t.audience(p)
 	others := slices.DeleteFunc(slices.Clone(audience), func(u wire.UserID) bool {
-		s := t.outlook(u, theEnd)
+		s := t.viewAt(u, theEnd)
 		return !s.member || s.joined >= p.Seq || slices.Contains(got.Readers, u)
 	})
-	switch tried := c.triers(t.Conversation, p.Seq, -1); {
+	switch tried := c.receiptSenders(t.Conversation, p.Seq, -1); {
 	case got.Read != len(got.Readers):
 		c.report("A18", nil, "message %d of %s counts %d readers, and lists %v", p.Seq, t.Conversation, got.Read, got.Readers)
 	case !within(got.Readers, tried):
@@ -101,8 +103,8 @@ func onOff(on bool) string {
 	return ""
 }
 
-// reactions checks A18 for reactions and pins: the last word of each user holds, until the message is recalled.
-func reactions(c *circle) {
+// reactions checks A18 for reactions and pins: the last write wins, and recalling the message clears both.
+func reactions(c *chatIndex) {
 	for _, t := range c.transcripts {
 		users := []wire.UserID{}
 		for _, turn := range t.Turns {
@@ -115,17 +117,17 @@ func reactions(c *circle) {
 			if p.Reactions != len(p.Reactors) || p.Recalled && (p.Reactions > 0 || p.Pinned) {
 				c.report("A18", nil, "message %d of %s counts %d reactions, and lists %v (recalled: %t)", p.Seq, t.Conversation, p.Reactions, p.Reactors, p.Recalled)
 			}
-			c.holds("A18", setting{key: history.KeyPin, in: t.Conversation, seq: p.Seq}, onOff(p.Pinned), p.Recalled)
+			c.checkLastWrite("A18", setting{key: history.KeyPin, in: t.Conversation, seq: p.Seq}, onOff(p.Pinned), p.Recalled)
 			for _, u := range users {
-				c.holds("A18", setting{key: history.KeyReaction, user: u, in: t.Conversation, seq: p.Seq}, onOff(slices.Contains(p.Reactors, u)), p.Recalled)
+				c.checkLastWrite("A18", setting{key: history.KeyReaction, user: u, in: t.Conversation, seq: p.Seq}, onOff(slices.Contains(p.Reactors, u)), p.Recalled)
 			}
 		}
 	}
 }
 
-// swaps checks A18 for compare-and-set: each version is replaced once, and who was told that they lost
-// has changed nothing.
-func swaps(c *circle) {
+// swaps checks A18 for compare-and-set: each version is replaced at most once, and a call that failed with a conflict
+// has no effect.
+func swaps(c *chatIndex) {
 	type version struct {
 		setting
 		n uint64
@@ -150,7 +152,7 @@ func swaps(c *circle) {
 		}
 		v := version{setting{key: call.Key, in: call.Conversation, seq: call.Seq}, call.Version}
 		if first, taken := winners[v]; taken {
-			c.report("A18", both(first, i), "version %d of the %s of message %d was replaced twice", v.n, v.key, p.Seq)
+			c.report("A18", validEvents(first, i), "version %d of the %s of message %d was replaced twice", v.n, v.key, p.Seq)
 		}
 		if winners[v] = i; !p.Recalled && now <= v.n {
 			c.report("A18", []int{i}, "version %d of the %s of message %d was replaced, and it has version %d at the end", v.n, v.key, p.Seq, now)

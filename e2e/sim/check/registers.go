@@ -12,16 +12,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxSteps bounds the search of one register. Beyond it nothing is known of it,
-// which is told.
+// maxSteps limits the linearizability search of one register. A search that exceeds it is reported as inconclusive.
 const maxSteps = 30_000_000
 
-// registers gives each user's place in each conversation to porcupine, which
-// looks for an order of all calls that explains every answer: whether the user
-// is a member, and where the read cursor is. It is A5 (strong reads and changes
-// are linearizable) and A8 for membership, and A7 for cursors, told as A5. One
-// register for each pair is enough, since linearizability is composed of its
-// objects.
+// registers checks linearizability with Porcupine. Each user in each conversation is modeled as a register that holds
+// their membership and read cursor. Porcupine searches for an order of the calls that explains every response.
+//
+// This covers A5 (strong reads and writes are linearizable), A8 for membership and A7 for cursors. All violations are
+// reported as A5. Registers can be checked separately, because linearizability is compositional.
 func registers(x *index) {
 	for _, t := range x.order {
 		if !t.hasMembers() {
@@ -44,10 +42,10 @@ func registers(x *index) {
 	}
 }
 
-func search(x *index, t *talk, u wire.UserID, ops []porcupine.Operation) {
-	ops = slices.DeleteFunc(ops, func(o porcupine.Operation) bool { // nothing is changed or told by it
+func search(x *index, t *conversation, u wire.UserID, ops []porcupine.Operation) {
+	ops = slices.DeleteFunc(ops, func(o porcupine.Operation) bool { // a read without a response constrains nothing
 		a := o.Input.(access)
-		return a.unknown && !a.does.changes()
+		return a.unknown && !a.kind.changes()
 	})
 	steps := 0
 	model := porcupine.Model{
@@ -65,13 +63,13 @@ func search(x *index, t *talk, u wire.UserID, ops []porcupine.Operation) {
 	case steps > x.maxSteps:
 		x.report("A5 unknown", nil, "the search for an order of %d calls about %s in %s was given up", len(ops), u, t.id)
 	default:
-		x.report("A5", tellingEvents(model, ops, &steps), "no order of calls explains what was told of %s in %s (the shortest begin of the history without one has these events at its end)", u, t.id)
+		x.report("A5", counterexample(model, ops, &steps), "no order of calls explains what was told of %s in %s (the shortest begin of the history without one has these events at its end)", u, t.id)
 	}
 }
 
-// tellingEvents returns the last events of the shortest part of the history, by
-// the times of returning, that has no order.
-func tellingEvents(model porcupine.Model, ops []porcupine.Operation, steps *int) []int {
+// counterexample finds the shortest prefix of the operations, in return order, that is not linearizable. It returns the
+// last events of that prefix.
+func counterexample(model porcupine.Model, ops []porcupine.Operation, steps *int) []int {
 	byReturn := slices.Clone(ops)
 	slices.SortStableFunc(byReturn, func(a, b porcupine.Operation) int {
 		switch {
@@ -83,7 +81,7 @@ func tellingEvents(model porcupine.Model, ops []porcupine.Operation, steps *int)
 			return 0
 		}
 	})
-	low, high := 0, len(byReturn) // byReturn[:high] has no order
+	low, high := 0, len(byReturn) // invariant: byReturn[:high] is not linearizable
 	for low < high {
 		mid := (low + high) / 2
 		*steps = 0
@@ -100,7 +98,7 @@ func tellingEvents(model porcupine.Model, ops []porcupine.Operation, steps *int)
 	return events
 }
 
-// withOpen is the first n calls that returned, and those that never did.
+// withOpen returns the first n calls to return, plus all calls that never returned.
 func withOpen(byReturn []porcupine.Operation, n int) []porcupine.Operation {
 	part := slices.Clone(byReturn[:n])
 	for _, o := range byReturn[n:] {
@@ -111,37 +109,38 @@ func withOpen(byReturn []porcupine.Operation, n int) []porcupine.Operation {
 	return part
 }
 
-// register is a user's place in a conversation. The cursor is exactly at low
-// when low is high; else somewhere between, since it was moved past an end that
-// nobody knows. It stays so when it was seen: a copy of the call that was lost
-// with a connection may move it once more, to a later end.
+// register is the model state of one user in one conversation: their membership and read cursor.
+//
+// The cursor is in the range [low, high]. It is a range because an update is clamped to the conversation's last
+// message, which may be unknown. A read raises low but does not lower high: a duplicate of the update from a lost
+// connection may still arrive, and be clamped to a later message.
 type register struct {
 	in        bool
 	low, high wire.Seq
 }
 
-// does is what an access does to a register.
-type does int
+// accessKind is the effect of an access on a register.
+type accessKind int
 
 const (
-	addsNew  does = iota // becomes a member, and was none
-	adds                 // is a member after it
-	removes              // was a member, and is none after it
-	isIn                 // is a member
-	isOut                // is none
-	moves                // moves the cursor to at least low, at most high
-	shows                // is a member whose cursor is at low
-	showsNot             // is no member, or one who has no cursor
+	addsNew       accessKind = iota // adds a user who was not a member
+	adds                            // adds a user who may already be a member
+	removes                         // removes a user who was a member
+	isIn                            // observes that the user is a member
+	isOut                           // observes that the user is not a member
+	moves                           // advances the cursor to a position in [low, high]
+	readsCursor                     // observes a member whose cursor is at low
+	readsNoCursor                   // observes a non-member, or a member without a cursor
 )
 
-func (d does) changes() bool { return d == addsNew || d == adds || d == removes || d == moves }
+func (d accessKind) changes() bool { return d == addsNew || d == adds || d == removes || d == moves }
 
-// access is one event as it concerns one user's register.
+// access is the effect of one event on one user's register.
 type access struct {
 	user      wire.UserID
-	does      does
+	kind      accessKind
 	low, high wire.Seq
-	unknown   bool // it may have happened, at any time
+	unknown   bool // may take effect at any time after it began, or never
 	from      interval
 }
 
@@ -154,20 +153,20 @@ func (a access) returns() int64 {
 	return a.from.Until
 }
 
-func (a access) String() string { return fmt.Sprintf("%s %d %d", a.user, a.does, a.low) }
+func (a access) String() string { return fmt.Sprintf("%s %d %d", a.user, a.kind, a.low) }
 
 // step is the sequential specification.
 func (a access) step(r register) (bool, any) {
-	if a.does.changes() {
+	if a.kind.changes() {
 		return a.change(r)
 	}
-	switch a.does {
-	case shows:
+	switch a.kind {
+	case readsCursor:
 		if !r.in || a.low < r.low || a.low > max(r.low, r.high) {
 			return false, r
 		}
 		return true, register{in: true, low: a.low, high: r.high}
-	case showsNot:
+	case readsNoCursor:
 		return !r.in || r.low == 0, register{in: r.in}
 	case isIn:
 		return r.in, r
@@ -176,36 +175,35 @@ func (a access) step(r register) (bool, any) {
 	}
 }
 
-// change is step for what changes the register. What is unknown may have done
-// nothing.
+// change implements step for writes. A write with an unknown outcome may have no effect.
 func (a access) change(r register) (bool, any) {
 	switch {
-	case a.does == removes:
+	case a.kind == removes:
 		return r.in || a.unknown, register{}
-	case a.does == moves && !r.in:
+	case a.kind == moves && !r.in:
 		return a.unknown, r
-	case a.does == moves:
+	case a.kind == moves:
 		r.low, r.high = max(r.low, a.low), max(r.high, a.high, a.low)
 		return true, r
 	case r.in:
-		return a.unknown || a.does == adds, r
+		return a.unknown || a.kind == adds, r
 	default:
 		return true, register{in: true}
 	}
 }
 
-// accessesOf returns what an event says of the registers of its conversation.
+// accessesOf translates an event into accesses to the registers of its conversation.
 func accessesOf(x *index, e *history.Event, known *highWater) []access {
 	var all []access
 	span := interval{int64(e.At), int64(e.Until)}
-	add := func(d does, users ...wire.UserID) {
+	add := func(d accessKind, users ...wire.UserID) {
 		for _, u := range users {
-			all = append(all, access{user: u, does: d, unknown: e.Outcome == history.Unknown, from: span})
+			all = append(all, access{user: u, kind: d, unknown: e.Outcome == history.Unknown, from: span})
 		}
 	}
 	switch {
 	case e.Outcome == history.Refused:
-		if e.Error == "not_member" && tellsOfItsUser(e) {
+		if e.Error == "not_member" && provesNonMember(e) {
 			add(isOut, e.User)
 		}
 	case e.Op == history.OpCreate:
@@ -225,8 +223,8 @@ func accessesOf(x *index, e *history.Event, known *highWater) []access {
 		add(moves, e.User)
 		all[0].low, all[0].high = markRange(e, known)
 		if mayRepeat(e) && e.Outcome == history.OK {
-			// A copy of it may come later: where the cursor is already, that is nothing,
-			// but a member who has left and come back begins anew.
+			// A duplicate may be applied later. That normally has no effect, but it moves the cursor again if the
+			// member has left and rejoined in between.
 			again := all[0]
 			again.unknown = true
 			all = append(all, again)
@@ -237,18 +235,18 @@ func accessesOf(x *index, e *history.Event, known *highWater) []access {
 	return all
 }
 
-// repeatAfter is how long a call takes at least whose node may have asked again.
+// repeatAfter is the minimum duration of a call that its node may have retried.
 const repeatAfter = int64(250 * time.Millisecond)
 
-// mayRepeat tells whether copies of a call may be under way: its client asked
-// again, or was kept waiting so long that the node may have done so.
+// mayRepeat reports whether duplicates of a call may be in flight. That is possible if the client retried, or if the
+// call took long enough for the node to retry.
 func mayRepeat(e *history.Event) bool {
 	return e.Try > 0 || int64(e.Until-e.At) >= repeatAfter
 }
 
-// tellsOfItsUser tells whether "not a member" is about who asked, as things were
-// while he asked.
-func tellsOfItsUser(e *history.Event) bool {
+// provesNonMember reports whether a not_member error proves that the caller was not a member at some point during the
+// call.
+func provesNonMember(e *history.Event) bool {
 	switch e.Op {
 	case history.OpSend:
 		return len(e.Message.Targets) == 0
@@ -261,15 +259,15 @@ func tellsOfItsUser(e *history.Event) bool {
 	}
 }
 
-// markRange returns where a mark takes a cursor at least, and at most. It is
-// never past the last message, and it is not known how far the conversation went
-// when the mark was applied, only how far before.
+// markRange returns the lowest and highest position to which an update can move a read cursor. The cursor is clamped to
+// the last message at the time the update is applied. Only a lower bound for that message is known: the last one
+// observed before the call began.
 func markRange(e *history.Event, known *highWater) (low, high wire.Seq) {
 	to := e.State.Cursors[0].Read
 	return min(to, known.before(e.At).seq), to
 }
 
-// readsOf returns what an answered call that changes no register says of some.
+// readsOf returns the register reads implied by a successful call that writes no register.
 func readsOf(x *index, e *history.Event, span interval) []access {
 	var all []access
 	add := func(a access) {
@@ -278,14 +276,14 @@ func readsOf(x *index, e *history.Event, span interval) []access {
 	}
 	switch e.Op {
 	case history.OpSend:
-		if e.Try == 0 { // else it may have happened at any try: so long a span tells little, and costs a search its time
-			add(access{user: e.User, does: isIn})
+		if e.Try == 0 { // a retried send may have been applied at any attempt; so long an interval proves little and slows the search
+			add(access{user: e.User, kind: isIn})
 		}
 	case history.OpEdit, history.OpRecall, history.OpUnread:
-		add(access{user: e.User, does: isIn})
+		add(access{user: e.User, kind: isIn})
 	case history.OpHistory:
 		if e.Strong {
-			add(access{user: e.User, does: isIn})
+			add(access{user: e.User, kind: isIn})
 		}
 	case history.OpMembers:
 		everyone(x, e.Conversation, func(u wire.UserID) {
@@ -293,37 +291,37 @@ func readsOf(x *index, e *history.Event, span interval) []access {
 			if slices.ContainsFunc(e.State.Members, func(m history.Member) bool { return m.User == string(u) }) {
 				d = isIn
 			}
-			add(access{user: u, does: d})
+			add(access{user: u, kind: d})
 		})
 	case history.OpCursors:
 		everyone(x, e.Conversation, func(u wire.UserID) {
-			a := access{user: u, does: showsNot}
+			a := access{user: u, kind: readsNoCursor}
 			for _, c := range e.State.Cursors {
 				if c.User == u {
-					a.does, a.low = shows, c.Read
+					a.kind, a.low = readsCursor, c.Read
 				}
 			}
-			if a.does == showsNot && u == e.User {
-				add(access{user: u, does: isIn})
+			if a.kind == readsNoCursor && u == e.User {
+				add(access{user: u, kind: isIn})
 			}
 			add(a)
 		})
-	default: // says nothing of any register
+	default: // reads no register
 	}
 	return all
 }
 
-// everyone calls f for all users that the conversation ever had.
+// everyone calls f for each user who appears in the conversation's calls.
 func everyone(x *index, id wire.ConversationID, f func(wire.UserID)) {
-	for _, u := range x.talks[id].users(x.h) {
+	for _, u := range x.conversations[id].users(x.h) {
 		f(u)
 	}
 }
 
-// users returns who was ever named in the conversation's calls, sorted.
-func (t *talk) users(h *history.History) []wire.UserID {
-	if t.named != nil {
-		return t.named
+// users returns the sorted users who appear in the conversation's calls.
+func (t *conversation) users(h *history.History) []wire.UserID {
+	if t.cachedUsers != nil {
+		return t.cachedUsers
 	}
 	seen := map[wire.UserID]bool{}
 	for _, i := range t.events {
@@ -331,10 +329,10 @@ func (t *talk) users(h *history.History) []wire.UserID {
 		for _, u := range append(slices.Clone(e.Users), e.User) {
 			if u != "" && !seen[u] {
 				seen[u] = true
-				t.named = append(t.named, u)
+				t.cachedUsers = append(t.cachedUsers, u)
 			}
 		}
 	}
-	slices.Sort(t.named)
-	return t.named
+	slices.Sort(t.cachedUsers)
+	return t.cachedUsers
 }

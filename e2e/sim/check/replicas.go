@@ -8,39 +8,38 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// replicas checks A12: the replicas of a shard are identical. Whoever has applied
-// the same entry has the same chain, at any time, and at the end the same
-// conversations, messages, members and cursors.
+// replicas checks A12: the replicas of a shard are identical. At the same applied index they always have the same chain
+// (the running hash of their writes). At the end they also have the same conversations, messages, members and cursors.
 func replicas(x *index) {
-	chains := map[place]chained{}
-	note := func(shard wire.ShardID, index, chain uint64, now chained) {
+	chains := map[raftPosition]chainReport{}
+	note := func(shard wire.ShardID, index, chain uint64, now chainReport) {
 		now.chain = chain
-		at := place{shard, index}
+		at := raftPosition{shard, index}
 		old, seen := chains[at]
 		if !seen {
 			chains[at] = now
 			return
 		}
 		if old.chain != chain {
-			x.report("A12", both(old.event, now.event), "at entry %d of shard %d the chain is %x on %s, and %x on %s",
+			x.report("A12", validEvents(old.event, now.event), "at entry %d of shard %d the chain is %x on %s, and %x on %s",
 				index, shard, old.chain, old.node, chain, now.node)
 		}
 	}
 	for i := range x.h.Events {
 		if e := &x.h.Events[i]; e.Op == history.OpChain {
-			note(e.Raft.Shard, e.Raft.Index, e.Raft.Hash, chained{node: e.Node, event: i})
+			note(e.Raft.Shard, e.Raft.Index, e.Raft.Hash, chainReport{node: e.Node, event: i})
 		}
 	}
-	whole := map[place]*history.Replica{}
+	whole := map[raftPosition]*history.Replica{}
 	for i := range x.h.Replicas {
 		r := &x.h.Replicas[i]
 		for _, c := range r.Checkpoints {
-			note(r.Shard, c.Index, c.Chain, chained{node: r.Node, event: -1})
+			note(r.Shard, c.Index, c.Chain, chainReport{node: r.Node, event: -1})
 		}
 		if r.Chain != 0 {
-			note(r.Shard, r.Applied, r.Chain, chained{node: r.Node, event: -1})
+			note(r.Shard, r.Applied, r.Chain, chainReport{node: r.Node, event: -1})
 		}
-		at := place{r.Shard, r.Applied}
+		at := raftPosition{r.Shard, r.Applied}
 		if other := whole[at]; other != nil {
 			compareReplicas(x, other, r)
 		} else {
@@ -49,18 +48,19 @@ func replicas(x *index) {
 	}
 }
 
-type place struct {
+type raftPosition struct {
 	shard wire.ShardID
 	index uint64
 }
 
-type chained struct {
+type chainReport struct {
 	node  wire.NodeID
 	event int
 	chain uint64
 }
 
-// compareReplicas names the first thing in which two replicas differ.
+// compareReplicas reports the first difference in each conversation of two replicas, and any difference in their users'
+// conversation lists.
 func compareReplicas(x *index, a, b *history.Replica) {
 	differ := func(format string, args ...any) {
 		x.report("A12", nil, "%s and %s have both applied entry %d of shard %d, and differ in %s", a.Node, b.Node, a.Applied, a.Shard, fmt.Sprintf(format, args...))

@@ -5,9 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// retries checks A3: a retry with the same token yields the same message id and
-// sequence, over failovers too, and the message is in the log once. What was
-// refused, and neither acknowledged nor left unknown, is not in it at all.
+// retries checks A3: a retry with the same idempotency key returns the same message ID and sequence number, even after
+// a failover. The message appears in the log once, or not at all if it was definitely refused.
 func retries(x *index) {
 	for _, s := range x.sends {
 		for _, i := range s.tries {
@@ -24,8 +23,8 @@ func retries(x *index) {
 	}
 }
 
-// onceEach checks that each text of a conversation stands at one place.
-func onceEach(x *index, t *talk) {
+// onceEach checks that each message body in a conversation has only one sequence number.
+func onceEach(x *index, t *conversation) {
 	seen := map[string]sighting{}
 	for _, i := range t.events {
 		e := &x.h.Events[i]
@@ -48,15 +47,14 @@ func onceEach(x *index, t *talk) {
 	}
 }
 
-// sighting is where a text was seen first.
+// sighting records where a message body was first seen.
 type sighting struct {
 	event int
 	seq   wire.Seq
 }
 
-// once checks that a text stands at one sequence alone, and not at all if it was
-// refused.
-func once(x *index, t *talk, seen map[string]sighting, i int, m *history.Message) {
+// once checks that a message body has only one sequence number, and that its send was not refused.
+func once(x *index, t *conversation, seen map[string]sighting, i int, m *history.Message) {
 	if m.Edited != 0 || m.Recalled {
 		return
 	}
@@ -64,12 +62,12 @@ func once(x *index, t *talk, seen map[string]sighting, i int, m *history.Message
 	if !was {
 		seen[m.Body] = sighting{event: i, seq: m.Seq}
 		if s := x.bodies[m.Body]; s != nil && s.denied(x) {
-			x.report("A3", both(s.refused, i), "%q was refused, and is message %d of %s", m.Body, m.Seq, t.id)
+			x.report("A3", validEvents(s.refused, i), "%q was refused, and is message %d of %s", m.Body, m.Seq, t.id)
 		}
 		return
 	}
 	if old.seq != m.Seq {
-		x.report("A3", both(append([]int{old.event, i}, x.triesOf(m.Body)...)...), "%q is message %d and message %d of %s", m.Body, old.seq, m.Seq, t.id)
+		x.report("A3", validEvents(append([]int{old.event, i}, x.triesOf(m.Body)...)...), "%q is message %d and message %d of %s", m.Body, old.seq, m.Seq, t.id)
 		seen[m.Body] = sighting{event: i, seq: m.Seq}
 	}
 }
@@ -81,9 +79,8 @@ func (x *index) triesOf(body string) []int {
 	return nil
 }
 
-// denied tells whether the last word on a message is that it was refused: no try
-// was acknowledged, and every try of unknown outcome had ended before one that was
-// refused began.
+// denied reports whether a send was definitely refused: no attempt was acknowledged, and every attempt with an unknown
+// outcome ended before the last refused attempt began.
 func (s *send) denied(x *index) bool {
 	if s.refused < 0 || s.acked >= 0 {
 		return false

@@ -8,10 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// sessions checks A6: what one session reads of a conversation never goes back.
-// Once it has seen an offset or a sequence, by whatever call or push, no read
-// that it begins later says that the conversation ends before that, or that there
-// is no such place.
+// sessions checks A6: reads are monotonic within a session. Suppose a session has seen an offset or a sequence number
+// in any response or push. No later read may then report that the conversation ends earlier, or that the position does
+// not exist.
 func sessions(x *index) {
 	for _, t := range x.order {
 		marks := map[string]*highWater{}
@@ -28,9 +27,9 @@ func sessions(x *index) {
 				w = &highWater{}
 				marks[e.Client] = w
 			}
-			seq, offset, isRead := reach(e)
+			seq, offset, isRead := highestSeen(e)
 			if before := w.before(e.At); isRead && (seq < before.seq && seq > 0 || offset < before.offset && offset > 0) {
-				x.report("A6", both(before.event, i), "%s has seen %s up to message %d and entry %d, and then reads that it ends at %d and %d",
+				x.report("A6", validEvents(before.event, i), "%s has seen %s up to message %d and entry %d, and then reads that it ends at %d and %d",
 					e.Client, t.id, before.seq, before.offset, seq, offset)
 			}
 			w.note(i, e.Until, seq, offset)
@@ -38,9 +37,9 @@ func sessions(x *index) {
 	}
 }
 
-// reach returns how far an event shows its conversation to go, 0 where it does
-// not tell, and whether it is a read that says where the end is.
-func reach(e *history.Event) (seq wire.Seq, offset wire.Offset, isRead bool) {
+// highestSeen returns the highest sequence number and offset that an event proves to exist, or 0 where it proves none.
+// isRead is true if the event is a read that reports the end of the conversation.
+func highestSeen(e *history.Event) (seq wire.Seq, offset wire.Offset, isRead bool) {
 	switch e.Op {
 	case history.OpSend:
 		return e.Message.Seq, e.Message.Offset, false
@@ -64,7 +63,7 @@ func reach(e *history.Event) (seq wire.Seq, offset wire.Offset, isRead bool) {
 	}
 }
 
-// highWater is how far a session had seen a conversation, at each time.
+// highWater records the highest observed position in a conversation over time.
 type highWater struct{ steps []waterMark }
 
 type waterMark struct {
@@ -74,7 +73,7 @@ type waterMark struct {
 	offset wire.Offset
 }
 
-// before returns what was seen before a time.
+// before returns the highest position observed before the given time.
 func (w *highWater) before(at time.Duration) waterMark {
 	n := sort.Search(len(w.steps), func(i int) bool { return w.steps[i].until >= at })
 	if n == 0 {

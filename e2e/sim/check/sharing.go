@@ -4,7 +4,7 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// sharing checks A28: files, search results and forwards follow their messages.
+// sharing checks A28: files, search results and forwards stay consistent with their messages.
 func sharing(x *index) {
 	for i := range x.h.Events {
 		switch e := &x.h.Events[i]; {

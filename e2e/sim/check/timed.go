@@ -34,7 +34,7 @@ func scheduledOnce(x *index, seen map[history.Op]map[string][]int) {
 		for _, at := range seen[history.OpUnschedule][e.Text] {
 			cancel = x.h.Events[at].Outcome
 		}
-		// A message that is sent between the two reads is in both.
+		// A message that is sent between the two final reads appears in both, so take the maximum and not the sum.
 		switch copies := max(len(seen[history.OpStillScheduled][e.Text]), len(seen[history.OpInHistory][e.Text])); {
 		case copies > 1:
 			x.report("A30", []int{i}, "the scheduled message %s is there %d times", e.Text, copies)
@@ -46,7 +46,8 @@ func scheduledOnce(x *index, seen map[history.Op]map[string][]int) {
 	}
 }
 
-// countedOnce allows any vote that was not acknowledged: it may arrive after later ones.
+// countedOnce checks that the poll counts only the user's last vote. Any unacknowledged vote may be the last, because
+// it can arrive after later ones.
 func countedOnce(x *index) {
 	last, own, unsure := "[]", "", map[string]bool{}
 	for i := range x.h.Events {

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// topics checks A8 for the readers of a topic, and A1 and A3 for the replies in its thread. One
-// goroutine makes these calls, so each begins after those before it in the history have ended.
+// topics checks A8 for the readers of a topic, and A1 and A3 for the replies in its thread. One goroutine makes all
+// these calls, so they never overlap.
 func topics(x *index) {
 	t := &topicCalls{index: x, sent: map[string]int{}, banned: map[string]int{}}
 	for i := range x.h.Events {
@@ -19,7 +19,7 @@ func topics(x *index) {
 				t.stored = append(t.stored, e.Text)
 			}
 		case e.Op == history.OpTopicHeard:
-			t.heard(i, e)
+			t.delivered(i, e)
 		case e.Outcome != history.OK:
 		case e.Op == history.OpTopicBan:
 			t.banned[e.Text] = i
@@ -33,16 +33,16 @@ func topics(x *index) {
 	}
 }
 
-// topicCalls is what the history has said so far.
+// topicCalls holds the state accumulated from the events processed so far.
 type topicCalls struct {
 	*index
 
-	sent   map[string]int // the event of each reply, whatever its outcome
+	sent   map[string]int // event index of each reply, whatever its outcome
 	stored []string       // replies that were acknowledged
-	banned map[string]int // the event of each acknowledged ban
+	banned map[string]int // event index of each acknowledged ban
 }
 
-func (t *topicCalls) heard(i int, e *history.Event) {
+func (t *topicCalls) delivered(i int, e *history.Event) {
 	for text := range strings.FieldsSeq(e.Text) {
 		if ban, ok := t.banned[e.Client]; ok && t.sent[text] > ban {
 			t.report("A8", []int{ban, t.sent[text], i}, "%s gets %s of a topic after their ban from its community", e.Client, text)

@@ -8,21 +8,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unread checks A11: some seconds after everything is quiet, what is derived is
-// exact. Each user's unread count and mention, as told at the end, are those of
-// the messages after the cursor in the log; members and cursors are what the
-// replicas hold and what the log says; each user's list of conversations is
-// where the logs say that the user is.
+// unread checks A11: derived state is exact a few seconds after activity stops. In the final phase:
+//
+//   - Each user's unread count and mention flag match the messages after their cursor.
+//   - Member lists match the replicas and the log, and cursors match the replicas.
+//   - Each user's conversation list matches their memberships in the logs.
 func unread(x *index) {
 	for i := x.final; i < len(x.h.Events); i++ {
 		e := &x.h.Events[i]
 		if e.Outcome != history.OK || e.State == nil {
 			continue
 		}
-		if t := x.talks[e.Conversation]; e.Op == history.OpListed {
+		if t := x.conversations[e.Conversation]; e.Op == history.OpListed {
 			compareList(x, []int{i}, e.User, e.State.Members, "for the user")
 		} else if t != nil && t.log != nil && t.hasMembers() {
-			derived(x, t, i, e)
+			checkDerived(x, t, i, e)
 		}
 	}
 	for i := range x.h.Replicas {
@@ -32,11 +32,11 @@ func unread(x *index) {
 	}
 }
 
-// derived compares what is told of a conversation with its log.
-func derived(x *index, t *talk, i int, e *history.Event) {
+// checkDerived compares a read of derived state with the conversation's log.
+func checkDerived(x *index, t *conversation, i int, e *history.Event) {
 	switch e.Op {
 	case history.OpUnread:
-		counted(x, t, i, e)
+		checkUnreadCount(x, t, i, e)
 	case history.OpMembers:
 		if want := t.membersNow(); !slices.Equal(names(e.State.Members), want) || !slices.Equal(names(t.log.Members), want) {
 			x.report("A11", []int{i}, "the members of %s are %v for %s, %v in a replica, and %v by the log",
@@ -46,13 +46,13 @@ func derived(x *index, t *talk, i int, e *history.Event) {
 		if !slices.Equal(sortedCursors(e.State.Cursors), sortedCursors(t.log.Cursors)) {
 			x.report("A11", []int{i}, "the cursors of %s are %v for %s, and %v in a replica", t.id, e.State.Cursors, e.User, t.log.Cursors)
 		}
-	default: // tells nothing that is derived
+	default: // reads no derived state
 	}
 }
 
-// counted compares an unread count with the messages one by one.
-func counted(x *index, t *talk, i int, e *history.Event) {
-	told := e.State.Unread
+// checkUnreadCount recomputes an unread count from the messages, and compares it with the response.
+func checkUnreadCount(x *index, t *conversation, i int, e *history.Event) {
+	got := e.State.Unread
 	var want history.Count
 	want.Last = t.log.LastSeq
 	want.Read = t.joinedSeq(e.User)
@@ -69,14 +69,14 @@ func counted(x *index, t *talk, i int, e *history.Event) {
 		want.Count++
 		want.Mentioned = want.Mentioned || slices.Contains(m.Mentions, e.User) || slices.Contains(m.Mentions, history.Everybody)
 	}
-	if *told != want {
-		x.report("A11", []int{i}, "unread of %s in %s is %+v, and by the log %+v", e.User, t.id, *told, want)
+	if *got != want {
+		x.report("A11", []int{i}, "unread of %s in %s is %+v, and by the log %+v", e.User, t.id, *got, want)
 	}
 }
 
-// joinedSeq returns the sequence that the conversation had reached when the user
-// became a member.
-func (t *talk) joinedSeq(u wire.UserID) wire.Seq {
+// joinedSeq returns the conversation's last sequence number at the time the user joined. It returns 0 if the user is no
+// longer a member.
+func (t *conversation) joinedSeq(u wire.UserID) wire.Seq {
 	spans := t.spans[u]
 	if len(spans) == 0 || spans[len(spans)-1].to != 0 {
 		return 0
@@ -93,8 +93,8 @@ func (t *talk) joinedSeq(u wire.UserID) wire.Seq {
 	return seq
 }
 
-// membersNow returns who is a member by the whole log.
-func (t *talk) membersNow() []string {
+// membersNow returns the sorted members at the end of the log.
+func (t *conversation) membersNow() []string {
 	var now []string
 	for u, spans := range t.spans {
 		if len(spans) > 0 && spans[len(spans)-1].to == 0 {

@@ -5,14 +5,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// visibility checks A8: no message with a place after the removal of a user is
-// visible to that user, and a message for some is visible to nobody else. A read
-// says how far its conversation went when it was read: then the reader was a
-// member there. Who is pushed an entry was a member when it was written, or
-// became one again before it was handed out.
+// visibility checks A8: a user never sees a message written after their removal, and a targeted message is visible only
+// to its sender and targets.
 //
-// Policies that hide the past from newcomers do not exist for clients yet;
-// shard/state tests them.
+// A page includes the log's last offset at the time of the read, and the reader must have been a member at that offset.
+// The recipient of a push must have been a member when the entry was written, or have joined before it was delivered.
+//
+// Policies that hide history from new members are checked by browsing.
 func visibility(x *index) {
 	for _, t := range x.order {
 		if t.log == nil || !t.hasMembers() {
@@ -35,27 +34,27 @@ func visibility(x *index) {
 						x.report("A8", []int{i}, "%s is pushed entry %d of %s, and is no member then", e.User, o, t.id)
 					}
 				}
-			default: // shows nothing of the log
+			default: // returns no log content
 			}
 			targets(x, t, i, e)
 		}
 	}
 }
 
-// mayHave tells whether the event's user may have an entry by the event's end.
-func (t *talk) mayHave(e *history.Event, o wire.Offset) bool {
+// mayHave reports whether the event's user was allowed to see the entry at o by the end of the event.
+func (t *conversation) mayHave(e *history.Event, o wire.Offset) bool {
 	for _, s := range t.spans[e.User] {
 		if s.to != 0 && s.to < o {
-			continue // that membership had ended
+			continue // this membership ended before the entry
 		}
-		// Members see their removal, and what was before they joined.
-		return s.from <= o || int(s.from) >= len(t.began) || t.began[s.from] <= e.Until
+		// Members see their own removal, and the entries from before they joined.
+		return s.from <= o || int(s.from) >= len(t.earliest) || t.earliest[s.from] <= e.Until
 	}
 	return false
 }
 
-// targets checks that all messages of a page are for its reader.
-func targets(x *index, t *talk, i int, e *history.Event) {
+// targets checks that every message in a page is visible to its reader.
+func targets(x *index, t *conversation, i int, e *history.Event) {
 	check := func(m *history.Message) {
 		if m == nil || m.Seq == 0 || int(m.Seq) > len(t.log.Messages) {
 			return

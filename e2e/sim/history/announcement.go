@@ -1,9 +1,9 @@
 package history
 
-// What the app announces, and what a user finds at the end. Text is an announcement's text.
+// Events of the announcement workload. Text is the announcement's text.
 const (
 	OpAnnounce          Op = "announce"
-	OpAnnouncementFound Op = "announcement-found" // once for each copy in the user's histories
-	OpAnnouncementWrong Op = "announcement-wrong" // Text says which count or list is wrong
-	OpAnnouncementsRead Op = "announcements-read" // the last event; OK: all that was found is recorded
+	OpAnnouncementFound Op = "announcement-found" // recorded once for each copy that the user finds at the end
+	OpAnnouncementWrong Op = "announcement-wrong" // Text describes an incorrect count or list
+	OpAnnouncementsRead Op = "announcements-read" // the last event; OK means that all findings are recorded
 )

@@ -1,10 +1,10 @@
 package history
 
-// What happens to calls. Client names the call by its data, which no other has.
+// Events of the call workload. Client is the call's unique data string, which identifies the call.
 const (
-	OpCallStart  Op = "call-start"  // the caller invites
-	OpCallAnswer Op = "call-answer" // Text: the state that the request would give the invitee
-	OpCallListed Op = "call-listed" // at the end, it still rang
-	OpCallRecord Op = "call-record" // at the end, the history has a record of it; Text: the invitee's state
-	OpCallsRead  Op = "calls-read"  // at the end, a last call has rung, all calls were ended, and their records read
+	OpCallStart  Op = "call-start"  // the caller sends the invitation
+	OpCallAnswer Op = "call-answer" // accept, reject or cancel; Text is the state that the request would give the invitee
+	OpCallListed Op = "call-listed" // the call was still ringing at the end
+	OpCallRecord Op = "call-record" // the final history has a record of the call; Text is the invitee's state
+	OpCallsRead  Op = "calls-read"  // the last event: a final call rang, all calls were ended, and their records were read
 )

@@ -1,24 +1,17 @@
-// Package history holds what happened in one run of the simulator: what clients
-// called and were answered, what they were pushed, which nodes led, what the
-// nemesis did, and what the replicas were at the end.
+// Package history records one run of the simulator: client calls and their responses, pushes, leader elections, faults
+// injected by the nemesis, and the final state of the replicas.
 //
-// A Recorder gathers it while the run goes on; a History is what is left of it,
-// and what package check judges. Both are plain data: a history can be written
-// as JSON, one line an event, and read again, so that a run that failed long
-// ago can be judged by a checker that was written since.
+// A Recorder collects events during the run and produces a History, which package check verifies. A History is plain
+// data. It can be written as JSON, one event per line, and read back, so a newer checker can examine an old failure.
 //
-// What always holds:
+// Invariants:
 //
-//   - Times are virtual, counted from the start of the recorder. Nothing else in
-//     a history depends on the machine: equal runs give equal histories, byte
-//     by byte.
-//   - Events stand in the order in which they ended. A call has the moment at
-//     which it began, At, and at which its answer was there, Until. That one call
-//     ended before another began is certain if its Until is less than the other's
-//     At, and is not claimed otherwise.
-//   - An outcome is OK, Refused or Unknown. Refused means that the cluster said
-//     no: it did not happen, and will not. Unknown means that it may have
-//     happened, or may yet.
-//   - One Client of an event is one object of the client library, from sign-in to
-//     sign-out. What it promises to one session is promised to one Client.
+//   - Times are virtual, and relative to the start of the recorder. Nothing in a history depends on the machine:
+//     identical runs produce byte-identical histories.
+//   - Events are in completion order. A call starts at At and gets its response at Until. One call is known to precede
+//     another only if its Until is less than the other's At.
+//   - An outcome is OK, Refused or Unknown. A Refused call was rejected by the cluster, and will never take effect. An
+//     Unknown call may have taken effect, or may do so later.
+//   - An event's Client identifies one instance of the client library, from sign-in to sign-out. Session guarantees
+//     apply per Client.
 package history

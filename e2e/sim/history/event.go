@@ -6,42 +6,42 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Op says what an event is.
+// Op is the type of an event.
 type Op string
 
-// What clients call. The comments name the fields of Event that are set besides
-// Client, User, Node, At, Until, Outcome and Error.
+// Client calls. The comments list the fields of Event that are set besides Client, User, Node, At, Until, Outcome and
+// Error.
 const (
 	OpSignIn  Op = "sign-in"  // Text: the tag, if any
-	OpSignOut Op = "sign-out" // the session ended; Text: why
+	OpSignOut Op = "sign-out" // the session ended; Text: the reason
 	OpCreate  Op = "create"   // Conversation, Users, Text: kind
 	OpDestroy Op = "destroy"  // Conversation
-	OpSend    Op = "send"     // Conversation, Try, Message: body, targets, mentions; with OK also ID, Seq, Offset
+	OpSend    Op = "send"     // Conversation, Try, Message: body, targets, mentions; on success also ID, Seq, Offset
 	OpEdit    Op = "edit"     // Conversation, Message: ID, Seq, the new body
 	OpRecall  Op = "recall"   // Conversation, Message: ID, Seq
 	OpHistory Op = "history"  // Conversation, Page, Strong
-	OpReadLog Op = "log"      // Conversation (empty: the user's own), Page
-	OpFollow  Op = "follow"   // Conversation (empty: the user's own), Page: After; the subscription begins
-	OpPush    Op = "push"     // Conversation, Page: one entry that a subscription handed out
-	OpEnded   Op = "ended"    // Conversation, Page: Upto; a subscription has ended, Text: why
-	OpOpen    Op = "open"     // Conversation, Page: Upto; where a subscription is at the end of the run
-	OpMark    Op = "mark"     // Conversation, Cursor: how far to move, in State; waits until it is stored
+	OpReadLog Op = "log"      // Conversation (empty for the user's own log), Page
+	OpFollow  Op = "follow"   // starts a subscription; Conversation (empty for the user's own log), Page: After
+	OpPush    Op = "push"     // Conversation, Page: one entry that a subscription delivered
+	OpEnded   Op = "ended"    // a subscription ended; Conversation, Page: Upto, Text: the reason
+	OpOpen    Op = "open"     // a subscription is still open at the end of the run; Conversation, Page: Upto
+	OpMark    Op = "mark"     // moves a cursor; Conversation, State: Cursors holds the target position
 	OpCursors Op = "cursors"  // Conversation, State: Cursors
 	OpUnread  Op = "unread"   // Conversation, State: Unread
-	OpJoin    Op = "join"     // Conversation, Users: the one who joins
-	OpLeave   Op = "leave"    // Conversation, Users: the one who leaves
+	OpJoin    Op = "join"     // Conversation, Users: the user who joins
+	OpLeave   Op = "leave"    // Conversation, Users: the user who leaves
 	OpAdd     Op = "add"      // Conversation, Users, Skipped
 	OpRemove  Op = "remove"   // Conversation, Users, Skipped
-	OpMute    Op = "mute"     // Conversation, Users, Skipped; Text "undo": of Unmute
+	OpMute    Op = "mute"     // Conversation, Users, Skipped; Text is "undo" for an unmute
 	OpMembers Op = "members"  // Conversation, State: Members
-	OpListed  Op = "listed"   // State: Members, of which User is a conversation here, with the offset of the user's joining
+	OpListed  Op = "listed"   // lists the user's conversations; State: Members, with a conversation ID in each User field
 	OpEnter   Op = "enter"    // Conversation: a room
 	OpExit    Op = "exit"     // Conversation: a room
 )
 
-// What the world tells.
+// Events that the simulator reports about the cluster.
 const (
-	OpNote  Op = "note"  // the nemesis: Node, Text
+	OpNote  Op = "note"  // an action of the nemesis: Node, Text
 	OpLeads Op = "leads" // Node leads Shard in Term
 	OpChain Op = "chain" // Node's chain is Hash at Index of Shard
 	OpPhase Op = "phase" // Text: PhaseFaults, PhaseHealed, PhaseFinal
@@ -49,40 +49,40 @@ const (
 
 // The phases of a run, as Text of an OpPhase event.
 const (
-	PhaseFaults = "faults" // from here on the nemesis is at work
+	PhaseFaults = "faults" // the nemesis starts to inject faults
 	PhaseHealed = "healed" // all faults are over
-	PhaseFinal  = "final"  // the clients are quiet, and what is read from here on is the end
+	PhaseFinal  = "final"  // the workload has stopped, and the final retries and reads begin
 )
 
-// Outcome says what is known of a call.
+// Outcome says whether a call took effect.
 type Outcome string
 
 // The outcomes.
 const (
 	OK      Outcome = "ok"
-	Refused Outcome = "refused" // it did not happen, and will not
-	Unknown Outcome = "unknown" // it may have happened, or may yet
+	Refused Outcome = "refused" // the call did not take effect, and never will
+	Unknown Outcome = "unknown" // the call may have taken effect, or may do so later
 )
 
-// Event is one thing that happened.
+// Event is one entry of a history: a call, a push or a cluster event.
 type Event struct {
 	Op      Op            `json:"op"`
 	At      time.Duration `json:"at"`              // when it began
-	Until   time.Duration `json:"until,omitempty"` // when it ended; of what takes no time: At
+	Until   time.Duration `json:"until,omitempty"` // when it ended; equal to At for an instantaneous event
 	Outcome Outcome       `json:"outcome,omitempty"`
-	Error   string        `json:"error,omitempty"` // the answer's code, or "" if there was none
+	Error   string        `json:"error,omitempty"` // the error code, or "" if there was no error
 	Client  string        `json:"client,omitempty"`
 	User    wire.UserID   `json:"user,omitempty"`
-	Node    wire.NodeID   `json:"node,omitempty"` // of a call: whose answer it was; else whom it concerns
+	Node    wire.NodeID   `json:"node,omitempty"` // the node that responded to the call, or that the event is about
 	Text    string        `json:"text,omitempty"`
 
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
-	Try          int                 `json:"try,omitempty"` // 1: asked again with the same token, and so on
+	Try          int                 `json:"try,omitempty"` // number of earlier attempts with the same idempotency key
 	Strong       bool                `json:"strong,omitempty"`
 	Users        []wire.UserID       `json:"users,omitempty"`
 	Skipped      []wire.UserID       `json:"skipped,omitempty"`
 	Message      *Message            `json:"message,omitempty"`
-	Offset       wire.Offset         `json:"offset,omitempty"` // of a member change: where it stands in the log, if the answer says so
+	Offset       wire.Offset         `json:"offset,omitempty"` // log offset of a membership change, if the response includes it
 	Page         *Page               `json:"page,omitempty"`
 	State        *State              `json:"state,omitempty"`
 	Step         *Step               `json:"step,omitempty"`
@@ -97,16 +97,15 @@ type Message struct {
 	Seq      wire.Seq       `json:"seq,omitempty"`
 	Offset   wire.Offset    `json:"offset,omitempty"`
 	From     wire.UserID    `json:"from,omitempty"`
-	Time     int64          `json:"time,omitempty"` // milliseconds, of the cluster
-	Body     string         `json:"body,omitempty"` // by Text; no other send or edit has it
+	Time     int64          `json:"time,omitempty"` // cluster time, in milliseconds
+	Body     string         `json:"body,omitempty"` // abbreviated by Text; unique to one send or edit
 	Edited   int64          `json:"edited,omitempty"`
 	Recalled bool           `json:"recalled,omitempty"`
 	Targets  []wire.UserID  `json:"targets,omitempty"`
-	Mentions []wire.UserID  `json:"mentions,omitempty"` // Everybody: all
+	Mentions []wire.UserID  `json:"mentions,omitempty"` // includes Everybody if the message mentions all members
 }
 
-// EntryKind says what a log entry tells. It is a word, so that a trace can be
-// read.
+// EntryKind is the type of a log entry. It is a string to keep traces readable.
 type EntryKind string
 
 // The kinds of log entries that checkers look at.
@@ -122,8 +121,8 @@ const (
 	EntryMuted     EntryKind = "muted"
 	EntryUnmuted   EntryKind = "unmuted"
 	EntryRole      EntryKind = "role"
-	EntryJoined    EntryKind = "joined" // of a user log
-	EntryLeft      EntryKind = "left"   // of a user log
+	EntryJoined    EntryKind = "joined" // user logs only
+	EntryLeft      EntryKind = "left"   // user logs only
 	EntryOther     EntryKind = "other"
 )
 
@@ -133,22 +132,22 @@ type Entry struct {
 	Kind    EntryKind     `json:"kind"`
 	Actor   wire.UserID   `json:"actor,omitempty"`
 	Users   []wire.UserID `json:"users,omitempty"`
-	Message *Message      `json:"message,omitempty"` // of message, edited and recalled: as it is when it is read
+	Message *Message      `json:"message,omitempty"` // for message, edited and recalled entries: the message's state at read time
 
-	Conversation wire.ConversationID `json:"conversation,omitempty"` // of a user log's entry
-	At           wire.Offset         `json:"at,omitempty"`           // of a user log's entry: where in the conversation's log
+	Conversation wire.ConversationID `json:"conversation,omitempty"` // user logs only
+	At           wire.Offset         `json:"at,omitempty"`           // user logs only: the offset in the conversation's log
 }
 
-// Page is what was read or pushed: of a log everything that is for this user in
-// (After, Upto], of a history some messages.
+// Page is the result of a read or a push. A log page holds every entry in (After, Upto] that is visible to the user. A
+// history page holds a range of messages.
 type Page struct {
 	After   wire.Offset `json:"after,omitempty"`
 	Upto    wire.Offset `json:"upto,omitempty"`
-	Last    wire.Offset `json:"last,omitempty"` // the log's last offset, as far as was told
+	Last    wire.Offset `json:"last,omitempty"` // the log's last offset, according to the response
 	Ended   bool        `json:"ended,omitempty"`
 	Entries []Entry     `json:"entries,omitempty"`
 
-	From        wire.Seq  `json:"from,omitempty"` // of a history: where it begins; 0: at the end of the direction
+	From        wire.Seq  `json:"from,omitempty"` // where a history page starts; 0 means the newest message, or the oldest with OldestFirst
 	Limit       int       `json:"limit,omitempty"`
 	OldestFirst bool      `json:"oldest_first,omitempty"`
 	More        bool      `json:"more,omitempty"`
@@ -156,7 +155,7 @@ type Page struct {
 	Messages    []Message `json:"messages,omitempty"`
 }
 
-// State is what was read of a conversation besides its log, or a chatter's call.
+// State holds conversation state other than the log, or a call of the chat workload.
 type State struct {
 	Cursors []Cursor `json:"cursors,omitempty"`
 	Unread  *Count   `json:"unread,omitempty"`
@@ -164,14 +163,14 @@ type State struct {
 	Chat    *Chat    `json:"chat,omitempty"`
 }
 
-// Cursor is how far a user has read, and received.
+// Cursor holds a user's read and delivered positions.
 type Cursor struct {
 	User      wire.UserID `json:"user"`
 	Read      wire.Seq    `json:"read"`
 	Delivered wire.Seq    `json:"delivered,omitempty"`
 }
 
-// Count is what a user was told to be unread.
+// Count is the response to a query for a user's unread count.
 type Count struct {
 	Count     uint64   `json:"count"`
 	Mentioned bool     `json:"mentioned,omitempty"`
@@ -179,14 +178,14 @@ type Count struct {
 	Last      wire.Seq `json:"last"`
 }
 
-// Member is a member, or in a user's list a conversation.
+// Member is a member of a conversation. In a user's conversation list, User holds the conversation's ID instead.
 type Member struct {
 	User     string      `json:"user"`
 	JoinedAt wire.Offset `json:"joined_at"`
 	Role     int         `json:"role,omitempty"`
 }
 
-// Raft is what a replica told of itself.
+// Raft is a replica's report of its Raft state.
 type Raft struct {
 	Shard wire.ShardID `json:"shard"`
 	Term  uint64       `json:"term,omitempty"`
@@ -194,8 +193,7 @@ type Raft struct {
 	Hash  uint64       `json:"hash,omitempty"`
 }
 
-// Replica is what one replica was at the end of the run, when all had stopped
-// changing.
+// Replica is the final state of one replica, read after all writes have stopped.
 type Replica struct {
 	Node          wire.NodeID   `json:"node"`
 	Shard         wire.ShardID  `json:"shard"`
@@ -207,26 +205,25 @@ type Replica struct {
 	Transcripts   []Transcript  `json:"transcripts,omitempty"`
 }
 
-// Checkpoint is a replica's chain at an index of its log.
+// Checkpoint is a replica's chain (the running hash of its writes) at a Raft log index.
 type Checkpoint struct {
 	Index uint64 `json:"index"`
 	Chain uint64 `json:"chain"`
 }
 
-// Log is a conversation as one replica has it, with its whole log: nothing is
-// left out because of who reads.
+// Log is one replica's copy of a conversation. It holds the whole log, not filtered for any reader.
 type Log struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	LastSeq      wire.Seq            `json:"last_seq"`
 	LastOffset   wire.Offset         `json:"last_offset"`
 	Entries      []Entry             `json:"entries"`  // offsets 1 to LastOffset
-	Messages     []Message           `json:"messages"` // sequences 1 to LastSeq
+	Messages     []Message           `json:"messages"` // sequence numbers 1 to LastSeq
 	Members      []Member            `json:"members"`
 	Cursors      []Cursor            `json:"cursors,omitempty"`
 	Kind         string              `json:"kind,omitempty"` // "basic", "room", "temporary", "system"; empty: basic
 }
 
-// UserReplica is a user's list of conversations as one replica has it.
+// UserReplica is one replica's copy of a user's conversation list.
 type UserReplica struct {
 	User          wire.UserID `json:"user"`
 	Conversations []Member    `json:"conversations"`

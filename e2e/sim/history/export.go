@@ -1,7 +1,7 @@
 package history
 
-// The sends of one user and their exports, which never overlap. Only successes are recorded.
+// Events of the export workload. One user's sends and exports never overlap. Only successes are recorded.
 const (
-	OpExportedSend Op = "exported-send" // Text is the message's
-	OpExport       Op = "export"        // Text is messages.json
+	OpExportedSend Op = "exported-send" // Text is the message's text
+	OpExport       Op = "export"        // Text is the content of messages.json
 )

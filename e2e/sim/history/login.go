@@ -1,10 +1,10 @@
 package history
 
-// What happens to logins. Client names the login, and Text its user.
+// Events of the login workload. Client identifies the login, and Text is its user.
 const (
 	OpLogin    Op = "login"     // a device signs in with a new token
-	OpKick     Op = "kick"      // the app or another device signs it out
-	OpOldToken Op = "old-token" // it tries the token of this login again; OK: it was let in
-	OpLastWord Op = "last-word" // at the end, a message is sent to its user; OK: this login's client received it
-	OpRunning  Op = "running"   // at the end, its client has not stopped
+	OpKick     Op = "kick"      // the app or another device signs the login out
+	OpOldToken Op = "old-token" // the device signs in again with this login's token; OK means that it was accepted
+	OpLastWord Op = "last-word" // a final message is sent to the user; OK means that this login's client received it
+	OpRunning  Op = "running"   // the login's client is still running at the end
 )

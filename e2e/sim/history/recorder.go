@@ -13,8 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Recorder gathers what happens in a run. It may be used by any number of
-// goroutines.
+// Recorder collects the events of a run. It is safe for concurrent use.
 type Recorder struct {
 	start time.Time
 	mu    struct {
@@ -23,14 +22,14 @@ type Recorder struct {
 	}
 }
 
-// NewRecorder begins to record: now is the time 0 of the history.
+// NewRecorder returns a recorder whose time 0 is now.
 func NewRecorder() *Recorder { return &Recorder{start: time.Now()} }
 
-// Now returns how much time has passed since the recorder was made.
+// Now returns the time elapsed since the recorder was created.
 func (r *Recorder) Now() time.Duration { return time.Since(r.start) }
 
-// Add records an event. Where it has no Until it ends now, and where it has no
-// At either it takes no time. It returns the event's place in the history.
+// Add records an event and returns its index in the history. Until defaults to the current time, and At defaults to
+// Until.
 func (r *Recorder) Add(e Event) int {
 	if e.Until == 0 {
 		e.Until = r.Now()
@@ -44,7 +43,7 @@ func (r *Recorder) Add(e Event) int {
 	return len(r.mu.history.Events) - 1
 }
 
-// Note records what the nemesis did to a node, or without one to all.
+// Note records an action of the nemesis on a node, or on the whole cluster if node is empty.
 func (r *Recorder) Note(node wire.NodeID, format string, args ...any) {
 	r.Add(Event{Op: OpNote, Node: node, Text: fmt.Sprintf(format, args...)})
 }
@@ -57,15 +56,14 @@ func (r *Recorder) Leads(node wire.NodeID, shard wire.ShardID, term uint64) {
 	r.Add(Event{Op: OpLeads, Node: node, Raft: &Raft{Shard: shard, Term: term}})
 }
 
-// Replica records what a replica is at the end of the run.
+// Replica records the final state of a replica.
 func (r *Recorder) Replica(one Replica) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.mu.history.Replicas = append(r.mu.history.Replicas, one)
 }
 
-// History returns what was recorded so far. The recorder goes on; what it adds
-// is not seen in it.
+// History returns a snapshot of the history. Events recorded later do not appear in it.
 func (r *Recorder) History() *History {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -75,7 +73,7 @@ func (r *Recorder) History() *History {
 	return &h
 }
 
-// History is all that happened in a run.
+// History holds the events of a run and the final state of its replicas.
 type History struct {
 	Events   []Event
 	Replicas []Replica
@@ -87,7 +85,7 @@ type line struct {
 	Replica *Replica `json:"replica,omitempty"`
 }
 
-// Write writes the history, one line of JSON an event.
+// Write writes the history as JSON, one event or replica per line.
 func (h *History) Write(to io.Writer) error {
 	out := bufio.NewWriter(to)
 	enc := json.NewEncoder(out)
@@ -107,7 +105,7 @@ func (h *History) Write(to io.Writer) error {
 	return nil
 }
 
-// Read reads what Write wrote.
+// Read parses the output of Write.
 func Read(from io.Reader) (*History, error) {
 	h := &History{}
 	dec := json.NewDecoder(from)

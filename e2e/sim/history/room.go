@@ -1,28 +1,29 @@
 package history
 
-// What the viewers of the live room call. All have Event.Room, and neither User nor Conversation.
+// Calls of the live room workload. These events set Event.Room, but neither User nor Conversation. The comments list
+// the fields of Room that are set.
 const (
 	OpLike      Op = "like"       // Like
-	OpTakeSeat  Op = "take-seat"  // Replaces; with OK Version
-	OpReadRoom  Op = "read-room"  // with OK Likes and Version
-	OpRoomLog   Op = "room-log"   // with OK Version as read, and Followed
-	OpRoomOther Op = "room-other" // its response is not judged
+	OpTakeSeat  Op = "take-seat"  // Replaces; on success Version
+	OpReadRoom  Op = "read-room"  // on success Likes and Version
+	OpRoomLog   Op = "room-log"   // on success Version and Followed
+	OpRoomOther Op = "room-other" // any other call; its response is not checked
 )
 
-// LikesPerCounter is how many likes share a counter. Each adds 1 to a base-4 digit of its own, so
-// a counter shows which likes were counted, and how often.
+// LikesPerCounter is the number of likes that share a counter. Each like increments its own base-4 digit, so a counter
+// shows which likes were counted, and how often.
 const LikesPerCounter = 30
 
 // Room is a viewer's call and its response.
 type Room struct {
-	Like     int     `json:"like,omitempty"`  // its number, from 0
+	Like     int     `json:"like,omitempty"`  // the like's number, starting at 0
 	Likes    []int64 `json:"likes,omitempty"` // the counters
 	Replaces uint64  `json:"replaces,omitempty"`
-	Version  uint64  `json:"version,omitempty"`  // of the attribute "seat"
-	Followed uint64  `json:"followed,omitempty"` // its version by the log, at the offset of that read
+	Version  uint64  `json:"version,omitempty"`  // version of the attribute "seat"
+	Followed uint64  `json:"followed,omitempty"` // the version obtained by replaying the log up to the read's offset
 }
 
-// Counted returns how often a like is in the counters.
+// Counted returns how many times the counters include the given like.
 func (r *Room) Counted(like int) int64 {
 	if like/LikesPerCounter >= len(r.Likes) {
 		return 0

@@ -1,10 +1,11 @@
 package history
 
-// OpShare is a step of the users who share a file, search for it and forward it. Text names the step.
-// OK: Step has its result. Unknown: it will be repeated. Refused: it still fails after all faults are over.
+// OpShare is a step of the workload that shares a file, searches for it and forwards it. Text names the step. If the
+// outcome is OK, Step holds the result. Unknown means that the step will be retried. Refused means that it still fails
+// after all faults are over.
 const OpShare Op = "share"
 
-// Step is the result of a step, and the only one that the acknowledged steps before it allow.
+// Step holds a step's actual result, and the only result that is valid after the earlier steps.
 type Step struct {
 	Got  string `json:"got,omitempty"`
 	Want string `json:"want,omitempty"`

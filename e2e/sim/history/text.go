@@ -7,18 +7,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Everybody stands among the mentions of a message that mentions all.
+// Everybody appears in the mentions of a message that mentions all members.
 const Everybody wire.UserID = "*"
 
-// filler is what texts are padded with.
+// filler is the padding character.
 const filler = "x"
 
-// Pad makes a text longer: by a blank, and n characters more.
+// Pad appends a space and n filler characters to text.
 func Pad(text string, n int) string { return text + " " + strings.Repeat(filler, n) }
 
-// Text is a body as a history has it: what Pad has added is told by its length
-// alone. A body whose padding was damaged stays as it is, and is another text
-// then. What Text has made is what it makes of it again.
+// Text abbreviates a message body for the history, by replacing the padding from Pad with its length. A body with
+// corrupted padding is returned unchanged, so it no longer matches the original. Text is idempotent.
 func Text(body []byte) string {
 	text, pad, found := strings.Cut(string(body), " ")
 	if !found || strings.Trim(pad, filler) != "" {

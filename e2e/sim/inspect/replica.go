@@ -1,5 +1,5 @@
-// Package inspect reads a replica's state into the form that the checkers compare with a history.
-// It reads as the app, so nothing is hidden, and it changes nothing.
+// Package inspect converts a replica's state into the form that the checkers compare with a history. It only reads, and
+// does so with the app's privileges, so nothing is filtered out.
 package inspect
 
 import (
@@ -20,7 +20,7 @@ type Replica struct {
 	State *state.State
 }
 
-// Known returns the conversations and users that the history names.
+// Known returns the conversations and users that appear in the history.
 func Known(h *history.History) ([]wire.ConversationID, []wire.UserID) {
 	var conversations []wire.ConversationID
 	var users []wire.UserID
@@ -46,8 +46,8 @@ func Known(h *history.History) ([]wire.ConversationID, []wire.UserID) {
 	return slices.Compact(conversations), users
 }
 
-// Read returns the replica's copy of the conversations and users that h names. The caller adds
-// which replica it is, and how far it has applied.
+// Read returns the replica's copy of the conversations and users that appear in h. The caller fills in the replica's
+// identity and applied index.
 func (r Replica) Read(h *history.History) (one history.Replica, err error) {
 	if one.Transcripts, err = r.readTranscripts(KnownChats(h)); err != nil {
 		return one, err
@@ -83,7 +83,7 @@ func (r Replica) Read(h *history.History) (one history.Replica, err error) {
 	return one, nil
 }
 
-// Conversation reads all of a conversation, as the app sees it.
+// Conversation reads a whole conversation with the app's privileges.
 func (r Replica) Conversation(id wire.ConversationID) (history.Log, error) {
 	c, err := r.State.Conversation(r.App, id)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// KnownChats returns the conversations that chatters name, or have in their lists.
+// KnownChats returns the conversations that appear in the calls or chat lists of the chat workload.
 func KnownChats(h *history.History) (ids []wire.ConversationID) {
 	for i := range h.Events {
 		c := h.Events[i].Chat()
@@ -29,7 +29,8 @@ func KnownChats(h *history.History) (ids []wire.ConversationID) {
 	return slices.Compact(ids)
 }
 
-// readTranscripts reads those of some conversations that a replica has, as the app sees them.
+// readTranscripts reads the given conversations with the app's privileges. It skips those that the replica does not
+// have.
 func (r Replica) readTranscripts(ids []wire.ConversationID) (all []history.Transcript, _ error) {
 	for _, id := range ids {
 		if !r.Slots.Contains(wire.SlotOf(r.App, string(id))) {
@@ -37,7 +38,7 @@ func (r Replica) readTranscripts(ids []wire.ConversationID) (all []history.Trans
 		}
 		c, err := r.State.Conversation(r.App, id)
 		if _, gone := errors.AsType[*kernel.RefusedError](err); gone {
-			continue // the checkers miss it
+			continue // the checkers report the missing conversation
 		}
 		t := history.Transcript{Conversation: id, Name: c.Name, Past: c.Policy.Past, Counts: c.Policy.Unread}
 		if err := errors.Join(err, r.readPosts(&t, c.LastOffset), r.readSeats(&t)); err != nil {
