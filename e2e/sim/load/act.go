@@ -5,15 +5,14 @@ import (
 	"math/rand/v2"
 )
 
-// mix is how often a run's clients do what.
+// mix is the weighted distribution of operations in a run.
 type mix struct {
 	acts  []func(context.Context, *device)
 	upto  []int // running sum of weights
 	total int
 }
 
-// drawMix draws the weights: of each kind of operation a run has its usual
-// share, three times as much, or little.
+// drawMix randomizes the weights. Each operation keeps its default weight, or gets three times or one fifth of it.
 func drawMix(rng *rand.Rand) *mix {
 	m := &mix{}
 	for _, a := range []struct {
@@ -22,7 +21,7 @@ func drawMix(rng *rand.Rand) *mix {
 	}{
 		{300, send},
 		{30, sendMany},
-		{30, sendSureAgain},
+		{30, resendAcked},
 		{60, edit},
 		{30, recall},
 		{80, readHistory},
@@ -68,7 +67,7 @@ func (m *mix) pick(rng *rand.Rand) func(context.Context, *device) {
 	return m.acts[0]
 }
 
-// reconnect leaves the node for another, as a phone does that changes networks.
+// reconnect signs out and signs in again at a random node, like a phone that changes networks.
 func reconnect(ctx context.Context, d *device) {
 	d.signOut()
 	d.signIn(ctx)

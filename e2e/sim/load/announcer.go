@@ -18,16 +18,17 @@ import (
 
 const (
 	announcerSteps = 6
-	announcerTries = 3 // of one request, with the same idempotency key
+	apiAttempts    = 3 // attempts per request, all with the same idempotency key
 )
 
-// announcer is the app, which announces to everyone and to one reader, and that reader, who watches their chat list.
+// announcer is the announcement workload. Acting as the app, it sends announcements to everyone or to one reader.
+// Acting as that reader, it watches the chat list.
 type announcer struct {
-	crew   *Crew
-	rng    *rand.Rand
-	reader *client.Client
-	list   *client.ChatList
-	began  bool // an announcement was acknowledged
+	crew      *Crew
+	rng       *rand.Rand
+	reader    *client.Client
+	list      *client.ChatList
+	announced bool // at least one announcement was acknowledged
 }
 
 func newAnnouncer(c *Crew) *announcer {
@@ -37,13 +38,13 @@ func newAnnouncer(c *Crew) *announcer {
 func (a *announcer) work(ctx context.Context) {
 	for n := 0; n < announcerSteps && clock.Sleep(ctx, time.Duration(a.rng.Int64N(int64(10*time.Second)))) == nil; n++ {
 		a.readSome(ctx)
-		if !a.began && !a.post(ctx, "create_conversation", `{"id":"announcer","kind":"KIND_SYSTEM"}`, nil) {
+		if !a.announced && !a.post(ctx, "create_conversation", `{"id":"announcer","kind":"KIND_SYSTEM"}`, nil) {
 			continue
 		}
 		text, to := fmt.Sprint("announcement.", n), oneOf(a.rng, `"everyone":true`, `"everyone":true`, `"users":["reader"]`)
 		outcome := history.Unknown
 		if a.post(ctx, "announce", fmt.Sprintf(`{"account":"announcer",%s,"message":{"text":%q}}`, to, text), nil) {
-			outcome, a.began = history.OK, true
+			outcome, a.announced = history.OK, true
 		}
 		a.crew.rec.Add(history.Event{Op: history.OpAnnounce, At: a.crew.rec.Now(), Client: "announcer", Text: text, Outcome: outcome})
 	}
@@ -53,20 +54,20 @@ func (a *announcer) post(ctx context.Context, op, body string, response any) boo
 	return apiCaller{crew: a.crew, rng: a.rng}.post(ctx, op, body, response)
 }
 
-// apiCaller calls the server API, as a user if it has one.
+// apiCaller calls the server API, on behalf of user if that is set.
 type apiCaller struct {
 	crew *Crew
 	rng  *rand.Rand
 	user string
 }
 
-// post calls the server API, and reports whether that has succeeded.
+// post calls the server API with retries, and reports whether it succeeded.
 func (a apiCaller) post(ctx context.Context, op, body string, response any) bool {
-	for range announcerTries {
+	for range apiAttempts {
 		call, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout)
 		answer := &Answer{}
 		if r, err := http.NewRequestWithContext(call, http.MethodPost, "http://api/v1/"+op, strings.NewReader(body)); err == nil {
-			r.Header.Set("Idempotency-Key", "announcer") // it is combined with the body
+			r.Header.Set("Idempotency-Key", "announcer") // the server combines the key with the body, so one key is enough
 			if a.user != "" {
 				r.Header.Set("X-Quorate-User", a.user)
 			}
@@ -79,7 +80,7 @@ func (a apiCaller) post(ctx context.Context, op, body string, response any) bool
 	return false
 }
 
-// watch signs the reader in, unless they are.
+// watch signs the reader in and watches their chat list, unless they are already signed in.
 func (a *announcer) watch(ctx context.Context) error {
 	if a.reader != nil && a.reader.Err() == nil {
 		return nil
@@ -90,7 +91,7 @@ func (a *announcer) watch(ctx context.Context) error {
 		return err
 	}
 	if err := q.Chats().Watch(ctx, 20); err != nil {
-		_ = q.Close() // of a connection that may be broken
+		_ = q.Close() // the connection may already be broken
 		return err
 	}
 	a.close()
@@ -106,9 +107,9 @@ func (a *announcer) readSome(ctx context.Context) {
 	}
 }
 
-// finish records what the reader finds, and which counts are wrong.
+// finish records the announcements that the reader finds, and any incorrect counts.
 func (a *announcer) finish(ctx context.Context) {
-	if !a.began {
+	if !a.announced {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.crew.opts.Timeout+a.crew.opts.Settle)
@@ -125,7 +126,7 @@ func (a *announcer) inspect(ctx context.Context) error {
 	if err := a.watch(ctx); err != nil {
 		return err
 	}
-	if err := clock.Sleep(ctx, 2*time.Second); err != nil { // for the watch's first event
+	if err := clock.Sleep(ctx, 2*time.Second); err != nil { // wait for the watch's first event
 		return err
 	}
 	listed, err := a.reader.Chats().List(ctx, client.ChatQuery{})
@@ -144,7 +145,7 @@ func (a *announcer) inspect(ctx context.Context) error {
 	return nil
 }
 
-// inspectChat compares the unread count with the history, and each message's reach with the users' cursors.
+// inspectChat compares the unread count with the history, and each message's reader count with the users' cursors.
 func (a *announcer) inspectChat(ctx context.Context, chat *client.Chat) error {
 	page, err := a.reader.Conversation(chat.ID).History(ctx, client.Range{Limit: finalPage, Strong: true})
 	if err != nil {
@@ -188,6 +189,6 @@ func (a *announcer) record(op history.Op, format string, args ...any) {
 
 func (a *announcer) close() {
 	if a.reader != nil {
-		_ = a.reader.Close() // of a connection that may be broken
+		_ = a.reader.Close() // the connection may already be broken
 	}
 }

@@ -16,38 +16,38 @@ import (
 )
 
 const (
-	asker, botUser wire.UserID = "asker", "assistant"
+	questioner, botUser wire.UserID = "asker", "assistant"
 	// maxQuestions keeps each chat of a long run within one page of history.
 	maxQuestions = 200
 )
 
-// assistant is a user who asks in a direct chat and in topics, and a bot that streams each question back.
-// The bot is killed again and again.
+// assistant is the bot workload. A user sends questions in a direct chat and in topics, and a bot echoes each one as a
+// streaming message. The bot is killed repeatedly.
 type assistant struct {
-	community // for its sign-ins, retries and records; its owner asks
+	community // reused for sign-in, retries and recording; its owner sends the questions
 
 	chats    []wire.ConversationID
-	asked    []string // those that were acknowledged
+	asked    []string // the acknowledged questions
 	position atomic.Pointer[string]
 }
 
 func (a *assistant) work(ctx context.Context) {
-	if a.owner = a.signIn(ctx, asker); a.owner == nil {
+	if a.owner = a.signIn(ctx, questioner); a.owner == nil {
 		return
 	}
-	defer func() { _ = a.owner.Close() }() // of a connection that may be broken
+	defer func() { _ = a.owner.Close() }() // the connection may already be broken
 	a.retry(ctx, a.createChats)
 	for n := 0; n < maxQuestions && ctx.Err() == nil; {
 		kill := a.startBot(ctx)
 		for i := 1 + a.rng.IntN(5); i > 0 && ctx.Err() == nil; i, n = i-1, n+1 {
 			a.ask(ctx, fmt.Sprintf("q%d.", n))
-			_ = clock.Sleep(ctx, time.Duration(a.rng.Int64N(int64(3*time.Second)))) // the loops end with ctx
+			_ = clock.Sleep(ctx, time.Duration(a.rng.Int64N(int64(3*time.Second)))) // the loops check ctx
 		}
 		kill()
 	}
 }
 
-// createChats makes a direct chat, and a topic in a small and in a larger community. It can be repeated.
+// createChats creates a direct chat, and one topic each in a small and a larger community. It is idempotent.
 func (a *assistant) createChats(ctx context.Context) error {
 	pair, err := a.owner.People().Pair(ctx, botUser)
 	chats, members := []wire.ConversationID{pair}, []wire.UserID{botUser}
@@ -88,7 +88,8 @@ func (a *assistant) ask(ctx context.Context, text string) {
 	})
 }
 
-// startBot returns a function that kills the bot, so that it saves nothing more.
+// startBot starts the bot from its saved position. The returned function simulates a crash: it stops the bot and
+// discards any later saves.
 func (a *assistant) startBot(ctx context.Context) (kill func()) {
 	q := a.signIn(ctx, botUser)
 	if q == nil {
@@ -100,7 +101,7 @@ func (a *assistant) startBot(ctx context.Context) (kill func()) {
 			a.retry(ctx, func(ctx context.Context) error { return a.answer(ctx, q, &m) })
 			return ctx.Err()
 		},
-		OnError: func(error) {}, // the checker misses the answer
+		OnError: func(error) {}, // the checker reports the missing answer
 		Save: func(position string) error {
 			if !dead.Load() {
 				a.position.Store(&position)
@@ -118,14 +119,14 @@ func (a *assistant) startBot(ctx context.Context) (kill func()) {
 	})
 	return func() {
 		dead.Store(true)
-		if _ = q.Close(); bot != nil { // its connection may be broken
-			_ = bot.Wait() // it was closed
+		if _ = q.Close(); bot != nil { // the connection may already be broken
+			_ = bot.Wait() // an error is expected after Close
 		}
 	}
 }
 
 func (a *assistant) answer(ctx context.Context, q *client.Client, m *client.Message) error {
-	if len(m.Body) == 0 { // a question that timed out
+	if len(m.Body) == 0 { // a streamed question that timed out
 		return nil
 	}
 	stream, err := q.Conversation(m.Conversation).Stream(ctx, client.Draft{ClientID: string(m.ID)})
@@ -148,7 +149,7 @@ func (a *assistant) finish(ctx context.Context) {
 	if len(a.asked) == 0 {
 		return
 	}
-	q := a.signIn(ctx, asker)
+	q := a.signIn(ctx, questioner)
 	if q == nil {
 		return
 	}
@@ -156,7 +157,7 @@ func (a *assistant) finish(ctx context.Context) {
 	defer a.startBot(ctx)()
 	var answers []string
 	var err error
-	for range maxQuestions + int(a.crew.opts.Settle.Seconds()) { // an answer takes a second
+	for range maxQuestions + int(a.crew.opts.Settle.Seconds()) { // each answer takes a second
 		answers, err = a.answers(ctx, q)
 		missing := slices.ContainsFunc(a.asked, func(text string) bool { return !slices.Contains(answers, text) })
 		if !missing && !slices.Contains(answers, unfinished) || clock.Sleep(ctx, time.Second) != nil {
@@ -168,7 +169,8 @@ func (a *assistant) finish(ctx context.Context) {
 
 const unfinished = "unfinished"
 
-// answers leaves out those that timed out, which may have been too old to be recalled.
+// answers returns the bot's answers. It omits recalled answers, and also timed-out ones, which may have been too old to
+// recall.
 func (a *assistant) answers(ctx context.Context, q *client.Client) (texts []string, _ error) {
 	for _, id := range a.chats {
 		page, err := q.Conversation(id).History(ctx, client.Range{Limit: wire.MaxPageEntries, Strong: true})

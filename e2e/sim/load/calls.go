@@ -14,29 +14,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxCalls is below the number of one caller's calls that may ring at once.
+// maxCalls stays below the limit on a caller's concurrently ringing calls.
 const maxCalls = 8
 
-// phoneLine is two users, one of whom calls the other. Their answers race each other and the timeout.
-type phoneLine struct {
+// callWorkload has one user call another. Accept, reject and cancel requests race each other and the timeout.
+type callWorkload struct {
 	crew           *Crew
 	rng            *rand.Rand
 	caller, callee *client.Client
 	chat           wire.ConversationID
 }
 
-func newPhoneLine(c *Crew) *phoneLine {
-	return &phoneLine{crew: c, rng: rand.New(rand.NewPCG(c.opts.Seed, 12_000))}
+func newCallWorkload(c *Crew) *callWorkload {
+	return &callWorkload{crew: c, rng: rand.New(rand.NewPCG(c.opts.Seed, 12_000))}
 }
 
-func (p *phoneLine) work(ctx context.Context) {
+func (p *callWorkload) work(ctx context.Context) {
 	for n := 0; n < maxCalls && clock.Sleep(ctx, time.Duration(p.rng.Int64N(int64(20*time.Second)))) == nil; n++ {
 		p.call(ctx, fmt.Sprint("call.", n))
 	}
 }
 
-// connect signs both users in, unless they are, and opens their direct chat.
-func (p *phoneLine) connect(ctx context.Context) (err error) {
+// connect signs both users in if necessary, and opens their direct chat.
+func (p *callWorkload) connect(ctx context.Context) (err error) {
 	for i, q := range []**client.Client{&p.caller, &p.callee} {
 		if err == nil && (*q == nil || (*q).Err() != nil) {
 			*q, err = p.crew.world.Dial(ctx, p.rng.IntN(p.crew.world.Nodes()), func(o *client.Options) { o.User = wire.UserID(fmt.Sprint("phone", i)) })
@@ -48,14 +48,14 @@ func (p *phoneLine) connect(ctx context.Context) (err error) {
 	return err
 }
 
-// record adds the outcome of a request, and reports whether it was acknowledged.
-func (p *phoneLine) record(q *client.Client, e history.Event, err error) bool {
+// record records the outcome of a request, and reports whether it was acknowledged.
+func (p *callWorkload) record(q *client.Client, e history.Event, err error) bool {
 	e.Outcome, e.Error = p.crew.outcome(q, err)
 	p.crew.rec.Add(e)
 	return e.Outcome == history.OK
 }
 
-func (p *phoneLine) call(ctx context.Context, name string) {
+func (p *callWorkload) call(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(ctx, p.crew.opts.Timeout)
 	defer cancel()
 	if p.connect(ctx) != nil {
@@ -80,11 +80,11 @@ func (p *phoneLine) call(ctx context.Context, name string) {
 	all.Wait()
 }
 
-// finish makes a last call that must reach the invitee, and records how all calls have ended.
-func (p *phoneLine) finish(ctx context.Context) {
+// finish makes a final call that must reach the invitee, and records how each call ended.
+func (p *callWorkload) finish(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, 2*p.crew.opts.Settle)
 	defer cancel()
-	p.chat = "" // a node may have acknowledged it after losing power
+	p.chat = "" // reopen the chat: a node may have acknowledged it after losing power
 	e := history.Event{Op: history.OpCallsRead, Outcome: history.OK}
 	for _, step := range []func(context.Context) error{p.connect, p.ringLast, p.readRecords} {
 		if err := step(ctx); err != nil {
@@ -95,7 +95,7 @@ func (p *phoneLine) finish(ctx context.Context) {
 	p.crew.rec.Add(e)
 }
 
-func (p *phoneLine) ringLast(ctx context.Context) error {
+func (p *callWorkload) ringLast(ctx context.Context) error {
 	ref, err := p.caller.Calls().Start(ctx, p.chat, client.NewCall{Data: "call.last", Timeout: time.Hour})
 	if p.record(p.caller, history.Event{Op: history.OpCallStart, Client: "call.last"}, err); err != nil {
 		return err
@@ -115,9 +115,9 @@ func (p *phoneLine) ringLast(ctx context.Context) error {
 	return nil
 }
 
-// readRecords cancels what still rings, and reads the history. A call that is past its deadline by the
-// shard's clock, but not by the leader's, can neither be cancelled nor time out yet.
-func (p *phoneLine) readRecords(ctx context.Context) error {
+// readRecords cancels the calls that are still ringing, and reads the call records from the history. A call may be past
+// its deadline by the shard's clock but not by the leader's. Such a call can neither be cancelled nor time out yet.
+func (p *callWorkload) readRecords(ctx context.Context) error {
 	ringing, err := p.caller.Calls().List(ctx, p.chat)
 	for _, c := range ringing {
 		p.record(p.caller, history.Event{Op: history.OpCallAnswer, Client: c.Data, Text: client.CallCancelled.String()}, p.caller.Calls().Cancel(ctx, c.CallRef, ""))
@@ -135,10 +135,10 @@ func (p *phoneLine) readRecords(ctx context.Context) error {
 	return nil
 }
 
-func (p *phoneLine) close() {
+func (p *callWorkload) close() {
 	for _, q := range []*client.Client{p.caller, p.callee} {
 		if q != nil {
-			_ = q.Close() // of a connection that may be broken
+			_ = q.Close() // the connection may already be broken
 		}
 	}
 }

@@ -8,10 +8,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// edit replaces a message of the user, by any of his devices.
+// edit replaces a message that the user sent from any of their devices.
 func edit(ctx context.Context, d *device) {
 	in := d.pick()
-	m, ok := d.crew.board.message(d.rng, in.id, d.user)
+	m, ok := d.crew.registry.message(d.rng, in.id, d.user)
 	if !ok {
 		send(ctx, d)
 		return
@@ -26,13 +26,13 @@ func edit(ctx context.Context, d *device) {
 	d.end(e, d.q.Conversation(in.id).Edit(ctx, m.id, draft))
 }
 
-// recall takes a message back, mostly one of the user's.
+// recall recalls a message, usually one of the user's own.
 func recall(ctx context.Context, d *device) {
 	in, by := d.pick(), d.user
 	if d.rng.IntN(6) == 0 {
-		by = "" // anybody's: for managers
+		by = "" // any sender's message, which only managers may recall
 	}
-	m, ok := d.crew.board.message(d.rng, in.id, by)
+	m, ok := d.crew.registry.message(d.rng, in.id, by)
 	if !ok {
 		send(ctx, d)
 		return

@@ -15,36 +15,36 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// chatter is a device of a circle's user. One goroutine uses it at a time, but for what its
-// watches are told.
+// chatter is one device in the chat workload. Only one goroutine uses it at a time. The exceptions are watch callbacks
+// and the stream reader, which hold mu to update pushed, cursor and stream.
 type chatter struct {
-	circle      *circle
+	workload    *chatWorkload
 	user        wire.UserID
 	name        string
 	rng         *rand.Rand
-	friendsOnly bool // it watches its user's friends; others watch everybody
+	friendsOnly bool // watch only the user's friends instead of all users
 
-	q        *client.Client // nil: not signed in
-	watching bool
-	patient  bool // gives every call its time
-	texts    int
-	last     struct { // what it has sent last, to be sent again
+	q            *client.Client // nil if not signed in
+	watching     bool
+	fullTimeouts bool // never shorten a call's timeout
+	texts        int
+	last         struct { // the last message sent, kept for resending
 		in    wire.ConversationID
 		draft client.Draft
 	}
 
-	list *client.ChatList
-	mu   sync.Mutex
-	told map[wire.UserID]client.Person
+	list   *client.ChatList
+	mu     sync.Mutex
+	pushed map[wire.UserID]client.Person
 
-	streaming bool // in this sign-in
+	streaming bool // the message stream is open in this session
 	reader    sync.WaitGroup
-	cursor    string // of the message stream
+	cursor    string // position in the message stream
 	stream    history.MessageStream
 }
 
 func (h *chatter) work(ctx context.Context) {
-	acts, usual := chatterActs(), h.circle.crew.opts.Chatting
+	acts, usual := chatterActs(), h.workload.crew.opts.Chatting
 	for clock.Sleep(ctx, min(time.Duration(h.rng.ExpFloat64()*float64(usual)), 4*usual)) == nil {
 		if h.ready(ctx) {
 			oneOf(h.rng, acts...)(ctx, h)
@@ -52,7 +52,7 @@ func (h *chatter) work(ctx context.Context) {
 	}
 }
 
-// visit is all that a guest does: they come, and go for good unless they stay.
+// visit runs a guest: it signs in after a random delay and, unless stays is true, later signs out for good.
 func (h *chatter) visit(ctx context.Context, stays bool) {
 	pause := func(most time.Duration) bool {
 		return clock.Sleep(ctx, time.Duration(h.rng.Int64N(int64(most)))) == nil
@@ -62,7 +62,7 @@ func (h *chatter) visit(ctx context.Context, stays bool) {
 	}
 }
 
-// ready tells whether the chatter is signed in and watches, and sees to it.
+// ready signs in and starts the watches if necessary. It reports whether the watches are running.
 func (h *chatter) ready(ctx context.Context) bool {
 	if h.signIn(ctx) && !h.watching {
 		h.watching = h.try(ctx, "watch", func(ctx context.Context) error {
@@ -72,7 +72,7 @@ func (h *chatter) ready(ctx context.Context) bool {
 			if h.friendsOnly {
 				return h.q.People().WatchFriends(ctx, true)
 			}
-			return h.q.People().Watch(ctx, h.circle.everybody()...)
+			return h.q.People().Watch(ctx, h.workload.everybody()...)
 		})
 	}
 	if h.watching && !h.streaming && !h.friendsOnly {
@@ -81,7 +81,7 @@ func (h *chatter) ready(ctx context.Context) bool {
 	return h.watching
 }
 
-// signIn tells whether the chatter is signed in, and signs in if it is not.
+// signIn signs in if necessary, and reports whether the chatter is signed in.
 func (h *chatter) signIn(ctx context.Context) bool {
 	if h.q != nil && h.q.Err() == nil {
 		return true
@@ -89,8 +89,8 @@ func (h *chatter) signIn(ctx context.Context) bool {
 	h.signOut()
 	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()
-	h.list, h.told = &client.ChatList{}, map[wire.UserID]client.Person{}
-	crew := h.circle.crew
+	h.list, h.pushed = &client.ChatList{}, map[wire.UserID]client.Person{}
+	crew := h.workload.crew
 	e := history.Event{Op: history.OpChatter, At: crew.rec.Now(), Client: h.name, Outcome: history.Unknown, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-in"}}}
 	q, err := crew.world.Dial(ctx, h.rng.IntN(crew.world.Nodes()), func(o *client.Options) {
 		o.User, o.Device, o.Handlers.Chats = h.user, h.name, h.list.Apply
@@ -98,7 +98,7 @@ func (h *chatter) signIn(ctx context.Context) bool {
 		o.Handlers.Person = func(p client.Person) {
 			h.mu.Lock()
 			defer h.mu.Unlock()
-			h.told[p.User] = p
+			h.pushed[p.User] = p
 		}
 	})
 	if err == nil {
@@ -112,17 +112,17 @@ func (h *chatter) signOut() {
 	if h.q == nil {
 		return
 	}
-	_ = h.q.Close() // of a connection that may be broken
+	_ = h.q.Close() // the connection may already be broken
 	h.reader.Wait()
 	h.q, h.watching, h.streaming = nil, false, false
-	h.circle.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-out"}}})
+	h.workload.crew.rec.Add(history.Event{Op: history.OpChatter, Client: h.name, State: &history.State{Chat: &history.Chat{User: h.user, Key: "sign-out"}}})
 }
 
-// call makes a call, which may add its answer to the event, and records it.
+// call runs do and records the call. do may add the response to the event.
 func (h *chatter) call(ctx context.Context, op history.Op, c history.Chat, do func(context.Context, *history.Event) error) bool {
-	crew := h.circle.crew
+	crew := h.workload.crew
 	timeout := crew.opts.Timeout
-	if !h.patient && h.rng.IntN(4) == 0 {
+	if !h.fullTimeouts && h.rng.IntN(4) == 0 {
 		timeout = time.Duration(h.rng.Int64N(int64(time.Second))) + 50*time.Millisecond
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
@@ -136,17 +136,17 @@ func (h *chatter) call(ctx context.Context, op history.Op, c history.Chat, do fu
 	return e.Outcome == history.OK
 }
 
-// change makes a call of whose answer only the outcome counts.
+// change makes a call and records only its outcome.
 func (h *chatter) change(ctx context.Context, op history.Op, c history.Chat, do func(context.Context) error) bool {
 	return h.call(ctx, op, c, func(ctx context.Context, _ *history.Event) error { return do(ctx) })
 }
 
-// try makes a call that no checker looks at.
+// try makes a call whose response is not checked.
 func (h *chatter) try(ctx context.Context, what string, do func(context.Context) error) bool {
 	return h.change(ctx, history.OpChatter, history.Chat{Key: what}, do)
 }
 
-// refused makes an error of the answer to a request about one user or conversation.
+// refused returns the error of a batch request that has a single item: either err or the item's refusal.
 func refused(all []client.Refusal, err error) error {
 	if err == nil && len(all) > 0 {
 		return all[0].Err
@@ -161,19 +161,20 @@ func (h *chatter) text() string {
 	return fmt.Sprintf("%s.%d", h.name, h.texts)
 }
 
-// other returns another user of the circle.
+// other returns a random other user of the workload.
 func (h *chatter) other() wire.UserID {
-	return oneOf(h.rng, slices.DeleteFunc(slices.Clone(h.circle.users), func(u wire.UserID) bool { return u == h.user })...)
+	return oneOf(h.rng, slices.DeleteFunc(slices.Clone(h.workload.users), func(u wire.UserID) bool { return u == h.user })...)
 }
 
-// chat returns one of the user's chats, as far as the device knows them, or the first group.
+// chat returns a random conversation, preferring those in the device's chat list. If awake is true, it considers only
+// conversations that may be written to now. The first group is always a candidate.
 func (h *chatter) chat(awake bool) wire.ConversationID {
 	rows, _ := h.list.All()
-	c := h.circle
+	c := h.workload
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var ids []wire.ConversationID
-	for i, id := range c.talks {
+	for i, id := range c.conversations {
 		listed := slices.ContainsFunc(rows, func(row client.Chat) bool { return row.ID == id })
 		if i == groupWork || (listed || h.rng.IntN(3) == 0) && (!awake || c.awakeLocked(id)) {
 			ids = append(ids, id)
@@ -182,15 +183,15 @@ func (h *chatter) chat(awake bool) wire.ConversationID {
 	return oneOf(h.rng, ids...)
 }
 
-// post returns one of the last few messages that fit, so that chatters meet at them. The circle's lock is
-// held for fits.
-func (h *chatter) post(fits func(post) bool) (post, bool) {
-	c := h.circle
+// post returns one of the last few messages that match, so that chatters contend for the same messages. It calls
+// matches with the workload's lock held.
+func (h *chatter) post(matches func(post) bool) (post, bool) {
+	c := h.workload
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	var found []post
 	for i := len(c.posts) - 1; i >= 0 && len(found) < 3; i-- {
-		if fits(c.posts[i]) {
+		if matches(c.posts[i]) {
 			found = append(found, c.posts[i])
 		}
 	}
@@ -200,8 +201,8 @@ func (h *chatter) post(fits func(post) bool) (post, bool) {
 	return oneOf(h.rng, found...), true
 }
 
-// look records what the watches were told, and what is read anew.
-func (h *chatter) look(ctx context.Context, last bool) {
+// recordView records the state received from the watches, along with a fresh read of the same state.
+func (h *chatter) recordView(ctx context.Context, last bool) {
 	h.call(ctx, history.OpLook, history.Chat{}, func(ctx context.Context, e *history.Event) (err error) {
 		for more := true; more && err == nil; {
 			more, err = h.list.More(ctx, h.q.Chats())
@@ -212,7 +213,7 @@ func (h *chatter) look(ctx context.Context, last bool) {
 		if v.Read, err = read, errors.Join(err, failed); err != nil || !last {
 			return err
 		}
-		people, err := h.q.People().Get(ctx, h.circle.everybody()...)
+		people, err := h.q.People().Get(ctx, h.workload.everybody()...)
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		if h.streaming {
@@ -220,8 +221,8 @@ func (h *chatter) look(ctx context.Context, last bool) {
 		}
 		for i := range people {
 			v.People = append(v.People, personOf(&people[i]))
-			if told, ok := h.told[people[i].User]; ok {
-				v.Told = append(v.Told, personOf(&told))
+			if pushed, ok := h.pushed[people[i].User]; ok {
+				v.Told = append(v.Told, personOf(&pushed))
 			}
 		}
 		return err
@@ -258,7 +259,7 @@ func listOf(chats []client.Chat, totals client.Totals) history.List {
 	l := history.List{Unread: totals.Unread, Loud: totals.Loud}
 	for i := range chats {
 		c := &chats[i]
-		if c.ID == client.Announcements { // the announcer checks them
+		if c.ID == client.Announcements { // the announcer checks this chat
 			l.Unread, l.Loud = l.Unread-c.Unread, l.Loud-c.Unread
 			continue
 		}

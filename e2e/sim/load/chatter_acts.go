@@ -9,34 +9,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// chatterActs has each thing that chatters do as often as its weight says.
+// chatterActs returns the chatters' operations. Each appears as many times as its weight.
 func chatterActs() (acts []func(context.Context, *chatter)) {
 	for _, a := range []struct {
 		weight int
 		do     func(context.Context, *chatter)
 	}{
-		{18, say},
-		{2, sayAgain},
+		{18, sendPost},
+		{2, resendLast},
 		{3, replace},
 		{1, recallPost},
 		{4, extend},
 		{4, react},
 		{1, pinPost},
-		{9, acknowledge},
+		{9, sendReceipt},
 		{2, countReaders},
 		{3, hide},
 		{3, browse},
 		{5, markChats},
-		{8, arrange},
-		{9, comeOrGo},
+		{8, changeChatSettings},
+		{9, changeMembership},
 		{6, invite},
-		{4, govern},
-		{2, perform},
-		{2, peek},
-		{12, relate},
-		{4, sortFriend},
-		{2, openPair},
-		{3, present},
+		{4, manageGroup},
+		{2, postInLiveRoom},
+		{2, miscCall},
+		{12, changeRelationship},
+		{4, changeFriendList},
+		{2, openDirectChat},
+		{3, changeProfile},
 		{1, func(_ context.Context, h *chatter) { h.signOut() }},
 	} {
 		for range a.weight {
@@ -54,10 +54,10 @@ func (p post) about(key, value string) history.Chat {
 
 func anyPost(post) bool { return true }
 
-// mayChange tells whether a message is the user's own, and its conversation awake.
-func (h *chatter) mayChange(p post) bool { return p.from == h.user && h.circle.awakeLocked(p.in) }
+// mayChange reports whether the message is the user's own and its conversation may be written to now.
+func (h *chatter) mayChange(p post) bool { return p.from == h.user && h.workload.awakeLocked(p.in) }
 
-func say(ctx context.Context, h *chatter) { h.postIn(ctx, h.chat(true)) }
+func sendPost(ctx context.Context, h *chatter) { h.postIn(ctx, h.chat(true)) }
 
 func (h *chatter) postIn(ctx context.Context, in wire.ConversationID) {
 	text := h.text()
@@ -76,24 +76,25 @@ func (h *chatter) postIn(ctx context.Context, in wire.ConversationID) {
 		d.Mentions = []wire.UserID{h.other()}
 	}
 	h.last.in, h.last.draft = in, d
-	sayAgain(ctx, h)
+	resendLast(ctx, h)
 }
 
-// sayAgain sends the last message as a new command: only the client's id makes it the same.
-func sayAgain(ctx context.Context, h *chatter) {
-	d, p := h.last.draft, post{in: h.last.in, from: h.user, traits: h.last.draft.Traits, aside: len(h.last.draft.Targets) > 0}
+// resendLast sends the last draft as a new command, so only its client ID can deduplicate it.
+func resendLast(ctx context.Context, h *chatter) {
+	d, p := h.last.draft, post{in: h.last.in, from: h.user, traits: h.last.draft.Traits, targeted: len(h.last.draft.Targets) > 0}
 	if p.in != "" && h.call(ctx, history.OpPost, p.about("", d.ClientID), func(ctx context.Context, e *history.Event) (err error) {
 		p.Sent, err = h.q.Conversation(p.in).Send(ctx, d)
 		e.Chat().Seq = p.Seq
 		return err
 	}) {
-		h.circle.mu.Lock()
-		defer h.circle.mu.Unlock()
-		h.circle.posts = append(h.circle.posts, p)
+		h.workload.mu.Lock()
+		defer h.workload.mu.Unlock()
+		h.workload.posts = append(h.workload.posts, p)
 	}
 }
 
-// replace edits a message. Half the time it takes the message for unedited, and does not look.
+// replace edits a message with compare-and-set. Half of the time it skips the read and assumes that the message is
+// unedited.
 func replace(ctx context.Context, h *chatter) {
 	p, ok := h.post(h.mayChange)
 	m := &client.Message{}
@@ -108,7 +109,8 @@ func replace(ctx context.Context, h *chatter) {
 	h.change(ctx, history.OpSwap, c, func(ctx context.Context) error { return errorOf(h.ref(p).Replace(ctx, m.Edited, client.Text(c.Value))) })
 }
 
-// extend sets a message's extension. Half the time it takes it for unset, and does not look.
+// extend sets a message's extension with compare-and-set. Half of the time it skips the read and assumes that the
+// extension is unset.
 func extend(ctx context.Context, h *chatter) {
 	p, ok := h.post(func(p post) bool { return p.traits&client.Extensible != 0 })
 	var had []client.Extension
@@ -147,13 +149,13 @@ func react(ctx context.Context, h *chatter) {
 }
 
 func pinPost(ctx context.Context, h *chatter) {
-	if p, ok := h.post(func(p post) bool { return !p.aside }); ok {
+	if p, ok := h.post(func(p post) bool { return !p.targeted }); ok {
 		on := h.rng.IntN(4) > 0
 		h.change(ctx, history.OpSet, p.about(history.KeyPin, onOff(on)), func(ctx context.Context) error { return h.ref(p).Pin(ctx, on) })
 	}
 }
 
-func acknowledge(ctx context.Context, h *chatter) {
+func sendReceipt(ctx context.Context, h *chatter) {
 	if p, ok := h.post(func(p post) bool { return p.traits&client.AskReceipts != 0 }); ok {
 		h.change(ctx, history.OpReceipt, p.about("", ""), h.q.Conversation(p.in).Messages(p.ID).SendReceipts)
 	}
@@ -224,8 +226,8 @@ func markChats(ctx context.Context, h *chatter) {
 	})
 }
 
-// arrange changes what the user keeps about a chat, or reads on in the list.
-func arrange(ctx context.Context, h *chatter) {
+// changeChatSettings changes one of the user's settings for a chat, or loads the next page of the chat list.
+func changeChatSettings(ctx context.Context, h *chatter) {
 	in, on, chats := h.chat(false), h.rng.IntN(3) > 0, h.q.Chats()
 	set := func(key, value string, do func(context.Context) ([]client.Refusal, error)) {
 		h.change(ctx, history.OpSet, history.Chat{Conversation: in, Key: key, Value: value}, func(ctx context.Context) error { return refused(do(ctx)) })
@@ -263,12 +265,12 @@ func arrange(ctx context.Context, h *chatter) {
 	}
 }
 
-// peek makes one of the other calls. Its answer is not judged, but it must get one.
-func peek(ctx context.Context, h *chatter) {
+// miscCall makes one of the remaining calls. The response is not checked, but there must be one.
+func miscCall(ctx context.Context, h *chatter) {
 	v, people, all := h.q.Conversation(h.chat(false)), h.q.People(), client.Paging{}
 	h.try(ctx, "peek", oneOf(h.rng,
 		func(ctx context.Context) error { return errorOf(v.Group().Members(ctx, 0, all)) },
-		func(ctx context.Context) error { return errorOf(v.Group().Find(ctx, h.circle.users...)) },
+		func(ctx context.Context) error { return errorOf(v.Group().Find(ctx, h.workload.users...)) },
 		func(ctx context.Context) error { return errorOf(v.Group().Bans(ctx, all)) },
 		func(ctx context.Context) error { return errorOf(v.Pinned(ctx)) },
 		func(ctx context.Context) error { return errorOf(people.Friends(ctx, "", all)) },

@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/client"
 )
 
-// invite lets users who have left come back by links and invitations. Both are so short-lived that
-// their timers run during the faults.
+// invite lets users who have left rejoin through links and invitations. Both have short lifetimes, so that they expire
+// during the faults.
 func invite(ctx context.Context, h *chatter) {
-	c, ttl := h.circle, oneOf(h.rng, 3*time.Second, 20*time.Second)
-	group := h.q.Conversation(c.talk(h.rng.IntN(groups))).Group()
+	c, ttl := h.workload, oneOf(h.rng, 3*time.Second, 20*time.Second)
+	group := h.q.Conversation(c.conversationAt(h.rng.IntN(groups))).Group()
 	switch h.rng.IntN(6) {
 	case 0:
 		h.try(ctx, "create link", func(ctx context.Context) error {
@@ -32,7 +32,7 @@ func invite(ctx context.Context, h *chatter) {
 			h.try(ctx, "revoke invitations", func(ctx context.Context) error { return errorOf(group.RevokeInvitations(ctx, h.other())) })
 		}
 	case 3:
-		own := h.q.Conversation(c.talk(slices.Index(c.chatters, h))).Group()
+		own := h.q.Conversation(c.conversationAt(slices.Index(c.chatters, h))).Group()
 		h.try(ctx, "list group", func(ctx context.Context) error {
 			return own.SetPolicy(ctx, client.Policy{Listed: new(h.rng.IntN(3) > 0)})
 		})
@@ -48,11 +48,11 @@ func invite(ctx context.Context, h *chatter) {
 	}
 }
 
-// useLink joins by the circle's newest link, or revokes it.
+// useLink joins a group through the newest invite link, or revokes that link.
 func (h *chatter) useLink(ctx context.Context) {
-	h.circle.mu.Lock()
-	link := h.circle.link
-	h.circle.mu.Unlock()
+	h.workload.mu.Lock()
+	link := h.workload.link
+	h.workload.mu.Unlock()
 	switch {
 	case link.Code == "":
 	case h.rng.IntN(4) == 0:

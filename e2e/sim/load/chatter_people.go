@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-func relate(ctx context.Context, h *chatter) {
+func changeRelationship(ctx context.Context, h *chatter) {
 	c := history.Chat{Other: h.other(), OneWay: h.rng.IntN(5) == 0, Key: oneOf(h.rng,
 		history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAsk, history.DeedAccept, history.DeedAccept, history.DeedRefuse,
 		history.DeedPart, history.DeedPart, history.DeedBlock, history.DeedUnblock, history.DeedUnblock)}
@@ -44,8 +44,8 @@ func relate(ctx context.Context, h *chatter) {
 	})
 }
 
-// sortFriend puts a friend into the user's list of that kind, or takes them out, and changes their remark.
-func sortFriend(ctx context.Context, h *chatter) {
+// changeFriendList changes a friend's remark, and adds the friend to the user's friend list or removes them from it.
+func changeFriendList(ctx context.Context, h *chatter) {
 	people, on := h.q.People(), h.rng.IntN(3) > 0
 	c := history.Chat{Other: h.other(), Key: history.KeyList, Value: onOff(on)}
 	h.try(ctx, "friends", func(ctx context.Context) error {
@@ -64,8 +64,8 @@ func sortFriend(ctx context.Context, h *chatter) {
 	})
 }
 
-// openPair opens the chat with another user, and writes to it.
-func openPair(ctx context.Context, h *chatter) {
+// openDirectChat opens the direct chat with another user, and sends a message to it.
+func openDirectChat(ctx context.Context, h *chatter) {
 	var id wire.ConversationID
 	if !h.try(ctx, "pair", func(ctx context.Context) (err error) {
 		id, err = h.q.People().Pair(ctx, h.other())
@@ -73,17 +73,17 @@ func openPair(ctx context.Context, h *chatter) {
 	}) {
 		return
 	}
-	c := h.circle
+	c := h.workload
 	c.mu.Lock()
-	if !slices.Contains(c.talks, id) {
-		c.talks = append(c.talks, id)
+	if !slices.Contains(c.conversations, id) {
+		c.conversations = append(c.conversations, id)
 	}
 	c.mu.Unlock()
 	h.postIn(ctx, id)
 }
 
-// present changes the user's profile or status.
-func present(ctx context.Context, h *chatter) {
+// changeProfile changes the user's profile or status.
+func changeProfile(ctx context.Context, h *chatter) {
 	c, to := history.Chat{Key: oneOf(h.rng, history.KeyName, history.KeyAudience, history.KeyStatus), Value: h.text()}, client.ProfileChange{}
 	switch c.Key {
 	case history.KeyStatus:

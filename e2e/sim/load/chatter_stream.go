@@ -6,20 +6,20 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// openStream resumes the device's message stream, which it reads until it signs out.
+// openStream resumes the device's message stream, and reads it in the background until sign-out.
 func (h *chatter) openStream(ctx context.Context) error {
 	stream, err := h.q.Messages(ctx, h.cursor)
 	if err != nil {
 		return err
 	}
 	if h.cursor == "" {
-		h.cursor, h.stream.Began = stream.Cursor(), h.circle.crew.rec.Now()
+		h.cursor, h.stream.Began = stream.Cursor(), h.workload.crew.rec.Now()
 	}
 	h.reader.Go(func() {
 		for {
 			batch, err := stream.Next(context.WithoutCancel(ctx))
 			if err != nil {
-				return // the checker misses what it should have read
+				return // the checker reports any missing messages
 			}
 			h.mu.Lock()
 			h.cursor, h.stream.Gap = batch.Cursor, h.stream.Gap || batch.Gap

@@ -6,29 +6,29 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// settle does again, in a healthy cluster, the saves whose outcome is not known.
-func (k *keeper) settle(ctx context.Context) {
-	k.patient = true
-	unsure := k.unsure
-	k.unsure = nil
-	for _, d := range unsure {
+// settle retries the saves whose outcome is unknown. The cluster must be healthy.
+func (k *objectClient) settle(ctx context.Context) {
+	k.fullTimeouts = true
+	pending := k.retries
+	k.retries = nil
+	for _, d := range pending {
 		k.save(ctx, d)
 	}
 }
 
-// claimAll reads all objects, deletes them, and makes one with each name: nobody has it now.
-func (k *keeper) claimAll(ctx context.Context) {
+// claimAll reads and deletes all objects, and then creates one with each name to verify that the names were released.
+func (k *objectClient) claimAll(ctx context.Context) {
 	for _, class := range classes() {
 		if !k.usable(ctx, class) {
 			continue
 		}
-		k.ask(ctx, history.OpFind, history.Objects{Class: class})
-		for _, o := range k.shelf.of(class) {
-			k.ask(ctx, history.OpDelete, history.Objects{Class: class, ID: o.ID})
+		k.request(ctx, history.OpFind, history.Objects{Class: class})
+		for _, o := range k.objects.of(class) {
+			k.request(ctx, history.OpDelete, history.Objects{Class: class, ID: o.ID})
 		}
 		for _, name := range names() {
 			k.save(ctx, k.create(class, name))
 		}
-		k.ask(ctx, history.OpFind, history.Objects{Class: class})
+		k.request(ctx, history.OpFind, history.Objects{Class: class})
 	}
 }

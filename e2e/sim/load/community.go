@@ -18,8 +18,8 @@ const (
 	communityOwner wire.UserID         = "moderator"
 )
 
-// community is an owner who replies in one thread of a topic, and bans its readers one by one.
-// One goroutine does all of it.
+// community is the community workload. An owner replies in one thread of a topic, and bans its readers one by one. A
+// single goroutine makes all the calls.
 type community struct {
 	crew    *Crew
 	rng     *rand.Rand
@@ -38,7 +38,7 @@ func (c *community) work(ctx context.Context) {
 	if c.owner = c.signIn(ctx, communityOwner); c.owner == nil {
 		return
 	}
-	defer func() { _ = c.owner.Close() }() // of a connection that may be broken
+	defer func() { _ = c.owner.Close() }() // the connection may already be broken
 	c.retry(ctx, func(ctx context.Context) error { return c.create(ctx, readers) })
 	for _, user := range readers {
 		if q := c.signIn(ctx, user); q != nil {
@@ -56,11 +56,11 @@ func (c *community) retry(ctx context.Context, step func(context.Context) error)
 		if cancel(); err == nil {
 			return
 		}
-		_ = clock.Sleep(ctx, time.Second) // the loop ends with ctx
+		_ = clock.Sleep(ctx, time.Second) // the loop checks ctx
 	}
 }
 
-// signIn returns nil if ctx ends first.
+// signIn retries until it succeeds. It returns nil if ctx ends first.
 func (c *community) signIn(ctx context.Context, user wire.UserID) (q *client.Client) {
 	c.retry(ctx, func(ctx context.Context) (err error) {
 		q, err = c.crew.world.Dial(ctx, c.rng.IntN(c.crew.world.Nodes()), func(o *client.Options) { o.User, o.Device = user, string(user) })
@@ -69,7 +69,7 @@ func (c *community) signIn(ctx context.Context, user wire.UserID) (q *client.Cli
 	return q
 }
 
-// create makes the community, its topic and the root. It can be repeated.
+// create creates the community, its topic and the thread's root message. It is safe to retry.
 func (c *community) create(ctx context.Context, readers []wire.UserID) error {
 	_, err := c.owner.Create(ctx, client.NewConversation{ID: communityID, Preset: client.Community, Members: readers})
 	if err == nil || wire.CodeOf(err) == wire.CodeExists {
@@ -106,7 +106,7 @@ func (c *community) readUntilBanned(ctx context.Context, q *client.Client) {
 	c.listen(ctx, q, sub)
 }
 
-// call records a call with the text that it returns.
+// call runs do, and records the call with the text that do returns.
 func (c *community) call(ctx context.Context, q *client.Client, op history.Op, do func(context.Context) (string, error)) {
 	ctx, cancel := context.WithTimeout(ctx, c.crew.opts.Timeout)
 	defer cancel()
@@ -125,7 +125,7 @@ func (c *community) reply(ctx context.Context, reader wire.UserID) {
 	})
 }
 
-// listen records what a subscription delivers within a random time, or until it ends.
+// listen records the replies that a subscription delivers during a random interval, or until it ends.
 func (c *community) listen(ctx context.Context, q *client.Client, sub *client.Subscription) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second+time.Duration(c.rng.Int64N(int64(20*time.Second))))
 	defer cancel()
@@ -138,11 +138,12 @@ func (c *community) listen(ctx context.Context, q *client.Client, sub *client.Su
 	c.crew.rec.Add(history.Event{Op: history.OpTopicHeard, Client: string(q.User()), Text: strings.Join(texts, " ")})
 }
 
-// readMentions records the replies that mention a reader as delivered, and marks them as read.
+// readMentions fetches the replies that mention a reader, and records them as delivered. It then marks the threads as
+// read.
 func (c *community) readMentions(ctx context.Context, q *client.Client) {
 	ctx, cancel := context.WithTimeout(ctx, c.crew.opts.Timeout)
 	defer cancel()
-	page, _ := q.Chats().Mentions(ctx, client.Paging{}) // a failure delivers nothing
+	page, _ := q.Chats().Mentions(ctx, client.Paging{}) // a failed call returns no replies
 	var texts []string
 	for i := range page.Items {
 		texts = append(texts, string(page.Items[i].Body))
@@ -153,7 +154,7 @@ func (c *community) readMentions(ctx context.Context, q *client.Client) {
 	}
 }
 
-// read does not ask for a strong read: that of a topic must be one anyway.
+// read reads the thread. It does not request a strong read, because reads of a topic must always be strong.
 func (c *community) read(ctx context.Context, q *client.Client) {
 	c.call(ctx, q, history.OpThreadRead, func(ctx context.Context) (string, error) {
 		page, err := q.Conversation(c.topic).History(ctx, client.Range{Thread: c.root})
@@ -168,7 +169,7 @@ func (c *community) read(ctx context.Context, q *client.Client) {
 	})
 }
 
-// finish reads the thread and its count.
+// finish reads the thread and its reply count.
 func (c *community) finish(ctx context.Context) {
 	if c.replies == 0 {
 		return

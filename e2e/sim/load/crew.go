@@ -15,32 +15,31 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Crew is the clients of a run.
+// Crew holds all the clients of a run.
 type Crew struct {
-	world   World
-	opts    Options
-	rec     *history.Recorder
-	board   *board
-	devices []*device
-	keepers []*keeper
-	viewers []*roomViewer
-	clerks  []*clerk
-	phones  *phoneLine
-	sharer  *sharer
-	timed   *timedUser
-	owners  []*owner
-	circle  *circle
-	stream  *streamer
-	done    atomic.Int64 // operations
+	world         World
+	opts          Options
+	rec           *history.Recorder
+	registry      *registry
+	devices       []*device
+	objectClients []*objectClient
+	viewers       []*roomViewer
+	fileClients   []*fileClient
+	calls         *callWorkload
+	sharer        *sharer
+	timed         *timedUser
+	loginUsers    []*loginUser
+	chats         *chatWorkload
+	stream        *streamer
+	done          atomic.Int64 // number of operations started
 
 	community *community
 	announcer *announcer
 	assistant *assistant
 }
 
-// Run lets the clients work until ctx ends or they have done all they may. Their
-// sessions and subscriptions stay open for Finish. It fails if the run can not
-// begin, because ctx ended before the first conversations were made.
+// Run runs the clients until ctx ends or they reach their operation limits. Their sessions and subscriptions stay open
+// for Finish. Run fails only if ctx ends before the initial conversations have been created.
 func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew, error) {
 	o = o.withDefaults()
 	c := newCrew(w, o, rec)
@@ -51,11 +50,11 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 			c.devices = append(c.devices, newDevice(c, userName(u), n, mix))
 		}
 	}
-	if err := foundConversations(ctx, c.devices[0]); err != nil {
+	if err := createInitialConversations(ctx, c.devices[0]); err != nil {
 		c.Close()
 		return nil, fmt.Errorf("begin the load: %w", err)
 	}
-	watchers := c.hireWatchers(rng, mix)
+	watchers := c.newWatchers(rng, mix)
 	var all sync.WaitGroup
 	for _, d := range c.devices {
 		all.Go(func() { d.work(ctx) })
@@ -64,9 +63,9 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 		all.Go(func() { watch(ctx, d) })
 	}
 	if !o.NoObjects {
-		c.keepers = hireKeepers(c)
+		c.objectClients = newObjectClients(c)
 	}
-	for _, k := range c.keepers {
+	for _, k := range c.objectClients {
 		all.Go(func() { k.work(ctx) })
 	}
 	c.community = newCommunity(c)
@@ -82,16 +81,16 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 	all.Go(func() { c.timed.work(ctx) })
 	all.Go(func() { c.announcer.work(ctx) })
 	all.Go(func() { newExporter(c).work(ctx) })
-	c.clerks = hireClerks(c)
-	for _, k := range c.clerks {
+	c.fileClients = newFileClients(c)
+	for _, k := range c.fileClients {
 		all.Go(func() { k.work(ctx) })
 	}
-	all.Go(func() { c.phones.work(ctx) })
-	c.owners = hireOwners(c)
-	for _, o := range c.owners {
+	all.Go(func() { c.calls.work(ctx) })
+	c.loginUsers = newLoginUsers(c)
+	for _, o := range c.loginUsers {
 		all.Go(func() { o.work(ctx) })
 	}
-	all.Go(func() { c.circle.work(ctx) })
+	all.Go(func() { c.chats.work(ctx) })
 	all.Go(func() { c.stream.work(ctx) })
 	all.Wait()
 	c.devices = append(c.devices, watchers...)
@@ -99,19 +98,18 @@ func Run(ctx context.Context, w World, o Options, rec *history.Recorder) (*Crew,
 }
 
 func newCrew(w World, o Options, rec *history.Recorder) *Crew {
-	c := &Crew{world: w, opts: o, rec: rec, board: newBoard()}
-	c.circle = newCircle(c)
-	c.phones = newPhoneLine(c)
+	c := &Crew{world: w, opts: o, rec: rec, registry: newRegistry()}
+	c.chats = newChatWorkload(c)
+	c.calls = newCallWorkload(c)
 	c.stream = newStreamer(c)
 	c.timed = newTimedUser(c)
 	c.announcer = newAnnouncer(c)
 	return c
 }
 
-// hireWatchers makes devices that do nothing but read the end of the hot
-// conversation, in some runs: what a new leader says in its first milliseconds is
-// heard by nobody else.
-func (c *Crew) hireWatchers(rng *rand.Rand, m *mix) []*device {
+// newWatchers returns, in one run out of four, devices that continuously read the end of the hot conversation. No other
+// client reads often enough to observe a new leader's first milliseconds.
+func (c *Crew) newWatchers(rng *rand.Rand, m *mix) []*device {
 	if rng.IntN(4) > 0 {
 		return nil
 	}
@@ -135,13 +133,13 @@ func (c *Crew) each(f func(d *device)) {
 	all.Wait()
 }
 
-// mayGoOn counts an operation, and tells whether it may still be done.
-func (c *Crew) mayGoOn() bool { return c.done.Add(1) <= int64(c.opts.Operations) }
+// takeOperation counts an operation, and reports whether it is within the run's limit.
+func (c *Crew) takeOperation() bool { return c.done.Add(1) <= int64(c.opts.Operations) }
 
-// Operations returns how many operations were begun.
+// Operations returns the number of operations that were started.
 func (c *Crew) Operations() int { return int(min(c.done.Load(), int64(c.opts.Operations))) }
 
-// Close closes all clients and waits for what reads their subscriptions.
+// Close closes all clients, and waits for the goroutines that read their subscriptions.
 func (c *Crew) Close() {
 	for _, v := range c.viewers {
 		v.close()
@@ -149,55 +147,55 @@ func (c *Crew) Close() {
 	c.each((*device).signOut)
 	c.timed.close()
 	c.announcer.close()
-	c.circle.close()
-	c.phones.close()
+	c.chats.close()
+	c.calls.close()
 	c.stream.close()
-	for _, o := range c.owners {
+	for _, o := range c.loginUsers {
 		o.close()
 	}
 }
 
-// quiet is how long nothing is called before what is derived must be exact: the
-// promise says 5 s.
+// quiet is the idle time after which derived state must be exact. The guarantee is 5 s.
 const quiet = 6 * time.Second
 
-// Finish reads what is there at the end: call it when all faults are over and
-// the cluster is healthy again. First what is still unknown is asked again and
-// each user says a last word. Then, after a quiet time, every user reads every
-// conversation from the start with strong reads, the open subscriptions must
-// reach the ends of their logs, and cursors, unread counts, members and lists of
-// conversations are read. Chatters look at their lists and at each other. Last,
-// the objects are deleted, each of their names is claimed,
-// and every node is asked for each file. It does not close the clients.
+// Finish reads the final state. Call it after all faults have ended and the cluster is healthy again. It does not close
+// the clients. The steps are:
+//
+//   - Calls with unknown outcomes are retried, and each user sends a final message.
+//   - After an idle period, chatters read their chat lists and each other's profiles.
+//   - Open subscriptions must reach the ends of their logs. Every user reads every conversation from the start with
+//     strong reads, along with cursors, unread counts, members and their conversation list.
+//   - All objects are deleted, and each name is claimed again.
+//   - Every file is read from every node, and the remaining workloads make their final reads.
 func (c *Crew) Finish(ctx context.Context) error {
 	c.rec.Phase(history.PhaseFinal)
-	c.each(func(d *device) { settleAccounts(ctx, d) })
-	for _, k := range c.keepers {
+	c.each(func(d *device) { settleDevice(ctx, d) })
+	for _, k := range c.objectClients {
 		k.settle(ctx)
 	}
-	for _, k := range c.clerks {
+	for _, k := range c.fileClients {
 		k.settle(ctx)
 	}
-	c.phones.finish(ctx)
-	c.circle.settle(ctx)
+	c.calls.finish(ctx)
+	c.chats.settle(ctx)
 	c.stream.finish(ctx)
 	if err := clock.Sleep(ctx, quiet); err != nil {
 		return fmt.Errorf("wait for quiet: %w", err)
 	}
-	c.circle.finish(ctx)
+	c.chats.finish(ctx)
 	c.each(func(d *device) {
 		converge(ctx, d)
 		if d.number == 0 {
 			readAll(ctx, d)
 		}
 	})
-	for _, o := range c.owners {
+	for _, o := range c.loginUsers {
 		o.finish(ctx)
 	}
 	if !c.opts.NoObjects {
-		c.keepers[0].claimAll(ctx)
+		c.objectClients[0].claimAll(ctx)
 	}
-	c.clerks[0].readAll(ctx)
+	c.fileClients[0].readAll(ctx)
 	c.community.finish(ctx)
 	c.assistant.finish(ctx)
 	for _, v := range c.viewers {
@@ -212,8 +210,8 @@ func (c *Crew) Finish(ctx context.Context) error {
 	return nil
 }
 
-// outcome judges what a call returned. A client that has ended says so in each
-// call's error, whatever became of the call.
+// outcome classifies a call's error, and returns the outcome and the error text for the history. A closed client fails
+// every call whether or not the call took effect, so that outcome is unknown.
 func (c *Crew) outcome(q *client.Client, err error) (history.Outcome, string) {
 	if err == nil {
 		if !c.world.Alive(q.Node()) {

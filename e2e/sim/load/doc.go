@@ -1,18 +1,14 @@
-// Package load is the clients of a run of the simulator: users with one or more
-// devices, each a goroutine with the real client library, who do by seeded
-// choice what users do, and record all of it in a history.
-// Keepers do the same with objects, clerks with files, and chatters with groups,
-// lists of chats, friends and presence. Owners have devices that are kicked.
+// Package load generates the simulator's client workloads. Users have one or more devices. Each device is a goroutine
+// that drives the real client library with seeded random operations, and records them in a history. Further workloads
+// cover objects, files, groups, chat lists, friends, presence, kicked devices and other features.
 //
-// It knows nothing of nodes but how to dial one and whether it is alive. What
-// it promises to the run:
+// The package reaches nodes only through [World]. Its guarantees are:
 //
-//   - Whatever dies, a client goes on: each call has a time-out of the bubble's
-//     clock, and what it knows about an outcome is OK, Refused or Unknown.
-//   - What has an unknown outcome is asked again with the same token, on another
-//     node, until there is an answer or the run is over. A chatter leaves that to
-//     the client, or sends again with the same client id.
-//   - The number of operations is bounded, and every goroutine ends with the
-//     context or with Crew.Close.
-//   - Choices depend on the seed alone, and on what was answered.
+//   - Clients keep running whatever fails. Every call has a timeout, in virtual time under the simulator, and is
+//     recorded as OK, Refused or Unknown.
+//   - A send with an unknown outcome may be retried with the same idempotency key, possibly on another node, until it
+//     gets a response or reaches the retry limit. The chat workload leaves retries to the client library, or resends
+//     with the same client ID.
+//   - The number of operations is bounded, and every goroutine ends with the context or with Crew.Close.
+//   - Choices depend only on the seed and on the responses.
 package load

@@ -13,7 +13,8 @@ import (
 
 const exporterSteps = 6
 
-// exporter is the app, which sends as one user to new conversations, and exports that user after each send.
+// exporter is the export workload. Acting as the app, it sends as one user to new conversations, and exports that
+// user's data after each send.
 type exporter struct{ apiCaller }
 
 func newExporter(c *Crew) *exporter {
@@ -34,7 +35,7 @@ func (x *exporter) work(ctx context.Context) {
 	}
 }
 
-// export returns messages.json, and whether all pages were read.
+// export returns the content of messages.json. ok is false if a page could not be read.
 func (x *exporter) export(ctx context.Context) (messages json.RawMessage, ok bool) {
 	for after := ""; ; {
 		var page struct {

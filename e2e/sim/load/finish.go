@@ -10,22 +10,22 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// settleAccounts asks again, in a healthy cluster, for what is unknown, and says
-// a last word in each conversation.
-func settleAccounts(ctx context.Context, d *device) {
-	d.patient = true
+// settleDevice retries the sends whose outcome is unknown. If d is its user's first device, it also sends a final
+// message to each conversation. The cluster must be healthy.
+func settleDevice(ctx context.Context, d *device) {
+	d.fullTimeouts = true
 	for range 3 {
 		if d.ready(ctx) {
 			break
 		}
 	}
 	if d.q == nil {
-		return // the history says that nobody let him in
+		return // the history already shows the failed sign-ins
 	}
 	d.follows = keepOpen(d.follows)
-	unsure := d.mail.unsure
-	d.mail.unsure = nil
-	for _, l := range unsure {
+	unknown := d.outbox.unknown
+	d.outbox.unknown = nil
+	for _, l := range unknown {
 		if !d.ready(ctx) {
 			return
 		}
@@ -34,19 +34,19 @@ func settleAccounts(ctx context.Context, d *device) {
 	if d.number > 0 {
 		return
 	}
-	// All at once, and long: a session that has no room for the last push of a
-	// log hears of it from nothing that comes later.
-	var letters []*letter
-	for _, in := range d.crew.board.all() {
-		l := d.newLetter(in)
+	// Send the messages together, and make some of them long, to overflow the sessions' buffers. If a log's last push
+	// is dropped, no later push reveals the gap.
+	var messages []*outgoing
+	for _, in := range d.crew.registry.all() {
+		l := d.newOutgoing(in)
 		l.draft.Targets = nil
 		if d.rng.IntN(2) == 0 {
 			l.draft.Body = []byte(history.Pad(d.nextText(), 200+d.rng.IntN(800)))
 		}
-		letters = append(letters, l)
+		messages = append(messages, l)
 	}
 	if d.ready(ctx) {
-		postAll(ctx, d, letters)
+		postAll(ctx, d, messages)
 	}
 }
 
@@ -60,10 +60,9 @@ func keepOpen(follows []*follow) []*follow {
 	return open
 }
 
-// converge waits until each open subscription is at the end of its log, for as
-// long as it may take, and records where it is.
+// converge waits up to Options.Settle for each open subscription to reach the end of its log, and records its position.
 func converge(ctx context.Context, d *device) {
-	if d.q == nil || d.q.Err() != nil { // another device has taken its tag
+	if d.q == nil || d.q.Err() != nil { // another device signed in with the same tag
 		return
 	}
 	last := map[wire.ConversationID]wire.Offset{}
@@ -89,12 +88,12 @@ func converge(ctx context.Context, d *device) {
 	}
 }
 
-// finalPage is how much is read at once at the end.
+// finalPage is the page size for the final reads.
 const finalPage = 500
 
-// readAll reads everything that the user may, strongly, from the start.
+// readAll reads everything that the user may see from the start, using strong reads.
 func readAll(ctx context.Context, d *device) {
-	for _, in := range d.crew.board.all() {
+	for _, in := range d.crew.registry.all() {
 		if !d.ready(ctx) {
 			return
 		}

@@ -10,16 +10,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// follow is a log that a device follows, over all of its sessions.
+// follow is a device's subscription to one log. It persists across the device's sessions.
 type follow struct {
-	in   wire.ConversationID // empty: the user's own log
+	in   wire.ConversationID // empty for the user's own log
 	sub  *client.Subscription
-	done chan struct{} // closed when nobody reads sub any more; nil before it was read
+	done chan struct{} // closed when the reader of sub exits; nil if no reader was started
 
 	mu struct {
 		sync.Mutex
-		pos   wire.Offset // of the last entry that was handed out
-		ended bool        // for good
+		pos   wire.Offset // offset of the last delivered entry
+		ended bool        // the subscription has ended permanently
 	}
 }
 
@@ -35,15 +35,14 @@ func (f *follow) position() wire.Offset {
 	return f.mu.pos
 }
 
-// over tells whether the subscription has ended and must not be begun again
-// from where it was.
+// over reports whether the subscription has ended permanently, and must not be resumed.
 func (f *follow) over() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.mu.ended
 }
 
-// followOne follows one more log, from some place in it.
+// followOne subscribes to one more log, from the start or from a random offset.
 func followOne(ctx context.Context, d *device) {
 	d.follows = slices.DeleteFunc(d.follows, (*follow).over)
 	in := d.pick().id
@@ -62,7 +61,7 @@ func followOne(ctx context.Context, d *device) {
 	}
 }
 
-// unfollowOne stops following a log.
+// unfollowOne closes a random subscription.
 func unfollowOne(_ context.Context, d *device) {
 	if len(d.follows) == 0 {
 		return
@@ -76,7 +75,7 @@ func unfollowOne(_ context.Context, d *device) {
 	f.wait()
 }
 
-// followAgain goes on, in a new session, with what was followed in the last one.
+// followAgain resumes the previous session's subscriptions in a new session.
 func followAgain(ctx context.Context, d *device) {
 	d.follows = slices.DeleteFunc(d.follows, (*follow).over)
 	for _, f := range slices.Clone(d.follows) {
@@ -86,7 +85,7 @@ func followAgain(ctx context.Context, d *device) {
 	}
 }
 
-// subscribe begins a subscription where the follow is, and reads it.
+// subscribe starts a subscription at f's position, and a goroutine that reads it.
 func (d *device) subscribe(ctx context.Context, f *follow) bool {
 	bounded, cancel, e := d.call(ctx, history.OpFollow, f.in)
 	defer cancel()
@@ -102,7 +101,7 @@ func (d *device) subscribe(ctx context.Context, f *follow) bool {
 	}
 	e.Outcome, e.Error = d.crew.outcome(d.q, err)
 	if err == nil {
-		e.Outcome = history.OK // what a dead node has agreed to goes on at another
+		e.Outcome = history.OK // even if the node has died: the client resumes the subscription on another
 	}
 	e.Node = d.q.Node()
 	d.crew.rec.Add(e)
@@ -113,14 +112,13 @@ func (d *device) subscribe(ctx context.Context, f *follow) bool {
 		return false
 	}
 	f.done = make(chan struct{})
-	told := history.Event{Op: history.OpPush, Client: d.client(), User: d.user, Conversation: f.in}
-	go f.read(context.WithoutCancel(ctx), d.crew.rec, told, f.done)
+	event := history.Event{Op: history.OpPush, Client: d.client(), User: d.user, Conversation: f.in}
+	go f.read(context.WithoutCancel(ctx), d.crew.rec, event, f.done)
 	return true
 }
 
-// read records what the subscription hands out, until it ends: with the client,
-// at the latest.
-func (f *follow) read(ctx context.Context, rec *history.Recorder, told history.Event, done chan struct{}) {
+// read records each entry that the subscription delivers, until the subscription ends or the client closes.
+func (f *follow) read(ctx context.Context, rec *history.Recorder, event history.Event, done chan struct{}) {
 	defer close(done)
 	for {
 		entry, err := f.sub.Next(ctx)
@@ -130,17 +128,17 @@ func (f *follow) read(ctx context.Context, rec *history.Recorder, told history.E
 			f.mu.ended = f.mu.ended || code != wire.CodeClosed
 			pos := f.mu.pos
 			f.mu.Unlock()
-			told.Op, told.Text, told.Page = history.OpEnded, code.String(), &history.Page{Upto: pos}
+			event.Op, event.Text, event.Page = history.OpEnded, code.String(), &history.Page{Upto: pos}
 			if code == wire.CodeInternal {
-				told.Error = err.Error()
+				event.Error = err.Error()
 			}
-			rec.Add(told)
+			rec.Add(event)
 			return
 		}
 		f.mu.Lock()
 		f.mu.pos = entry.Offset
 		f.mu.Unlock()
-		told.Page = &history.Page{Entries: []history.Entry{entryOf(&entry)}}
-		rec.Add(told)
+		event.Page = &history.Page{Entries: []history.Entry{entryOf(&entry)}}
+		rec.Add(event)
 	}
 }

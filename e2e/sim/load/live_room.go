@@ -19,7 +19,8 @@ const (
 	roomCounters = 20
 )
 
-// roomViewer likes, chats and competes for a seat in the run's live room. Viewer 0 is its host.
+// roomViewer sends likes and messages in the run's live room, and competes to set its "seat" attribute. Viewer 0 is the
+// host.
 type roomViewer struct {
 	crew   *Crew
 	number int
@@ -27,9 +28,9 @@ type roomViewer struct {
 	q      *client.Client
 	ready  bool // the host has set the room up
 	likes  int
-	seat   uint64 // the version that it has seen last
+	seat   uint64 // the last observed version of the seat attribute
 	view   *client.RoomState
-	log    *client.Subscription // follows view
+	log    *client.Subscription // delivers the changes after view.Offset
 }
 
 func newRoomViewers(c *Crew) (all []*roomViewer) {
@@ -41,7 +42,7 @@ func newRoomViewers(c *Crew) (all []*roomViewer) {
 
 func (v *roomViewer) name() string { return fmt.Sprint("viewer", v.number) }
 
-func (v *roomViewer) hall() *client.Conversation {
+func (v *roomViewer) conversation() *client.Conversation {
 	return v.q.Conversation(wire.ConversationID(fmt.Sprint("live-", v.crew.opts.Seed)))
 }
 
@@ -53,7 +54,7 @@ func (v *roomViewer) work(ctx context.Context) {
 	}
 }
 
-// enter signs in and follows the room, unless that is done. The host creates the room first.
+// enter signs in and subscribes to the room if necessary. The host creates the room first.
 func (v *roomViewer) enter(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, v.crew.opts.Timeout)
 	defer cancel()
@@ -65,15 +66,15 @@ func (v *roomViewer) enter(ctx context.Context) bool {
 		}
 		v.q = q
 	}
-	room := v.hall().Room()
+	room := v.conversation().Room()
 	if v.number == 0 && !v.ready {
-		_, _ = v.q.Create(ctx, client.NewConversation{ID: v.hall().ID(), Preset: client.Live}) // it may exist; if not, the next calls fail
+		_, _ = v.q.Create(ctx, client.NewConversation{ID: v.conversation().ID(), Preset: client.Live}) // it may already exist; any other error makes the next calls fail
 		v.ready = room.SetBudget(ctx, 1) == nil && room.SetWriters(ctx, client.WhoMember) == nil
 	}
 	if v.log == nil {
 		var err error
 		if v.view, err = room.Get(ctx); err == nil {
-			v.log, _ = v.hall().Subscribe(ctx, v.view.Offset) // nil after an error
+			v.log, _ = v.conversation().Subscribe(ctx, v.view.Offset) // nil after an error
 		}
 	}
 	return v.log != nil
@@ -102,14 +103,14 @@ func (v *roomViewer) like(ctx context.Context) {
 	}
 	v.call(ctx, history.OpLike, func(ctx context.Context, r *history.Room) error {
 		r.Like = n
-		return errorOf(v.hall().Room().AddToCounter(ctx, strconv.Itoa(n/history.LikesPerCounter), 1<<(2*(n%history.LikesPerCounter))))
+		return errorOf(v.conversation().Room().AddToCounter(ctx, strconv.Itoa(n/history.LikesPerCounter), 1<<(2*(n%history.LikesPerCounter))))
 	})
 }
 
 func (v *roomViewer) takeSeat(ctx context.Context) {
 	v.call(ctx, history.OpTakeSeat, func(ctx context.Context, r *history.Room) (err error) {
 		r.Replaces = v.seat
-		r.Version, err = v.hall().Room().SetAttributes(ctx, client.Attribute{Key: "seat", Value: v.name(), Compare: true, Version: v.seat})
+		r.Version, err = v.conversation().Room().SetAttributes(ctx, client.Attribute{Key: "seat", Value: v.name(), Compare: true, Version: v.seat})
 		return err
 	})
 	v.read(ctx)
@@ -117,7 +118,7 @@ func (v *roomViewer) takeSeat(ctx context.Context) {
 
 func (v *roomViewer) read(ctx context.Context) {
 	v.call(ctx, history.OpReadRoom, func(ctx context.Context, r *history.Room) error {
-		s, err := v.hall().Room().Get(ctx)
+		s, err := v.conversation().Room().Get(ctx)
 		if err != nil {
 			return err
 		}
@@ -130,14 +131,15 @@ func (v *roomViewer) read(ctx context.Context) {
 	})
 }
 
-// chat exceeds the budget, and uses the viewer list. Comparing the replicas checks the former.
+// chat exceeds the room's message budget, and uses the viewer list. The budget is checked only by comparing the
+// replicas.
 func (v *roomViewer) chat(ctx context.Context) {
 	v.call(ctx, history.OpRoomOther, func(ctx context.Context, _ *history.Room) error {
 		return cmp.Or(
-			errorOf(v.hall().Send(ctx, client.Draft{Body: []byte("gift"), Priority: client.HighPriority})),
-			errorOf(v.hall().Send(ctx, client.Draft{Body: []byte("wave"), Priority: client.LowPriority})),
-			refused(v.hall().Room().Mark(ctx, 1000, true, "viewer1")),
-			errorOf(v.hall().Room().Viewers(ctx, 0, client.Paging{})),
+			errorOf(v.conversation().Send(ctx, client.Draft{Body: []byte("gift"), Priority: client.HighPriority})),
+			errorOf(v.conversation().Send(ctx, client.Draft{Body: []byte("wave"), Priority: client.LowPriority})),
+			refused(v.conversation().Room().Mark(ctx, 1000, true, "viewer1")),
+			errorOf(v.conversation().Room().Viewers(ctx, 0, client.Paging{})),
 		)
 	})
 }
@@ -149,11 +151,11 @@ func (v *roomViewer) finish(ctx context.Context) {
 	}
 	v.read(ctx)
 	v.call(ctx, history.OpRoomLog, func(ctx context.Context, r *history.Room) error {
-		fresh, err := v.hall().Room().Get(ctx)
+		fresh, err := v.conversation().Room().Get(ctx)
 		for err == nil && v.view.Offset < fresh.Offset {
 			var e client.Entry
 			if e, err = v.log.Next(ctx); err == nil {
-				err = v.hall().Room().Update(ctx, v.view, e)
+				err = v.conversation().Room().Update(ctx, v.view, e)
 			}
 		}
 		if err == nil {

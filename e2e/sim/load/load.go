@@ -10,58 +10,53 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// World is what the clients need of the run they are in.
+// World is the clients' interface to the cluster under test. Nodes are numbered from 0.
 type World interface {
-	// Dial signs in at the node with this number, from 0 on, and knows the
-	// others from then. The world fills in servers, app, key and dialer, and sets
-	// ManualDelivery; change sets the user and the rest.
+	// Dial signs in at the given node. The client may later fail over to the others. The world sets the servers, app,
+	// key, dialer and ManualDelivery, and change sets the user and any other options.
 	Dial(ctx context.Context, at int, change func(*client.Options)) (*client.Client, error)
 
-	// Alive tells whether a node's power is on. What a client gets from a node
-	// after its power was cut does not count.
+	// Alive reports whether a node has power. Responses that a node sends after losing power must be ignored.
 	Alive(node wire.NodeID) bool
 
-	// Nodes returns how many nodes there are.
+	// Nodes returns the number of nodes.
 	Nodes() int
 
-	// Visit does something with the objects as the node with this number has them for
-	// its own callers. It returns false if the node does not serve, or dies before do has
-	// ended: then do may go on, and nothing that it does counts.
+	// Visit calls do with the object store that the given node uses internally. It returns false if the node is not
+	// serving, or dies before do returns. In that case do may still be running, and its results must be ignored.
 	Visit(ctx context.Context, at int, do func(context.Context, data.Store)) (wire.NodeID, bool)
 
-	// Ask has the node with this number answer a request of the app itself, as from its port for
-	// clients.
+	// Ask sends an HTTP request with the app's credentials to the given node, as if to its client port.
 	Ask(at int, r *http.Request) *Answer
 
-	// App is whose objects they are.
+	// App returns the app that owns the objects.
 	App() wire.AppID
 }
 
-// Answer is a node's answer to an HTTP request. Its status is 0 if the node does not serve, or died
-// meanwhile.
+// Answer is a node's response to an HTTP request. Status is 0 if the node was not serving, or died during the request.
 type Answer struct {
 	Node   wire.NodeID
 	Status int
 	Body   []byte
 }
 
-// Options say how much the clients do. Zero values have defaults.
+// Options configure the size and pace of the workloads. Zero values select the defaults.
 type Options struct {
 	Seed          uint64
 	Users         int           // default 6
-	Devices       int           // at most so many a user, default 2
-	Conversations int           // made at the start, default 4
-	Operations    int           // of all clients together, default 2500
-	Pause         time.Duration // between two operations of a client, on average; default 160ms
-	Timeout       time.Duration // of a call, at most; default 8s
-	Settle        time.Duration // for subscriptions to converge at the end; default 15s
-	Keepers       int           // of objects, default 3
-	NoObjects     bool          // no keepers, for a world that cannot Visit
-	Keeping       time.Duration // between two operations of a keeper, on average; default 500ms
-	Clerks        int           // who keep files, default 2
-	Filing        time.Duration // between two operations of a clerk, on average; default 1s
-	Chatting      time.Duration // between two operations of a chatter, on average; default 700ms
-	Watching      time.Duration // between two reads of a watcher, at most; default 24ms
+	Devices       int           // maximum per user; default 2
+	Conversations int           // created at the start; default 4
+	Operations    int           // total for all devices; default 2500
+	Pause         time.Duration // mean delay between a device's operations; default 160ms
+	Timeout       time.Duration // maximum duration of a call; default 8s
+	Settle        time.Duration // time for subscriptions to catch up at the end; default 15s
+	Keepers       int           // number of object clients; default 3
+	NoObjects     bool          // disables the object workload, for a world that does not support Visit
+	Keeping       time.Duration // mean delay between an object client's operations; default 500ms
+	Clerks        int           // number of file clients; default 2
+	Filing        time.Duration // mean delay between a file client's operations; default 1s
+	Chatting      time.Duration // mean delay between a chatter's operations; default 700ms
+	Watching      time.Duration // maximum delay between a watcher's reads; default 24ms
 }
 
 func (o Options) withDefaults() Options {

@@ -13,13 +13,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxConversations is how many there are in a run at most.
+// maxConversations limits the number of conversations in a run.
 const maxConversations = 12
 
-// foundConversations makes the conversations of the start: the first one, the hot one, with
-// everybody in it.
-func foundConversations(ctx context.Context, d *device) error {
-	for len(d.crew.board.all()) < d.crew.opts.Conversations {
+// createInitialConversations creates the conversations that a run starts with. The first is the hot conversation, and
+// has all users as members.
+func createInitialConversations(ctx context.Context, d *device) error {
+	for len(d.crew.registry.all()) < d.crew.opts.Conversations {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -45,7 +45,7 @@ func foundConversations(ctx context.Context, d *device) error {
 	return nil
 }
 
-// drawUsers draws so many users, or some less.
+// drawUsers returns n random users in sorted order, or all users if there are fewer.
 func drawUsers(d *device, n int) []wire.UserID {
 	var some []wire.UserID
 	for _, i := range d.rng.Perm(d.crew.opts.Users)[:min(n, d.crew.opts.Users)] {
@@ -55,10 +55,10 @@ func drawUsers(d *device, n int) []wire.UserID {
 	return some
 }
 
-// create makes one more conversation: sometimes the one of exactly these
-// members, which others may be making at the same time.
+// create creates another conversation. Sometimes it requests the unique conversation of a fixed pair of users, which
+// other devices may be creating concurrently.
 func create(ctx context.Context, d *device) {
-	if len(d.crew.board.all()) >= maxConversations {
+	if len(d.crew.registry.all()) >= maxConversations {
 		listOwn(ctx, d)
 		return
 	}
@@ -70,7 +70,7 @@ func create(ctx context.Context, d *device) {
 	makeConversation(ctx, d, n)
 }
 
-// makeConversation creates a conversation and tells the others of it.
+// makeConversation creates a conversation and adds it to the shared registry.
 func makeConversation(ctx context.Context, d *device, n client.NewConversation) {
 	d.made++
 	if !n.Unique {
@@ -84,7 +84,7 @@ func makeConversation(ctx context.Context, d *device, n client.NewConversation) 
 		e.Conversation = info.ID
 	}
 	if d.end(e, err) {
-		d.crew.board.add(conversation{id: info.ID, kind: n.Kind})
+		d.crew.registry.add(conversation{id: info.ID, kind: n.Kind})
 	}
 }
 
@@ -155,8 +155,8 @@ func mute(ctx context.Context, d *device) {
 	d.end(e, err)
 }
 
-// skip takes out of the event's users those for whom the command was refused.
-// Those who were already what they should become are listed as skipped.
+// skip removes from e.Users the users for whom the command was refused. Those refused with the code already were in the
+// requested state, and are moved to e.Skipped.
 func skip(e *history.Event, skipped []client.Skipped, already wire.Code) {
 	for _, s := range skipped {
 		if s.Err.Code == already {
@@ -203,7 +203,7 @@ func listOwn(ctx context.Context, d *device) {
 
 // visitRoom enters or leaves a chat room, if there is one.
 func visitRoom(ctx context.Context, d *device) {
-	for _, c := range d.crew.board.all() {
+	for _, c := range d.crew.registry.all() {
 		if c.kind != client.Room {
 			continue
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// readHistory reads a page of messages from some place, in some direction.
+// readHistory reads a page of messages, from a random position and in a random direction.
 func readHistory(ctx context.Context, d *device) {
 	in := d.pick().id
 	r := client.Range{Limit: 1 + d.rng.IntN(20), Strong: d.rng.IntN(2) == 0}
@@ -21,8 +21,8 @@ func readHistory(ctx context.Context, d *device) {
 	d.historyPage(ctx, in, r)
 }
 
-// poll reads the end of a conversation strongly, again and again in a short
-// time, to be there when leaders change.
+// poll makes a burst of strong reads at the end of a conversation, to increase the chance of overlapping a leader
+// change.
 func poll(ctx context.Context, d *device) {
 	in := d.pick().id
 	for range 5 + d.rng.IntN(25) {
@@ -35,23 +35,22 @@ func poll(ctx context.Context, d *device) {
 	}
 }
 
-// watch reads the end of the hot conversation strongly, over and over, until ctx
-// ends.
+// watch repeats strong reads at the end of the hot conversation until ctx ends.
 func watch(ctx context.Context, d *device) {
-	in := d.crew.board.all()[0].id
+	in := d.crew.registry.all()[0].id
 	for clock.Sleep(ctx, time.Duration(1+d.rng.Int64N(int64(d.crew.opts.Watching)))) == nil {
 		if !d.ready(ctx) {
 			continue
 		}
 		d.historyPage(ctx, in, client.Range{Limit: 1, Strong: true})
-		if d.known.outOf != "" {
-			d.known.outOf = ""
+		if d.known.notMemberOf != "" {
+			d.known.notMemberOf = ""
 			joinIn(ctx, d, in)
 		}
 	}
 }
 
-// historyPage reads one page, and returns it if it was read.
+// historyPage reads and records one page of messages. It returns nil on failure.
 func (d *device) historyPage(ctx context.Context, in wire.ConversationID, r client.Range) *client.Page {
 	ctx, cancel, e := d.call(ctx, history.OpHistory, in)
 	defer cancel()
@@ -67,12 +66,12 @@ func (d *device) historyPage(ctx context.Context, in wire.ConversationID, r clie
 	return page
 }
 
-// saw remembers how far a conversation is known to go.
+// saw records the highest known sequence number of a conversation.
 func (d *device) saw(in wire.ConversationID, last wire.Seq) {
 	d.known.last[in] = max(d.known.last[in], last)
 }
 
-// readLog reads some of a conversation's log, or of the user's own.
+// readLog reads a random part of a conversation's log, or of the user's own log.
 func readLog(ctx context.Context, d *device) {
 	in := d.pick().id
 	if d.rng.IntN(8) == 0 {
@@ -85,7 +84,7 @@ func readLog(ctx context.Context, d *device) {
 	d.logPage(ctx, in, after, 1+d.rng.IntN(30))
 }
 
-// logPage reads one page of a log, and returns it if it was read.
+// logPage reads and records one page of a log. It returns nil on failure.
 func (d *device) logPage(ctx context.Context, in wire.ConversationID, after wire.Offset, limit int) *client.LogPage {
 	ctx, cancel, e := d.call(ctx, history.OpReadLog, in)
 	defer cancel()
@@ -105,8 +104,8 @@ func (d *device) logPage(ctx context.Context, in wire.ConversationID, after wire
 	return page
 }
 
-// markRead moves the read cursor and waits: to the newest message that was seen,
-// to an older one, or past all.
+// markRead moves the read cursor and waits for the acknowledgement. The target is the newest message seen, an older
+// one, or a position past the end.
 func markRead(ctx context.Context, d *device) {
 	in := d.pick().id
 	to := d.known.last[in]
@@ -126,7 +125,7 @@ func markRead(ctx context.Context, d *device) {
 	d.end(e, d.q.Conversation(in).MarkRead(ctx, to))
 }
 
-// markLazily moves the cursors without waiting: nobody knows when, or whether.
+// markLazily moves the cursors without waiting for an acknowledgement, so the outcome is always unknown.
 func markLazily(_ context.Context, d *device) {
 	in := d.pick().id
 	to := d.known.last[in]

@@ -10,18 +10,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// letter is a message that was sent, to be sent again under its token.
-type letter struct {
+// outgoing is a message that can be resent with the same idempotency key.
+type outgoing struct {
 	in    wire.ConversationID
 	draft client.Draft
 	tries int
 }
 
-// maxTries is how often a message of unknown fate is asked for before the end.
+// maxTries limits the retries of a call with an unknown outcome, before the final phase.
 const maxTries = 6
 
-func (d *device) newLetter(in conversation) *letter {
-	l := &letter{in: in.id, draft: client.Text(d.text())}
+func (d *device) newOutgoing(in conversation) *outgoing {
+	l := &outgoing{in: in.id, draft: client.Text(d.text())}
 	l.draft.Token = &client.Token{}
 	switch d.rng.IntN(24) {
 	case 0, 1:
@@ -36,24 +36,24 @@ func (d *device) newLetter(in conversation) *letter {
 	return l
 }
 
-// other returns some user of the run.
+// other returns a random user, possibly the device's own.
 func (d *device) other() wire.UserID { return userName(d.rng.IntN(d.crew.opts.Users)) }
 
 func send(ctx context.Context, d *device) {
-	d.post(ctx, d.newLetter(d.pick()))
+	d.post(ctx, d.newOutgoing(d.pick()))
 }
 
-// post sends a letter, for the first time or again, and files it.
-func (d *device) post(ctx context.Context, l *letter) {
+// post sends or resends a message, and keeps it for a later resend if appropriate.
+func (d *device) post(ctx context.Context, l *outgoing) {
 	ctx, cancel, e := d.call(ctx, history.OpSend, l.in)
 	defer cancel()
 	begin(&e, l)
 	sent, err := d.q.Conversation(l.in).Send(ctx, l.draft)
-	d.file(l, d.posted(e, sent, err))
+	d.keepForResend(l, d.recordSend(e, sent, err))
 }
 
-// begin notes in the event what is sent.
-func begin(e *history.Event, l *letter) {
+// begin copies the message into the event, and counts the attempt.
+func begin(e *history.Event, l *outgoing) {
 	e.Try = l.tries
 	l.tries++
 	e.Message = &history.Message{
@@ -61,8 +61,8 @@ func begin(e *history.Event, l *letter) {
 	}
 }
 
-// posted records what became of a send.
-func (d *device) posted(e history.Event, sent client.Sent, err error) history.Outcome {
+// recordSend records the outcome of a send.
+func (d *device) recordSend(e history.Event, sent client.Sent, err error) history.Outcome {
 	if err == nil {
 		e.Message.ID, e.Message.Seq, e.Message.Offset, e.Message.Time = sent.ID, sent.Seq, sent.Offset, sent.Time.UnixMilli()
 	}
@@ -70,93 +70,91 @@ func (d *device) posted(e history.Event, sent client.Sent, err error) history.Ou
 	e.Node = d.q.Node()
 	d.crew.rec.Add(e)
 	if e.Outcome == history.OK {
-		d.crew.board.tell(said{in: e.Conversation, id: sent.ID, seq: sent.Seq, from: d.user})
+		d.crew.registry.addMessage(ackedMessage{in: e.Conversation, id: sent.ID, seq: sent.Seq, from: d.user})
 	}
 	return e.Outcome
 }
 
-// maxSure is how many acknowledged letters a device keeps, to send them again.
-const maxSure = 8
+// maxAcked is the number of acknowledged messages that a device keeps for resending.
+const maxAcked = 8
 
-// file puts a letter where its outcome belongs.
-func (d *device) file(l *letter, o history.Outcome) {
+// keepForResend adds a message to the outbox list that matches its outcome. Refused messages are dropped.
+func (d *device) keepForResend(l *outgoing, o history.Outcome) {
 	switch {
 	case o == history.OK:
-		d.mail.sure = append(d.mail.sure, l)
-		if len(d.mail.sure) > maxSure {
-			d.mail.sure = d.mail.sure[1:]
+		d.outbox.acked = append(d.outbox.acked, l)
+		if len(d.outbox.acked) > maxAcked {
+			d.outbox.acked = d.outbox.acked[1:]
 		}
 	case o == history.Unknown && l.draft.Token.N > 0:
-		d.mail.unsure = append(d.mail.unsure, l)
+		d.outbox.unknown = append(d.outbox.unknown, l)
 	}
 }
 
-// sendMany sends some at once, so that they share entries and are in flight
-// together when something breaks.
+// sendMany sends a burst of messages, so that they share Raft entries and are in flight together when a fault hits.
 func sendMany(ctx context.Context, d *device) {
 	in := d.pick()
-	letters := make([]*letter, 2+d.rng.IntN(11))
-	for i := range letters {
-		letters[i] = d.newLetter(in)
+	messages := make([]*outgoing, 2+d.rng.IntN(11))
+	for i := range messages {
+		messages[i] = d.newOutgoing(in)
 	}
-	postAll(ctx, d, letters)
+	postAll(ctx, d, messages)
 }
 
-// postAll sends letters without waiting for one before the next.
-func postAll(ctx context.Context, d *device, letters []*letter) {
+// postAll sends the messages concurrently, and waits for all of them.
+func postAll(ctx context.Context, d *device, messages []*outgoing) {
 	ctx, cancel, first := d.call(ctx, history.OpSend, "")
 	defer cancel()
 	var all sync.WaitGroup
-	outcomes := make([]history.Outcome, len(letters))
-	for i, l := range letters {
+	outcomes := make([]history.Outcome, len(messages))
+	for i, l := range messages {
 		e := first
 		e.Conversation = l.in
 		begin(&e, l)
 		all.Add(1)
 		d.q.Conversation(l.in).SendAsync(ctx, l.draft, func(sent client.Sent, err error) {
 			defer all.Done()
-			outcomes[i] = d.posted(e, sent, err)
+			outcomes[i] = d.recordSend(e, sent, err)
 		})
 	}
 	all.Wait()
-	for i, l := range letters {
-		d.file(l, outcomes[i])
+	for i, l := range messages {
+		d.keepForResend(l, outcomes[i])
 	}
 }
 
-// sendUnsure asks again for a message of unknown fate, with its token.
-func sendUnsure(ctx context.Context, d *device) {
-	l := d.mail.unsure[0]
-	d.mail.unsure = d.mail.unsure[1:]
+// resendUnknown resends the oldest message whose outcome is unknown, with the same idempotency key.
+func resendUnknown(ctx context.Context, d *device) {
+	l := d.outbox.unknown[0]
+	d.outbox.unknown = d.outbox.unknown[1:]
 	if l.tries <= maxTries {
 		postAgain(ctx, d, l)
 	}
 }
 
-// sendSureAgain asks again for a message whose answer is known: the answer must
-// be the same.
-func sendSureAgain(ctx context.Context, d *device) {
-	if len(d.mail.sure) == 0 {
+// resendAcked resends an acknowledged message. The response must be the same as before.
+func resendAcked(ctx context.Context, d *device) {
+	if len(d.outbox.acked) == 0 {
 		send(ctx, d)
 		return
 	}
-	i := d.rng.IntN(len(d.mail.sure))
-	l := d.mail.sure[i]
-	d.mail.sure = slices.Delete(d.mail.sure, i, i+1)
+	i := d.rng.IntN(len(d.outbox.acked))
+	l := d.outbox.acked[i]
+	d.outbox.acked = slices.Delete(d.outbox.acked, i, i+1)
 	postAgain(ctx, d, l)
 }
 
-// postAgain sends a letter again: through the present client if that began it,
-// or resumes the one that did, at some node.
-func postAgain(ctx context.Context, d *device, l *letter) {
+// postAgain resends a message. It uses the current client if that has the same instance ID as the original sender.
+// Otherwise it resumes the original instance at a random node.
+func postAgain(ctx context.Context, d *device, l *outgoing) {
 	if l.draft.Token.Instance == d.q.Identity().Instance {
 		if d.rng.IntN(3) > 0 {
 			d.post(ctx, l)
 			return
 		}
-		d.signOut() // to ask another node
+		d.signOut() // so that the retry may reach another node
 		if !d.signIn(ctx) {
-			d.file(l, history.Unknown)
+			d.keepForResend(l, history.Unknown)
 			return
 		}
 	}
@@ -167,22 +165,21 @@ func postAgain(ctx context.Context, d *device, l *letter) {
 	postResumed(ctx, d, l)
 }
 
-// postResumed sends a letter of a client that has ended through one that resumes
-// it.
-func postResumed(ctx context.Context, d *device, l *letter) {
+// postResumed resends a closed client's message through a temporary client that resumes the same instance.
+func postResumed(ctx context.Context, d *device, l *outgoing) {
 	dialing, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()
 	q, err := d.crew.world.Dial(dialing, d.rng.IntN(d.crew.world.Nodes()), func(o *client.Options) {
-		o.User, o.Device, o.Resume = d.user, d.name+"+", d.mail.identities[l.draft.Token.Instance]
+		o.User, o.Device, o.Resume = d.user, d.name+"+", d.outbox.identities[l.draft.Token.Instance]
 	})
 	if err != nil {
-		d.file(l, history.Unknown)
+		d.keepForResend(l, history.Unknown)
 		return
 	}
 	main := d.q
-	d.stands++
-	d.q, d.stood = q, d.stands // it has seen nothing of what main has, nor main of what it is told
+	d.tempClients++
+	d.q, d.activeTemp = q, d.tempClients // a separate session in the history, since it shares no reads with main
 	d.post(ctx, l)
-	d.q, d.stood = main, 0
-	_ = q.Close() // of a connection that may be broken
+	d.q, d.activeTemp = main, 0
+	_ = q.Close() // the connection may already be broken
 }

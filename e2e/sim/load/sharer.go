@@ -16,20 +16,20 @@ import (
 	"github.com/quorate/quorate/e2e/sim/history"
 )
 
-// sharer runs a script of two users over the server API: see [sharer.script]. It repeats each step,
-// at any node and with the same idempotency key, until it succeeds. So every read has one right
-// result, and a late duplicate of an earlier request changes nothing.
+// sharer runs a script for two users over the server API: see [sharer.script]. It retries each step at random nodes,
+// with the same idempotency key, until it succeeds. Every read therefore has one correct result, and a late duplicate
+// of an earlier request changes nothing.
 type sharer struct {
 	crew  *Crew
 	rng   *rand.Rand
 	steps []shareStep
 	next  int
-	err   error // of the current attempt, whose later requests are skipped
+	err   error // first error of the current attempt; later requests are skipped
 
 	sender, forwarder, source, target string
 	content                           string
 
-	// What earlier steps have returned.
+	// Results of earlier steps.
 	message, link, original, forwarded, merged string
 
 	filled int // messages that fill has sent
@@ -40,7 +40,7 @@ type shareStep struct {
 	do         func(context.Context) string
 }
 
-// finalAttempts is how often a step may fail once the cluster is healthy.
+// finalAttempts is the number of attempts that a step gets once the cluster is healthy.
 const finalAttempts = 10
 
 func newSharer(c *Crew) *sharer {
@@ -59,7 +59,7 @@ func (s *sharer) work(ctx context.Context) {
 	}
 }
 
-// finish runs the rest of the script, and its last reads again.
+// finish runs the rest of the script. It always runs the final reads, even if they ran before.
 func (s *sharer) finish(ctx context.Context) {
 	for s.next = min(s.next, len(s.steps)-len(s.lastReads())); s.next < len(s.steps); {
 		done := false
@@ -91,7 +91,7 @@ func (s *sharer) attempt(ctx context.Context, failure history.Outcome) bool {
 	return s.err == nil
 }
 
-// request makes an HTTP request at any node. Any other status than the wanted ones fails the attempt.
+// request sends an HTTP request to a random node. A status that is not in wanted fails the attempt.
 func (s *sharer) request(ctx context.Context, user, route, body string, wanted ...int) *Answer {
 	if s.err != nil {
 		return &Answer{}
@@ -107,13 +107,13 @@ func (s *sharer) request(ctx context.Context, user, route, body string, wanted .
 	a := s.crew.world.Ask(s.rng.IntN(s.crew.world.Nodes()), r)
 	if !slices.Contains(wanted, a.Status) {
 		s.err = fmt.Errorf("%.30s at %s: %d %.200s", route, a.Node, a.Status, a.Body)
-	} else if ctx.Err() != nil { // a handler that gives up writes nothing, which looks like a 200
+	} else if ctx.Err() != nil { // a cancelled handler writes nothing, which looks like a 200
 		s.err = ctx.Err()
 	}
 	return a
 }
 
-// call makes a request of the server API, and decodes the response into out.
+// call sends a server API request, and decodes the response into out.
 func (s *sharer) call(ctx context.Context, user, op, body string, out proto.Message) {
 	if a := s.request(ctx, user, "POST /v1/"+op, body, http.StatusOK); s.err == nil {
 		s.err = protojson.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(a.Body, out)

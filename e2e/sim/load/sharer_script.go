@@ -14,9 +14,9 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// script has one user send a file, and another find it and forward it twice. Then the original is
-// edited and recalled, which the forwards must not notice. The later searches use the stored filter of
-// the original's block, unless a fault has delayed it.
+// script returns the steps. One user sends a file, and another finds it and forwards it twice. The original is then
+// edited and recalled, which must not affect the forwards. The later searches use the stored filter of the original's
+// search block, unless a fault has delayed storing it.
 func (s *sharer) script() []shareStep {
 	return append([]shareStep{
 		{"create the conversations", "", s.create},
@@ -80,7 +80,8 @@ func (s *sharer) send(ctx context.Context) (seq string) {
 	return seq
 }
 
-// fill sends the rest of the original's block. It retries by itself, since one of so many requests often meets a fault.
+// fill sends enough messages to complete the original's search block. It retries each send itself, because a fault is
+// likely to hit one of so many requests.
 func (s *sharer) fill(ctx context.Context) string {
 	for s.filled < state.SearchBlockMessages-1 {
 		s.err = nil
@@ -93,7 +94,8 @@ func (s *sharer) fill(ctx context.Context) string {
 	return ""
 }
 
-// thenAwaitFilter gives the leader time to store a block's filter. An earlier search would build its own, and cache that.
+// thenAwaitFilter wraps a step with a delay that lets the leader store the block's filter. An earlier search would
+// build and cache its own filter.
 func thenAwaitFilter(step func(context.Context) string) func(context.Context) string {
 	return func(ctx context.Context) string {
 		result := step(ctx)
@@ -112,7 +114,7 @@ func (s *sharer) recall(ctx context.Context) string {
 	return ""
 }
 
-// retryIf fails the attempt for a response that is valid, but not final.
+// retryIf fails the attempt if the response is valid but incomplete.
 func (s *sharer) retryIf(incomplete bool) {
 	if incomplete && s.err == nil {
 		s.err = errors.New("the response is incomplete")
@@ -162,7 +164,7 @@ func (s *sharer) count(ctx context.Context) string {
 	return strconv.Itoa(total)
 }
 
-// download says what a user gets of a file, and returns its link.
+// download fetches a file as the given user. It returns a description of the result, and the file's link.
 func (s *sharer) download(ctx context.Context, user, conversation, id string) (result, link string) {
 	var got pb.FileLinks
 	s.call(ctx, user, "get_file_links", fmt.Sprintf(`{"conversation":%q,"file_ids":[%q]}`, conversation, id), &got)
@@ -188,7 +190,8 @@ func (s *sharer) useOldLink(ctx context.Context) string {
 	return "gone"
 }
 
-// readCopy reads a page with one copy of the original, and returns its text and what the sender gets of its file.
+// readCopy reads a page that holds one copy of the original message. It returns the copy's text, and the result of
+// downloading its file as the sender.
 func (s *sharer) readCopy(ctx context.Context, op, fields string) string {
 	var page pb.MessagePage
 	s.call(ctx, s.sender, op, fmt.Sprintf(`{"conversation":%q,%s}`, s.target, fields), &page)

@@ -19,7 +19,7 @@ import (
 // maxStreamPieces keeps the text of a long run small.
 const maxStreamPieces = 300
 
-// streamer writes one streaming message during the whole run, and watches it in a timeline on a second device.
+// streamer appends to one streaming message throughout the run, and watches it in a timeline on a second device.
 type streamer struct {
 	crew           *Crew
 	rng            *rand.Rand
@@ -27,7 +27,7 @@ type streamer struct {
 	in             wire.ConversationID
 	stream         *client.Stream
 	watching       sync.WaitGroup
-	ended          atomic.Bool // the timeline has the end of the stream
+	ended          atomic.Bool // the timeline shows that the stream has ended
 }
 
 func newStreamer(c *Crew) *streamer {
@@ -45,20 +45,21 @@ func (s *streamer) work(ctx context.Context) {
 		switch s.write(ctx, text, piece) {
 		case history.OK:
 			text, n = text+piece, n+1
-		case history.Refused: // it has timed out
+		case history.Refused: // the stream has timed out
 			return
-		default: // unknown: the same piece is sent again
+		default: // unknown outcome: resend the same piece
 		}
 	}
 }
 
-// begin tries to open the stream. Each attempt has a new conversation, so that it has only one message.
+// begin tries to open the stream. Each attempt creates a new conversation, so that the conversation has only one
+// message.
 func (s *streamer) begin(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, s.crew.opts.Timeout)
 	defer cancel()
 	for _, q := range []**client.Client{&s.writer, &s.reader} {
 		if *q == nil {
-			*q, _ = s.crew.world.Dial(ctx, s.rng.IntN(s.crew.world.Nodes()), func(o *client.Options) { o.User = "streamer" }) // it is tried again
+			*q, _ = s.crew.world.Dial(ctx, s.rng.IntN(s.crew.world.Nodes()), func(o *client.Options) { o.User = "streamer" }) // the next attempt retries
 		}
 		if *q == nil {
 			return
@@ -79,7 +80,7 @@ func (s *streamer) write(ctx context.Context, before, piece string) history.Outc
 	ctx, cancel := context.WithTimeout(ctx, s.crew.opts.Timeout)
 	defer cancel()
 	e := history.Event{Op: history.OpStreamWrite, At: s.crew.rec.Now(), Text: before + piece}
-	attempt := *s.stream // the position advances only if the response counts
+	attempt := *s.stream // append to a copy, so that the position advances only on a confirmed success
 	if e.Outcome, e.Error = s.crew.outcome(s.writer, attempt.Append(ctx, piece)); e.Outcome == history.OK {
 		s.stream = &attempt
 	}
@@ -87,11 +88,11 @@ func (s *streamer) write(ctx context.Context, before, piece string) history.Outc
 	return e.Outcome
 }
 
-// watch records each new text of the timeline, until the reader's client ends.
+// watch records each new text that the timeline shows, until the reader's client closes.
 func (s *streamer) watch(ctx context.Context) {
 	timeline, last := s.reader.Timeline(s.in, 0), ""
 	for s.reader.Err() == nil && clock.Sleep(ctx, 100*time.Millisecond) == nil {
-		_ = timeline.Run(ctx, func() { // after a failure it starts again
+		_ = timeline.Run(ctx, func() { // the loop restarts it after a failure
 			all, _ := timeline.Messages()
 			if len(all) > 0 && string(all[0].Body) != last {
 				last = string(all[0].Body)
@@ -128,7 +129,7 @@ func (s *streamer) finish(ctx context.Context) {
 func (s *streamer) close() {
 	for _, q := range []*client.Client{s.writer, s.reader} {
 		if q != nil {
-			_ = q.Close() // of a connection that may be broken
+			_ = q.Close() // the connection may already be broken
 		}
 	}
 	s.watching.Wait()

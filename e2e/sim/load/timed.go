@@ -23,7 +23,7 @@ type timedUser struct {
 	q     *client.Client
 	in    *client.Conversation
 	poll  wire.MessageID
-	times map[string]time.Time // of the scheduled messages, by text
+	times map[string]time.Time // due times of the scheduled messages, by text
 }
 
 func newTimedUser(c *Crew) *timedUser {
@@ -59,7 +59,8 @@ func (u *timedUser) signIn(ctx context.Context) bool {
 	return true
 }
 
-// setUp reports whether there is a conversation with a poll. After a failure it begins with a new one.
+// setUp creates a conversation with a poll if necessary, and reports whether it exists. After a failure, the next call
+// starts over with a new conversation.
 func (u *timedUser) setUp(ctx context.Context) bool {
 	if u.poll != "" {
 		return true
@@ -83,14 +84,14 @@ func (u *timedUser) step(ctx context.Context, text string) {
 	case 0:
 		option := u.rng.IntN(3)
 		u.record(history.OpVote, fmt.Sprint([]int{option}), u.in.Message(u.poll).Vote(ctx, option))
-	case 1: // whether it arrives or not, it must be gone at the end
+	case 1: // whatever the outcome, the message must be gone at the end
 		_, _ = u.in.Send(ctx, client.Draft{Body: []byte(text), DisappearAfter: time.Second + u.within(5*time.Second)})
 	default:
 		delay := u.within(4 * time.Second)
 		u.times[text] = time.Now().Add(delay).Truncate(time.Millisecond)
 		id, err := u.in.Schedule(ctx, u.times[text], client.Text(text))
 		if u.record(history.OpSchedule, text, err); err == nil && u.rng.IntN(3) == 0 && clock.Sleep(ctx, delay+u.within(time.Second)) == nil {
-			u.record(history.OpUnschedule, text, u.in.CancelScheduled(ctx, id)) // it races with the timer
+			u.record(history.OpUnschedule, text, u.in.CancelScheduled(ctx, id)) // races with the timer
 		}
 	}
 }
@@ -101,7 +102,7 @@ func (u *timedUser) record(op history.Op, text string, err error) {
 	u.crew.rec.Add(e)
 }
 
-// finish records what is there, once nothing is overdue or the time to settle is over.
+// finish waits up to Options.Settle until nothing is overdue, and then records the final state.
 func (u *timedUser) finish(ctx context.Context) {
 	if u.poll == "" {
 		return
@@ -128,7 +129,7 @@ func (u *timedUser) finish(ctx context.Context) {
 func (u *timedUser) read(ctx context.Context) ([]client.Scheduled, []client.Message, error) {
 	ctx, cancel := context.WithTimeout(ctx, u.crew.opts.Timeout)
 	defer cancel()
-	u.signIn(ctx) // otherwise the reads fail
+	u.signIn(ctx) // if this fails, the reads below report the error
 	pending, err := u.in.Scheduled(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -158,6 +159,6 @@ func (u *timedUser) found(m *client.Message, overdue bool) {
 
 func (u *timedUser) close() {
 	if u.q != nil {
-		_ = u.q.Close() // of a connection that may be broken
+		_ = u.q.Close() // the connection may already be broken
 	}
 }

@@ -9,17 +9,17 @@ import (
 )
 
 const (
-	// In plainClass each save asks for a unique name, as accounts do. In indexedClass a class rule does,
-	// and the objects have an auto-increment column.
+	// In plainClass, each save requests a unique name, as saves of accounts do. In indexedClass, a class rule enforces
+	// uniqueness, and the objects have an auto-increment column.
 	plainClass, indexedClass = "Cup", "Pot"
 
 	numberColumn = "number"
 )
 
-// usable reports whether objects of a class may be saved. It declares the rules of indexedClass first,
-// which fails during faults and upgrades.
-func (k *keeper) usable(ctx context.Context, class string) bool {
-	if class != indexedClass || k.shelf.indexed.Load() {
+// usable reports whether objects of a class may be saved. For indexedClass it first saves the class rules, which can
+// fail during faults and upgrades.
+func (k *objectClient) usable(ctx context.Context, class string) bool {
+	if class != indexedClass || k.objects.indexed.Load() {
 		return true
 	}
 	ctx, cancel := context.WithTimeout(ctx, k.crew.opts.Timeout)
@@ -35,11 +35,11 @@ func (k *keeper) usable(ctx context.Context, class string) bool {
 		if err != nil {
 			return
 		}
-		k.shelf.indexed.Store(true) // no node has cached older rules, so the others write during the backfill
+		k.objects.indexed.Store(true) // no node has cached older rules, so other clients may write during the backfill
 		indexer, ok := s.(data.Indexer)
 		for done := !ok; !done && err == nil; {
 			done, err = indexer.Backfill(ctx, k.crew.world.App(), class, false)
 		}
 	})
-	return k.shelf.indexed.Load()
+	return k.objects.indexed.Load()
 }

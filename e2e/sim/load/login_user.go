@@ -15,9 +15,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// owner is a user whose devices sign in, are kicked, and try their old tokens. The clients of kicked
-// devices stay open, to see at the end whether they have stopped.
-type owner struct {
+// loginUser is a user whose devices sign in, are kicked, and retry their old tokens. The clients of kicked devices are
+// left open, to check at the end that they have stopped.
+type loginUser struct {
 	crew   *Crew
 	user   wire.UserID
 	rng    *rand.Rand
@@ -27,25 +27,25 @@ type owner struct {
 type login struct {
 	device, token string
 	q             *client.Client
-	dialed        atomic.Bool // from then on, its token source makes new tokens
+	dialed        atomic.Bool // set after the first sign-in; the token source then issues new tokens
 	kicked        bool        // a kick was acknowledged
 }
 
 const (
-	owners    = 2
-	maxLogins = 6
-	// tokenAge is more than the nodes' clocks differ, so that each kick is later than the token.
+	loginUsers = 2
+	maxLogins  = 6
+	// tokenAge exceeds the clock skew between nodes, so that a kick's timestamp is always later than the token's.
 	tokenAge = 10 * time.Minute
 )
 
-func hireOwners(c *Crew) (all []*owner) {
-	for i := range owners {
-		all = append(all, &owner{crew: c, user: wire.UserID(fmt.Sprintf("o%d", i)), rng: rand.New(rand.NewPCG(c.opts.Seed, uint64(5000+i)))})
+func newLoginUsers(c *Crew) (all []*loginUser) {
+	for i := range loginUsers {
+		all = append(all, &loginUser{crew: c, user: wire.UserID(fmt.Sprintf("o%d", i)), rng: rand.New(rand.NewPCG(c.opts.Seed, uint64(5000+i)))})
 	}
 	return all
 }
 
-func (o *owner) work(ctx context.Context) {
+func (o *loginUser) work(ctx context.Context) {
 	for n := 0; clock.Sleep(ctx, time.Duration(o.rng.Int64N(int64(3*time.Second)))) == nil; n++ {
 		if len(o.logins) < 2 || len(o.logins) < maxLogins && o.rng.IntN(3) == 0 {
 			o.signIn(ctx, fmt.Sprintf("%s.%d", o.user, n))
@@ -55,13 +55,13 @@ func (o *owner) work(ctx context.Context) {
 	}
 }
 
-func (o *owner) event(op history.Op, l *login) history.Event {
+func (o *loginUser) event(op history.Op, l *login) history.Event {
 	return history.Event{Op: op, At: o.crew.rec.Now(), Client: l.device, Text: string(o.user), Outcome: history.Unknown}
 }
 
-// dial signs in with the login's token, which it makes the first time. With source, the client could
-// get new tokens, and must stop all the same.
-func (o *owner) dial(ctx context.Context, l *login, source bool) (*client.Client, error) {
+// dial signs in with the login's token, which it creates on first use. If source is true, the client can obtain new
+// tokens, but must still stop when it is kicked.
+func (o *loginUser) dial(ctx context.Context, l *login, source bool) (*client.Client, error) {
 	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()
 	return o.crew.world.Dial(ctx, o.rng.IntN(o.crew.world.Nodes()), func(opts *client.Options) {
@@ -84,7 +84,7 @@ func (o *owner) dial(ctx context.Context, l *login, source bool) (*client.Client
 	})
 }
 
-func (o *owner) signIn(ctx context.Context, device string) {
+func (o *loginUser) signIn(ctx context.Context, device string) {
 	l := &login{device: device}
 	e := o.event(history.OpLogin, l)
 	q, err := o.dial(ctx, l, o.rng.IntN(2) == 0)
@@ -96,8 +96,9 @@ func (o *owner) signIn(ctx context.Context, device string) {
 	o.crew.rec.Add(e)
 }
 
-// kick has the app or the user's first device sign a device out.
-func (o *owner) kick(ctx context.Context, l *login) bool {
+// kick signs a device out, through either the server API or the user's first device. It reports whether the kick was
+// acknowledged.
+func (o *loginUser) kick(ctx context.Context, l *login) bool {
 	ctx, cancel := context.WithTimeout(ctx, o.crew.opts.Timeout)
 	defer cancel()
 	e := o.event(history.OpKick, l)
@@ -115,20 +116,20 @@ func (o *owner) kick(ctx context.Context, l *login) bool {
 	return l.kicked
 }
 
-func (o *owner) tryOldToken(ctx context.Context, l *login) {
+func (o *loginUser) tryOldToken(ctx context.Context, l *login) {
 	e := o.event(history.OpOldToken, l)
 	switch q, err := o.dial(ctx, l, false); {
 	case err == nil:
 		e.Outcome, e.Node = history.OK, q.Node()
-		_ = q.Close() // of a connection that may be broken
+		_ = q.Close() // the connection may already be broken
 	case wire.CodeOf(err) == wire.CodeUnauthenticated:
 		e.Outcome, e.Error = history.Refused, wire.CodeUnauthenticated.String()
 	}
 	o.crew.rec.Add(e)
 }
 
-// finish records which clients still run, and which of them get a last message.
-func (o *owner) finish(ctx context.Context) {
+// finish records which clients are still running, and which of them receive a final message.
+func (o *loginUser) finish(ctx context.Context) {
 	if len(o.logins) == 0 {
 		return
 	}
@@ -158,7 +159,7 @@ func (o *owner) finish(ctx context.Context) {
 	}
 }
 
-// receive waits for a message of a conversation.
+// receive waits until the given message is delivered.
 func receive(ctx context.Context, in *client.Conversation, id wire.MessageID) error {
 	sub, err := in.Subscribe(ctx, 0)
 	if err != nil {
@@ -172,8 +173,8 @@ func receive(ctx context.Context, in *client.Conversation, id wire.MessageID) er
 	}
 }
 
-func (o *owner) close() {
+func (o *loginUser) close() {
 	for _, l := range o.logins {
-		_ = l.q.Close() // of a connection that may be broken
+		_ = l.q.Close() // the connection may already be broken
 	}
 }

@@ -21,58 +21,60 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// keeper keeps objects, as what runs inside the nodes does, now at one and now at another.
-type keeper struct {
-	crew    *Crew
-	name    string
-	rng     *rand.Rand
-	shelf   *shelf
-	marks   int
-	unsure  []*deed
-	patient bool // gives every call its time
+// objectClient saves, reads and deletes objects through a node's internal store, as server-side code does. Each call
+// goes to a random node.
+type objectClient struct {
+	crew         *Crew
+	name         string
+	rng          *rand.Rand
+	objects      *objectRegistry
+	marks        int
+	retries      []*saveOp
+	fullTimeouts bool // never shorten a call's timeout
 }
 
-// deed is a save, to be done again under its token.
-type deed struct {
+// saveOp is a save that can be retried with the same idempotency key.
+type saveOp struct {
 	what  history.Objects
 	token kernel.Token
 	tries int
 }
 
 const (
-	nameColumn  = "name"  // no other object of the class has the same
-	countColumn = "count" // how many saves there were
-	marksColumn = "marks" // and which, in their order
+	nameColumn  = "name"  // unique within the class
+	countColumn = "count" // number of applied saves
+	marksColumn = "marks" // the marks of the applied saves, in order
 
-	// maxObjects is how many objects of a class there are at once, more or less.
+	// maxObjects is the approximate limit on objects of one class that exist at one time.
 	maxObjects = 6
 )
 
-// classes are of what there are objects, and names are what they are called: fewer than
-// there are objects, so that many are wanted twice.
+// classes returns the object classes.
 func classes() []string { return []string{plainClass, indexedClass} }
-func names() []string   { return []string{"red", "green", "blue", "white"} }
 
-// shelf is what keepers tell each other: which objects there may be.
-type shelf struct {
-	indexed atomic.Bool // the rules of indexedClass are saved
+// names returns the possible object names. There are fewer names than objects, so that saves often conflict.
+func names() []string { return []string{"red", "green", "blue", "white"} }
+
+// objectRegistry lists the objects that may exist. All object clients share it.
+type objectRegistry struct {
+	indexed atomic.Bool // the rules of indexedClass have been saved
 
 	mu struct {
 		sync.Mutex
-		objects []history.Objects // with their class, their id, and in If how many marks were seen last
+		objects []history.Objects // Class and ID are set, and If holds the highest number of marks seen
 	}
 }
 
-func hireKeepers(c *Crew) []*keeper {
-	all, on := make([]*keeper, c.opts.Keepers), &shelf{}
+func newObjectClients(c *Crew) []*objectClient {
+	all, objects := make([]*objectClient, c.opts.Keepers), &objectRegistry{}
 	for i := range all {
-		all[i] = &keeper{crew: c, name: fmt.Sprintf("k%d", i), rng: rand.New(rand.NewPCG(c.opts.Seed, uint64(1000+i))), shelf: on}
+		all[i] = &objectClient{crew: c, name: fmt.Sprintf("k%d", i), rng: rand.New(rand.NewPCG(c.opts.Seed, uint64(1000+i))), objects: objects}
 	}
 	return all
 }
 
-// work keeps objects until ctx ends.
-func (k *keeper) work(ctx context.Context) {
+// work performs random object operations until ctx ends.
+func (k *objectClient) work(ctx context.Context) {
 	for {
 		pause := time.Duration(k.rng.ExpFloat64() * float64(k.crew.opts.Keeping))
 		if clock.Sleep(ctx, min(pause, 8*k.crew.opts.Keeping)) != nil {
@@ -82,60 +84,60 @@ func (k *keeper) work(ctx context.Context) {
 		if !k.usable(ctx, class) {
 			class = plainClass
 		}
-		one, some := k.shelf.pick(k.rng, class)
+		one, some := k.objects.pick(k.rng, class)
 		switch n := k.rng.IntN(100); {
-		case len(k.unsure) > 0 && n < 40:
-			k.again(ctx)
+		case len(k.retries) > 0 && n < 40:
+			k.retryUnknown(ctx)
 		case some < 2 || some < maxObjects && n < 55:
 			k.save(ctx, k.create(class, k.someName()))
 		case n < 75:
 			k.save(ctx, k.change(one))
 		case n < 88:
-			k.ask(ctx, history.OpGet, history.Objects{Class: class, ID: one.ID})
+			k.request(ctx, history.OpGet, history.Objects{Class: class, ID: one.ID})
 		case n < 94:
-			k.ask(ctx, history.OpFind, history.Objects{Class: class})
+			k.request(ctx, history.OpFind, history.Objects{Class: class})
 		default:
-			k.ask(ctx, history.OpDelete, history.Objects{Class: class, ID: one.ID})
+			k.request(ctx, history.OpDelete, history.Objects{Class: class, ID: one.ID})
 		}
 	}
 }
 
-func (k *keeper) someName() string { return names()[k.rng.IntN(len(names()))] }
+func (k *objectClient) someName() string { return names()[k.rng.IntN(len(names()))] }
 
-func (k *keeper) create(class, name string) *deed {
-	d := k.deed(history.Objects{Class: class, Name: name, New: true})
+func (k *objectClient) create(class, name string) *saveOp {
+	d := k.newSave(history.Objects{Class: class, Name: name, New: true})
 	d.what.ID = "of-" + d.what.Mark
 	return d
 }
 
-// change changes an object: one of three gets a name, and one of three only if it is still
-// as it was seen.
-func (k *keeper) change(one history.Objects) *deed {
+// change returns an update of an object. One in three sets the name, and one in three requires that the object is
+// unchanged since it was last seen.
+func (k *objectClient) change(one history.Objects) *saveOp {
 	if k.rng.IntN(3) == 0 {
 		one.Name = k.someName()
 	}
 	if k.rng.IntN(3) > 0 {
 		one.If = 0
 	}
-	return k.deed(one)
+	return k.newSave(one)
 }
 
-func (k *keeper) deed(what history.Objects) *deed {
+func (k *objectClient) newSave(what history.Objects) *saveOp {
 	k.marks++
 	what.Mark = fmt.Sprintf("%s.%d", k.name, k.marks)
-	return &deed{what: what, token: kernel.Token{Random: "token-" + what.Mark}}
+	return &saveOp{what: what, token: kernel.Token{Random: "token-" + what.Mark}}
 }
 
-// again does a save once more whose outcome is not known.
-func (k *keeper) again(ctx context.Context) {
-	d := k.unsure[0]
-	k.unsure = k.unsure[1:]
+// retryUnknown retries the oldest queued save.
+func (k *objectClient) retryUnknown(ctx context.Context) {
+	d := k.retries[0]
+	k.retries = k.retries[1:]
 	k.save(ctx, d)
 }
 
-// save does a save, for the first time or again. Half of those whose outcome is not known are
-// given up, and some whose outcome is known are done again.
-func (k *keeper) save(ctx context.Context, d *deed) {
+// save attempts a save. It queues half of the saves with an unknown outcome for a retry, and abandons the others. It
+// also queues a few acknowledged saves, to test deduplication.
+func (k *objectClient) save(ctx context.Context, d *saveOp) {
 	e := history.Event{Op: history.OpSave, Try: d.tries}
 	d.tries++
 	outcome := k.call(ctx, e, d.what, func(ctx context.Context, s data.Store) ([]data.Object, error) {
@@ -146,12 +148,12 @@ func (k *keeper) save(ctx context.Context, d *deed) {
 		return []data.Object{*o}, nil
 	})
 	unknown, n := outcome == history.Unknown, k.rng.IntN(12)
-	if d.tries < maxTries && (unknown && (n < 6 || k.patient) || outcome == history.OK && n == 0) {
-		k.unsure = append(k.unsure, d)
+	if d.tries < maxTries && (unknown && (n < 6 || k.fullTimeouts) || outcome == history.OK && n == 0) {
+		k.retries = append(k.retries, d)
 	}
 }
 
-func (d *deed) save(app wire.AppID) *data.Save {
+func (d *saveOp) save(app wire.AppID) *data.Save {
 	s := &data.Save{
 		Place: data.Place{App: app, Class: d.what.Class, ID: d.what.ID}, By: data.Asker{Node: true}, Token: d.token,
 		Changes: []data.Change{
@@ -164,7 +166,7 @@ func (d *deed) save(app wire.AppID) *data.Save {
 	}
 	if d.what.New {
 		s.Mode = data.Create
-		if strings.HasSuffix(d.what.Mark, ".1") { // a keeper's first save: logs and snapshots have objects above the limit of earlier formats
+		if strings.HasSuffix(d.what.Mark, ".1") { // a client's first save is large, so that logs and snapshots hold objects above the size limit of earlier formats
 			s.Changes = append(s.Changes, data.Change{Path: "ballast", Op: jsonop.Set, Value: fmt.Appendf(nil, `"%0*d"`, document.MaxBytes, 0)})
 		}
 	}
@@ -177,8 +179,8 @@ func (d *deed) save(app wire.AppID) *data.Save {
 	return s
 }
 
-// ask does what has no token.
-func (k *keeper) ask(ctx context.Context, op history.Op, what history.Objects) {
+// request performs a get, find or delete. These have no idempotency key.
+func (k *objectClient) request(ctx context.Context, op history.Op, what history.Objects) {
 	at, by := data.Place{App: k.crew.world.App(), Class: what.Class, ID: what.ID}, data.Asker{Node: true}
 	k.call(ctx, history.Event{Op: op}, what, func(ctx context.Context, s data.Store) ([]data.Object, error) {
 		switch op {
@@ -203,10 +205,10 @@ func (k *keeper) ask(ctx context.Context, op history.Op, what history.Objects) {
 	})
 }
 
-// call does something at some node, and records it.
-func (k *keeper) call(ctx context.Context, e history.Event, what history.Objects, do func(context.Context, data.Store) ([]data.Object, error)) history.Outcome {
+// call runs an operation at a random node, and records it.
+func (k *objectClient) call(ctx context.Context, e history.Event, what history.Objects, do func(context.Context, data.Store) ([]data.Object, error)) history.Outcome {
 	timeout := k.crew.opts.Timeout
-	if !k.patient && k.rng.IntN(4) == 0 {
+	if !k.fullTimeouts && k.rng.IntN(4) == 0 {
 		timeout = 50*time.Millisecond + time.Duration(k.rng.Int64N(int64(time.Second)))
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
@@ -224,19 +226,19 @@ func (k *keeper) call(ctx context.Context, e history.Event, what history.Objects
 	e.Node, e.Outcome, e.Error = node, history.Unknown, "the node is dead"
 	if alive {
 		a := <-answered
-		if e.Outcome, e.Error = verdict(a.err); a.err == nil {
+		if e.Outcome, e.Error = storeOutcome(a.err); a.err == nil {
 			for i := range a.found {
 				what.Found = append(what.Found, objectOf(&a.found[i]))
 			}
 		}
 	}
 	k.crew.rec.Add(e)
-	k.shelf.learn(&e)
+	k.objects.update(&e)
 	return e.Outcome
 }
 
-// verdict judges what a store returned.
-func verdict(err error) (history.Outcome, string) {
+// storeOutcome classifies a store's error, and returns the outcome and the error text for the history.
+func storeOutcome(err error) (history.Outcome, string) {
 	for _, known := range []struct {
 		err  error
 		text string
@@ -256,8 +258,8 @@ func verdict(err error) (history.Outcome, string) {
 	return history.OK, ""
 }
 
-// objectOf is an object as a history has it. What cannot be read is not there, and is found
-// to be missing.
+// objectOf converts an object for the history. A column that cannot be decoded stays zero, which the checker then
+// reports.
 func objectOf(o *data.Object) history.Object {
 	one := history.Object{ID: o.ID}
 	_ = json.Unmarshal(o.Columns[nameColumn], &one.Name)
@@ -267,8 +269,8 @@ func objectOf(o *data.Object) history.Object {
 	return one
 }
 
-// pick returns one object of a class, and how many there may be.
-func (s *shelf) pick(rng *rand.Rand, class string) (history.Objects, int) {
+// pick returns a random object of a class, and the number of objects that may exist in it.
+func (s *objectRegistry) pick(rng *rand.Rand, class string) (history.Objects, int) {
 	some := s.of(class)
 	if len(some) == 0 {
 		return history.Objects{}, 0
@@ -276,8 +278,8 @@ func (s *shelf) pick(rng *rand.Rand, class string) (history.Objects, int) {
 	return some[rng.IntN(len(some))], len(some)
 }
 
-// of returns the objects that there may be of a class.
-func (s *shelf) of(class string) []history.Objects {
+// of returns the objects of a class that may exist.
+func (s *objectRegistry) of(class string) []history.Objects {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var some []history.Objects
@@ -289,8 +291,8 @@ func (s *shelf) of(class string) []history.Objects {
 	return some
 }
 
-// learn notes what a call tells of which objects there are.
-func (s *shelf) learn(e *history.Event) {
+// update adds the objects that a call returned, and removes those that it showed to be missing.
+func (s *objectRegistry) update(e *history.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	is := func(id string) func(history.Objects) bool {
