@@ -1,8 +1,8 @@
-// Package e2e runs the program as a person does: real processes on loopback,
-// spoken to through the command line, killed and started again.
+// Package e2e tests the program the way a user runs it: as real processes on loopback, which are driven through the
+// command line, killed and restarted.
 //
-// Its tests have the build tag e2e, since they take minutes, and want the
-// binary in bin/quorate: "make e2e" builds it and runs them.
+// Its tests take minutes, so they have the build tag e2e. They need the binary in bin/quorate. "make e2e" builds it and
+// runs them.
 package e2e
 
 import (
@@ -53,21 +53,20 @@ type Cluster struct {
 	binary  string
 	profile string
 	dev     *exec.Cmd
-	again   []*exec.Cmd // nodes that were started again
-	logDir  string      // where nodes that are started again log; empty: where dev has them log
+	served  []*exec.Cmd // node processes started by serve instead of by "quorate dev"
+	logDir  string      // log directory for those nodes; if empty, each logs to its data directory
 	stopped bool
 
 	firstPort int
 }
 
-// Start runs "quorate dev" on free ports, and waits until it is ready. The test's end stops it.
+// Start runs "quorate dev" on free ports, and waits until it is ready. The cluster is stopped when the test ends.
 func Start(t *testing.T, args ...string) *Cluster {
 	t.Helper()
 	return StartIn(t, binary(t), t.TempDir(), args...)
 }
 
-// StartIn is Start for a given program, in a directory in which a cluster may
-// have been before.
+// StartIn is like Start, but runs the given binary in the given directory, which may hold an earlier cluster's data.
 func StartIn(t *testing.T, binary, dir string, args ...string) *Cluster {
 	t.Helper()
 	c := &Cluster{t: t, binary: binary, profile: filepath.Join(dir, "profile.json"), firstPort: reservePorts(t)}
@@ -90,16 +89,16 @@ func StartIn(t *testing.T, binary, dir string, args ...string) *Cluster {
 	if err := json.Unmarshal(line, &c.Ready); err != nil {
 		t.Fatalf("%v: %s", err, line)
 	}
-	go func() { _, _ = io.Copy(io.Discard, out) }() // ends with the process
+	go func() { _, _ = io.Copy(io.Discard, out) }() // exits when the process does
 	return c
 }
 
-// reservePorts returns the first of a block of free ports, enough for 15 nodes, that the test has until it ends.
-// Finding them free is not enough: they may belong to a node that is starting or was killed. So a
-// listener on the block's last port is its lock, which tests in other processes see too.
+// reservePorts reserves a block of ports for up to 15 nodes until the test ends, and returns the first port. Checking
+// that the ports are free is not enough, because they may belong to a node that is starting or was killed. A listener
+// on the block's last port therefore serves as a lock, which also works across test processes.
 func reservePorts(t *testing.T) int {
 	t.Helper()
-	// The JavaScript tests have the ports below, and outgoing connections those above.
+	// The JavaScript tests use the ports below this range, and outgoing connections use those above it.
 	const lowest, highest, size = 17100, 32000, 150
 	for first := lowest; first < highest; first += size {
 		lock, err := listen(t, first+size-1)
@@ -116,7 +115,7 @@ func reservePorts(t *testing.T) int {
 	return 0
 }
 
-// port is the client port of node i, which need not exist yet. The node may also use the next few.
+// port returns the client port of node i, which need not exist yet. The node may also use the next few ports.
 func (c *Cluster) port(i int) int { return c.firstPort + 10*i }
 
 func listen(t *testing.T, port int) (net.Listener, error) {
@@ -135,7 +134,7 @@ func free(t *testing.T, from, to int) bool {
 	return true
 }
 
-// binary is the program that is tested.
+// binary returns the path of the program under test.
 func binary(t *testing.T) string {
 	t.Helper()
 	path, err := filepath.Abs("../bin/quorate")
@@ -145,14 +144,14 @@ func binary(t *testing.T) string {
 	return path
 }
 
-// Stop stops all nodes in order, and waits for them.
+// Stop shuts down all nodes gracefully, and waits for them to exit.
 func (c *Cluster) Stop() {
 	if c.stopped {
 		return
 	}
 	c.stopped = true
-	for _, p := range append(c.again, c.dev) {
-		if p == nil { // the nodes were started one by one
+	for _, p := range append(c.served, c.dev) {
+		if p == nil { // there is no dev process if the nodes were started individually
 			continue
 		}
 		_ = p.Process.Signal(syscall.SIGTERM)
@@ -171,7 +170,7 @@ func (c *Cluster) Stop() {
 	}
 }
 
-// Kill ends a node at once.
+// Kill sends SIGKILL to a node.
 func (c *Cluster) Kill(i int) {
 	c.t.Helper()
 	if err := syscall.Kill(c.Nodes[i].PID, syscall.SIGKILL); err != nil {
@@ -179,8 +178,8 @@ func (c *Cluster) Kill(i int) {
 	}
 }
 
-// Restart runs a killed node again, with the command line that dev uses and
-// maybe more, as soon as it has ended: two processes of one node exclude each other.
+// Restart starts a killed node again, with the command line that "quorate dev" uses plus any extra flags. It first
+// waits for the old process to exit, because a node cannot run in two processes at once.
 func (c *Cluster) Restart(i int, more ...string) {
 	c.t.Helper()
 	c.awaitEnd(i)
@@ -203,17 +202,17 @@ func (c *Cluster) serve(i int, flags ...string) {
 		c.t.Fatal(err)
 	}
 	n.PID = p.Process.Pid
-	c.again = append(c.again, p)
+	c.served = append(c.served, p)
 }
 
-// server makes a command that outlives the test's context, so that [Cluster.Stop] can stop it in order.
+// server returns a command that outlives the test's context, so that [Cluster.Stop] can shut it down gracefully.
 func (c *Cluster) server(args ...string) *exec.Cmd {
 	cmd := exectest.Command(context.Background(), c.binary, args...)
 	cmd.Env = append(os.Environ(), exectest.SmallReserve)
 	return cmd
 }
 
-// log is the file that a node logs to.
+// log returns the path of a node's log file.
 func (c *Cluster) log(i int) string {
 	if c.logDir != "" {
 		return filepath.Join(c.logDir, c.Nodes[i].Name+".log")
@@ -229,23 +228,23 @@ func (c *Cluster) awaitEnd(i int) {
 		if time.Now().After(deadline) {
 			c.t.Fatalf("%s has not ended", c.Nodes[i].Name)
 		}
-		time.Sleep(50 * time.Millisecond) // between two looks at a real process
+		time.Sleep(50 * time.Millisecond) // polling interval for a real process
 	}
 }
 
-// alive tells whether a node's process runs; one that has ended and is not
-// waited for yet does not. While others of its threads end, its files are open.
+// alive reports whether a node's process is running. A zombie counts as exited only once its other threads are gone,
+// because its files stay open until then.
 func (c *Cluster) alive(i int) bool {
 	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.Nodes[i].PID))
 	if err != nil {
 		return false
 	}
 	_, state, _ := strings.Cut(string(text), ") ")
-	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", c.Nodes[i].PID)) // none: it has just gone
+	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", c.Nodes[i].PID)) // empty if the process has just exited
 	return !strings.HasPrefix(state, "Z") || len(threads) > 1
 }
 
-// lastLine is the last line of a node's log.
+// lastLine returns the last line of a node's log.
 func (c *Cluster) lastLine(i int) string {
 	text, err := os.ReadFile(c.log(i))
 	if err != nil {
@@ -255,7 +254,7 @@ func (c *Cluster) lastLine(i int) string {
 	return lines[len(lines)-1]
 }
 
-// Command makes a client command that speaks to the given servers first.
+// Command returns a client command. If servers are given, it uses them instead of the profile's.
 func (c *Cluster) Command(ctx context.Context, servers []string, args ...string) *exec.Cmd {
 	cmd := exectest.Command(ctx, c.binary, args...)
 	cmd.Env = append(os.Environ(), "QUORATE_PROFILE="+c.profile, "XDG_CACHE_HOME="+filepath.Dir(c.profile))
@@ -265,7 +264,7 @@ func (c *Cluster) Command(ctx context.Context, servers []string, args ...string)
 	return cmd
 }
 
-// Run runs a client command and returns what it prints.
+// Run runs a client command and returns its output. It fails the test if the command fails.
 func (c *Cluster) Run(servers []string, args ...string) string {
 	c.t.Helper()
 	out, err := c.Try(servers, args...)
@@ -275,7 +274,7 @@ func (c *Cluster) Run(servers []string, args ...string) string {
 	return out
 }
 
-// Try is Run for a command that may fail.
+// Try is like Run, but returns the error instead of failing the test.
 func (c *Cluster) Try(servers []string, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	defer cancel()
@@ -289,10 +288,10 @@ func (c *Cluster) Try(servers []string, args ...string) (string, error) {
 	return out.String(), err
 }
 
-// HTTP and QUIC are the servers' URLs of one node.
+// HTTP returns a node's HTTP URL.
 func (c *Cluster) HTTP(i int) string { return c.Nodes[i].HTTP }
 
-// QUIC is the URL of one node over QUIC.
+// QUIC returns a node's QUIC URL.
 func (c *Cluster) QUIC(i int) string { return "quic://" + c.Nodes[i].QUIC }
 
 // Message is what "message … --json" prints.
@@ -305,7 +304,7 @@ type Message struct {
 	Text         string `json:"text"`
 }
 
-// Messages decodes lines of messages.
+// Messages decodes a sequence of JSON messages, one per line.
 func Messages(text string) ([]Message, error) {
 	var all []Message
 	for d := json.NewDecoder(strings.NewReader(text)); ; {

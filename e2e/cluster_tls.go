@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// UseTLS restarts the nodes so that they serve HTTP and WebSocket over TLS, which "quorate dev" does not,
-// and waits until they are healthy. [Cluster.HTTP] and commands then use HTTPS. It returns a client's configuration.
+// UseTLS restarts the nodes with TLS for HTTP and WebSocket, which "quorate dev" leaves off, and waits until they are
+// healthy. [Cluster.HTTP] and commands then use HTTPS. It returns a TLS configuration for clients.
 func (c *Cluster) UseTLS() *tls.Config {
 	c.t.Helper()
 	c.replaceIn(c.profile, "http://", "https://")
@@ -38,7 +38,7 @@ func (c *Cluster) UseTLS() *tls.Config {
 // CA returns the path of the PEM file with the cluster's CA.
 func (c *Cluster) CA() string { return filepath.Join(filepath.Dir(c.Nodes[0].Dir), "ca.crt") }
 
-// AwaitHealthy waits up to a minute until a node serves. trust is nil without TLS.
+// AwaitHealthy waits up to a minute for a node's health check to pass. Pass a nil trust if TLS is off.
 func (c *Cluster) AwaitHealthy(i int, trust *tls.Config) {
 	c.t.Helper()
 	web := http.Client{Transport: &http.Transport{TLSClientConfig: trust.Clone(), DisableKeepAlives: true}, Timeout: 10 * time.Second}

@@ -25,13 +25,13 @@ import (
 const (
 	storageNodes = 3
 	maxEdges     = 16
-	// giveUpAfter bounds every wait for the cluster. Past it, the cluster counts as stuck. A node
-	// that has missed a file is unhealthy until it tries again, a minute later.
+	// giveUpAfter bounds every wait for the cluster. After that long, the cluster counts as stuck. It must exceed a
+	// minute, because a node that failed to fetch a file stays unhealthy until its retry a minute later.
 	giveUpAfter = 150 * time.Second
 )
 
-// cluster is the machines of a run, on one bridge. Edges and clients are in 10.78.0.0/24. Storage
-// nodes are in 10.78.1.0/24, to which clients have a route only if there are no edges.
+// cluster holds the machines of a run, which share one network bridge. Edges and clients are in 10.78.0.0/24. Storage
+// nodes are in 10.78.1.0/24, which clients can reach only if there are no edges.
 type cluster struct {
 	storage, edges []*machine
 	logs           string
@@ -61,7 +61,7 @@ func (c *cluster) public() []*machine {
 	return c.edges
 }
 
-// start sets the cluster up with an operator's commands.
+// start sets up the cluster with the same commands that an operator uses.
 func (c *cluster) start(ctx context.Context, o options) error {
 	if err := c.createMachines(ctx, o.binary); err != nil {
 		return err
@@ -73,7 +73,7 @@ func (c *cluster) start(ctx context.Context, o options) error {
 		args, flags := []string{"cluster", "token"}, []string{"--name", m.name, "--host", m.host}
 		if slices.Contains(c.edges, m) {
 			args = append(args, "--role", "edge")
-			flags = append(flags, "--zone", m.name) // within a zone, edges would even out the sessions
+			flags = append(flags, "--zone", m.name) // edges in the same zone would rebalance their sessions
 		}
 		token, err := c.admin(ctx, args...)
 		if err != nil {
@@ -114,8 +114,8 @@ func (c *cluster) createMachines(ctx context.Context, binary string) error {
 	return nil
 }
 
-// startFirst creates the cluster. All clients share one address, so it raises the limit per address
-// by the number of sessions. Joining nodes inherit that.
+// startFirst creates the cluster. All clients share one IP address, so it raises the per-address limit by the number of
+// sessions. Joining nodes inherit the limit.
 func (c *cluster) startFirst(ctx context.Context, sessions int) error {
 	first := c.storage[0]
 	if _, err := c.admin(ctx, "cluster", "init", "--dir", first.dir(), "--host", first.host); err != nil {
@@ -207,7 +207,7 @@ func (c *cluster) checkStatus(ctx context.Context, voters []*machine) error {
 	return nil
 }
 
-// eventually calls try until it succeeds.
+// eventually calls try once a second until it succeeds, for at most giveUpAfter.
 func eventually(ctx context.Context, try func() error) error {
 	for began := time.Now(); ; {
 		err := try()

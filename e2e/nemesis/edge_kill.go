@@ -15,20 +15,20 @@ import (
 )
 
 const (
-	// The sessions form groups of groupSize, in each of which one member sends every groupInterval.
+	// The sessions form groups of groupSize. One member of each group sends a message every groupInterval.
 	groupSize     = 50
 	groupInterval = 5 * time.Second
 )
 
-// group is the sessions that subscribe to one stream.
+// group is a set of sessions that subscribe to the same stream.
 type group struct {
 	stream  *stream
 	members []*client.Client
 }
 
-// runEdgeKill kills the first public node with all sessions on it, once for each transport.
+// runEdgeKill connects all sessions to the first public node and kills it, once for each transport.
 func runEdgeKill(ctx context.Context, c *cluster, o options) error {
-	debug.SetGCPercent(400) // the clients share the processors with the cluster that is measured
+	debug.SetGCPercent(400) // the clients compete for CPU with the cluster being measured
 	var slow error
 	for _, scheme := range o.schemes {
 		w, err := newWorld(ctx, c)
@@ -39,7 +39,7 @@ func runEdgeKill(ctx context.Context, c *cluster, o options) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", scheme, err)
 		}
-		say("%s: the last of %d sessions receives new messages %.1f s after the kill; %d deliveries, none lost or repeated",
+		logf("%s: the last of %d sessions receives new messages %.1f s after the kill; %d deliveries, none lost or repeated",
 			scheme, o.sessions, r.resumed.Seconds(), r.deliveries)
 		if r.resumed > o.bound {
 			slow = errors.Join(slow, fmt.Errorf("%s: the sessions are not back within %v", scheme, o.bound))
@@ -58,7 +58,7 @@ func killUnderSessions(ctx context.Context, w *world, scheme string, sessions in
 	t, ctx := newTraffic(ctx)
 	defer t.close()
 	victim := w.public[0]
-	say("%s: opening %d sessions on %s", scheme, sessions, victim.name)
+	logf("%s: opening %d sessions on %s", scheme, sessions, victim.name)
 	users := make([]wire.UserID, sessions)
 	for i := range users {
 		users[i] = wire.UserID(fmt.Sprint("u", i))
@@ -85,8 +85,8 @@ func killUnderSessions(ctx context.Context, w *world, scheme string, sessions in
 			return reading{}, fmt.Errorf("sessions have left %s before the kill: is the machine overloaded?", victim.name)
 		}
 	}
-	say("%s: killing %s", scheme, victim.name)
-	// Stopping it first ensures that it delivers nothing after the meter's start.
+	logf("%s: killing %s", scheme, victim.name)
+	// Pause the node first, so that it delivers nothing after the meter restarts.
 	if err := victim.pause(); err != nil {
 		return reading{}, err
 	}

@@ -20,19 +20,19 @@ const (
 	kill action = iota
 	pause
 	fill
-	cut       // the link between its two machines
+	cut       // cuts the link between two machines
 	cutOneWay // the first machine receives nothing from the second
-	isolate   // from all other nodes, but not from clients
+	isolate   // cuts a node off from all other nodes, but not from clients
 )
 
-// kind is a kind of fault: an action on so many storage nodes and edges.
+// kind is a type of fault: an action, and the number of storage nodes and edges that it affects.
 type kind struct {
 	name           string
 	action         action
 	storage, edges int
 }
 
-// selectKinds returns the kinds that match a pattern and are possible with so many edges.
+// selectKinds returns the kinds that match a pattern and are possible with the given number of edges.
 func selectKinds(pattern string, edges int) ([]kind, error) {
 	only, err := regexp.Compile(pattern)
 	if err != nil {
@@ -64,8 +64,8 @@ type fault struct {
 	targets, others []*machine
 	lasts           time.Duration
 	outage          bool   // no progress is possible until it is repaired
-	freeBytes       uint64 // that fill leaves
-	scheme          string // of the probes
+	freeBytes       uint64 // disk space that fill leaves free
+	scheme          string // transport that the probes use
 }
 
 // schedule draws faults from a seed. Every kind occurs once before any occurs again.
@@ -91,11 +91,11 @@ func (s *schedule) next(c *cluster) fault {
 		others:    slices.Concat(edges[k.edges:], storage[k.storage:]),
 		lasts:     time.Duration(500+s.rng.IntN(4000)) * time.Millisecond,
 		outage:    k.storage == len(storage) || k.storage == 0 && k.edges == len(edges),
-		freeBytes: (24 + s.rng.Uint64N(32)) << 20, // on either side of half the reserve, where deletions stop too
+		freeBytes: (24 + s.rng.Uint64N(32)) << 20, // above or below half the disk reserve, the point at which deletions also stop
 		scheme:    schemes()[s.rng.IntN(2)],
 	}
-	// Short faults end in the middle of a failover. The others outlast the bound, so that the repair
-	// cannot hide a cluster that is stuck.
+	// Short faults end in the middle of a failover. The others last longer than the bound, so that the repair cannot
+	// hide a stuck cluster.
 	if s.rng.IntN(3) > 0 {
 		f.lasts += s.bound
 	}
@@ -116,7 +116,7 @@ func (f fault) String() string {
 	return fmt.Sprintf("%s %s for %.1f s (%s)", f.name, strings.Join(names, ","), f.lasts.Seconds(), f.scheme)
 }
 
-// drops returns, for each machine, those from which it receives nothing.
+// drops maps each machine to the machines whose packets it must drop.
 func (f fault) drops() map[*machine][]*machine {
 	first, peers := f.targets[0], f.targets[1:]
 	if f.action == isolate {

@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// scratch is a private tmpfs for all that must disappear with the run. "ip netns" also writes there.
+	// scratch is a private tmpfs for files that must disappear with the run. "ip netns" also writes there.
 	scratch = "/run"
-	// program is a copy of the binary, which a build during the run cannot replace.
+	// program is a private copy of the binary, so that a rebuild during the run cannot replace it.
 	program   = scratch + "/quorate"
 	diskBytes = 2 << 30
 )
@@ -23,7 +23,7 @@ const (
 type machine struct {
 	name, host string
 	log        string
-	crashed    func(error) // called if the process ends without kill
+	crashed    func(error) // called if the process exits without a call to kill
 
 	process *os.Process
 	killed  atomic.Bool
@@ -108,7 +108,7 @@ func (m *machine) kill() {
 	}
 }
 
-// pause returns when all threads of the node have stopped.
+// pause stops the node with SIGSTOP, and waits until all its threads have stopped.
 func (m *machine) pause() error {
 	if err := m.process.Signal(syscall.SIGSTOP); err != nil {
 		return err
@@ -122,7 +122,7 @@ func (m *machine) pause() error {
 
 func (m *machine) resume() error { return m.process.Signal(syscall.SIGCONT) }
 
-// dropFrom silently drops the packets that arrive from the given machines, and from no others.
+// dropFrom silently drops packets from the given machines. It replaces the rules of any earlier call.
 func (m *machine) dropFrom(ctx context.Context, sources ...*machine) error {
 	rules := []string{"add table ip cut", "flush table ip cut", "add chain ip cut in { type filter hook input priority 0; }"}
 	for _, source := range sources {
@@ -132,7 +132,8 @@ func (m *machine) dropFrom(ctx context.Context, sources ...*machine) error {
 	return err
 }
 
-// fillDisk shrinks the disk so that only free bytes are left. Unlike a large file, that takes no memory.
+// fillDisk shrinks the disk until the given number of bytes is free. Unlike writing a large file to tmpfs, this uses no
+// memory.
 func (m *machine) fillDisk(free uint64) error {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(m.dir(), &fs); err != nil {

@@ -1,26 +1,26 @@
 // Command nemesis runs a cluster of real processes under random faults, with the simulator's users and
 // checkers.
 //
-// It runs in network, mount and process namespaces of its own. No packet leaves them, and the kernel
-// removes all nodes, links and disks when it ends, however that happens. Each node has its own network
-// namespace and tmpfs, and clients have a route only to the edges.
+// It runs in its own network, mount and process namespaces. No packet leaves them, and the kernel removes all nodes,
+// links and disks when the command exits for any reason. Each node has its own network namespace and tmpfs, and clients
+// have a route only to the edges.
 //
-// One cluster lives through the run. Dividing it into rounds bounds memory and the checkers' time, and
-// shows a violation within minutes. A round:
+// The whole run uses one cluster. The run is divided into rounds, which bounds memory use and checking time, and
+// reveals a violation within minutes. Each round:
 //
 //  1. creates an app, and starts users over WebSocket, QUIC and HTTP;
 //  2. injects faults one at a time, and waits for a healthy cluster after each repair;
 //  3. lets the users read everything, and copies the disks while the storage nodes are paused;
 //  4. checks the history and every replica on those disks, and deletes the app.
 //
-// A pause is the time from the start of a probe's send to its acknowledgement or delivery. When a fault
-// hits all storage nodes or the only edge, it counts from the repair. A violation or a pause above
-// -bound fails the run, which goes on. It ends at once if a node exits by itself, a probe gets a wrong
-// message, or the cluster is stuck for 150 s.
+// A pause is the time from the start of a probe's send to its acknowledgement or delivery. If a fault hits all storage
+// nodes or the only edge, the pause is measured from the repair. A violation or a pause above -bound fails the run, but
+// does not stop it. The run stops at once if a node exits unexpectedly, a probe receives a wrong message, or the
+// cluster is stuck for 150 s.
 //
-// With -edge-kill, it signs many clients in at one edge, kills that, and measures until each has
-// received a message that was sent afterwards. Each edge then has its own zone, so that no session is
-// moved early.
+// With -edge-kill, the command signs many clients in at one edge and kills that edge. It measures the time until every
+// client has received a message that was sent after the kill. Each edge has its own zone, so that no session is
+// rebalanced beforehand.
 package main
 
 import (
@@ -106,11 +106,11 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	say("seed %d, %d storage nodes, %d edges, logs in %s", o.seed, storageNodes, o.edges, dir)
+	logf("seed %d, %d storage nodes, %d edges, logs in %s", o.seed, storageNodes, o.edges, dir)
 	if err := testCluster(ctx, o, dir); err != nil {
 		return fmt.Errorf("FAIL: %w\nthe logs are in %s", err, dir)
 	}
-	say("PASS")
+	logf("PASS")
 	return os.RemoveAll(dir)
 }
 
@@ -130,7 +130,7 @@ func runInNamespaces(ctx context.Context, binary string) error {
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	cmd.SysProcAttr = &syscall.SysProcAttr{
 		Cloneflags:   syscall.CLONE_NEWNET | syscall.CLONE_NEWPID,
-		Unshareflags: syscall.CLONE_NEWNS, // which also makes all mounts private
+		Unshareflags: syscall.CLONE_NEWNS, // also makes all mounts private
 		Pdeathsig:    syscall.SIGKILL,
 		Setpgid:      true, // Ctrl-C must not reach the nodes
 	}
@@ -155,7 +155,7 @@ func testCluster(ctx context.Context, o options, dir string) error {
 	return errors.Join(context.Cause(ctx), err)
 }
 
-// say prints a progress line, with a time that can be looked up in the nodes' logs.
-func say(format string, args ...any) {
+// logf prints a progress line, with a timestamp for matching against the nodes' logs.
+func logf(format string, args ...any) {
 	fmt.Fprintln(os.Stdout, time.Now().Format("15:04:05.000"), fmt.Sprintf(format, args...))
 }

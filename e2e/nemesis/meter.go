@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pauses are the longest times from the start of a send to its acknowledgement, and to a delivery.
+// pauses holds the longest times from the start of a send to its acknowledgement, and to its delivery.
 type pauses struct{ send, delivery time.Duration }
 
 func (p pauses) longest() time.Duration { return max(p.send, p.delivery) }
@@ -18,7 +18,7 @@ func (p pauses) longest() time.Duration { return max(p.send, p.delivery) }
 // stream is a conversation with one sender, whose n-th message has the body n.
 type stream struct {
 	id    wire.ConversationID
-	began []time.Time // of each send
+	began []time.Time // start time of each send
 }
 
 // reader is one subscription to a stream.
@@ -26,7 +26,7 @@ type reader struct {
 	stream   *stream
 	user     wire.UserID
 	received int
-	resumed  time.Duration // from the meter's start to the first delivery of a later send; 0: none yet
+	resumed  time.Duration // time from the meter's start until a message sent after it was delivered; 0 until then
 }
 
 // meter checks that every reader gets each message once and in order, and measures the pauses.
@@ -38,7 +38,7 @@ type meter struct {
 	readers []*reader
 }
 
-// restart discards the pauses so far. Sends that are under way count from now.
+// restart discards the pauses measured so far. Sends in flight are measured from now.
 func (m *meter) restart(now time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -56,7 +56,7 @@ func (m *meter) addReader(s *stream, user wire.UserID) *reader {
 	return r
 }
 
-// sending returns the body of the stream's next message.
+// sending records the start of a send, and returns the message's body.
 func (m *meter) sending(s *stream, now time.Time) []byte {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -89,13 +89,13 @@ func (m *meter) delivered(r *reader, got *client.Message, now time.Time) error {
 	return nil
 }
 
-// reading is the state of a meter.
+// reading is a snapshot of a meter.
 type reading struct {
 	pauses
 	deliveries int
-	missing    int           // deliveries of messages whose send has begun
-	waiting    int           // readers that have not resumed
-	resumed    time.Duration // of the slowest reader that has
+	missing    int           // outstanding deliveries of messages whose send has begun
+	waiting    int           // readers with no delivery of a message sent after the meter's start
+	resumed    time.Duration // the longest resume time among the other readers
 }
 
 func (m *meter) read() reading {

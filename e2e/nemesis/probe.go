@@ -12,11 +12,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// probeInterval is how often each probe sends to each shard, and so the resolution of a pause.
+// probeInterval is the time between a probe's sends to one shard. It sets the resolution of the measured pauses.
 const probeInterval = 500 * time.Millisecond
 
-// startProbes puts a sender and a silent listener on every public node. Each sender writes to every
-// shard, and each listener reads all of it.
+// startProbes connects a sender and a read-only listener to every public node. Each sender writes to every shard, and
+// each listener reads all those messages.
 func startProbes(ctx context.Context, t *traffic, w *world, shards []node.ShardStatus, scheme string) error {
 	var senders, listeners []*client.Client
 	for at := range w.public {
@@ -29,7 +29,8 @@ func startProbes(ctx context.Context, t *traffic, w *world, shards []node.ShardS
 			*clients = append(*clients, q)
 		}
 	}
-	// The cluster chooses a conversation's id, and so its shard. Those that are not needed stay empty.
+	// The cluster chooses a conversation's ID, and therefore its shard. Create conversations until every shard has one
+	// for each sender. The surplus ones stay empty.
 	covered := make([]int, len(shards))
 	for slices.Min(covered) < len(senders) {
 		s, err := newStream(ctx, senders[0], "listener")
@@ -52,15 +53,15 @@ func startProbes(ctx context.Context, t *traffic, w *world, shards []node.ShardS
 	return t.awaitFlow(ctx)
 }
 
-// measure injects a fault, repairs it, and waits for a healthy cluster, all under new probes. Old
-// ones would have left the nodes that earlier faults hit.
+// measure injects a fault, repairs it, and waits for a healthy cluster, while probes measure the pauses. It starts new
+// probes each time, because old ones would have moved away from the nodes that earlier faults hit.
 func measure(ctx context.Context, c *cluster, w *world, f fault) (pauses, error) {
 	t, probing := newTraffic(ctx)
 	defer t.close()
 	if err := startProbes(probing, t, w, c.shards, f.scheme); err != nil {
 		return pauses{}, fmt.Errorf("start the probes: %w", err)
 	}
-	say("%v", f)
+	logf("%v", f)
 	t.restart(time.Now())
 	repair, err := f.inject(ctx)
 	if err != nil {

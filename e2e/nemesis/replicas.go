@@ -17,9 +17,10 @@ import (
 
 const copies = scratch + "/copies"
 
-// recordReplicas adds to a history what each replica has on its disk.
+// recordReplicas adds the on-disk state of each replica to the history.
 func recordReplicas(ctx context.Context, storage []*machine, app wire.AppID, rec *history.Recorder) error {
-	// Nodes also write on their own, so a copy may catch an entry that is not yet on all of them.
+	// Nodes also write in the background, so a copy may include an entry that has not reached every replica. Retry
+	// until the logs agree.
 	if err := eventually(ctx, func() error { return copyDisks(storage) }); err != nil {
 		return err
 	}
@@ -38,11 +39,11 @@ func recordReplicas(ctx context.Context, storage []*machine, app wire.AppID, rec
 	})
 }
 
-// lastIndex is where a replica's log ends. The log may be empty after a snapshot.
+// lastIndex returns the index of a replica's last entry. The log itself may be empty after a snapshot.
 func lastIndex(sh offline.Shard) uint64 { return max(sh.Applied, sh.LogLast) }
 
-// copyDisks copies the disks while all nodes are paused, which gives what a crash would leave. It
-// fails unless the logs of each shard end at the same entry.
+// copyDisks copies the disks while all nodes are paused, which yields the same state as a crash. It fails unless all
+// replicas of each shard end at the same entry.
 func copyDisks(storage []*machine) error {
 	if err := errors.Join(os.RemoveAll(copies), each(storage, (*machine).pause)); err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// report collects the pauses of a run, and the failures after which it can go on.
+// report collects the pauses of a run, and its failures.
 type report struct {
 	bound    time.Duration
 	pauses   map[string][]pauses // by kind
@@ -16,7 +16,7 @@ type report struct {
 }
 
 func (r *report) fail(err error) {
-	say("FAIL: %v", err)
+	logf("FAIL: %v", err)
 	r.failures = append(r.failures, err)
 }
 

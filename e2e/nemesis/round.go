@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// faultsFor is how long a round starts new faults. It bounds the history that is checked at once.
+	// faultsFor is how long a round keeps starting new faults. It bounds the size of the round's history.
 	faultsFor = time.Minute
-	// After the last fault the users go on for calmFor, and then rest for quietFor, as in the simulator.
+	// After the last fault, the users keep working for calmFor and are then idle for quietFor, as in the simulator.
 	calmFor  = 10 * time.Second
 	quietFor = 8 * time.Second
 )
@@ -31,7 +31,7 @@ type rounds struct {
 	report   report
 	seed     uint64
 	end      time.Time
-	events   int // checked so far
+	events   int // number of events checked so far
 }
 
 func runRounds(ctx context.Context, c *cluster, o options) error {
@@ -44,19 +44,19 @@ func runRounds(ctx context.Context, c *cluster, o options) error {
 			r.report.fail(fmt.Errorf("round %d: %w", n, err))
 			break
 		}
-		say("round %d is checked; so far %d events and %d failures", n, r.events, len(r.report.failures))
+		logf("round %d is checked; so far %d events and %d failures", n, r.events, len(r.report.failures))
 	}
-	say("results\n\n%s", r.report.table())
+	logf("results\n\n%s", r.report.table())
 	return errors.Join(r.report.failures...)
 }
 
-// run runs one round. It returns an error only if the run cannot go on.
+// run runs one round. It returns an error only if the run cannot continue.
 func (r *rounds) run(ctx context.Context, n uint64) (err error) {
 	w, err := newWorld(ctx, r.cluster)
 	if err != nil {
 		return err
 	}
-	say("round %d starts, with app %s", n, w.App())
+	logf("round %d starts, with app %s", n, w.App())
 	rec, failures := history.NewRecorder(), len(r.report.failures)
 	defer func() {
 		if err != nil || len(r.report.failures) > failures {
@@ -77,17 +77,17 @@ func (r *rounds) run(ctx context.Context, n uint64) (err error) {
 	if err := r.cluster.awaitHealthy(ctx); err != nil {
 		return err
 	}
-	// The deletion bounds the disks' contents, and runs under the next round's faults.
+	// Deleting the app bounds disk usage. The deletion proceeds during the next round's faults.
 	_, err = r.cluster.admin(ctx, "app", "delete", "--yes", "--no-wait", "--", string(w.App()))
 	return err
 }
 
-// runUsers lets the simulator's users work under faults, and then read everything.
+// runUsers runs the simulator's workloads under faults, followed by their final reads.
 func (r *rounds) runUsers(ctx context.Context, w *world, rec *history.Recorder, seed uint64) error {
-	working, rest := context.WithCancel(ctx)
+	working, stopUsers := context.WithCancel(ctx)
 	var faults errgroup.Group
 	faults.Go(func() error {
-		defer rest()
+		defer stopUsers()
 		return r.injectFaults(ctx, w, rec)
 	})
 	crew, err := load.Run(working, w, load.Options{
@@ -115,7 +115,7 @@ func (r *rounds) injectFaults(ctx context.Context, w *world, rec *history.Record
 		if err != nil {
 			return fmt.Errorf("%v: %w", f, err)
 		}
-		say("    sends paused for %.1f s, deliveries for %.1f s", p.send.Seconds(), p.delivery.Seconds())
+		logf("    sends paused for %.1f s, deliveries for %.1f s", p.send.Seconds(), p.delivery.Seconds())
 		r.report.add(f, p)
 	}
 	rec.Phase(history.PhaseHealed)

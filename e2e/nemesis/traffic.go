@@ -23,7 +23,7 @@ type traffic struct {
 	others    sync.WaitGroup
 }
 
-// newTraffic also returns the context for its methods, which ends at the first failure.
+// newTraffic returns a traffic and the context to pass to its methods. The first failure cancels that context.
 func newTraffic(ctx context.Context) (*traffic, context.Context) {
 	ctx, fail := context.WithCancelCause(ctx)
 	t := &traffic{fail: fail}
@@ -31,12 +31,12 @@ func newTraffic(ctx context.Context) (*traffic, context.Context) {
 	return t, ctx
 }
 
-// own closes a client when the traffic ends.
+// own arranges for the client to be closed when the traffic ends.
 func (t *traffic) own(ctx context.Context, q *client.Client) {
 	t.others.Add(1)
 	context.AfterFunc(ctx, func() {
 		defer t.others.Done()
-		_ = q.Close() // of a connection that may be broken
+		_ = q.Close() // the connection may already be broken
 	})
 }
 
@@ -81,7 +81,7 @@ func (t *traffic) subscribe(ctx context.Context, q *client.Client, s *stream) er
 	return nil
 }
 
-// awaitFlow waits until every reader has a message that was sent after the meter's start.
+// awaitFlow waits until every reader has received a message that was sent after the meter's start.
 func (t *traffic) awaitFlow(ctx context.Context) error {
 	err := eventually(ctx, func() error {
 		if n := t.read().waiting; n > 0 {

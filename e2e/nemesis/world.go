@@ -17,7 +17,7 @@ import (
 
 func schemes() []string { return []string{"wss", "quic"} }
 
-// world is one app of the cluster, as its clients reach it. It implements load.World.
+// world gives clients access to one app of the cluster. It implements load.World.
 type world struct {
 	app    node.AppInfo
 	public []*machine
@@ -26,7 +26,7 @@ type world struct {
 	dials  atomic.Int64
 }
 
-// newWorld creates an app, and waits until every public node knows it.
+// newWorld creates an app, and waits until every public node accepts sign-ins for it.
 func newWorld(ctx context.Context, c *cluster) (*world, error) {
 	out, err := c.admin(ctx, "app", "create", "--json")
 	if err != nil {
@@ -42,13 +42,13 @@ func newWorld(ctx context.Context, c *cluster) (*world, error) {
 			if err != nil {
 				return err
 			}
-			_ = q.Close() // it has sent nothing
+			_ = q.Close() // the client has sent nothing
 		}
 		return nil
 	})
 }
 
-// options prefer the public node with the given index.
+// options returns client options that prefer the public node with the given index.
 func (w *world) options(at int, scheme string) client.Options {
 	o := client.Options{App: w.app.ID, Key: w.app.Key, TLS: w.tls}
 	for i := range w.public {
@@ -57,7 +57,8 @@ func (w *world) options(at int, scheme string) client.Options {
 	return o
 }
 
-// signIn opens a session at one node, with the client's defaults. It learns of the others from that node.
+// signIn opens a session at one node, with the client's defaults. The client discovers the other nodes through that
+// one.
 func (w *world) signIn(ctx context.Context, at int, scheme string, user wire.UserID) (*client.Client, error) {
 	ctx, cancel := context.WithTimeout(ctx, giveUpAfter)
 	defer cancel()
@@ -66,21 +67,21 @@ func (w *world) signIn(ctx context.Context, at int, scheme string, user wire.Use
 	return client.Dial(ctx, o)
 }
 
-// Dial uses WebSocket and QUIC in turn.
+// Dial alternates between WebSocket and QUIC.
 func (w *world) Dial(ctx context.Context, at int, change func(*client.Options)) (*client.Client, error) {
 	o := w.options(at, schemes()[w.dials.Add(1)%2])
-	o.ManualDelivery = true // the history must have every move of a cursor
+	o.ManualDelivery = true // the history must record every cursor update
 	change(&o)
 	return client.Dial(ctx, o)
 }
 
-// Alive is always true: a killed process sends nothing, so every response counts.
+// Alive always returns true: a killed process sends nothing, so every response is valid.
 func (w *world) Alive(wire.NodeID) bool { return true }
 
 func (w *world) Nodes() int      { return len(w.public) }
 func (w *world) App() wire.AppID { return w.app.ID }
 
-// Visit fails, since it would have to run inside a node. See load.Options.NoObjects.
+// Visit always fails, because it would have to run inside a node. See load.Options.NoObjects.
 func (w *world) Visit(context.Context, int, func(context.Context, data.Store)) (wire.NodeID, bool) {
 	return "", false
 }
@@ -97,7 +98,7 @@ func (w *world) Ask(at int, r *http.Request) *load.Answer {
 	return a
 }
 
-// fetch returns the whole response, or the status 0 with the error as the body.
+// fetch returns the whole response. On failure it returns status 0, with the error as the body.
 func fetch(web *http.Client, r *http.Request) *load.Answer {
 	response, err := web.Do(r)
 	if err != nil {

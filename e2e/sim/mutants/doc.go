@@ -1,17 +1,15 @@
-// Command mutants proves that the simulator and the tests can find bugs: it
-// plants one after the other, and fails if one is not found.
+// Command mutants verifies that the simulator and the tests can find bugs. It enables each planted bug (a mutant) in
+// turn, and fails if one goes undetected.
 //
 //	go run ./e2e/sim/mutants
 //
-// It builds the simulator once, with the tag mutants and the overlay of Go's
-// runtime, and the tests of some packages with the tag. For each mutant (see
-// package mutant) it then plays the scenario that was written for such bugs, or
-// runs seeds until one fails, or runs the directed test of a bug that needs more
-// than one cluster's bad luck.
+// It builds the simulator and the tests of some packages once, with the build tag mutants and the overlay for Go's
+// runtime. For each mutant (see package mutant), it then runs a scenario written for that kind of bug, or random seeds
+// until one fails. Bugs that the simulator is unlikely to trigger have a directed test instead.
 //
-// What always holds:
+// Invariants:
 //
 //   - A mutant counts as found only if the same run passes without it.
-//   - Each run is a process of its own, with one bug.
-//   - It ends with a table, and with exit code 1 if a mutant was not found.
+//   - Each run is a separate process with one mutant enabled.
+//   - The command prints a table of results, and exits with code 1 if a mutant was not found.
 package main

@@ -26,7 +26,7 @@ func main() {
 	os.Exit(code) //nolint:forbidigo // main exits
 }
 
-// run is main without the process around it.
+// run implements main and returns the exit code.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	wanted, jobs, err := parse(args, stderr)
 	if err != nil {
@@ -41,14 +41,14 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 1
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	b := &bench{dir: dir}
+	b := &runner{dir: dir}
 	began := time.Now()
 	if err := b.build(ctx, wanted); err != nil {
 		_, _ = fmt.Fprintln(stderr, err)
 		return 1
 	}
 	_, _ = fmt.Fprintf(stderr, "built in %.0f s\n", time.Since(began).Seconds())
-	verdicts := b.judgeAll(ctx, wanted, jobs)
+	verdicts := b.detectAll(ctx, wanted, jobs)
 	return report(stdout, verdicts, time.Since(began))
 }
 
@@ -82,24 +82,24 @@ func parse(args []string, stderr io.Writer) (wanted []proof, jobs int, err error
 	return wanted, jobs, nil
 }
 
-// judgeAll judges some mutants at once.
-func (b *bench) judgeAll(ctx context.Context, wanted []proof, jobs int) []verdict {
+// detectAll tries to detect each mutant, running up to jobs of them concurrently.
+func (b *runner) detectAll(ctx context.Context, wanted []proof, jobs int) []verdict {
 	verdicts := make([]verdict, len(wanted))
-	places := make(chan struct{}, jobs)
+	slots := make(chan struct{}, jobs)
 	var all sync.WaitGroup
 	for i := range wanted {
-		places <- struct{}{}
+		slots <- struct{}{}
 		all.Go(func() {
-			verdicts[i] = b.judge(ctx, &wanted[i])
-			<-places
+			verdicts[i] = b.detect(ctx, &wanted[i])
+			<-slots
 		})
 	}
 	all.Wait()
 	return verdicts
 }
 
-// shown is how much of a complaint is printed.
-const shown = 120
+// maxFailureBytes limits the length of a failure message in the table.
+const maxFailureBytes = 120
 
 // report prints the table and returns the exit code.
 func report(out io.Writer, verdicts []verdict, took time.Duration) int {
@@ -107,15 +107,15 @@ func report(out io.Writer, verdicts []verdict, took time.Duration) int {
 	missed := 0
 	for i := range verdicts {
 		v := &verdicts[i]
-		by := v.proof.what(v.seed)
+		by := v.proof.describe(v.seed)
 		if !v.found {
 			missed++
 			by = "NOT FOUND by " + by
 		}
 		m := v.proof.mutant
 		text := v.text
-		if len(text) > shown {
-			text = text[:shown] + " …"
+		if len(text) > maxFailureBytes {
+			text = text[:maxFailureBytes] + " …"
 		}
 		_, _ = fmt.Fprintf(table, "%s\t%s\t%s\t%.1f s\t%s\n", m, m.Name(), by, v.took.Seconds(), text)
 	}

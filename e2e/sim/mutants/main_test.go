@@ -68,7 +68,7 @@ func TestComplaint(t *testing.T) {
 		"panic: refused\n\ngoroutine 1\n":                                                         "panic: refused",
 		"":                                                                                        "test",
 	} {
-		if got := complaint(out, testError("test")); got != want {
+		if got := firstFailure(out, testError("test")); got != want {
 			t.Errorf("complaint(%q) = %q, want %q", out, got, want)
 		}
 	}

@@ -6,36 +6,33 @@ import (
 	"github.com/quorate/quorate/mutant"
 )
 
-// proof is how a mutant is found: by exactly one of a scenario, seeds and a
-// test.
+// proof specifies how to detect a mutant. Exactly one of scenario, seeds and test is set.
 type proof struct {
 	mutant   mutant.Mutant
-	scenario string // of e2e/sim, played with seeds from 1 on
-	seeds    bool   // of the simulator, from 1 on
-	pkg      string // whose test it is
+	scenario string // a scenario of e2e/sim, run with seeds 1, 2, 3 …
+	seeds    bool   // run the random simulation with seeds 1, 2, 3 …
+	pkg      string // the package that contains test
 	test     string
 }
 
-// maxTries is how many seeds may pass before a mutant counts as not found.
+// maxTries is the number of seeds to try before a mutant counts as not found.
 const maxTries = 30
 
-// proofs has one for each mutant.
+// proofs has one entry for each mutant.
 //
-// Random seeds find most of the scenarios' bugs too, but not within maxTries. Some bugs are out of
-// their reach, and need a directed test:
+// Random seeds also find most of the bugs that have a scenario, but not within maxTries. Some bugs are out of the
+// simulator's reach, and need a directed test:
 //
-//   - M8 needs a power cut between the two writes of a vote, and then a candidate with an old log that
-//     asks for the same term. Pre-votes stop such a candidate, unless it gets a delayed leadership
-//     transfer.
+//   - M8 needs a power cut between the two writes of a vote, and then a candidate with an old log that requests a vote
+//     in the same term. Pre-votes stop such a candidate, unless it gets a delayed leadership transfer.
 //   - M9 needs a leader whose state is behind a follower's, but apply takes no time in the simulator.
-//   - M21 needs an empty append from a deposed leader to arrive after entries that no other replica
-//     has.
-//   - M32 and M34 need a node that dies between a claim and its save, and then another request for the
+//   - M21 needs an empty append from a deposed leader to arrive after entries that no other replica has.
+//   - M32 and M34 need a node that dies between claiming a unique value and saving it, and then another request for the
 //     same value.
 //
-// Two mutants only approximate their bugs. M13 changes the row itself, because history has no cache to
-// invalidate. M10 writes the index with the next rows, because the simulator never interrupts a
-// goroutine between two writes. M19 is not planted.
+// Two mutants only approximate their bugs. M13 changes the row itself, because history has no cache to invalidate. M10
+// defers the index write to the next rows, because the simulator never interrupts a goroutine between two writes. M19
+// is not planted.
 //
 //nolint:gochecknoglobals // a table
 var proofs = []proof{
@@ -164,7 +161,7 @@ var proofs = []proof{
 	{mutant: mutant.StaleSearchFilter, pkg: "node/internal/search", test: "TestStoredFiltersHideNothing"},
 }
 
-// tries is how often a proof may be tried: a test is not left to chance.
+// tries returns the maximum number of runs. A directed test is deterministic, so it needs only one.
 func (p *proof) tries() int {
 	if p.test != "" {
 		return 1
@@ -172,8 +169,8 @@ func (p *proof) tries() int {
 	return maxTries
 }
 
-// what says how a proof finds its mutant, with the seed that it came to.
-func (p *proof) what(seed int) string {
+// describe names the proof for the report, including the seed if it uses one.
+func (p *proof) describe(seed int) string {
 	switch {
 	case p.test != "":
 		return fmt.Sprintf("%s, %s", p.pkg, p.test)

@@ -23,52 +23,53 @@ const (
 
 	// tryLimit bounds one run, in real time.
 	tryLimit = 10 * time.Minute
-	// givenUp is what went wrong in such a run. It shows nothing, with the mutant or without.
-	givenUp = "it was given up"
+	// timedOut is the failure text of a run that exceeds tryLimit. Such a run is inconclusive, with or without the
+	// mutant.
+	timedOut = "it was given up"
 )
 
-// bench is where mutants are run: the programs, built once.
-type bench struct {
-	dir string // of the programs
+// runner builds the test binaries once, and runs mutants with them.
+type runner struct {
+	dir string // holds the binaries
 }
 
-// build builds what the proofs need.
-func (b *bench) build(ctx context.Context, wanted []proof) error {
+// build builds the test binaries that the proofs need.
+func (b *runner) build(ctx context.Context, wanted []proof) error {
 	var packages []string
 	for i := range wanted {
 		if pkg := module + cmp.Or(wanted[i].pkg, simulator); !slices.Contains(packages, pkg) {
 			packages = append(packages, pkg)
 		}
 	}
-	// Without the overlay a mutant is found all the same, but perhaps with another seed each time.
+	// Mutants are still found without the overlay, but possibly with a different seed each time.
 	if err := overlay.BuildTests(ctx, b.dir, packages...); !errors.Is(err, overlay.ErrNoFit) {
 		return err
 	}
 	return nil
 }
 
-// verdict is what became of a mutant.
+// verdict is the result for one mutant.
 type verdict struct {
 	proof *proof
 	found bool
-	seed  int           // that it came to
-	text  string        // the first thing that was wrong, or why the mutant is not found
-	took  time.Duration // of processor time, all tries together
+	seed  int           // the last seed tried
+	text  string        // the first failure, or why the mutant was not found
+	took  time.Duration // total CPU time of all runs
 }
 
-// judge tries to find a mutant.
-func (b *bench) judge(ctx context.Context, p *proof) verdict {
+// detect runs a proof until it fails with the mutant and passes without it, or runs out of tries.
+func (b *runner) detect(ctx context.Context, p *proof) verdict {
 	v := verdict{proof: p, text: "nothing was wrong"}
 	for v.seed = 1; v.seed <= p.tries() && ctx.Err() == nil; v.seed++ {
 		failed, took := b.try(ctx, p, v.seed, p.mutant)
-		if v.took += took; failed == "" || failed == givenUp {
+		if v.took += took; failed == "" || failed == timedOut {
 			continue
 		}
 		without, took := b.try(ctx, p, v.seed, mutant.None)
 		v.took += took
 		if without != "" {
 			v.text = "without the mutant it fails too: " + without
-			continue // a bug that nobody has planted
+			continue // the failure is not caused by the mutant
 		}
 		v.found, v.text = true, failed
 		return v
@@ -77,9 +78,8 @@ func (b *bench) judge(ctx context.Context, p *proof) verdict {
 	return v
 }
 
-// try runs a proof once. It returns what went wrong, or "", and how much
-// processor time it took.
-func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (failed string, took time.Duration) {
+// try runs a proof once. It returns the failure, or "" if the run passed, and the CPU time used.
+func (b *runner) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (failed string, took time.Duration) {
 	ctx, cancel := context.WithTimeout(ctx, tryLimit)
 	defer cancel()
 	pkg, test := simulator, "TestSeed"
@@ -97,7 +97,7 @@ func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (f
 		cmd.Env = append(cmd.Env, overlay.Environment(uint64(seed))...)
 		cmd.Env = append(cmd.Env, fmt.Sprint("SIM_SEED=", seed))
 	} else {
-		cmd.Dir = pkg // golden files
+		cmd.Dir = pkg // tests read golden files relative to their package
 	}
 	if m != mutant.None {
 		cmd.Env = append(cmd.Env, mutant.Env+"="+m.String())
@@ -112,17 +112,17 @@ func (b *bench) try(ctx context.Context, p *proof, seed int, m mutant.Mutant) (f
 	case err == nil:
 		return "", took
 	case ctx.Err() != nil:
-		return givenUp, took
+		return timedOut, took
 	default:
-		return complaint(out.String(), err), took
+		return firstFailure(out.String(), err), took
 	}
 }
 
-// resultPrefix begins the line in which the simulator says what became of a seed.
+// resultPrefix starts the output line in which the simulator reports a seed's result.
 const resultPrefix = "SIM RESULT "
 
-// complaint finds in the output of a test what it says first.
-func complaint(out string, err error) string {
+// firstFailure extracts the first failure message from a test's output.
+func firstFailure(out string, err error) string {
 	for line := range strings.Lines(out) {
 		line = strings.TrimSpace(line)
 		if text, ok := strings.CutPrefix(line, resultPrefix); ok {
@@ -149,9 +149,8 @@ func complaint(out string, err error) string {
 	return err.Error()
 }
 
-// firstCertain returns the first failure that shows something. A search that was
-// given up shows only that the machine is slow; with nothing else a seed counts
-// as passed.
+// firstCertain returns the first conclusive failure. An abandoned linearizability search is inconclusive. If there is
+// no other failure, it returns "", and the seed counts as passed.
 func firstCertain(failures []string) string {
 	for _, f := range failures {
 		if id, _, _ := strings.Cut(f, ":"); !strings.HasSuffix(id, " unknown") {

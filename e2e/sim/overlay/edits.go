@@ -6,13 +6,13 @@ import (
 	"io/fs"
 )
 
-// edit replaces a piece of a file of Go's tree.
+// edit replaces a piece of text in one of Go's source files.
 type edit struct {
 	why      string
 	old, new string
 }
 
-// edits are by file, below the tree's src.
+// edits lists the edits for each file, by path relative to GOROOT/src.
 //
 //nolint:gochecknoglobals // a table
 var edits = map[string][]edit{
@@ -52,8 +52,8 @@ var edits = map[string][]edit{
 			new: "j := simCheaprandn(uint32(norder + 1))",
 		},
 		{
-			// In this order a select sets its timers, and each draws its place among
-			// the timers of its moment.
+			// A select arms its timers in this order, and each timer then draws a random rank among the timers with the
+			// same deadline.
 			why: "a select goes through its channels in the order in which they were made, not by where they lie in memory",
 			old: "return uintptr(unsafe.Pointer(c))",
 			new: "return uintptr(c.simNumber)",
@@ -91,7 +91,7 @@ var edits = map[string][]edit{
 			new: "thread.gp.bubble != nil || !sysretake && int64(pd.syscalltick) != syst {",
 		},
 		{
-			// Every 61st time, counted from the start of the process.
+			// The scheduler normally polls the global run queue every 61st tick, counted from the start of the process.
 			why: "who has called Gosched goes on when all others have run, and not now and then before",
 			old: "if pp.schedtick%61 == 0 && !sched.runq.empty() {",
 			new: "if false && !sched.runq.empty() {",
@@ -126,7 +126,7 @@ var edits = map[string][]edit{
 	},
 }
 
-// added is what stands at the end of files.
+// added holds the code that is appended to each file.
 //
 //nolint:gochecknoglobals // a table
 var added = map[string]string{"runtime/rand.go": stream, "runtime/chan.go": channels, "context/context.go": inOrder}
@@ -147,8 +147,8 @@ func simInOrder(children map[canceler]uint64) []canceler {
 }
 `
 
-// stream is added to rand.go. Plain cheaprand stays as it is: the runtime also
-// calls it for things of its own, at moments that differ from run to run.
+// stream is appended to rand.go. It leaves cheaprand unchanged, because the runtime also calls that internally, at
+// times that differ between runs.
 const stream = `
 // simState is where the stream of the bubble is. There is one bubble at a time,
 // and one processor.
@@ -186,8 +186,8 @@ func simCheaprandn(n uint32) uint32 {
 }
 `
 
-// change returns the changed files of a tree, or every edit that does not fit.
-func change(src fs.FS) (map[string]string, error) {
+// applyEdits returns the patched files of a source tree. Its error lists every edit that does not apply.
+func applyEdits(src fs.FS) (map[string]string, error) {
 	changed := map[string]string{}
 	var errs []error
 	for _, name := range sorted(edits) {

@@ -12,35 +12,33 @@ import (
 	"strings"
 )
 
-// ErrNoFit is the cause when the Go tree at hand is not one that the edits were
-// made for.
+// ErrNoFit means that an edit does not apply to the installed version of Go.
 var ErrNoFit = errors.New("overlay: an edit does not fit this Go")
 
-// SeedVariable is the environment variable that the stream of a bubble begins with:
-// a decimal number. Without it the stream begins with 1.
+// SeedVariable is the environment variable that seeds a bubble's random stream. Its value is a decimal number, and
+// defaults to 1.
 const SeedVariable = "SIMSEED"
 
-// Environment returns what the environment of a program that was built with the
-// overlay must have, so that a run with this seed can be replayed.
+// Environment returns the environment variables that make a run with the given seed replayable. The program must have
+// been built with the overlay.
 func Environment(seed uint64) []string {
 	return []string{
 		fmt.Sprintf("%s=%d", SeedVariable, seed),
 		"GOMAXPROCS=1",
 		"GOGC=off",
-		"TZ=UTC", // otherwise the first log line reads the time zone's file, inside the bubble
+		"TZ=UTC", // otherwise the first log line reads the time zone file inside the bubble
 		"GODEBUG=asyncpreemptoff=1,memprofilerate=0",
 	}
 }
 
-// Write writes the overlay for the go command's own tree into dir, and returns
-// the file to give to its -overlay flag.
+// Write writes the overlay for the go command's GOROOT into dir. It returns the file to pass to the -overlay flag.
 func Write(ctx context.Context, dir string) (string, error) {
 	out, err := exec.CommandContext(ctx, "go", "env", "GOROOT").Output()
 	if err != nil {
 		return "", fmt.Errorf("ask go for its tree: %w", err)
 	}
 	src := filepath.Join(strings.TrimSpace(string(out)), "src")
-	files, err := change(os.DirFS(src))
+	files, err := applyEdits(os.DirFS(src))
 	if err != nil {
 		return "", fmt.Errorf("make an overlay of %s: %w", src, err)
 	}
@@ -63,7 +61,7 @@ func Write(ctx context.Context, dir string) (string, error) {
 	return path, nil
 }
 
-// edited returns the text with the edits made in it, or all that do not fit.
+// edited applies the edits to text. Its error lists every edit that does not apply.
 func edited(file, text string, edits []edit) (string, error) {
 	var errs []error
 	for _, e := range edits {

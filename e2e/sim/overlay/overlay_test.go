@@ -152,7 +152,7 @@ func TestAnotherGo(t *testing.T) {
 		src[name] = &fstest.MapFile{Data: []byte("package runtime\n")}
 	}
 	delete(src, "runtime/time.go")
-	_, err := change(src)
+	_, err := applyEdits(src)
 	if !errors.Is(err, ErrNoFit) {
 		t.Fatalf("got %v", err)
 	}

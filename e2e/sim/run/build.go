@@ -9,21 +9,21 @@ import (
 	"github.com/quorate/quorate/e2e/sim/overlay"
 )
 
-// built is a simulator to run.
-type built struct {
+// simBinary is a compiled simulator.
+type simBinary struct {
 	binary     string
 	replayable bool
 }
 
-// simulator is the package that is the simulator.
+// simulator is the simulator's import path.
 const simulator = "github.com/quorate/quorate/e2e/sim"
 
 // build builds the simulator into dir.
-func build(ctx context.Context, dir string, o *options, stderr io.Writer) (*built, error) {
+func build(ctx context.Context, dir string, o *options, stderr io.Writer) (*simBinary, error) {
 	if o.binary != "" {
-		return &built{binary: o.binary, replayable: true}, nil
+		return &simBinary{binary: o.binary, replayable: true}, nil
 	}
-	b := &built{binary: overlay.Binary(dir, simulator), replayable: true}
+	b := &simBinary{binary: overlay.Binary(dir, simulator), replayable: true}
 	switch err := overlay.BuildTests(ctx, dir, simulator); {
 	case errors.Is(err, overlay.ErrNoFit):
 		b.replayable = false

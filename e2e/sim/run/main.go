@@ -23,30 +23,30 @@ func main() {
 	os.Exit(code) //nolint:forbidigo // main exits
 }
 
-// options are what the command was told.
+// options holds the command-line flags.
 type options struct {
 	seeds  []span
 	jobs   int
 	mutant string
 	json   bool
 	first  bool   // stop at the first failure
-	twice  uint64 // so many of the first seeds run twice, and their traces are compared
+	twice  uint64 // number of initial seeds that run twice, to compare their traces
 	atMost time.Duration
-	limit  time.Duration // of real time, for one seed
-	keep   string        // where failures are left
-	binary string        // built already
+	limit  time.Duration // real-time limit for one seed
+	keep   string        // directory for the output of failed seeds
+	binary string        // path of a prebuilt simulator, if any
 }
 
-// again tells whether a seed is one of those that run twice.
-func (o *options) again(seed uint64) bool {
+// runsTwice reports whether the seed is run twice to check determinism.
+func (o *options) runsTwice(seed uint64) bool {
 	first := o.seeds[0]
 	return seed >= first.from && seed-first.from < o.twice && seed <= first.to
 }
 
-// span is some seeds in a row.
+// span is an inclusive range of seeds.
 type span struct{ from, to uint64 }
 
-// run is main without the process around it.
+// run implements main and returns the exit code.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	o, err := parse(args, stderr)
 	if err != nil {

@@ -39,7 +39,7 @@ func TestParse(t *testing.T) {
 func TestAgain(t *testing.T) {
 	o := options{seeds: []span{{10, 12}, {1, 1}}, twice: 2}
 	for seed, want := range map[uint64]bool{9: false, 10: true, 11: true, 12: false, 1: false} {
-		if o.again(seed) != want {
+		if o.runsTwice(seed) != want {
 			t.Errorf("seed %d runs twice: %v, want %v", seed, !want, want)
 		}
 	}
@@ -49,8 +49,8 @@ func TestAgain(t *testing.T) {
 func TestReport(t *testing.T) {
 	var out, progress bytes.Buffer
 	r := &report{o: &options{mutant: "M1"}, out: &out, err: &progress, replayable: true, began: time.Now(), calls: map[string]int{}}
-	r.add(outcome{Seed: 1, Virtual: time.Hour, Acks: 5, Calls: map[string]int{"send": 6}, judged: true})
-	r.add(outcome{Seed: 2, Plan: "3 nodes", Dir: "/kept", Failures: []string{"A1: lost"}, judged: true})
+	r.add(outcome{Seed: 1, Virtual: time.Hour, Acks: 5, Calls: map[string]int{"send": 6}, checked: true})
+	r.add(outcome{Seed: 2, Plan: "3 nodes", Dir: "/kept", Failures: []string{"A1: lost"}, checked: true})
 	r.end()
 	for _, want := range []string{
 		"FAIL seed 2: 3 nodes\n", "  A1: lost\n", "trace in /kept\n", "replay: go run ./e2e/sim/run --seeds 2 --mutant M1\n",

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// report tells what happens, and adds up what happened.
+// report prints progress and failures, and accumulates the totals.
 type report struct {
 	o          *options
 	out, err   io.Writer
@@ -18,7 +18,7 @@ type report struct {
 	mu      sync.Mutex
 	seeds   int
 	failed  int
-	judged  int
+	checked int
 	virtual time.Duration
 	cpu     time.Duration
 	memory  int64
@@ -31,7 +31,7 @@ type report struct {
 	progress progress
 }
 
-// add tells of one seed.
+// add adds one seed's outcome to the totals, and prints any failures.
 func (r *report) add(one outcome) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -46,8 +46,8 @@ func (r *report) add(one outcome) {
 	r.progress.Checks += one.Progress.Checks
 	r.progress.UnderFault += one.Progress.UnderFault
 	r.progress.Slowest = max(r.progress.Slowest, one.Progress.Slowest)
-	if one.judged {
-		r.judged++
+	if one.checked {
+		r.checked++
 	}
 	for op, n := range one.Calls {
 		r.calls[op] += n
@@ -60,20 +60,20 @@ func (r *report) add(one outcome) {
 		return
 	}
 	if len(one.Failures) > 0 {
-		r.tellFailure(&one)
+		r.printFailure(&one)
 	}
 	if every := 10; r.seeds%every == 0 {
 		_, _ = fmt.Fprintf(r.err, "%d seeds, %d failed, %.1f s of one processor each\n", r.seeds, r.failed, r.cpu.Seconds()/float64(r.seeds))
 	}
 }
 
-// shown is how many failures of one seed are printed.
-const shown = 8
+// maxFailuresShown limits the failures printed for one seed.
+const maxFailuresShown = 8
 
-func (r *report) tellFailure(one *outcome) {
+func (r *report) printFailure(one *outcome) {
 	_, _ = fmt.Fprintf(r.out, "FAIL seed %d: %s\n", one.Seed, one.Plan)
 	for i, f := range one.Failures {
-		if i == shown {
+		if i == maxFailuresShown {
 			_, _ = fmt.Fprintf(r.out, "  and %d others\n", len(one.Failures)-i)
 			break
 		}
@@ -85,7 +85,7 @@ func (r *report) tellFailure(one *outcome) {
 	}
 }
 
-// replay is the line that runs a seed again.
+// replay returns the command that reruns a seed.
 func (r *report) replay(seed uint64) string {
 	line := fmt.Sprintf("go run ./e2e/sim/run --seeds %d", seed)
 	if r.o.mutant != "" {
@@ -94,29 +94,29 @@ func (r *report) replay(seed uint64) string {
 	return line
 }
 
-// ledger is what all seeds came to.
-type ledger struct {
+// summary holds the totals of all seeds.
+type summary struct {
 	Seeds        int            `json:"seeds"`
 	Failed       int            `json:"failed"`
 	Replayable   bool           `json:"replayable"`
-	Histories    int            `json:"histories"` // judged
+	Histories    int            `json:"histories"` // histories that were checked
 	VirtualHours float64        `json:"virtual_hours"`
 	Took         float64        `json:"took_seconds"`
 	CPUPerSeed   float64        `json:"cpu_seconds_per_seed"`
-	MemoryMiB    int64          `json:"memory_mib"` // of the largest
+	MemoryMiB    int64          `json:"memory_mib"` // the highest peak of any seed
 	Events       int            `json:"events"`
 	Acks         int            `json:"acks"`
 	Unknown      int            `json:"unknown"`
-	Entries      uint64         `json:"entries"` // of raft logs, of one replica of each shard
+	Entries      uint64         `json:"entries"` // Raft log entries, counting one replica per shard
 	Calls        map[string]int `json:"calls"`
 	Progress     progress       `json:"progress"`
 	Mutant       string         `json:"mutant,omitempty"`
 }
 
-// end tells what all of it came to.
+// end prints the summary.
 func (r *report) end() {
-	l := ledger{
-		Seeds: r.seeds, Failed: r.failed, Replayable: r.replayable, Histories: r.judged,
+	l := summary{
+		Seeds: r.seeds, Failed: r.failed, Replayable: r.replayable, Histories: r.checked,
 		VirtualHours: r.virtual.Hours(), Took: time.Since(r.began).Seconds(), CPUPerSeed: r.cpu.Seconds() / float64(max(r.seeds, 1)),
 		MemoryMiB: r.memory >> 10, Events: r.events, Acks: r.acks, Unknown: r.unknown, Entries: r.entries, Calls: r.calls, Mutant: r.o.mutant,
 		Progress: r.progress,

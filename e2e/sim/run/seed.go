@@ -17,7 +17,7 @@ import (
 	"github.com/quorate/quorate/e2e/sim/overlay"
 )
 
-// outcome is what became of a seed.
+// outcome is the result of running one seed.
 type outcome struct {
 	Seed     uint64         `json:"seed"`
 	Trace    string         `json:"trace"`
@@ -33,11 +33,11 @@ type outcome struct {
 	Progress progress       `json:"progress"`
 	Failures []string       `json:"failures,omitempty"`
 
-	Took   time.Duration `json:"took"` // of real time
-	CPU    time.Duration `json:"cpu"`
-	Memory int64         `json:"memory"` // the most it had, in KiB
-	Dir    string        `json:"dir,omitempty"`
-	judged bool          // it came to its end
+	Took    time.Duration `json:"took"` // real time
+	CPU     time.Duration `json:"cpu"`
+	Memory  int64         `json:"memory"` // peak resident memory, in KiB
+	Dir     string        `json:"dir,omitempty"`
+	checked bool          // the run finished and reported a result
 }
 
 // progress counts the requests and deliveries that were checked against a deadline.
@@ -47,11 +47,11 @@ type progress struct {
 	Slowest    time.Duration `json:"slowest"`
 }
 
-// resultPrefix begins the line in which a run says what it did.
+// resultPrefix starts the output line in which the simulator reports its result.
 const resultPrefix = "SIM RESULT "
 
-// runAll runs all seeds, some at once.
-func (b *built) runAll(ctx context.Context, o *options, r *report) {
+// runAll runs all seeds, up to o.jobs at a time.
+func (b *simBinary) runAll(ctx context.Context, o *options, r *report) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	next := make(chan uint64)
@@ -76,7 +76,7 @@ func (b *built) runAll(ctx context.Context, o *options, r *report) {
 			for seed := range next {
 				result := b.seed(ctx, o, seed)
 				if ctx.Err() != nil {
-					return // told to end: what it was told of this one says nothing
+					return // the run was interrupted, so its result is meaningless
 				}
 				if r.add(result); o.first && len(result.Failures) > 0 {
 					cancel()
@@ -87,11 +87,11 @@ func (b *built) runAll(ctx context.Context, o *options, r *report) {
 	workers.Wait()
 }
 
-// seed runs one seed, or the same twice.
-func (b *built) seed(ctx context.Context, o *options, seed uint64) outcome {
+// seed runs one seed. If the seed is to run twice, it also compares the two traces.
+func (b *simBinary) seed(ctx context.Context, o *options, seed uint64) outcome {
 	dir := filepath.Join(o.keep, fmt.Sprint(seed))
 	first := b.once(ctx, o, seed, dir)
-	if !o.again(seed) || len(first.Failures) > 0 {
+	if !o.runsTwice(seed) || len(first.Failures) > 0 {
 		return first
 	}
 	second := b.once(ctx, o, seed, dir+"-again")
@@ -106,8 +106,8 @@ func (b *built) seed(ctx context.Context, o *options, seed uint64) outcome {
 	return second
 }
 
-// once runs a process. What it leaves is kept if it fails.
-func (b *built) once(ctx context.Context, o *options, seed uint64, dir string) outcome {
+// once runs a seed in one process. It keeps the output directory if the run fails or will be compared with another.
+func (b *simBinary) once(ctx context.Context, o *options, seed uint64, dir string) outcome {
 	result := outcome{Seed: seed, Dir: dir}
 	if err := os.RemoveAll(dir); err != nil {
 		return result.fail(err.Error())
@@ -118,13 +118,13 @@ func (b *built) once(ctx context.Context, o *options, seed uint64, dir string) o
 	out, err := b.process(ctx, o, dir, &result)
 	for line := range strings.Lines(string(out)) {
 		if text, ok := strings.CutPrefix(line, resultPrefix); ok {
-			result.judged = json.Unmarshal([]byte(text), &result) == nil
+			result.checked = json.Unmarshal([]byte(text), &result) == nil
 		}
 	}
 	if err != nil && len(result.Failures) == 0 {
 		result = result.fail(fmt.Sprintf("%v\n%s", err, head(out)))
 	}
-	if len(result.Failures) == 0 && !o.again(result.Seed) {
+	if len(result.Failures) == 0 && !o.runsTwice(result.Seed) {
 		_ = os.RemoveAll(dir)
 		result.Dir = ""
 		return result
@@ -136,11 +136,11 @@ func (b *built) once(ctx context.Context, o *options, seed uint64, dir string) o
 }
 
 // process runs the simulator and returns what it printed.
-func (b *built) process(ctx context.Context, o *options, dir string, result *outcome) ([]byte, error) {
-	cmd := exec.Command(b.binary, "-test.run=^TestSeed$", "-test.timeout=0") //nolint:noctx // our own program; it is ended below, in order
+func (b *simBinary) process(ctx context.Context, o *options, dir string, result *outcome) ([]byte, error) {
+	cmd := exec.Command(b.binary, "-test.run=^TestSeed$", "-test.timeout=0") //nolint:noctx // our own program; the code below stops it
 	cmd.Env = append(os.Environ(), overlay.Environment(result.Seed)...)
 	cmd.Env = append(cmd.Env, fmt.Sprint("SIM_SEED=", result.Seed), "SIM_DIR="+dir, "QUORATE_MUTANT="+o.mutant)
-	if o.again(result.Seed) {
+	if o.runsTwice(result.Seed) {
 		cmd.Env = append(cmd.Env, "SIM_KEEP=1")
 	}
 	var out bytes.Buffer
@@ -158,7 +158,7 @@ func (b *built) process(ctx context.Context, o *options, dir string, result *out
 		_ = cmd.Process.Kill()
 		err = <-ended
 	case <-time.After(o.limit):
-		_ = cmd.Process.Signal(syscall.SIGQUIT) // it prints its stacks
+		_ = cmd.Process.Signal(syscall.SIGQUIT) // makes it print its goroutine stacks
 		select {
 		case err = <-ended:
 		case <-time.After(10 * time.Second):
@@ -180,7 +180,7 @@ func (o outcome) fail(text string) outcome {
 	return o
 }
 
-// head returns the beginning of what a process printed.
+// head returns the beginning of a process's output.
 func head(out []byte) string {
 	const most = 4000
 	if len(out) > most {
