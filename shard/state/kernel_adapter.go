@@ -11,14 +11,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// subjects is what the kernel calls: conversations and users, and documents.
+// subjects implements [kernel.Subjects]. It dispatches commands, timers and outbox rows to the code for conversations,
+// users and documents. Only the apply goroutine uses it.
 type subjects struct {
 	txn
 	documents *document.Subject
 
 	opts Options
-	send SendMessage // the most frequent command by far is one, used again and again
-	done []*report   // of the entries since the last call of done
+	send SendMessage // reused for every send, which is by far the most frequent command
+	done []*report   // reports of the entries applied since the last call of Done
 
 	reports sync.Pool
 }
@@ -29,26 +30,26 @@ var (
 	_ kernel.Repairer   = (*subjects)(nil)
 )
 
-// txn is the kernel's, with what conversations and users keep beside it.
+// txn is the kernel's transaction, plus this package's caches and per-entry state.
 type txn struct {
 	*kernel.Txn
 
 	conversations rowCache[conversation]
 	members       rowCache[member]
 	given         givenIDs
-	rewrites      []rewrite          // of the current command
+	rewrites      []rewrite          // message changes of the current command that have no log entry yet
 	onInvalidate  func(Invalidation) // may be nil
 
-	noPeopleEvents map[wire.AppID]bool // apps that are known to have turned none on
+	noPeopleEvents map[wire.AppID]bool // apps known to have no people events enabled
 
-	past     *runs // what was gathered of the past
-	pastGrew bool  // messages were added to it
+	past     *runs // cache for queries of an app's messages in time order
+	pastGrew bool  // older messages were added or removed, so that cache must be cleared
 
-	told *report // what is collected of the entry for the hook; nil: there is none
+	told *report // collects the current entry's changes for [Options.Applied]; nil without that hook
 	sent *sentMessage
 }
 
-// rowCache hides a [kernel.Cache], so that importers do not compile its methods again.
+// rowCache hides a [kernel.Cache] behind an interface, so that importers do not compile its generic methods again.
 type rowCache[V any] interface {
 	Get(key []byte) *V
 	Put(key []byte, v *V)
@@ -86,10 +87,10 @@ func newSubjects(t *kernel.Txn, opts Options, past *runs) *subjects {
 	return s
 }
 
-// A command is one that the kernel does not apply itself.
+// A command is a [kernel.Command] that this package applies.
 type command interface {
 	kernel.Command
-	// apply refuses or changes, and answers.
+	// apply either refuses the command or changes the state, and returns the result.
 	apply(t *txn, h *kernel.Header) kernel.Result
 }
 
@@ -230,7 +231,7 @@ func (s *subjects) Begin() {
 
 // End implements [kernel.Subjects].
 func (s *subjects) End() {
-	s.pastGrew = s.pastGrew || s.Jumps().Index == s.Index // after a rewind, messages arrive in what was the past
+	s.pastGrew = s.pastGrew || s.Jumps().Index == s.Index // after a clock rewind, new messages fall into cached time ranges
 	if s.told != nil {
 		s.told.Outbox, s.told.Timers = s.Outbox, s.Timers
 		s.done = append(s.done, s.told)
@@ -265,6 +266,6 @@ func (s *subjects) Forget() {
 	s.members.Clear()
 	s.given.forget()
 	clear(s.noPeopleEvents)
-	s.past.clear() // the rows of another replica may have more of it
+	s.past.clear() // another replica's rows may include messages that the cache lacks
 	s.told, s.sent, s.done = nil, nil, nil
 }

@@ -10,73 +10,74 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EntryKind says what a log entry tells. Its numbers are durable.
+// EntryKind is the type of a log entry. Its numbers are stored on disk.
 type EntryKind uint8
 
-// The kinds of entries of conversation logs and, from EntryJoined on, of user logs.
+// The entry kinds. Those from EntryJoined on belong to user logs, the others to conversation logs. Each comment refers
+// to the fields of [Entry].
 const (
 	entryNone            EntryKind = iota
-	EntryMessage                        // Message was sent; kept as the message's row, not as an entry's
-	EntryEdited                         // Message was edited; it is as it is now
+	EntryMessage                        // Message was sent; stored as a message row, not as an entry row
+	EntryEdited                         // Message was edited; it holds the current content
 	EntryRecalled                       // Message was recalled
-	EntryMembersAdded                   // Users came
-	EntryMembersRemoved                 // Users went
+	EntryMembersAdded                   // Users joined or were added
+	EntryMembersRemoved                 // Users left or were removed
 	EntryRoleChanged                    // Users[0] has Role now
-	EntryCreated                        // the conversation was made
-	EntryUpdated                        // its properties changed: read them
-	EntryDestroyed                      // it was destroyed; Expired says by its time
-	EntryMuted                          // Users, or all when there are none, may not speak until Until (0: for ever)
-	EntryUnmuted                        // Users, or all, may speak again
-	EntryBanned                         // Users are kept out; those who were members are removed by the next entry
-	EntryUnbanned                       // Users may come again
-	EntryPolicy                         // the policy is another: read it
-	EntryMemberChanged                  // Users[0] has another nickname, title or properties: read them
-	EntryReacted                        // Actor has reacted to Message, see [Entry.Reaction]; Expired: taken it back
-	EntryExtended                       // extensions of Message are others, see [DecodeExtensions]; Expired: all were removed first
-	EntryPinned                         // Message is pinned; Expired: not any more
-	EntryHidden                         // for Users[0] alone: they have deleted messages for themselves, see [Entry.Hidden]
-	EntryCleared                        // for Users[0] alone: and all up to Seq
+	EntryCreated                        // the conversation was created
+	EntryUpdated                        // its properties changed; the reader must fetch them
+	EntryDestroyed                      // it was destroyed; Expired: its time to live ended
+	EntryMuted                          // Users (empty: everyone) are muted until Until (0: indefinitely)
+	EntryUnmuted                        // Users (empty: everyone) are unmuted
+	EntryBanned                         // Users are banned; the next entry removes any who were members
+	EntryUnbanned                       // Users are no longer banned
+	EntryPolicy                         // the policy changed; the reader must fetch it
+	EntryMemberChanged                  // the nickname, custom role or properties of Users[0] changed; the reader must fetch them
+	EntryReacted                        // Actor reacted to Message, see [Entry.Reaction]; Expired: the reaction was removed
+	EntryExtended                       // extensions of Message changed, see [DecodeExtensions]; Expired: all were removed first
+	EntryPinned                         // Message was pinned; Expired: unpinned
+	EntryHidden                         // private to Users[0]: they deleted messages for themselves, see [Entry.Hidden]
+	EntryCleared                        // private to Users[0]: they deleted all messages up to Seq for themselves
 	EntryTrimmed                        // the oldest messages were removed, see [Entry.Rewritten]
 	EntryRewritten                      // messages were deleted or changed without an entry of their own, see [Entry.Rewritten]
 	EntryThread                         // the [ThreadSummary] of Message has changed
-	EntryThreadCursor                   // for Users[0] alone: they have moved their cursor in the thread of Message, its root or a reply, see [Entry.ThreadCursor]
+	EntryThreadCursor                   // private to Users[0]: they moved their cursor in the thread of Message (a root or a reply), see [Entry.ThreadCursor]
 	EntryTopic                          // a topic of this community has changed, see [Entry.Topic]
-	EntryAttributes                     // attributes were set or removed, see [DecodeExtensions]; none: read them again
-	EntryCounters                       // all counters as they are now, see [DecodeCounters]
+	EntryAttributes                     // attributes were set or removed, see [DecodeExtensions]; if it lists none, the reader must fetch them
+	EntryCounters                       // the current values of all counters, see [DecodeCounters]
 	EntryVoted                          // Actor has voted on Message, see [Entry.Choices]. In an anonymous poll it has neither actor nor choices
-	EntryOwnVote                        // for Users[0] alone, and not for the app: their vote in an anonymous poll
+	EntryOwnVote                        // private to Users[0], hidden even from the app: their vote in an anonymous poll
 	EntryPollClosed                     // the poll of Message is closed
-	EntryDisappeared                    // the lifetime of Message is over
-	EntryDisappearingSet                // later messages have another lifetime, see [Entry.Lifetime]
-	EntryScheduleFailed                 // for Users[0] alone: their scheduled message was refused, see [Entry.ScheduleFailure]
-	EntryTopicActivity   EntryKind = 44 // for nobody: its topics have changed or its threads were backfilled, so chat lists read it again. See [Entry.topicRange]
-	EntryJoined          EntryKind = 64 // user log: the user is a member of Conversation since ConversationOffset, and Until there
-	EntryLeft            EntryKind = 65 // user log: the user is no member of Conversation since then; Expired: it is gone
+	EntryDisappeared                    // the lifetime of Message has ended
+	EntryDisappearingSet                // the lifetime of new messages changed, see [Entry.Lifetime]
+	EntryScheduleFailed                 // private to Users[0]: their scheduled message was refused, see [Entry.ScheduleFailure]
+	EntryTopicActivity   EntryKind = 44 // internal: topics changed or threads were backfilled, so chat lists reload the conversation. See [Entry.topicRange]
+	EntryJoined          EntryKind = 64 // user log: the user joined Conversation at ConversationOffset, at time Until
+	EntryLeft            EntryKind = 65 // user log: the user left Conversation at ConversationOffset; Expired: the conversation is gone
 	EntryTagTaken        EntryKind = 66 // user log: Tag belongs to Device with Login
 	EntryKicked          EntryKind = 67 // user log: logins from before Until have ended, see [Entry.EndsLogin]
 	EntryBlocked         EntryKind = 68 // user log: the user blocked Conversation
-	EntryUnblocked       EntryKind = 69 // user log: and does not any more
-	EntrySettingsChanged EntryKind = 70 // user log: Tag says what of their own they have changed
+	EntryUnblocked       EntryKind = 69 // user log: the user unblocked Conversation
+	EntrySettingsChanged EntryKind = 70 // user log: the user changed their own settings; Tag names which
 	EntryRoomEntered     EntryKind = 71 // user log: the user is in Conversation, a chat room, and in no other
-	EntryRoomLeft        EntryKind = 72 // user log: the user is not in Conversation any more; Expired: his session was lost, and its time to come back is over
-	EntryShutOut         EntryKind = 73 // user log: Conversation, where the user was no member, keeps him out since Until
-	EntryLetIn           EntryKind = 74 // user log: and does not any more
-	EntryApplied         EntryKind = 75 // user log: requests to join Conversation are others; Actor has asked, with Reason, at Until
-	EntryDecided         EntryKind = 76 // user log: their request to join Conversation was accepted or, with Expired, refused, with Reason, at Until
-	EntryInvitation      EntryKind = 96 // user log: Actor has invited them to Conversation, until Until; 0: their invitation has ended
-	EntryContact         EntryKind = 77 // user log: Users[0] has the [Relation] Login to the user now, or the user keeps something else about them
-	EntryProfile         EntryKind = 78 // user log: the profile is another
-	EntryPulse           EntryKind = 79 // of a [ChangeFeed]
-	EntryScheduleChanged EntryKind = 92 // user log: their scheduled messages in Conversation have changed, see [Entry.HasFailedScheduled]
+	EntryRoomLeft        EntryKind = 72 // user log: the user left Conversation, a chat room; Expired: their session was lost and did not return in time
+	EntryShutOut         EntryKind = 73 // user log: the user, a non-member, was banned from Conversation at time Until
+	EntryLetIn           EntryKind = 74 // user log: that ban was lifted
+	EntryApplied         EntryKind = 75 // user log: the join requests of Conversation changed; Actor made one, with Reason, at time Until
+	EntryDecided         EntryKind = 76 // user log: the user's request to join Conversation was accepted (Expired: refused), with Reason, at time Until
+	EntryInvitation      EntryKind = 96 // user log: Actor invited the user to Conversation; Until is the expiry, or 0 if the invitation has ended
+	EntryContact         EntryKind = 77 // user log: the [Entry.Relation] to Users[0] changed, or the user's contact data about them
+	EntryProfile         EntryKind = 78 // user log: the profile changed
+	EntryPulse           EntryKind = 79 // a notification in a [ChangeFeed]
+	EntryScheduleChanged EntryKind = 92 // user log: the user's scheduled messages in Conversation changed, see [Entry.HasFailedScheduled]
 )
 
-// IsPrivate tells whether entries of the kind are only for the user that they name.
+// IsPrivate reports whether entries of this kind are visible only to the user that they name.
 func (k EntryKind) IsPrivate() bool {
 	return k == EntryThreadCursor || k == EntryHidden || k == EntryCleared || k == EntryOwnVote || k == EntryScheduleFailed
 }
 
-// IsNotice tells whether entries of the kind say who comes, goes and is kept out:
-// without [Policy.Notices] they are only for those users and for who did it.
+// IsNotice reports whether entries of this kind announce a change of membership or a ban. Without [Policy.Notices],
+// they are visible only to the affected users and the actor.
 func (k EntryKind) IsNotice() bool {
 	switch k {
 	case EntryMembersAdded, EntryMembersRemoved, EntryBanned, EntryUnbanned:
@@ -86,21 +87,20 @@ func (k EntryKind) IsNotice() bool {
 	}
 }
 
-// Entry is one entry of a conversation log or a user log. Which fields are set
-// is the Kind's.
+// Entry is one entry of a conversation log or a user log. Kind determines which fields are set.
 type Entry struct {
 	Offset  wire.Offset
-	Seq     wire.Seq // conversation log: the sequence that the conversation had reached with this entry
+	Seq     wire.Seq // conversation log: the last sequence number as of this entry
 	Kind    EntryKind
 	Stamp   int64       // milliseconds since 1970
-	Actor   wire.UserID // who did it; empty: the app or the cluster
+	Actor   wire.UserID // the user who caused it; empty: the app or the cluster
 	Message *Message
 	Target  wire.Seq // of an edit or a recall: the message's sequence
 	Users   []wire.UserID
 	Role    Role
 	Until   int64
 	Expired bool   // of EntryDestroyed: its time to live ended. Other kinds reuse it: see logentry_accessors.go
-	Changed []byte // of an update: JSON object of what was touched, as it is now; what was deleted is absent
+	Changed []byte // of an update: JSON object with the new values of the changed fields; deleted ones are absent
 	Sent    []byte // of an update: UpdateConversation.Sent. See also [Entry.RemovalReason]
 
 	Conversation       wire.ConversationID
@@ -110,11 +110,11 @@ type Entry struct {
 	Login              uint64 // of EntryTagTaken: the login's number. For EntryContact use [Entry.Relation]
 	Reason             string
 
-	// Origin is where the command came from that made an entry which is pushed. It
-	// is not stored: an entry that was read from a log has none.
+	// Origin identifies the source of the command that caused the entry. It is set only on entries that are pushed
+	// live. It is not stored, so an entry read from a log has none.
 	Origin kernel.Origin
 
-	// An entry of a change feed may say what has changed, from format level 17. Neither is stored.
+	// From format level 17, an entry of a change feed may carry the change itself in List and Face. Neither is stored.
 	List *ListChange `json:",omitempty"`
 	Face *Face       `json:",omitempty"`
 }
@@ -128,16 +128,15 @@ const (
 	entryFlagsEnd
 )
 
-// appendEntryRow appends the durable form of an entry that is not a message.
-// Its offset is in the key.
+// appendEntryRow appends the stored encoding of an entry that is not a message. The offset is in the key.
 //
 //	| version, 1 | kind, 1 | flags, 1 | seq | stamp | actor | target | users | role, 1 | until |
 //
-// and with the flag of the user log
+// The flag entryUserLog adds
 //
 //	| conversation | offset there | tag | device | login | reason |
 //
-// or, with the flag of an update that tells what it changed
+// and the flag entryChanged, which excludes it, adds
 //
 //	| changed | sent |
 func appendEntryRow(b []byte, e *Entry) []byte {
@@ -205,16 +204,15 @@ func decodeEntryRow(offset wire.Offset, b []byte) (*Entry, error) {
 	return e, nil
 }
 
-// LogKey names a log: the conversation's, or the user's when there is no
-// conversation.
+// LogKey identifies a log: the conversation's, or the user's if Conversation is empty.
 type LogKey struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
 	User         wire.UserID
-	Pulse        ChangeFeed `json:",omitempty"` // not the user log, but this change feed of the user
+	Pulse        ChangeFeed `json:",omitempty"` // if set, the key identifies this change feed of the user instead of the user log
 }
 
-// Slot returns where the log lies.
+// Slot returns the slot that stores the log.
 func (k LogKey) Slot() wire.Slot {
 	return wire.SlotOf(k.App, cmp.Or(string(k.Conversation), string(k.User)))
 }
@@ -226,9 +224,8 @@ func (k LogKey) scope() kernel.Scope {
 	return userScope(k.App, k.User)
 }
 
-// appendEntry writes the row of an entry and tells the hook. The caller has
-// given it the next offset of its log's head. A message has its own row: for it
-// only the hook is told.
+// appendEntry writes an entry's row and adds the entry to the report for [Options.Applied]. The caller must have
+// assigned it the log's next offset. A message has its own row, so its entry is only reported.
 func (t *txn) appendEntry(s kernel.Scope, k LogKey, e *Entry) {
 	if e.Kind != EntryMessage {
 		table := tableEntry

@@ -6,7 +6,7 @@ package state
 // EndsPast reports whether an [EntryPolicy] limits members to the messages since they joined.
 func (e *Entry) EndsPast() bool { return e.Kind == EntryPolicy && e.Expired }
 
-// ReactionRemoved reports whether an [EntryReacted] takes a reaction back.
+// ReactionRemoved reports whether an [EntryReacted] removes a reaction.
 func (e *Entry) ReactionRemoved() bool { return e.Kind == EntryReacted && e.Expired }
 
 // ExtensionsCleared reports whether an [EntryExtended] removed all extensions before its changes.

@@ -7,8 +7,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EncodeLogEntry appends the form in which an entry of a log goes from node to
-// node. The conversation is the log's, empty for a user log; no form needs it yet.
+// EncodeLogEntry appends the encoding in which nodes send log entries to each other. The conversation id, which is
+// empty for a user log, is currently unused.
 //
 //	| offset | length, entry's row | 0 |                             without a message
 //	| offset | length, entry's row | 1 | sequence | message's row |
@@ -27,8 +27,7 @@ func EncodeLogEntry(b []byte, _ wire.ConversationID, e *Entry) []byte {
 	return appendMessage(b, e.Message)
 }
 
-// DecodeLogEntry reads what EncodeLogEntry wrote. The result shares nothing
-// with b.
+// DecodeLogEntry decodes the output of EncodeLogEntry. The result does not alias b.
 func DecodeLogEntry(b []byte, conversation wire.ConversationID) (*Entry, error) {
 	in := bin.NewReader(b)
 	offset, row := wire.Offset(in.Uvarint()), in.Bytes()

@@ -9,8 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Role is what a member may do. Its numbers are durable and are those of the
-// protocol.
+// Role is a member's rank. Its numbers are stored on disk and match the protocol's.
 type Role uint8
 
 // The roles.
@@ -27,33 +26,31 @@ type Member struct {
 	Role         Role
 	Nickname     string
 	Joined       int64       // milliseconds since 1970
-	JoinedOffset wire.Offset // of the entry of his joining
-	JoinedSeq    wire.Seq    // the conversation's last message then: where his cursors begin
+	JoinedOffset wire.Offset // offset of the entry that added the member
+	JoinedSeq    wire.Seq    // the last message when they joined; their cursors start here
 	Muted        bool
-	MutedUntil   int64 // with Muted: milliseconds since 1970; 0: for ever
-	Quiet        bool  // he wants no push notifications of this conversation
+	MutedUntil   int64 // with Muted: milliseconds since 1970; 0: indefinitely
+	Quiet        bool  // the member has turned off push notifications for this conversation
 
 	More *MemberMore `json:",omitempty"`
 }
 
-// mutedAt tells whether the member may not speak at that time.
+// mutedAt reports whether the member is muted at the given time.
 func (m *Member) mutedAt(now int64) bool {
 	return m.Muted && (m.MutedUntil == 0 || now < m.MutedUntil)
 }
 
-// roster is a conversation's members, and those who are kept out or muted, while
-// a command changes them.
+// roster pairs a conversation with the current transaction, for changing its members, bans and mutes.
 type roster struct {
 	*conversation
 	t *txn
 }
 
-// mutedForEver tells whether the member may not speak until he is let again.
+// mutedForEver reports whether the member has a mute without an end time.
 func (m *Member) mutedForEver() bool { return m.Muted && m.MutedUntil == 0 }
 
-// member is a member's row, decoded and cached by apply, with the running sum
-// of his unread exceptions once that was read. User is empty when the user is
-// not a member: that is cached too.
+// member is a decoded member row in apply's cache. It also holds the running sum of the member's unread exceptions,
+// once that has been read. Non-members are cached too, with an empty User.
 type member struct {
 	Member
 	exceptions exceptions
@@ -72,8 +69,8 @@ const (
 //
 //	| version, 1 | role, 1 | flags, 1 | nickname | joined | joined offset | joined seq | muted until |
 //
-// The first version, which a member has who is not quiet, knows only the flag
-// of a mute. The third has a [MemberMore] at its end.
+// Version 1 has only the muted flag, version 2 adds the quiet flag, and version 3 ends with a [MemberMore]. The oldest
+// version that fits is written.
 func appendMember(b []byte, m *Member) []byte {
 	version, flags := byte(1), byte(0)
 	if m.Muted {
@@ -121,7 +118,7 @@ func decodeMember(user wire.UserID, b []byte) (Member, error) {
 	return m, nil
 }
 
-// loadMember reads a member, and false when the user is none.
+// loadMember reads a member. It returns false if the user is not a member.
 func loadMember(r kernel.Reader, s kernel.Scope, user wire.UserID) (Member, bool) {
 	var k keyBuffer
 	stored := memberScope(s)
@@ -140,8 +137,8 @@ func loadMember(r kernel.Reader, s kernel.Scope, user wire.UserID) (Member, bool
 	return m, true
 }
 
-// member returns a user's membership to read and change. Its User is empty when
-// the user is not a member.
+// member returns a user's cached membership, which the caller may modify. Its User is empty if the user is not a
+// member.
 func (t *txn) member(s kernel.Scope, user wire.UserID) *member {
 	t.KeyBuf = s.Name(t.KeyBuf[:0], tableMember, string(user))
 	m := t.members.Get(t.KeyBuf)

@@ -9,10 +9,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// AddMembers adds users to a conversation; a user who adds only himself joins.
-// Users who are refused are listed in Result.Users; the others are added. Unless
-// the rules are the preset's, a creator who comes back is the owner again if there
-// is no other, and nobody is added where there is no room for all.
+// AddMembers adds users to a conversation. A user who adds only themselves joins it. Refused users are listed in
+// Result.Users, and the others are added.
+//
+// Under any [Rules] other than [RulesPreset], a returning creator becomes the owner again unless there is another, and
+// the whole command is refused if it would exceed the member limit.
 type AddMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -47,7 +48,7 @@ func (c *AddMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return roster{conv, t}.admit(users)
 }
 
-// admit adds those of some users who can be added, for an actor who is allowed to.
+// admit adds the users who are eligible. The caller must have checked the actor's permission.
 func (c roster) admit(users []wire.UserID) kernel.Result {
 	t, conv := c.t, c.conversation
 	if outboxFull(t, conv, users) {
@@ -107,7 +108,7 @@ func (p *Policy) unlimited() bool {
 	return p.Preset == PresetSystem && p.Charter == nil && p.MemberLimit >= systemMemberLimit
 }
 
-// addable divides users into those who can be added and those who cannot.
+// addable splits users into those to add and those to skip, with the reason for each skip.
 func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []kernel.UserResult) {
 	for _, u := range users {
 		var r kernel.Refusal
@@ -130,8 +131,7 @@ func (c roster) addable(users []wire.UserID) (added []wire.UserID, skipped []ker
 	return added, skipped
 }
 
-// add makes users members, with one entry for all of them, at the time of the
-// last change.
+// add makes users members. It appends one entry for all of them, stamped with Info.Updated.
 func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offset {
 	if len(users) == 0 {
 		return 0
@@ -142,7 +142,7 @@ func (c roster) add(users []wire.UserID, role func(wire.UserID) Role) wire.Offse
 	for _, u := range users {
 		m := c.t.member(c.scope, u)
 		m.Member = Member{User: u, Role: role(u), Joined: c.t.present(c.info.Updated), JoinedOffset: offset, JoinedSeq: c.head.seq}
-		if IsPair(c.id()) { // it is in the list from the first message on
+		if IsPair(c.id()) { // a direct chat appears in the chat list only with its first message
 			m.More = &MemberMore{Dismissed: true}
 		}
 		c.restoreMute(&m.Member)

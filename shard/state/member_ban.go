@@ -6,16 +6,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// BlockMembers keeps users out of a conversation, or lets them come again. Those
-// who are members are removed. Users who are refused are listed in Result.Users.
+// BlockMembers bans users from a conversation, or lifts their bans. Banned members are removed. Refused users are
+// listed in Result.Users.
 type BlockMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
 	Unblock      bool
-	Terms        BanTerms // with some, a ban that is there is replaced
+	Terms        BanTerms // if not zero, they replace the terms of an existing ban
 }
 
-// BanTerms say for how long users are kept out, and why.
+// BanTerms are the duration and the reason of a ban.
 type BanTerms struct {
 	Millis int64 // 0: until it is lifted
 	Reason string
@@ -37,7 +37,7 @@ func (c *BlockMembers) Subject() kernel.Subject { return ofConversation(c.Conver
 func (c *BlockMembers) Append(b []byte) []byte {
 	b = bin.AppendBool(kernel.AppendIDs(bin.AppendString(b, c.Conversation), c.Users), c.Unblock)
 	if c.Terms == (BanTerms{}) {
-		return b // as before bans could end
+		return b // the older encoding, which has no terms
 	}
 	return appendForm(b, &c.Terms)
 }
@@ -51,8 +51,8 @@ func (c *BlockMembers) Decode(in *bin.Reader) {
 	}
 }
 
-// maxBans and maxRoomBans are how many users a conversation keeps out; it is the
-// latter where anybody may come: chat rooms and system conversations; and with a charter.
+// Limits on the bans of one conversation. maxRoomBans applies to chat rooms, system conversations, and conversations
+// with a [Charter].
 const (
 	maxBans     = 500
 	maxRoomBans = 10_000
@@ -122,7 +122,7 @@ func (c *BlockMembers) allowed(t *txn, conv *conversation, users []wire.UserID) 
 	}
 }
 
-// ban writes the row of a user who is kept out, or refuses.
+// ban writes a user's ban row, or returns a refusal.
 func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 	r := c.overrules(c.t, c.t.Header.Actor, user)
 	old, was := c.banOf(c.t, user)
@@ -130,10 +130,10 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 	case was && old.Until == 0 && terms == (BanTerms{}):
 		return kernel.Exists
 	case user == c.t.Header.Actor:
-		return kernel.Forbidden // he can leave
+		return kernel.Forbidden // users cannot ban themselves; they can leave instead
 	case c.mustStay(c.t, user):
 		return kernel.NeedOwner
-	case r != kernel.None && r != kernel.NotMember: // who is no member has no role
+	case r != kernel.None && r != kernel.NotMember: // a non-member has no role to outrank
 		return r
 	case !was && c.head.bans >= c.info.Policy.maxBans():
 		return kernel.BlockListFull
@@ -152,7 +152,7 @@ func (c roster) ban(user wire.UserID, terms BanTerms) kernel.Refusal {
 	return kernel.None
 }
 
-// sweepBanned removes the row of a ban that has ended; a timer named it.
+// sweepBanned handles a ban's timer: it removes the ban if it has expired.
 func sweepBanned(t *txn, key []byte) {
 	if kernel.KeyTable(key) == tableUser {
 		sweepUserBan(t, key)
@@ -177,8 +177,8 @@ func (c roster) unban(user wire.UserID) kernel.Refusal {
 	return kernel.None
 }
 
-// expel removes those of the users who are members. Where none are stored, all of
-// them may be there: the entry ends their following of the log.
+// removeBanned removes the users who are members. If the conversation stores no members, any of the users may be
+// present, so the entry names them all. It ends their subscriptions to the log.
 func (c roster) expel(users []wire.UserID) wire.Offset {
 	if !c.info.Policy.Members {
 		return c.append(c.t, &Entry{Kind: EntryMembersRemoved, Users: users})
@@ -197,9 +197,8 @@ func (c roster) expel(users []wire.UserID) wire.Offset {
 	return offset
 }
 
-// tellBans tells those of the users who are no members, by their own logs, that
-// they are kept out, or not any more: members see it in the conversation's. It is
-// left out where too much waits for a user's slot.
+// notifyBans notifies non-members of a ban or its end through their user logs. Members see it in the conversation's log
+// instead. A user is skipped if the outbox for their slot is full.
 func (c roster) tellBans(users []wire.UserID, offset wire.Offset, banned bool) {
 	if p := &c.info.Policy; !p.Notices && !p.Has(FeatureHideMemberChanges) {
 		return
@@ -215,8 +214,7 @@ func (c roster) tellBans(users []wire.UserID, offset wire.Offset, banned bool) {
 	}
 }
 
-// takeBan takes, for a user, that a conversation keeps him out, or does not any
-// more. It tells whether that was news.
+// takeBan applies an [OutboxBan] row to the user's log. It reports whether the row was new.
 func takeBan(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
@@ -231,13 +229,13 @@ func takeBan(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// banned tells whether the conversation keeps the user out.
+// banned reports whether the user is currently banned from the conversation.
 func (c *conversation) banned(r kernel.Reader, user wire.UserID) bool {
 	row, there := c.banOf(r, user)
 	return there && !row.over(r.Now())
 }
 
-// banOf reads a user's ban, also one that is over and not swept yet.
+// banOf reads a user's ban, even if it has expired and is not swept yet.
 func (c *conversation) banOf(r kernel.Reader, user wire.UserID) (bannedRow, bool) {
 	if c.head.bans == 0 {
 		return bannedRow{}, false
@@ -253,11 +251,12 @@ func (c *conversation) banOf(r kernel.Reader, user wire.UserID) (bannedRow, bool
 	return row, true
 }
 
-// A bannedRow says that a conversation keeps a user out.
+// A bannedRow records a user's ban from a conversation.
 //
 //	| version 1 | since | by |
 //
-// With an end, which has a timer, or a reason it has version 2, and then | until | reason |.
+// A ban with an end time or a reason uses version 2, which adds | until | reason |. A ban with an end time also has a
+// timer.
 type bannedRow struct {
 	Since  int64       // milliseconds
 	By     wire.UserID // empty: the app

@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// apply changes who is in a conversation and who is quiet, or refuses all of it.
-// Each list is a command of its own, of which only the first two can refuse, and
-// there are never both: so nothing is done when one does.
+// apply changes the members and their notification settings, all or nothing. Each list runs as a separate command.
+// After the checks below only Add and Remove can be refused. They run first and exclude each other, so a refusal leaves
+// the state unchanged.
 func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, refused kernel.Result) {
 	done = kernel.Result{Conversation: conv.id(), Timestamp: conv.info.Updated}
 	if u.none() {
@@ -46,8 +46,8 @@ func (u *UserChange) apply(t *txn, h *kernel.Header, conv *conversation) (done, 
 	return done, kernel.Result{}
 }
 
-// forAll returns why a command did nothing for any of the users that it named. That
-// it was so already is no reason.
+// refusalForAll returns a command's refusal if it changed none of the users that it named. A user who was already in
+// the requested state does not count as refused.
 func forAll(r *kernel.Result, named int) kernel.Result {
 	already := func(r kernel.Refusal) bool { return r == kernel.Exists || r == kernel.NotMember }
 	if r.Refusal != kernel.None && !already(r.Refusal) {
@@ -64,11 +64,11 @@ func forAll(r *kernel.Result, named int) kernel.Result {
 	return kernel.Result{}
 }
 
-// UserChange is a change of who is in a conversation, and who wants pushes of it.
-// Of each list at most 500 are named. Who is there already, or not, is passed over.
+// UserChange changes a conversation's members and their push notification settings. Each list holds at most 500 users.
+// Users who are already in the requested state are skipped.
 type UserChange struct {
 	Add, Remove []wire.UserID
-	Quiet, Loud []wire.UserID // see [Quiet]
+	Quiet, Loud []wire.UserID // turn push notifications off and on: see [Quiet]
 }
 
 func (u *UserChange) lists() []*[]wire.UserID {

@@ -23,7 +23,7 @@ func (a *Application) fields(f *form) {
 }
 
 const (
-	maxPending     = 1000 // requests to join one conversation
+	maxPending     = 1000 // pending join requests per conversation
 	maxReasonBytes = 1024
 )
 
@@ -31,11 +31,11 @@ func applicantKey(s kernel.Scope, decided bool, user wire.UserID) []byte {
 	return append(bin.AppendBool(s.Key(nil, tableApplicant), decided), user...)
 }
 
-// applicants is the requests to join a conversation, while a command changes them.
+// joinRequests is a roster with the methods that change a conversation's join requests.
 type applicants roster
 
-// Apply joins a conversation that is open, or that the user is in (Result.Existed). Where
-// approval is wanted it asks, and Result.More says that somebody has to decide.
+// Apply requests to join a conversation. If it needs no approval, the user joins at once. Otherwise the request is
+// stored, and Result.More reports that it awaits a decision. Result.Existed is set if the user is already a member.
 type Apply struct {
 	Conversation wire.ConversationID
 	Text         string
@@ -71,14 +71,14 @@ func (c *Apply) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 	t.Delete(applicantKey(conv.scope, true, h.Actor))
 	t.Put(key, encodeRow(&Application{Text: c.Text, Asked: t.Stamp}))
-	if !again { // who asks over and over wakes nobody
+	if !again { // a repeated request notifies nobody
 		a.tell(kernel.OutboxNote{On: true, By: h.Actor, Body: []byte(c.Text)}, approvers)
 		t.recordPeopleEvent(conv.scope, &peopleevent.Event{Type: peopleevent.JoinRequested, User: h.Actor, By: h.Actor, Conversation: c.Conversation})
 	}
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp, More: true}
 }
 
-// Decide accepts or refuses a request to join. One that was decided is a Conflict.
+// Decide accepts or refuses a join request. It fails with Conflict if the request was already decided.
 type Decide struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
@@ -122,7 +122,7 @@ func (c *Decide) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// decide ends a user's request, if they have one. Who is added or banned otherwise is decided on, too.
+// decide closes a user's pending request, if there is one. It also runs when another command adds or bans the user.
 func (c applicants) decide(user wire.UserID, accept bool, reason string) {
 	var a Application
 	key := applicantKey(c.scope, false, user)
@@ -143,14 +143,14 @@ func (c applicants) decide(user wire.UserID, accept bool, reason string) {
 
 func (c applicants) waiting() bool { return countRows(c.t, applicantKey(c.scope, false, ""), 1) > 0 }
 
-// remind tells officers who may be new to it that requests wait, if some do.
+// remind notifies users who may have just become approvers, if any requests are pending.
 func (c applicants) remind(users ...wire.UserID) {
 	if c.waiting() {
 		c.tell(kernel.OutboxNote{On: true}, users)
 	}
 }
 
-// tell tells those of some members who may approve that the requests have changed.
+// notify reports a change of the join requests to each of the users who has [MayApprove].
 func (c applicants) tell(n kernel.OutboxNote, users []wire.UserID) {
 	for _, user := range users {
 		if c.info.Policy.permits(&c.t.member(c.scope, user).Member, MayApprove) {
@@ -159,7 +159,8 @@ func (c applicants) tell(n kernel.OutboxNote, users []wire.UserID) {
 	}
 }
 
-// takeApplicants takes, for an officer, whether requests wait in a conversation.
+// takeApplicants applies an [OutboxApplicants] row: it records for an approver whether a conversation has pending
+// requests.
 func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
@@ -174,7 +175,7 @@ func takeApplicants(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// takeDecision takes, for who has asked, what was decided.
+// takeDecision applies an [OutboxDecision] row: it appends the decision to the requester's user log.
 func takeDecision(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false

@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Officers are members with a higher rank or a title. A conversation with a charter has a
-// row for each, so that they are found among 100,000 members.
+// An officer is an owner, a manager, or a member with a custom role (a title). A conversation with a [Charter] indexes
+// its officers in tableOfficer, so that finding them does not scan up to 100,000 members.
 
 func (m *Member) isOfficer() bool { return m.Role > RoleMember || m.more().Title != "" }
 
-// enrol brings the row up to date after a member's rank or title has changed.
+// updateOfficerIndex updates a member's index row after their rank or custom role has changed.
 func (c roster) enrol(m *member) {
 	if c.info.Policy.Charter == nil {
 		return
@@ -25,14 +25,14 @@ func (c roster) enrol(m *member) {
 	applicants(c).remind(m.User)
 }
 
-// findOfficers writes the rows of a conversation that has got its first charter.
+// buildOfficerIndex indexes the existing officers when a conversation first gets a charter.
 func (c roster) findOfficers() {
 	for _, user := range c.scanOfficers() {
 		c.t.Put(c.scope.Name(nil, tableOfficer, string(user)), marker())
 	}
 }
 
-// scanOfficers reads all members, so a large conversation must not need it repeatedly.
+// scanOfficers finds the officers by reading all members. Do not call it repeatedly for a large conversation.
 func (c roster) scanOfficers() (found []wire.UserID) {
 	scanAfter(c.t, c.scope.Key(nil, tableMember), "", func(user wire.UserID, value []byte) bool {
 		m, err := decodeMember(user, value)
@@ -46,10 +46,10 @@ func (c roster) scanOfficers() (found []wire.UserID) {
 	return found
 }
 
-// maxOfficers is how many members are told of requests to join; all who may approve can list them.
+// maxNotifiedApprovers limits how many members are notified of join requests. Every approver can still list them.
 const maxOfficers = 200
 
-// usersOf returns the first users of a table that has a row for each.
+// usersOf returns up to limit users, in id order, from a table that is keyed by user.
 func (c roster) usersOf(table byte, limit int) (users []wire.UserID) {
 	scanAfter(c.t, c.scope.Key(nil, table), "", func(user wire.UserID, _ []byte) bool {
 		users = append(users, user)
@@ -61,8 +61,8 @@ func (c roster) usersOf(table byte, limit int) (users []wire.UserID) {
 // membersApprove reports whether every member may decide requests to join.
 func (p *Policy) membersApprove() bool { return p.Charter != nil && p.Who(MayApprove) == WhoMember }
 
-// approvers returns the members who are told of requests to join: the officers who may approve,
-// and then ordinary members if those may.
+// approvers returns the members to notify of join requests: first the officers with [MayApprove], then ordinary members
+// if the policy lets them approve.
 func (c roster) approvers() []wire.UserID {
 	if !c.t.AtLevel(11) {
 		return c.usersOf(tableOfficer, maxOfficers)

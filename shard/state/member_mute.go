@@ -6,13 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Mute keeps members from speaking, for a time or for ever, or lets them speak
-// again; where no members are stored, any users. Those who are refused are listed
-// in Result.Users. From format level 11 on, a mute outlasts the membership.
+// Mute mutes members, for a time or indefinitely, or unmutes them. If the conversation stores no members, it applies to
+// any user. Refused users are listed in Result.Users. From format level 11 on, a mute outlasts the membership.
 type Mute struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
-	Millis       int64         // how long; 0: for ever
+	Millis       int64         // duration; 0: indefinitely
 	Unmute       bool
 }
 
@@ -33,12 +32,12 @@ func (c *Mute) Decode(in *bin.Reader) {
 	c.Unmute = in.Bool()
 }
 
-// maxMuteMillis bounds a mute with an end: ten years.
+// maxMuteMillis is the longest timed mute or ban: ten years.
 const maxMuteMillis = 3650 * dayMillis
 
 const (
-	// maxMutes is how many members a conversation mutes for ever, and
-	// maxRoomMutes how many users where no members are stored, for a time or not.
+	// maxMutes limits the indefinite mutes in a conversation with stored members. maxRoomMutes limits all mutes, timed
+	// or not, in a conversation without them.
 	maxMutes     = 500
 	maxRoomMutes = 10_000
 )
@@ -116,15 +115,15 @@ func (c roster) mute(user wire.UserID, row mutedRow, on bool) kernel.Refusal {
 	return kernel.None
 }
 
-// unmuted counts one mute less. Those from before mutes were counted are not in
-// the count.
+// uncountMute decrements the number of mutes. It stops at zero, because mutes that predate the counter were never
+// counted.
 func (h *head) unmuted() {
 	if h.mutes > 0 {
 		h.mutes--
 	}
 }
 
-// keepMute stores the mute of a member who is being removed, for when they come back.
+// keepMute saves the mute of a member who is being removed, so that it applies again if they rejoin.
 func (c roster) keepMute(m *Member) {
 	if c.t.AtLevel(11) && m.mutedAt(c.t.Stamp) {
 		c.muteUser(m.User, mutedRow{Until: m.MutedUntil}, true)
@@ -140,8 +139,8 @@ func (c roster) takeMute(user wire.UserID) (mutedRow, bool) {
 	return row, was
 }
 
-// restoreMute gives a returning member the mute that they left with. The limit of mutes does
-// not apply, or a full list would let them speak.
+// restoreMute reapplies the mute that a returning member had when they left. It ignores maxMutes, because a full list
+// would otherwise let them speak.
 func (c roster) restoreMute(m *Member) {
 	row, was := c.takeMute(m.User)
 	if !was || !row.mutedAt(c.t.Stamp) {
@@ -152,8 +151,8 @@ func (c roster) restoreMute(m *Member) {
 	}
 }
 
-// refuseMuted refuses an actor who is muted, for what shows their words to others although it is
-// no message: names, nicknames and properties. A mute of the whole conversation does not count.
+// refuseMuted refuses a muted actor. It guards text other than messages that users can see: names, nicknames and
+// properties. A mute of the whole conversation does not count.
 func (c *conversation) refuseMuted(t *txn) kernel.Result {
 	actor := t.Header.Actor
 	if actor == "" || !t.AtLevel(11) {
@@ -176,8 +175,8 @@ func (c *conversation) refuseMuted(t *txn) kernel.Result {
 	}
 }
 
-// muteUser is mute for a user who is no stored member: a muted user has a row, and one
-// that ends a timer. The rows of former members are not counted, so that they take no room.
+// muteUser mutes or unmutes a user who has no member row. Each mute has its own row, and a timed mute also has a timer.
+// Mutes of former members do not count toward the limit.
 func (c roster) muteUser(user wire.UserID, row mutedRow, on bool) kernel.Refusal {
 	key := c.scope.Name(nil, tableMuted, string(user))
 	old, was := loadMuted(c.t, key)
@@ -206,7 +205,7 @@ func (c roster) muteUser(user wire.UserID, row mutedRow, on bool) kernel.Refusal
 	return kernel.None
 }
 
-// loadMuted reads the row of a muted user, and false when there is none.
+// loadMuted reads a mute row. It returns false if there is none.
 func loadMuted(r kernel.Reader, key []byte) (mutedRow, bool) {
 	b := r.Get(key)
 	if b == nil {
@@ -220,7 +219,7 @@ func loadMuted(r kernel.Reader, key []byte) (mutedRow, bool) {
 	return row, true
 }
 
-// sweepMuted removes the row of a mute that has ended; a timer named it.
+// sweepMuted handles a mute's timer: it removes the mute if it has expired.
 func sweepMuted(t *txn, key []byte) {
 	row, ok := loadMuted(t, key)
 	if !ok || row.mutedAt(t.Stamp) {
@@ -239,12 +238,12 @@ func sweepMuted(t *txn, key []byte) {
 	}
 }
 
-// A mutedRow says that a user may not speak in a conversation that stores no
-// members, or that they have left. One that ends has a timer, and counts for nothing after its time.
+// A mutedRow records the mute of a user without a member row: the conversation stores no members, or is a topic, or the
+// user has left. A timed mute has a timer, and has no effect after Until even if it is not swept yet.
 //
 //	| version 1 | until |
 type mutedRow struct {
-	Until int64 // milliseconds; 0: for ever
+	Until int64 // milliseconds; 0: indefinitely
 }
 
 func (m mutedRow) mutedAt(now int64) bool { return m.Until == 0 || now < m.Until }

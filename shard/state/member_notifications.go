@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Quiet says which members want no push notifications of a conversation. A user
-// says it for himself only. Nobody is told, but the conversation was updated.
+// Quiet turns off a conversation's push notifications for some members. A user can do so only for themselves. It
+// appends no log entry, but it advances Info.Updated.
 type Quiet struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
-	Off          bool          // they want them again
+	Off          bool          // turn push notifications back on
 }
 
 func (*Quiet) Kind() kernel.Kind { return kindQuiet }
@@ -45,7 +45,7 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 		switch m := t.member(conv.scope, u); {
 		case m.User == "":
 			result.Users = append(result.Users, kernel.UserResult{User: u, Refusal: kernel.NotMember})
-		case m.Quiet == c.Off, m.more().Muting != Muting{}, conv.isTopic(): // there it also overrides the community's setting
+		case m.Quiet == c.Off, m.more().Muting != Muting{}, conv.isTopic(): // in a topic, the command also overrides the community's setting
 			roster{conv, t}.notify(m, !c.Off, false)
 			result.Count++
 		}
@@ -59,7 +59,8 @@ func (c *Quiet) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// quietWithoutMembers changes nothing. Of such conversations, only the broadcasts are pushed.
+// quietWithoutMembers handles [Quiet] in a conversation that stores no members, and changes nothing. The broadcast chat
+// is the only such conversation with push notifications, and it refuses the setting.
 func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result kernel.Result) kernel.Result {
 	switch {
 	case t.AtLevel(11) && actor != "" && conv.banned(t, actor):
@@ -72,14 +73,14 @@ func quietWithoutMembers(t *txn, conv *conversation, actor wire.UserID, result k
 	}
 }
 
-// Muting refines the setting of a quiet member. Its zero value pushes nothing, for ever.
+// Muting refines [Member.Quiet]. The zero value suppresses all push notifications indefinitely.
 type Muting struct {
-	MentionsOnly bool `json:",omitempty"` // mentions and calls are pushed, once Until is 0
+	MentionsOnly bool `json:",omitempty"` // mentions and calls are still pushed; takes effect when Until is 0
 	// Until is when a timer ends the mute, in milliseconds since 1970. The member then stays quiet only with MentionsOnly.
 	Until int64 `json:",omitempty"`
 }
 
-// fieldsWith shares the byte of a flag that is older than format level 22.
+// fieldsWith encodes or decodes m together with flag. Its bits share flag's byte, which predates format level 22.
 func (m *Muting) fieldsWith(f *form, flag *bool) {
 	timed := m.Until != 0
 	if f.flags(flag, &m.MentionsOnly, &timed); timed {
@@ -87,16 +88,16 @@ func (m *Muting) fieldsWith(f *form, flag *bool) {
 	}
 }
 
-// maxQuietMillis is how far ahead a mute can end.
+// maxQuietMillis is the longest time for which notifications can be muted with an end time.
 const maxQuietMillis = 366 * dayMillis
 
-// Notify says how the actor wants to hear of a conversation. What came while they ignored
-// it counts as read.
+// Notify sets the actor's notification preference for a conversation. Messages that arrive while they ignore it count
+// as read.
 type Notify struct {
 	Conversation wire.ConversationID
 	Quiet        bool   // no push notifications
-	Ignore       bool   // and the chat stands still
-	Muting       Muting // with Quiet: one of its fields. It needs format level 22
+	Ignore       bool   // implies Quiet; new messages also do not update the chat in their list
+	Muting       Muting // with Quiet; set only one of its fields. It needs format level 22
 }
 
 func (*Notify) Kind() kernel.Kind         { return kindNotify }
@@ -137,7 +138,7 @@ func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
 	if more := m.more(); more.Ignores != ignores {
 		more.Ignores, more.IgnoredSeq = ignores, c.head.seq
 		m.More = &more
-		for _, topic := range c.topics(c.t) { // so that their push notifications are withdrawn too
+		for _, topic := range c.topics(c.t) { // so that the topics' push notifications are withdrawn too
 			topic.tellChanged(c.t)
 		}
 	}
@@ -147,7 +148,8 @@ func (c roster) notifyWith(m *member, quiet, ignores bool, muting Muting) {
 	listing(c).updateMembers(m.User)
 }
 
-// replaceMuting moves a member's timer, and returns what to store. A mute with an end keeps what follows it.
+// replaceMuting reschedules a member's timer, and returns the [Muting] to store. A timed mute keeps the old
+// MentionsOnly, which applies again when the mute ends.
 func (c roster) replaceMuting(user wire.UserID, old, next Muting) Muting {
 	if old.Until != 0 {
 		c.t.ClearTimer(old.Until, timerQuiet, c.mutingKey(user))
@@ -167,7 +169,8 @@ func (c *conversation) mutingKey(user wire.UserID) []byte {
 	return c.scope.Name(nil, tableMember, string(user))
 }
 
-// sweepQuiet ends a mute. The timer of a member who has left finds another time or none, and does nothing.
+// sweepQuiet ends a timed notification mute. It ignores a stale timer, such as that of a member who has left, because
+// the stored end time no longer matches.
 func sweepQuiet(t *txn, w kernel.Timer) {
 	s, name, err := kernel.SplitKey(w.Row)
 	if err != nil {
@@ -189,7 +192,7 @@ func sweepQuiet(t *txn, w kernel.Timer) {
 		m.Quiet, m.More = more.Muting.MentionsOnly, &more
 		t.writeMember(s, m)
 	}
-	if c.live(t.Stamp) == kernel.None { // the revival of a retracted chat updates its members
+	if c.live(t.Stamp) == kernel.None { // a retracted chat updates its members later, when it is revived
 		c.update(t)
 		listing{c, t}.updateMembers(user)
 	}

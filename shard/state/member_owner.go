@@ -6,11 +6,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxOwnersReplaced is how many former owners one transfer demotes. Repeating it demotes the next.
+// maxOwnersReplaced limits how many former owners one transfer demotes. Repeating the transfer demotes the next batch.
 const maxOwnersReplaced = wire.MaxMembersAdded
 
-// ownersBut returns up to limit owners other than a user. Before format level 11 a conversation
-// could get several.
+// ownersExcept returns up to limit owners other than user. Before format level 11 a conversation could get several
+// owners.
 func (c roster) ownersBut(user wire.UserID, limit int) []wire.UserID {
 	owners := slices.DeleteFunc(c.withRank(RoleOwner, limit+1), func(u wire.UserID) bool { return u == user })
 	return owners[:min(len(owners), limit)]
@@ -18,7 +18,7 @@ func (c roster) ownersBut(user wire.UserID, limit int) []wire.UserID {
 
 func (c roster) hasOwnerBut(user wire.UserID) bool { return len(c.ownersBut(user, 1)) > 0 }
 
-// replacedOwners returns who stops being an owner when the command's actor makes a member the owner.
+// replacedOwners returns the owners to demote when the command's actor makes next the owner.
 func (c roster) replacedOwners(next *member) []wire.UserID {
 	switch actor := c.t.Header.Actor; {
 	case actor != "" && next.Role != RoleOwner:
@@ -30,7 +30,7 @@ func (c roster) replacedOwners(next *member) []wire.UserID {
 	}
 }
 
-// transfer makes a member the owner in place of others, and returns the offset of the last entry.
+// transfer makes next the owner and demotes the former owners. It returns the offset of the last entry.
 func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset) {
 	if next.Role != RoleOwner {
 		offset = c.setRole(next, RoleOwner)
@@ -42,7 +42,8 @@ func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset
 	for _, user := range former {
 		offset = c.setRole(c.t.member(c.scope, user), role)
 	}
-	// No user outranks the owner, so none could lift this mute. Where only the app mutes, it stays.
+	// Lift the new owner's mute, because no user outranks the owner and could lift it later. If only the app may mute,
+	// the mute stays.
 	if c.t.AtLevel(11) && next.mutedAt(c.t.Stamp) && c.info.Policy.Who(MayMute) != WhoApp {
 		c.mute(next.User, mutedRow{}, false)
 		offset = c.append(c.t, &Entry{Kind: EntryUnmuted, Users: []wire.UserID{next.User}})
@@ -50,8 +51,8 @@ func (c roster) transfer(next *member, former []wire.UserID) (offset wire.Offset
 	return offset
 }
 
-// roleOnReturn returns the role of a new member in a conversation that its creator owns. The
-// creator is the owner again, unless somebody else has been made the owner.
+// roleOnReturn returns a new member's role when [Policy.creatorOwns] holds. The creator becomes the owner again, unless
+// somebody else has been made the owner.
 func (c roster) roleOnReturn(user wire.UserID) Role {
 	if user != c.info.Creator || c.t.AtLevel(11) && c.head.flags&headRoles != 0 && c.hasOwnerBut(user) {
 		return RoleMember
@@ -59,7 +60,7 @@ func (c roster) roleOnReturn(user wire.UserID) Role {
 	return RoleOwner
 }
 
-// mustStay tells whether the user is the owner that the conversation must keep.
+// mustStay reports whether the user is an owner whom the policy forbids to leave or be removed.
 func (c *conversation) mustStay(t *txn, user wire.UserID) bool {
 	p := &c.info.Policy
 	stays := p.OwnerStays && c.head.flags&headRoles != 0 || !p.Has(FeatureOwnerLeaves) && t.Header.Actor != ""

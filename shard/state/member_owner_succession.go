@@ -9,9 +9,9 @@ import (
 // maxSuccessors is how many managers, and how many members, are considered as the next owner.
 const maxSuccessors = 2000
 
-// handOver finds a successor for the only owner, who is about to be removed without having chosen
-// one. It prefers members who are not muted, then the higher rank, then the earlier join. In a
-// large conversation it compares only the first managers and members by id.
+// appointSuccessor picks a new owner when the only owner is about to be removed without having chosen one. It prefers
+// members who are not muted, then the higher rank, then the earlier join. In a large conversation it compares only the
+// first maxSuccessors managers and members by id.
 func (c roster) handOver(user wire.UserID) {
 	if !c.t.AtLevel(11) || c.t.member(c.scope, user).Role != RoleOwner || c.hasOwnerBut(user) {
 		return

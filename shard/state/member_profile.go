@@ -6,22 +6,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MemberMore is what only some members have. It is shared, and never changed: a change
-// makes another.
+// MemberMore holds the optional fields of a [Member]. It is shared and immutable: copy it to change it.
 type MemberMore struct {
-	Title      string // one of the policy's roles
+	Title      string // custom role: the name of one of the policy's roles
 	Properties []Property
 
-	ClearedSeq    wire.Seq    // they have deleted the messages up to here for themselves
-	ClearedOffset wire.Offset // with this entry
-	Hidden        uint32      // and so many later ones
-	Dismissed     bool        // the chat is not in their list while it shows no message
+	ClearedSeq    wire.Seq    // the member cleared their history up to this message
+	ClearedOffset wire.Offset // offset of the entry that cleared it
+	Hidden        uint32      // number of later messages that they deleted for themselves
+	Dismissed     bool        // the chat is left out of their list until it has a visible message
 
-	Ignores    bool // the chat stands still for them
+	Ignores    bool // new messages do not update the chat in their list
 	IgnoredSeq wire.Seq
 
 	Muting   Muting `json:",omitzero"`
-	Archived bool   `json:",omitempty"` // the chat leaves their totals, and pushes only mentions
+	Archived bool   `json:",omitempty"` // the chat is left out of their unread totals, and pushes only mentions
 }
 
 func (m *MemberMore) fields(f *form) {
@@ -39,9 +38,9 @@ func (m *Member) more() MemberMore {
 	return *m.More
 }
 
-// Limits of what is shown of one person, in bytes.
+// Size limits of profile data, in bytes.
 const (
-	MaxPersonName       = 256 // also of a nickname and a remark
+	MaxPersonName       = 256 // also applies to nicknames and remarks
 	maxMemberProperties = 2 << 10
 )
 
@@ -56,7 +55,7 @@ func (c *PropertyChange) fields(f *form) {
 	several(f, &c.Unset)
 }
 
-// of returns the changed properties, and whether they fit into so many bytes.
+// applyTo returns the changed properties, and reports whether they fit within bytesLeft and maxProperties.
 func (c *PropertyChange) of(old []Property, room int) ([]Property, bool) {
 	changed := changedProperties(old, c.Set, c.Unset)
 	for _, p := range changed {
@@ -65,7 +64,7 @@ func (c *PropertyChange) of(old []Property, room int) ([]Property, bool) {
 	return changed, room >= 0 && len(changed) <= maxProperties
 }
 
-// setText sets a text if there is a new one, and tells whether it has at most so many bytes.
+// setText overwrites *text with *to, unless to is nil. It reports whether *text has at most limit bytes.
 func setText(text, to *string, limit int) bool {
 	if to != nil {
 		*text = *to
@@ -73,8 +72,9 @@ func setText(text, to *string, limit int) bool {
 	return len(*text) <= limit
 }
 
-// SetMember changes what a conversation shows of a member. Members change their own
-// nickname and properties, and who may mute those of lower ranks. Who may appoint gives titles.
+// SetMember changes a member's profile in a conversation. Members can change their own nickname and properties. The
+// owner and users with [MayMute] can change those of lower-ranked members. Setting Title, the custom role, needs
+// [MayAppoint].
 type SetMember struct {
 	Conversation    wire.ConversationID
 	User            wire.UserID

@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// role returns what the user is in the conversation. Where no members are
-// stored everybody is a member and the creator is the owner.
+// role returns the user's role in the conversation. If no members are stored, everybody is a member and the creator is
+// the owner.
 func (c *conversation) role(t *txn, user wire.UserID) Role {
 	if c.info.Policy.Members {
 		return t.member(c.scope, user).Role
@@ -17,9 +17,9 @@ func (c *conversation) role(t *txn, user wire.UserID) Role {
 	return RoleMember
 }
 
-// overrules refuses an actor whose role is not above that of a member he wants
-// to do something to. Owners overrule everybody, and so does the app; where roles
-// do not count, everybody does.
+// checkOutranks refuses an actor who does not outrank the member that they act on. The app and owners outrank
+// everybody, except that under a [Charter] no user outranks themselves. Without [Policy.Ranked], every actor passes. It
+// returns NotMember if user is not a member.
 func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal {
 	target := c.role(t, user)
 	switch {
@@ -34,7 +34,7 @@ func (c *conversation) overrules(t *txn, actor, user wire.UserID) kernel.Refusal
 	return kernel.None
 }
 
-// weight orders members: by their ranks, and of one rank those with a title first.
+// rankWeight orders members by rank. Within a rank, a member with a custom role weighs more.
 func weight(t *txn, c *conversation, user wire.UserID) Role {
 	w := 2 * c.role(t, user)
 	if p := &c.info.Policy; p.Members && p.role(t.member(c.scope, user).more().Title) != nil {
@@ -43,6 +43,7 @@ func weight(t *txn, c *conversation, user wire.UserID) Role {
 	return w
 }
 
+// exceedsActorRank reports whether the actor grants a role above their own, or does not outrank the member.
 func (c *SetRole) outranks(t *txn, conv *conversation) bool {
 	actor := t.Header.Actor
 	return actor != "" && (c.Role > conv.role(t, actor) || conv.overrules(t, actor, c.User) != kernel.None)

@@ -9,10 +9,10 @@ import (
 
 // The rank index lists a large conversation's owners and managers, so that listing them or changing the owner need
 // not read all members. From format level 11 it is built when the conversation becomes large, or on
-// first use if it was large before. The row of [RoleNone] says that it exists. From then on every
-// command maintains it, whatever level its entry is marked with.
+// first use if it was large before. A row under [RoleNone] marks the index as built. From then on every command
+// maintains it, regardless of the format level of its Raft entry.
 
-// maxUnindexed is up to how many members a conversation needs no rank index.
+// maxUnindexed is the largest number of members for which no rank index is needed.
 const maxUnindexed = 100
 
 func rankKey(s kernel.Scope, role Role, user wire.UserID) []byte {
@@ -21,7 +21,7 @@ func rankKey(s kernel.Scope, role Role, user wire.UserID) []byte {
 
 func (c roster) hasRankIndex() bool { return c.t.Get(rankKey(c.scope, RoleNone, "")) != nil }
 
-// reindexRank records that a user's role has changed. [RoleNone] stands for joining and leaving.
+// reindexRank updates the index for a change of a user's role. from is [RoleNone] on joining, and to on leaving.
 func (c roster) reindexRank(user wire.UserID, from, to Role) {
 	if max(from, to) <= RoleMember || !c.hasRankIndex() {
 		return
@@ -34,7 +34,7 @@ func (c roster) reindexRank(user wire.UserID, from, to Role) {
 	}
 }
 
-// withRank returns the first owners or managers by id.
+// withRank returns up to limit owners or managers, in id order.
 func (c roster) withRank(role Role, limit int) (users []wire.UserID) {
 	if c.head.members <= maxUnindexed {
 		users = slices.DeleteFunc(c.scanOfficers(), func(u wire.UserID) bool { return c.t.member(c.scope, u).Role != role })
@@ -68,8 +68,8 @@ func (c roster) ensureRankIndex() {
 	c.t.Put(rankKey(c.scope, RoleNone, ""), marker())
 }
 
-// possiblyRanked returns a list that has all owners and managers. It reads all members only if the
-// conversation has no charter and roles were given: nothing else records those.
+// possiblyRanked returns a superset of the owners and managers. It scans all members only if roles were assigned in a
+// conversation without a charter, which has no officer index.
 func (c roster) possiblyRanked() []wire.UserID {
 	switch {
 	case c.info.Policy.Charter != nil:

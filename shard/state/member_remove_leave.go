@@ -6,9 +6,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RemoveMembers removes users from a conversation; a user who removes only
-// himself leaves. Users who are refused are listed in Result.Users. That the only
-// one is no member is a refusal only where the rules are the preset's.
+// RemoveMembers removes users from a conversation. A user who removes only themselves leaves it. Refused users are
+// listed in Result.Users. If the only user named is not a member, the whole command is refused, but only under
+// [RulesPreset].
 type RemoveMembers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -80,8 +80,7 @@ func (c *RemoveMembers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// removable divides users into those whom the actor can remove and those whom he
-// cannot.
+// removable splits users into those to remove and those to keep, with the refusal for each one kept.
 func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserID) (removed []wire.UserID, kept []kernel.UserResult) {
 	actor := t.Header.Actor
 	for _, u := range users {
@@ -91,7 +90,7 @@ func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserI
 		case conv.mustStay(t, u):
 			r = kernel.NeedOwner
 		case len(users) == 1 && u == actor:
-			r = kernel.None // he leaves
+			r = kernel.None // the actor is leaving
 		}
 		if r == kernel.None {
 			removed = append(removed, u)
@@ -102,8 +101,7 @@ func (c *RemoveMembers) removable(t *txn, conv *conversation, users []wire.UserI
 	return removed, kept
 }
 
-// removeMembers ends users' memberships, with one entry for all of them, at the
-// time of the last change.
+// removeMembers ends users' memberships. It appends one entry for all of them, stamped with Info.Updated.
 func (c roster) removeMembers(users []wire.UserID) wire.Offset { return c.removeWithReason(users, "") }
 
 func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset {
@@ -120,8 +118,8 @@ func (c roster) removeWithReason(users []wire.UserID, reason string) wire.Offset
 	return offset
 }
 
-// forgetMember removes a member's rows. His unread exceptions stay: they are a
-// running sum that goes on if he comes back.
+// deleteMemberRows deletes a member's rows, except for their unread exceptions. Those are a running sum, which
+// continues if the user rejoins.
 func (c roster) forgetMember(user wire.UserID) {
 	m := c.t.member(c.scope, user)
 	if m.mutedForEver() {

@@ -6,9 +6,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SetRole gives a member a role. Only owners and the app may; when another
-// member is made the owner, the former one becomes a manager. Where the owner stays, managers may,
-// too: both to members of lower roles, who become members or managers.
+// SetRole sets a member's role. It needs [MayAppoint], which by default only owners and the app have. When another
+// member is made the owner, the former owner becomes a manager.
+//
+// With [Policy.OwnerStays], managers may set roles too. A user can then change only lower-ranked members, and only to
+// member or manager.
 type SetRole struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
@@ -66,7 +68,7 @@ func (c *SetRole) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// check refuses a role that the member cannot be given by the actor.
+// check refuses a role that the actor cannot give to the member.
 func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 	actor, stays := t.Header.Actor, conv.info.Policy.OwnerStays
 	switch {
@@ -87,8 +89,8 @@ func (c *SetRole) check(t *txn, conv *conversation, m *member) kernel.Result {
 	}
 }
 
-// givesRoles is who may set roles at all: those who manage, where the owner
-// stays; else the owner, unless it is the app's alone to manage.
+// whoAssignsRoles returns the default for [MayAppoint]. It is Manage if the owner stays or only the app manages.
+// Otherwise it is the owner.
 func (p *Policy) givesRoles() Who {
 	if p.OwnerStays || p.Manage == WhoApp {
 		return p.Manage
@@ -96,8 +98,7 @@ func (p *Policy) givesRoles() Who {
 	return WhoOwner
 }
 
-// maxManagers is how many managers there may be where owner and managers share
-// the power.
+// maxManagers limits the managers of a conversation with [Policy.OwnerStays].
 const maxManagers = 50
 
 func (c roster) setRole(m *member, role Role) wire.Offset {
@@ -113,8 +114,8 @@ func (c roster) setRole(m *member, role Role) wire.Offset {
 	return c.append(c.t, &Entry{Kind: EntryRoleChanged, Users: []wire.UserID{m.User}, Role: role})
 }
 
-// demoted counts one manager less, if the member is one. Those from before managers
-// were counted are not in the count.
+// uncountManager decrements the number of managers if m is one. It stops at zero, because managers who predate the
+// counter were never counted.
 func (h *head) demoted(m *member) {
 	if m.Role == RoleManager && h.managers > 0 {
 		h.managers--

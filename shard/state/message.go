@@ -12,47 +12,46 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Message is a message as it is now.
+// Message is a message in its current state, after any edit or recall.
 type Message struct {
 	ID          wire.MessageID
 	Seq         wire.Seq
-	Offset      wire.Offset // of its sending
+	Offset      wire.Offset // offset of its EntryMessage in the log
 	From        wire.UserID // empty: the app
-	Timestamp   int64       // milliseconds since 1970; its order
+	Timestamp   int64       // milliseconds since 1970; never decreases within a conversation
 	Body        []byte      // empty when recalled
 	ContentType string
 	Mentions    []wire.UserID
 	MentionAll  bool
-	Targets     []wire.UserID // only for these members and the sender; none: for all
-	Edited      int64         // milliseconds since 1970 of the last edit or recall; 0: as sent
+	Targets     []wire.UserID // visible only to these members and the sender; empty: to all
+	Edited      int64         // milliseconds since 1970 of the last edit or recall; 0: never changed
 	Recalled    bool
-	Imported    bool   // the id was not made of conversation, timestamp and sequence
-	Count       uint64 // C: counted messages up to and with this one
-	Counted     bool   // it counts for unread, of the targets if there are any
-	Receipt     bool   // the sender wants to know when it is delivered and read
-	Deleted     bool   // the app took it away without a word: only its place is left
+	Imported    bool   // the id was assigned externally, not derived from conversation, timestamp and sequence
+	Count       uint64 // C: number of counted messages up to and including this one
+	Counted     bool   // it counts as unread, only for the targets if there are any
+	Receipt     bool   // the sender has requested delivery and read receipts
+	Deleted     bool   // silently deleted; only a placeholder remains
 	Truncated   bool   `json:",omitempty"` // by [Message.Preview]; not stored
 
-	// Brought is of a message that was sent elsewhere and brought in: when that was, in
-	// milliseconds since 1970, and never later than Timestamp. 0: it was sent here.
+	// Brought is the original send time of an imported message, in milliseconds since 1970. It is never later than
+	// Timestamp. It is 0 for a message that was sent here.
 	Brought int64 `json:",omitempty"`
 
-	// Accepted is when it was sent, if an earlier message from a wrong clock has kept Timestamp ahead
-	// of that. Redated is when a repair found that it had such a time itself. Both are usually 0.
+	// Accepted is the real send time, if Timestamp is in the future because an earlier message was stamped by a wrong
+	// clock. Redated is the time at which a repair found that this message had such a wrong stamp itself. Both are
+	// usually 0.
 	Accepted, Redated int64 `json:",omitempty"`
 
-	// Push is what the devices of those show who are away, as the sender wants it. Empty:
-	// what the app says.
+	// Push is the sender's payload for push notifications to offline users. If it is empty, the app's default is used.
 	Push []byte `json:",omitempty"`
 
 	More *MessageMore `json:",omitempty"`
 }
 
-// Sent is when the message was sent, which people are shown; its order is its Timestamp.
+// Sent returns the send time to display. Use Timestamp for ordering.
 func (m *Message) Sent() int64 { return cmp.Or(m.Brought, m.Timestamp) }
 
-// visibleTo tells whether the message is for a reader. The app reads everything
-// that is there.
+// visibleTo reports whether a user may see the message. The app (an empty user) sees every message that is not deleted.
 func (m *Message) visibleTo(user wire.UserID) bool {
 	if m.Deleted || m.Is(TraitCall) && m.More.Call.isBlockedBy(user) {
 		return false
@@ -79,25 +78,25 @@ const (
 	messageCounted
 	messageLists // mentions and targets follow
 	messageEdited
-	messageImported // the id follows; else it is made of conversation, timestamp and sequence
+	messageImported // the id follows; otherwise it is derived from conversation, timestamp and sequence
 	messageReceipt
-	messageDeleted // the last one that there is room for
+	messageDeleted // takes the last bit of the flags byte
 )
 
-// appendMessage appends the durable form; the sequence is in the key.
+// appendMessage appends a message's stored encoding. The sequence is in the key.
 //
 //	| version, 1 | flags, 1 | offset | timestamp | count | from | content type | body |
 //
-// then by the flags
+// Depending on the flags, these fields follow:
 //
 //	| mentions | targets | edited | id |
 //
-// The second version, of what was brought in, says last how long before its timestamp it
-// was sent. The third one, of what was sent here, has push data there. The fourth has
+// Version 2, for imported messages, ends with Timestamp minus Brought. Version 3, for messages sent here, ends with the
+// push data. Version 4 ends with
 //
-//	| when it was sent elsewhere, or 0 | push data | [MessageMore] |
+//	| brought, or 0 | push data | [MessageMore] |
 //
-// The fifth has | accepted | redated | version | there, and then what that earlier version has.
+// Version 5 ends with | accepted | redated | version |, followed by the ending of that earlier version.
 func appendMessage(b []byte, m *Message) []byte {
 	var flags byte
 	if m.MentionAll {
@@ -159,7 +158,7 @@ func (m *Message) appendTail(b []byte) []byte {
 	return b
 }
 
-// version is that of the durable form that has room for what the message has.
+// version returns the oldest row version that can hold the message.
 func (m *Message) version() byte {
 	if m.Accepted != 0 || m.Redated != 0 {
 		return messageDated
@@ -180,16 +179,15 @@ func (m *Message) undatedVersion() byte {
 	}
 }
 
-// isDeleted tells of a message's row, without reading it, whether only its place is
-// left.
+// isDeleted reports whether a message row has Deleted set, without decoding the row.
 func isDeleted(row []byte) bool { return len(row) > 1 && row[1]&messageDeleted != 0 }
 
-// decodeMessage reads what appendMessage wrote. The result shares nothing with b.
+// decodeMessage decodes the output of appendMessage. The result does not alias b.
 func decodeMessage(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
 	return decodeMessageWith(conversation, seq, b, bytes.Clone)
 }
 
-// decodeWithoutBody is decodeMessage for a message that is about to be deleted. It saves the garbage of a copy.
+// decodeWithoutBody is decodeMessage without the copy of the body, for callers that do not need it.
 func decodeWithoutBody(conversation wire.ConversationID, seq wire.Seq, b []byte) (*Message, error) {
 	return decodeMessageWith(conversation, seq, b, func([]byte) []byte { return nil })
 }
@@ -239,7 +237,7 @@ func decodeMessageWith(conversation wire.ConversationID, seq wire.Seq, b []byte,
 	return m, nil
 }
 
-// appendImported appends the row of an id that was not made here: | version, 1 | sequence |.
+// appendImported appends the row that maps an externally assigned id to its message: | version, 1 | sequence |.
 func appendImported(b []byte, seq wire.Seq) []byte {
 	return bin.AppendUvarint(append(b, 1), uint64(seq))
 }
@@ -262,8 +260,8 @@ func loadMessage(r kernel.Reader, s kernel.Scope, seq wire.Seq) *Message {
 	return m
 }
 
-// messageTime returns a message's timestamp, if it is stored. It scans, because apply keeps a copy of each row
-// that it gets until the next commit, and retention asks for the oldest messages of many conversations at once.
+// messageTime returns a message's timestamp, if the message is stored. It uses Scan because Get keeps a copy of each
+// row until the next commit, and retention reads the oldest messages of many conversations at once.
 func messageTime(t *txn, s kernel.Scope, seq wire.Seq) (millis int64, ok bool) {
 	t.Scan(s.Number(nil, tableMessage, uint64(seq)), s.Number(nil, tableMessage, uint64(seq)+1), func(_, value []byte) bool {
 		m, err := decodeWithoutBody(wire.ConversationID(s.Root), seq, value)
@@ -275,9 +273,8 @@ func messageTime(t *txn, s kernel.Scope, seq wire.Seq) (millis int64, ok bool) {
 	return millis, ok
 }
 
-// findMessage reads a message by its id: the sequence written in the id is
-// trusted only if the message there has that id; ids that were not made here
-// have a row.
+// findMessage reads a message by its id. It trusts the sequence encoded in the id only if the message at that sequence
+// has the same id. Externally assigned ids are looked up in tableImported.
 func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 	if seq, ok := id.Seq(wire.ConversationID(s.Root)); ok {
 		if m := loadMessage(r, s, seq); m != nil && m.ID == id {
@@ -298,7 +295,7 @@ func findMessage(r kernel.Reader, s kernel.Scope, id wire.MessageID) *Message {
 	return loadMessage(r, s, seq)
 }
 
-// changeable finds a message that the actor can see, or refuses.
+// findVisibleMessage returns a message that the actor can see, or a refusal.
 func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID) (*conversation, *Message, kernel.Refusal) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
@@ -320,9 +317,9 @@ func changeable(t *txn, h *kernel.Header, id wire.ConversationID, message wire.M
 	return conv, m, kernel.None
 }
 
-// moderatable is changeable for taking something away. An actor who has the permission also finds
-// messages from before they joined, and those that they have hidden. Messages for other members
-// only stay out of reach.
+// findMessageAsModerator is findVisibleMessage for actions such as recalling and unpinning. An actor with the given
+// permission also finds messages from before they joined, and messages that they have hidden. Messages targeted at
+// other members are still not found.
 func moderatable(t *txn, id wire.ConversationID, message wire.MessageID, may Permission) (*conversation, *Message, kernel.Refusal) {
 	conv, m, r := changeable(t, t.Header, id, message)
 	if r != kernel.NotFound || !t.AtLevel(11) {
@@ -335,12 +332,12 @@ func moderatable(t *txn, id wire.ConversationID, message wire.MessageID, may Per
 	return conv, m, kernel.None
 }
 
-// change writes a message that has a new form, and an entry that says so.
+// changeMessage writes a modified message, and appends an entry of the given kind about it.
 func (c *conversation) change(t *txn, kind EntryKind, m *Message) kernel.Result {
 	return c.changeWith(t, &Entry{Kind: kind}, m)
 }
 
-// changeWith is change for an entry that has more than a kind.
+// changeMessageWith is changeMessage for an entry that sets more fields than Kind.
 func (c *conversation) changeWith(t *txn, e *Entry, m *Message) kernel.Result {
 	c.info.Patched = max(c.info.next(t.Stamp), m.Edited+1, m.Timestamp+1)
 	c.writeInfo(t)

@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Clients keep copies of messages, and follow the log to keep them current. So from format level 11
-// no stored message changes without an entry. [conversation.writeMessage] notes each change, an entry
-// about the message settles the note, and what is left when the command ends becomes one
-// [EntryRewritten] for each conversation. A new command cannot forget this.
+// Clients keep copies of messages, and follow the log to keep them current. So from format level 11 no stored message
+// changes without an entry. [conversation.writeMessage] records each change as pending, and an entry about the message
+// clears that record. When the command ends, the changes still pending become one [EntryRewritten] for each
+// conversation. A new command therefore cannot forget to log a change.
 
-// SeqRange is the messages from one sequence number up to and including another.
+// SeqRange is an inclusive range of message sequence numbers.
 type SeqRange struct{ From, Upto wire.Seq }
 
 func (r *SeqRange) fields(f *form) { f.of(&r.From, &r.Upto) }
@@ -19,7 +19,7 @@ func (r *SeqRange) fields(f *form) { f.of(&r.From, &r.Upto) }
 // Rewritten returns the range of an [EntryRewritten] or an [EntryTrimmed].
 func (e *Entry) Rewritten() (r SeqRange) {
 	if e.Kind == EntryRewritten || e.Kind == EntryTrimmed {
-		_ = decodeRow(e.Changed, &r) // apply has written it
+		_ = decodeRow(e.Changed, &r) // cannot fail: apply encoded it
 	}
 	return r
 }
@@ -38,12 +38,12 @@ func (c *conversation) noteRewritten(t *txn, seq wire.Seq) {
 	}
 }
 
-// settleRewrite drops the notes about a message whose change has an entry of its own.
+// settleRewrite clears the pending changes of a message that has got an entry of its own.
 func (c *conversation) settleRewrite(t *txn, seq wire.Seq) {
 	t.rewrites = slices.DeleteFunc(t.rewrites, func(r rewrite) bool { return r == rewrite{c, seq} })
 }
 
-// logRewrites appends the entries for the notes that a command has left.
+// logRewrites appends entries for the changes that are still pending when a command ends.
 func (t *txn) logRewrites() {
 	for len(t.rewrites) > 0 {
 		c := t.rewrites[0].conversation
@@ -60,7 +60,7 @@ func (t *txn) logRewrites() {
 	}
 }
 
-// logTrimmed reports that the messages up to the floor are gone.
+// logTrimmed appends an entry saying that the messages up to the retention floor are gone.
 func (c *conversation) logTrimmed(t *txn) {
 	if t.AtLevel(11) {
 		c.logRange(t, EntryTrimmed, SeqRange{1, c.head.floorSeq})

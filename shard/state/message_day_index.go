@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DayRow says that a conversation has messages of a day, and from which on. It
-// is written with the day's first message, for app-wide history and export.
+// DayRow holds a conversation's first sequence on one day. It is written with the day's first message, for app-wide
+// history and export.
 type DayRow struct {
 	Conversation wire.ConversationID
 	First        wire.Seq
@@ -20,7 +20,7 @@ type DayRow struct {
 const dayVersion = 1
 
 func dayPrefix(slot wire.Slot, app wire.AppID, day uint32) []byte {
-	const usualRest = 48 // with a conversation's id
+	const usualRest = 48 // enough for the key with a typical conversation id
 	b := kernel.AppendShort(kernel.AppendTable(make([]byte, 0, len(app)+usualRest), slot, tableDay), app)
 	return binary.BigEndian.AppendUint32(b, day)
 }
@@ -58,9 +58,9 @@ func decodeDay(b []byte) (wire.Seq, error) {
 
 // DailyMessages counts an app's messages in this shard on the UTC day of a time, and on each day before it.
 //
-// A conversation's count is the distance from a day's first sequence to the next day's, so a send writes
-// no counter. In return, the query reads a row for each conversation and day, and lacks what retention
-// or the deletion of a conversation has removed.
+// A conversation's count is the difference between a day's first sequence and the next day's, so a send writes no
+// counter. The cost is that the query reads a row for each conversation and day, and misses messages removed by
+// retention or with their conversation.
 func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64) (counts [ActiveDays]int64, _ error) {
 	v, err := s.View()
 	if err != nil {
@@ -78,7 +78,7 @@ func (s Groups) DailyMessages(ctx context.Context, app wire.AppID, millis int64)
 		}
 	}
 	var slot wire.Slot
-	latest := map[wire.ConversationID]dayStart{} // in that slot
+	latest := map[wire.ConversationID]dayStart{} // each conversation's latest day in that slot
 	endSlot := func() {
 		for id, start := range latest {
 			if c := loadConversation(v, conversationScope(app, id)); c.live(v.Now()) == kernel.None {

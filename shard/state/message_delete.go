@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteMessage takes a message away without telling anybody. Only the app may.
-// Its place stays, so that sequences and counts do.
+// DeleteMessage deletes a message silently, without a recall entry. Only the app may do so. A placeholder remains, so
+// that sequences and counts do not change.
 type DeleteMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -38,7 +38,7 @@ func (c *DeleteMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// takeAway leaves of a message only its place.
+// replaceWithPlaceholder empties a message, marks it as deleted, and writes it.
 func takeAway(t *txn, conv *conversation, m *Message) {
 	if m.Counted {
 		unmention(t, conv.scope, m)
@@ -51,8 +51,8 @@ func takeAway(t *txn, conv *conversation, m *Message) {
 	conv.writeMessage(t, m)
 }
 
-// ofApp finds a message that the app, and nobody else, changes without a word, or
-// refuses.
+// findMessageAsApp finds a message for a command that only the app may run. It refuses any other actor with
+// forbiddenText.
 func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.MessageID, otherwise string) (*conversation, *Message, kernel.Result) {
 	conv := t.conversation(conversationScope(h.App, id))
 	if r := conv.live(t.Stamp); r != kernel.None {
@@ -68,7 +68,7 @@ func ofApp(t *txn, h *kernel.Header, id wire.ConversationID, message wire.Messag
 	return conv, m, kernel.Result{}
 }
 
-// lower has a message that counted for unread not count any more.
+// uncountUnread records that a counted message no longer counts as unread.
 func lower(t *txn, s kernel.Scope, m *Message) {
 	t.Put(s.Number(nil, tableRecalled, uint64(m.Seq)), appendRecalled(nil, recallRow{from: m.From, targets: m.addressees()}))
 }

@@ -6,11 +6,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SetDisappearing sets the lifetime of a conversation's later messages. Both users of a direct chat
-// may, and elsewhere whoever has [MayChange].
+// SetDisappearing sets the lifetime of a conversation's future messages. In a direct chat either user may do so.
+// Elsewhere it needs [MayChange].
 type SetDisappearing struct {
 	Conversation wire.ConversationID
-	Millis       int64 // 0: they stay
+	Millis       int64 // 0: messages do not disappear
 	Rules        PairRules
 }
 
@@ -75,11 +75,12 @@ func (m *Message) Disappears() int64 {
 	return m.Arrived() + m.More.Lifetime
 }
 
-// hasDisappeared distinguishes such a message from one that the app has deleted, which has no traits.
+// hasDisappeared reports whether the message was deleted because its lifetime ended. A message that the app deleted has
+// no traits.
 func (m *Message) hasDisappeared() bool { return m != nil && m.Deleted && m.Is(TraitDisappearing) }
 
-// asRecalled presents a message that has disappeared as a recalled one, which every client knows
-// how to empty. It returns any other message unchanged.
+// asRecalled presents a message that has disappeared as a recalled one, because every client can handle a recall. It
+// returns any other message unchanged.
 func (m *Message) asRecalled() *Message {
 	if !m.hasDisappeared() {
 		return m

@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Every message of a conversation may disappear, so counting them one by one, like recalled ones,
-// would make an absent member's unread count slower for ever. Neighbours are merged into runs
-// instead. Messages with one lifetime form a single run.
+// Every message of a conversation may disappear. With one row for each, as for recalled messages, computing an absent
+// member's unread count would get slower without bound. So adjacent disappeared messages are merged into runs. Messages
+// with the same lifetime form a single run.
 
 func disappearedKey(s kernel.Scope, upto wire.Seq) []byte {
 	return s.Number(nil, tableDisappeared, uint64(upto))

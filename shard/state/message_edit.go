@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EditMessage replaces a message's content, and its mentions. Its sender may, the app,
-// and whoever the policy lets edit others' messages.
+// EditMessage replaces a message's content and mentions. It is allowed for the sender, the app, and users with
+// [MayEdit].
 type EditMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -15,18 +15,18 @@ type EditMessage struct {
 	ContentType  string
 	Mentions     []wire.UserID
 	MentionAll   bool
-	From         wire.UserID // of the app: who it says is the sender; empty: it does not say
+	From         wire.UserID // app only: the expected sender; empty: not checked
 
 	More EditMore
 
-	// Files are the ids of the uploads that Body names. They need format level 12.
+	// Files are the ids of the uploads that Body refers to. They need format level 12.
 	Files []string
 }
 
-// EditMore is what only some edits have.
+// EditMore holds the optional fields of an [EditMessage].
 type EditMore struct {
-	If     *int64  // the [Message.Edited] that is replaced: another is a Conflict
-	Custom *string // nil: it stays
+	If     *int64  // the expected [Message.Edited]; a mismatch is a Conflict
+	Custom *string // nil: unchanged
 	Rules  PairRules
 }
 
@@ -66,8 +66,7 @@ func (c *EditMessage) Decode(in *bin.Reader) {
 	c.Files = readFileIDs(in)
 }
 
-// appendFrom appends the sender that the app names, if it does: else the command
-// is as before it could.
+// appendFrom appends the expected sender, if there is one. Without it the command keeps its older encoding.
 func appendFrom(b []byte, from wire.UserID) []byte {
 	if from == "" {
 		return b
@@ -120,7 +119,7 @@ func (c *EditMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return conv.change(t, EntryEdited, m)
 }
 
-// check refuses what the actor may not make of the message.
+// check refuses an edit that the actor may not make, or whose content is invalid.
 func (c *EditMessage) check(t *txn, conv *conversation, m *Message) kernel.Result {
 	actor := t.Header.Actor
 	if r := m.refuseRecordEdit(t); r.Refusal != kernel.None {

@@ -8,17 +8,17 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Extension is a value that a member has attached to a message, or a change of one.
+// Extension is a key-value pair that a member has attached to a message, or a change to such a pair.
 type Extension struct {
 	Key, Value string
-	Version    uint64 // the offset of the entry that set it, so none comes twice; 0: it is not there
+	Version    uint64 // offset of the entry that set it, so versions never repeat; 0: absent
 	Removed    bool
-	Compare    bool // of a change: only if it has that version
+	Compare    bool // in a change: apply it only if the stored version equals Version
 }
 
 func (e *Extension) fields(f *form) { f.of(&e.Key, &e.Value, &e.Version, &e.Removed, &e.Compare) }
 
-// extensionRow is one as it is stored: it is erased with who has set it.
+// extensionRow is a stored extension. It records who set it, so that erasing that user deletes it.
 type extensionRow struct {
 	Extension
 	By wire.UserID
@@ -30,23 +30,23 @@ type extensionList []Extension
 
 func (l *extensionList) fields(f *form) { several(f, (*[]Extension)(l)) }
 
-// DecodeExtensions reads the Changed of an [EntryExtended], or the Data of the result of [Extend].
+// DecodeExtensions decodes the Changed field of an [EntryExtended], or the Result.Data of [Extend].
 func DecodeExtensions(b []byte) []Extension {
 	var all extensionList
-	_ = decodeRow(b, &all) // apply has written it
+	_ = decodeRow(b, &all) // cannot fail: apply encoded it
 	return all
 }
 
 // Limits of extensions.
 const (
-	maxExtensions       = 300 // of a message
-	maxExtensionChanges = 20  // of a command
+	maxExtensions       = 300 // per message
+	maxExtensionChanges = 20  // per command
 	maxExtensionKey     = 100
 	maxExtensionValue   = 1 << 10
 )
 
-// Extend changes extensions of a message. Result.Data has those that were not changed
-// because they have another version, as they are.
+// Extend changes a message's extensions. Result.Data holds the current state of the extensions that were not changed
+// because their version did not match.
 type Extend struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -115,8 +115,8 @@ func (c *Extend) check(conv *conversation, m *Message) kernel.Result {
 	return kernel.Result{}
 }
 
-// compare divides the changes into those to be done and those that lose, and counts the
-// extensions that there will be.
+// compare splits the changes into those to apply and those with a version conflict. count is the number of extensions
+// that the message will have afterwards.
 func (c *Extend) compare(t *txn, prefix []byte) (done, lost extensionList, count int) {
 	if !c.Clear {
 		count = countRows(t, prefix, maxExtensions)

@@ -6,15 +6,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxHidden is how many messages a member hides one by one; then they have to clear. Counting
-// their unread messages reads those.
+// maxHidden limits how many messages a member can hide individually, because their unread count has to read them all.
+// At the limit the member must clear the history.
 const maxHidden = 1000
 
 func hiddenPrefix(s kernel.Scope, user wire.UserID) []byte {
 	return kernel.AppendShort(s.Key(nil, tableHidden), user)
 }
 
-// loadHidden returns the messages after one that a member has deleted for themselves.
+// loadHidden returns the sequences above after that a member has deleted for themselves.
 func loadHidden(r kernel.Reader, s kernel.Scope, m *Member, after wire.Seq) map[wire.Seq]bool {
 	if m.more().Hidden == 0 {
 		return nil
@@ -35,11 +35,11 @@ func (l *seqList) fields(f *form) { several(f, (*[]wire.Seq)(l)) }
 // Hidden returns the messages that an entry of the kind [EntryHidden] is about.
 func (e *Entry) Hidden() []wire.Seq {
 	var seqs seqList
-	_ = decodeRow(e.Changed, &seqs) // apply has written it
+	_ = decodeRow(e.Changed, &seqs) // cannot fail: apply encoded it
 	return seqs
 }
 
-// Hide deletes messages for the actor alone. Those that they cannot read are passed over.
+// Hide deletes messages for the actor alone. Messages that the actor cannot read are skipped.
 type Hide struct {
 	Conversation wire.ConversationID
 	IDs          []wire.MessageID
@@ -61,7 +61,7 @@ func (c *Hide) apply(t *txn, h *kernel.Header) kernel.Result {
 		return r
 	}
 	more := member.more()
-	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // those that were trimmed make room
+	if prefix := hiddenPrefix(conv.scope, h.Actor); more.Hidden > 0 && conv.head.floorSeq > 0 { // trimmed messages no longer count toward the limit
 		deleteBetween(t, prefix, appendSeq(prefix, conv.head.floorSeq+1))
 		more.Hidden = uint32(countRows(t, prefix, maxHidden))
 	}
@@ -109,7 +109,7 @@ func (c *Clear) apply(t *txn, h *kernel.Header) kernel.Result {
 	return changeView(t, conv, member, more, &Entry{Kind: EntryCleared})
 }
 
-// changeView writes what a member sees from now on, with an entry for their other devices.
+// changeView stores which messages a member sees, and appends a private entry that syncs their other devices.
 func changeView(t *txn, conv *conversation, m *member, more MemberMore, e *Entry) kernel.Result {
 	m.More, e.Users = &more, []wire.UserID{m.User}
 	t.writeMember(conv.scope, m)

@@ -10,21 +10,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// journal lists a conversation's newest sends in its head, which each of them writes anyway. A record
-// stands for two rows: the sender's unread exception, and the response for the idempotency key. A flush
-// writes those rows, bundled, and empties the journal. A record is
+// journal lists a conversation's newest sends. It is stored in the head, which every send writes anyway. A record
+// replaces two rows: the sender's unread exception, and the response for the idempotency key. A flush writes those
+// rows, bundled, and empties the journal. A record is
 //
 //	| sender's position * 2 + counted, 1 | user | instance | n | seq | offset | timestamp |
 //
-// Only a sender's first record has the user and the instance. The last three are differences from the
-// record before.
+// Only a sender's first record has the user and the instance. The last three fields are deltas from the previous
+// record.
 //
-// From the first record on, every counted message is in the journal, and no exception has a row. So
-// whatever counts a message in another way flushes first. See also [kernel.Deferrer].
+// From the first record on, every counted message is in the journal, and no exception has a row. So any code that
+// counts a message in another way must flush first. See also [kernel.Deferrer].
 //
-// The store's cost is per row more than per byte. With a record of about 7 bytes, a send usually writes
-// only two rows: the message and the head. A flush writes the rows that earlier format levels write at
-// once, so old rows need no migration. It happens:
+// The store's cost depends more on rows than on bytes. With a record of about 7 bytes, a send usually writes only two
+// rows: the message and the head. A flush writes the same rows that earlier format levels write immediately, so old
+// rows need no migration. The journal is flushed:
 //
 //   - when the journal is full;
 //   - before a message that is targeted, has an id from the app, follows a future timestamp, or is in
@@ -37,7 +37,8 @@ import (
 // as LeanMessage and the server API use, always has its own row.
 type journal []byte
 
-// A journal that has reached either limit is flushed before the next record. Apply depends on both.
+// A journal that has reached either limit is flushed before the next record. The limits determine what apply writes, so
+// changing one needs a new format level.
 const (
 	journalLevel = 17
 
@@ -46,7 +47,7 @@ const (
 )
 
 type journalSender struct {
-	user     []byte // empty: the message is no exception for anybody
+	user     []byte // empty: the message is not an unread exception for any user
 	instance []byte // empty: the response is not deferred
 }
 
@@ -57,13 +58,13 @@ func (s *journalSender) equal(other journalSender) bool {
 type journalRecord struct {
 	journalSender
 	counted   bool
-	n         uint64 // of the token
+	n         uint64 // counter of the idempotency key; 0: no deferred response
 	seq       wire.Seq
 	offset    wire.Offset
 	timestamp int64
 }
 
-// excepts reports whether the message is counted, but not for this user.
+// isExceptionFor reports whether the message is counted, but not for this user.
 func (r *journalRecord) excepts(user wire.UserID) bool {
 	return user != "" && string(r.user) == string(user)
 }
@@ -121,7 +122,7 @@ func readJournal(in *bin.Reader) journal {
 	return append(make(journal, 0, len(stored)+spare), stored...)
 }
 
-// journalEnd is what it takes to append a record of one sender. The zero value fits an empty journal.
+// journalEnd is the state needed to append a record for one sender. The zero value is valid for an empty journal.
 type journalEnd struct {
 	journalRecord // the numbers of the last record, and the sender if listed
 
@@ -140,7 +141,7 @@ func (j journal) endFor(sender *journalSender) journalEnd {
 	return e
 }
 
-// append adds a record of the end's sender. If they were listed, the end stays valid.
+// append adds a record for e's sender. e remains valid afterwards only if the sender was already listed.
 func (e *journalEnd) append(j journal, add *journalRecord) journal {
 	first := 2 * e.position
 	if add.counted {
@@ -175,7 +176,7 @@ func (j journal) countAfter(user wire.UserID, p wire.Seq) (n int64, ok bool) {
 	return n, len(j) > 0
 }
 
-// has reports whether a message has a record. Such a message is for all members.
+// has reports whether a message has a record. A targeted message never has one.
 func (j journal) has(seq wire.Seq) bool {
 	r := j.reader()
 	for r.next() {
@@ -197,7 +198,7 @@ func (j journal) exceptions(user wire.UserID, after, upto wire.Seq) (n int64) {
 	return n
 }
 
-// fitsJournal reports whether a record can say all that a new message's response and exceptions would.
+// fitsJournal reports whether a journal record can represent a new message's response and unread exceptions.
 func fitsJournal(t *txn, m *Message) bool {
 	return t.AtLevel(journalLevel) && len(m.addressees()) == 0 && !m.Imported && m.Timestamp == t.Stamp
 }
@@ -224,7 +225,7 @@ func (c *conversation) addToJournal(t *txn, m *Message) {
 	c.head.journal = end.append(c.head.journal, &add)
 }
 
-// flushJournal writes the rows that the journal stands for, and empties it.
+// flushJournal writes the rows that the records replace, and empties the journal.
 func (c *conversation) flushJournal(t *txn) {
 	if len(c.head.journal) == 0 {
 		return
@@ -247,7 +248,7 @@ func (c *conversation) flushJournal(t *txn) {
 	c.touch(t)
 }
 
-// trimJournal keeps the senders and times of trimmed messages from staying in the head.
+// trimJournal flushes the journal if it has a trimmed message, so that the sender and time do not stay in the head.
 func (c *conversation) trimJournal(t *txn, upto wire.Seq) {
 	if r := c.head.journal.reader(); r.next() && r.seq <= upto {
 		c.flushJournal(t)
@@ -282,7 +283,7 @@ func (s *subjects) Deferred(table byte, scope kernel.Scope, token *kernel.Token)
 // FlushDeferred implements [kernel.Deferrer].
 func (s *subjects) FlushDeferred(scope kernel.Scope) { s.conversation(scope).flushJournal(&s.txn) }
 
-// journalNamesUser is the head's [userRule.owns].
+// journalNamesUser implements [userRule.owns] for the head row.
 func journalNamesUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	if o.Timer {
 		return false

@@ -5,20 +5,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Trait is a set of things that hold of a message. Its bits are durable.
+// Trait is a set of message flags. Its bits are stored on disk.
 type Trait uint32
 
-// The traits. The sender chooses all but TraitDropped and TraitPinned.
+// The traits. A sender cannot set TraitDropped, TraitPinned, TraitCall, TraitMissed or TraitThreadRoot.
 const (
-	TraitTallied   Trait = 1 << iota // its audience may send receipts
-	TraitUncounted                   // it is nobody's unread
-	TraitUnlisted                    // it is no chat's last message
+	TraitTallied   Trait = 1 << iota // recipients may send read receipts
+	TraitUncounted                   // it never counts as unread
+	TraitUnlisted                    // it is never shown as a chat's last message
 	TraitExtensible
 	TraitForwarded
-	TraitDropped // the other of the pair blocks its sender, who is not to know: it is for the sender alone
+	TraitDropped // direct chat: the recipient has silently blocked the sender, so only the sender sees it
 	TraitPinned
 	TraitNoPush      // no push notification is sent; format level 11
-	TraitKeepBadge   // its push notification leaves the badge as it is; format level 11
+	TraitKeepBadge   // its push notification does not change the badge; format level 11
 	TraitCall        // it is the record of a call, which only the cluster writes; format level 13
 	TraitThreadReply // it is a reply in a thread; format level 13
 	TraitThreadRoot  // it has had a reply; apply sets it
@@ -33,18 +33,18 @@ const (
 	traitEnd
 )
 
-// Face is what is shown of a user beside their messages.
+// Face is the name and avatar that are shown beside a user's messages.
 type Face struct{ Name, Avatar string }
 
-// Carried is what a sender gives a message beside its content.
+// Carried is the metadata that a sender attaches to a message.
 type Carried struct {
 	Traits   Trait
 	ClientID string
 	Custom   []byte
 	ReplyTo  wire.MessageID
-	Quote    string // a part of that message's text
+	Quote    string // an excerpt of the text of ReplyTo
 	Platform string
-	Face     Face // as the sender's node knew it
+	Face     Face // the sender's name and avatar, as seen by their node when sending
 
 	Thread wire.MessageID `json:",omitempty"` // with TraitThreadReply: the root
 
@@ -63,24 +63,24 @@ func (c *Carried) fields(f *form) {
 	c.timedFields(f)
 }
 
-// MessageMore is what only some messages have. It is shared, and never changed: a change
-// makes another.
+// MessageMore holds the optional fields of a [Message]. It is shared and immutable: change it through
+// [Message.changeMore].
 type MessageMore struct {
 	Carried
 	ReplySeq  wire.Seq
-	Nickname  string // of the sender then
+	Nickname  string // the sender's nickname at the time of sending
 	Role      Role
-	Audience  uint32      // with TraitTallied: for how many it was, without its sender
-	Editor    wire.UserID // who has edited it last, if another user than its sender
-	Reactions []Reaction  // in the order in which they came
+	Audience  uint32      // with TraitTallied: the number of recipients, excluding the sender
+	Editor    wire.UserID // the last editor, unless that was the sender or the app
+	Reactions []Reaction  // in order of first use
 
 	Call      *Call         `json:",omitempty"` // with TraitCall
 	ThreadSeq wire.Seq      `json:",omitempty"` // with TraitThreadReply: of the root
 	Summary   ThreadSummary `json:",omitzero"`  // with TraitThreadRoot
 	StreamEnd StreamEnd     `json:",omitempty"` // with TraitStreamed
 
-	// Missed are, with TraitMissed, the caller and the invitees who are notified of the record. Unlike
-	// Call they outlive a recall, because unread counts have been kept for them.
+	// Missed lists, with TraitMissed, the caller and the invitees who are notified of the call record. Unlike Call it
+	// survives a recall, because their unread counts depend on it.
 	Missed []wire.UserID `json:",omitempty"`
 }
 
@@ -95,15 +95,15 @@ func (m *MessageMore) fields(f *form) {
 	}
 }
 
-// size is about what it adds to a frame.
+// size estimates how many bytes m adds to a frame.
 func (m *MessageMore) size() int {
 	return sizeBeside + len(m.Custom) + len(m.Quote) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.Nickname) + len(m.Reactions)*2*wire.MaxIDBytes
 }
 
-// Is tells whether the message has a trait.
+// Is reports whether the message has any of the traits.
 func (m *Message) Is(t Trait) bool { return m.More != nil && m.More.Traits&t != 0 }
 
-// changeMore gives the message a More of its own, and returns it to be changed.
+// changeMore replaces m.More with a private copy, and returns the copy for modification.
 func (m *Message) changeMore() *MessageMore {
 	var more MessageMore
 	if m.More != nil {
@@ -113,14 +113,14 @@ func (m *Message) changeMore() *MessageMore {
 	return &more
 }
 
-// Limits of what a message carries, in bytes.
+// Size limits of message metadata, in bytes.
 const (
 	maxCustomBytes = 2 << 10
 	maxQuoteBytes  = 512
 	maxAvatarBytes = 512
 )
 
-// check refuses what a message cannot carry in a conversation.
+// check refuses metadata that is too large, invalid, or not allowed by the policy.
 func (c *Carried) check(p *Policy) kernel.Result {
 	switch {
 	case len(c.Custom) > maxCustomBytes, len(c.Quote) > maxQuoteBytes, len(c.Face.Name) > MaxPersonName, len(c.Face.Avatar) > maxAvatarBytes:
@@ -136,8 +136,8 @@ func (c *Carried) check(p *Policy) kernel.Result {
 	}
 }
 
-// carried returns what a new message has beside its content, or refuses. Nil is nothing: so
-// are messages that use nothing new, in conversations that do not.
+// buildMore returns the metadata of a new message, or a refusal. It returns nil if there is nothing to store: the
+// command has no More, the conversation has no charter, and the sender has no nickname.
 func (c *SendMessage) carried(t *txn, conv *conversation, from wire.UserID, scheduled bool) (*MessageMore, kernel.Result) {
 	p := &conv.info.Policy
 	var sender Member
@@ -183,14 +183,14 @@ func (c *SendMessage) checkCharter(t *txn, conv *conversation) kernel.Result {
 	}
 }
 
-// What lies beside a message, in tableAside.
+// The kinds of per-message rows in tableAside. Each comment shows the rest of the key.
 const (
 	asideExtension byte = 1  // | key |
 	asideReaction  byte = 2  // | n, 1 | emoji, n | user |
 	asideTally     byte = 3  // -
 	asideReceipt   byte = 4  // | user |
 	asideQuote     byte = 5  // | sequence of the reply, 8 |
-	asideHidden    byte = 6  // | user | since level 11: finds the member's row in tableHidden
+	asideHidden    byte = 6  // | user | from format level 11: points to the member's row in tableHidden
 	asideReply     byte = 8  // | sequence of the reply, 8 | in the message's thread
 	asideFollower  byte = 9  // | user | their [ThreadCursor]
 	asideVote      byte = 10 // | user | their choices in the poll
@@ -202,7 +202,7 @@ func asideKey(s kernel.Scope, seq wire.Seq, what byte) []byte {
 	return append(s.Number(nil, tableAside, uint64(seq)), what)
 }
 
-// appendAside appends an entry that changes neither the conversation nor the content of a message.
+// appendMetadataEntry appends an entry that changes neither the conversation nor the content of a message.
 func (c *conversation) appendAside(t *txn, e *Entry) kernel.Result {
 	return c.appendAsideAs(t, t.Header.Actor, e)
 }

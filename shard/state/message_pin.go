@@ -6,11 +6,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxPinned is how many messages a conversation pins.
+// maxPinned limits the pinned messages of a conversation.
 const maxPinned = 50
 
-// Pin pins a message for all members, or takes the pin out. When all pins are in use, the
-// oldest one that the actor cannot see makes way: they could not choose one to take out.
+// Pin pins a message for all members, or unpins it. At the limit, it first unpins the oldest pinned message that the
+// actor cannot see, because the actor could not choose to unpin that one.
 type Pin struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -42,7 +42,7 @@ func (c *Pin) apply(t *txn, h *kernel.Header) kernel.Result {
 		return kernel.Refuse(r, "may not pin messages")
 	case m.Is(TraitPinned) != c.Unpin:
 		return kernel.Result{Existed: true}
-	case len(m.Targets) > 0 && !m.Is(TraitDropped): // the others could not take the pin out
+	case len(m.Targets) > 0 && !m.Is(TraitDropped): // members who cannot see it could not unpin it
 		return kernel.Refuse(kernel.Invalid, "a message for some members is not pinned")
 	case c.Unpin:
 		return conv.togglePin(t, m)
@@ -77,8 +77,8 @@ func (c *conversation) togglePin(t *txn, m *Message) kernel.Result {
 	return c.appendAside(t, &Entry{Kind: EntryPinned, Target: m.Seq, Message: m, Expired: unpin})
 }
 
-// pinned returns the pinned messages that were dropped, or the others, the oldest first. Only its
-// sender sees a dropped one, so it takes no room from the rest.
+// pinned returns the pinned messages with or without [TraitDropped], oldest first. Only its sender sees a dropped
+// message, so the two groups count toward maxPinned separately.
 func (c *conversation) pinned(t *txn, dropped bool) (all []*Message) {
 	prefix := c.scope.Key(nil, tablePinned)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), 2*maxPinned) {
@@ -89,7 +89,7 @@ func (c *conversation) pinned(t *txn, dropped bool) (all []*Message) {
 	return all
 }
 
-// firstUnseen returns the first of some messages that is not in the actor's history, or nil.
+// firstUnseen returns the first of the messages that is not in the actor's history, or nil.
 func (c *conversation) firstUnseen(t *txn, messages []*Message) *Message {
 	actor := t.Header.Actor
 	if actor == "" || !c.info.Policy.Members || !t.AtLevel(11) {

@@ -13,8 +13,8 @@ import (
 // MaxPollOptions is how many options a poll can have.
 const MaxPollOptions = 20
 
-// Poll is the rules and results of a poll. Its question and options are the message's text, so that
-// word lists, search, push notifications and clients without polls need nothing new.
+// Poll holds the settings and results of a poll. The question and options are in the message's text, so word filters,
+// search, push notifications and clients without poll support need no special handling.
 type Poll struct {
 	Multiple, Anonymous bool
 	Closes              int64 // milliseconds since 1970; 0: only by [ClosePoll]
@@ -29,7 +29,7 @@ func (p *Poll) fields(f *form) {
 	several(f, &p.Counts)
 }
 
-// check refuses a poll that cannot be sent at a time.
+// check refuses a poll that is not valid for sending at the given time.
 func (p *Poll) check(at int64) kernel.Result {
 	switch {
 	case len(p.Counts) < 2 || len(p.Counts) > MaxPollOptions || slices.Max(p.Counts) != 0 || p.Voters != 0 || p.Closed:
@@ -43,7 +43,7 @@ func (p *Poll) check(at int64) kernel.Result {
 
 func (p *Poll) isOver(now int64) bool { return p.Closed || p.Closes != 0 && now >= p.Closes }
 
-// changePoll gives the message a poll of its own, and returns it to be changed.
+// changePoll replaces the message's poll with a private copy, and returns the copy for modification.
 func (m *Message) changePoll() *Poll {
 	p := *m.More.Poll
 	p.Counts = slices.Clone(p.Counts)
@@ -66,7 +66,7 @@ func dropPoll(t *txn, s kernel.Scope, m *Message) {
 	}
 }
 
-// ClosePoll ends the voting. The sender may, and whoever may recall others' messages.
+// ClosePoll ends the voting. It is allowed for the sender and for users with [MayRecall].
 type ClosePoll struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID

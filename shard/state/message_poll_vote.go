@@ -111,8 +111,8 @@ func (p *Poll) replaceVote(old, now Choices) {
 	p.Voters = p.Voters - uint32(min(old, 1)) + uint32(min(now, 1))
 }
 
-// forgetVote uncounts a vote whose row is erased. An anonymous vote stays in the counts, because
-// their change would show what the erased user had chosen.
+// uncountVote removes an erased vote from the counts. An anonymous vote stays in the counts, because a change in them
+// would reveal the erased user's choice.
 func (c *conversation) forgetVote(t *txn, m *Message, row []byte) {
 	var old Choices
 	if m.Is(TraitPoll) && !m.More.Poll.Anonymous && readRow(t, row, &old) {
@@ -124,7 +124,7 @@ func (c *conversation) forgetVote(t *txn, m *Message, row []byte) {
 // Choices returns the vote of the actor of an [EntryVoted] or an [EntryOwnVote].
 func (e *Entry) Choices() (c Choices) {
 	if len(e.Changed) > 0 {
-		_ = decodeRow(e.Changed, &c) // apply has written it
+		_ = decodeRow(e.Changed, &c) // cannot fail: apply encoded it
 	}
 	return c
 }
@@ -143,7 +143,7 @@ func (e *Entry) hidesVoteFrom(user wire.UserID) bool {
 	}
 }
 
-// Voters returns a page of who has chosen an option of a poll that is not anonymous.
+// Voters returns a page of the users who chose an option. It refuses an anonymous poll.
 func (s Asides) Voters(r Reader, id wire.MessageID, option uint32, p Paging) (page []wire.UserID, more bool, err error) {
 	var refused error
 	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {

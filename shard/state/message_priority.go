@@ -4,8 +4,8 @@ import (
 	"cmp"
 )
 
-// Priority says which messages a room drops first when it is over its budget. Its numbers are
-// those of the protocol. It is stored as a [Trait].
+// Priority determines which messages a room drops first when it is over its budget. Its numbers match the protocol's.
+// It is stored as a [Trait].
 type Priority uint8
 
 // The priorities.
@@ -58,8 +58,8 @@ func (m *Message) Priority() Priority {
 	return m.More.Traits.Priority()
 }
 
-// SetTransientPriority gives a priority to a new transient message. Such a message has no receipts,
-// and nodes of all releases take its Receipt to mean a high priority.
+// SetTransientPriority sets the priority of a new transient message. Such a message has no receipts, so nodes of all
+// releases interpret its Receipt field as high priority.
 func (m *Message) SetTransientPriority(p Priority) {
 	if m.Receipt = p == PriorityHigh; p != PriorityNormal {
 		m.changeMore().Traits |= p.Trait()

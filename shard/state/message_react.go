@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Reaction is how many have reacted to a message in one way.
+// Reaction is the number of users who reacted to a message with one emoji.
 type Reaction struct {
 	Emoji string
 	Count uint32
@@ -21,14 +21,14 @@ func (r *Reaction) fields(f *form) {
 	f.of(&r.Count)
 }
 
-// maxReactions is how many different ones a message has.
+// maxReactions limits the distinct emojis on one message.
 const maxReactions = 50
 
 func reactionKey(s kernel.Scope, seq wire.Seq, emoji string, user wire.UserID) []byte {
 	return append(kernel.AppendShort(asideKey(s, seq, asideReaction), emoji), user...)
 }
 
-// React adds the actor's reaction to a message, or takes it back.
+// React adds the actor's reaction to a message, or removes it.
 type React struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -117,13 +117,13 @@ func (m *Message) spellingsOf(emoji string) (all []string) {
 	return all
 }
 
-// withoutSelectors removes the text and emoji variation selectors, which keyboards add or omit as
-// they like. They are two fixed code points, so apply needs no Unicode table.
+// withoutSelectors removes the text and emoji variation selectors, which keyboards use inconsistently. They are two
+// fixed code points, so apply needs no Unicode table.
 func withoutSelectors(emoji string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(emoji, "\ufe0f", ""), "\ufe0e", "")
 }
 
-// forgetReaction counts one less, for a reaction whose row is erased.
+// uncountReaction decrements an emoji's count after a reaction row was erased.
 func forgetReaction(t *txn, c *conversation, m *Message, emoji string) {
 	more := m.changeMore()
 	more.Reactions = slices.Clone(more.Reactions)
@@ -136,8 +136,8 @@ func forgetReaction(t *txn, c *conversation, m *Message, emoji string) {
 	c.writeMessage(t, m)
 }
 
-// Reaction returns what an entry of the kind [EntryReacted] has made of it.
+// Reaction returns the emoji of an [EntryReacted] with its new count.
 func (e *Entry) Reaction() (r Reaction) {
-	_ = decodeRow(e.Changed, &r) // apply has written it
+	_ = decodeRow(e.Changed, &r) // cannot fail: apply encoded it
 	return r
 }

@@ -8,18 +8,18 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Tally is how many have read a message that asks for receipts. It is no entry of the log,
-// which all members would be told of: 2,000 readers in a group of 10,000 would be 20 million.
+// Tally is the read count of a message that requests receipts. It is not a log entry, because entries go to all
+// members: 2,000 readers in a group of 10,000 would cause 20 million deliveries.
 type Tally struct {
 	Log      LogKey
-	From     wire.UserID // the message's sender, who alone is told
+	From     wire.UserID // the message's sender, who is the only user notified
 	ID       wire.MessageID
 	Seq      wire.Seq
 	Read     uint32
 	Audience uint32
 }
 
-// fields is the row of a message that somebody has read.
+// fields encodes or decodes the stored row, which holds only Read. An unread message has no row.
 func (t *Tally) fields(f *form) { f.of(&t.Read) }
 
 func loadTally(r kernel.Reader, c *conversation, m *Message) Tally {
@@ -32,13 +32,13 @@ func receiptKey(s kernel.Scope, seq wire.Seq, user wire.UserID) []byte {
 	return append(asideKey(s, seq, asideReceipt), user...)
 }
 
-// isFor tells whether a member is of a message's audience.
+// hasRecipient reports whether a member belongs to the message's audience.
 func (m *Message) isFor(member *Member) bool {
 	return member.User != m.From && member.JoinedSeq < m.Seq && m.visibleTo(member.User)
 }
 
-// Acknowledge says that the actor has read messages. Those that do not ask them for it are
-// passed over. Result.Count is how many were news.
+// Acknowledge sends the actor's read receipts for messages. Messages that request no receipt from the actor are
+// skipped. Result.Count is the number of new receipts.
 type Acknowledge struct {
 	Conversation wire.ConversationID
 	IDs          []wire.MessageID
@@ -72,14 +72,14 @@ func (c *Acknowledge) apply(t *txn, h *kernel.Header) kernel.Result {
 		t.Put(receiptKey(conv.scope, m.Seq, h.Actor), marker())
 		t.Put(asideKey(conv.scope, m.Seq, asideTally), encodeRow(&tally))
 		result.Count++
-		if t.told != nil { // of one entry's receipts for a message only the last
+		if t.told != nil { // report only the latest tally of each message in one Raft entry
 			t.told.Tallies = append(slices.DeleteFunc(t.told.Tallies, func(o Tally) bool { return o.Seq == m.Seq && o.Log == tally.Log }), tally)
 		}
 	}
 	return result
 }
 
-// ownMember returns the command's conversation and its actor as a member, or refuses.
+// actorAsMember returns the command's conversation and the actor's membership, or a refusal.
 func ownMember(t *txn) (*conversation, *member, kernel.Result) {
 	conv := t.conversation(t.Scope)
 	if t.isBroadcastChat(conv) {
@@ -95,7 +95,7 @@ func ownMember(t *txn) (*conversation, *member, kernel.Result) {
 	return conv, m, kernel.Result{}
 }
 
-// audience counts for whom a new message is, without its sender.
+// audience returns the number of recipients of a new message, excluding its sender.
 func audience(t *txn, c *conversation, m *Message) uint32 {
 	n := c.memberCount(t)
 	if len(m.Targets) > 0 && !m.Is(TraitDropped) {

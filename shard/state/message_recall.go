@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// RecallMessage takes a message back: its place stays, its content goes. Its
-// sender, the app and whoever the policy lets recall others' messages can do it.
+// RecallMessage removes a message's content and leaves a placeholder. It is allowed for the sender, the app, and users
+// with [MayRecall].
 type RecallMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
-	From         wire.UserID // of the app: who it says is the sender; empty: it does not say
+	From         wire.UserID // app only: the expected sender; empty: not checked
 }
 
 func (*RecallMessage) Kind() kernel.Kind { return kindRecallMessage }
@@ -68,7 +68,8 @@ func mayRecall(t *txn, conv *conversation, m *Message) kernel.Result {
 	}
 }
 
-// strip takes from a message that is recalled or taken away what came with its content.
+// stripMetadata removes the data attached to a recalled or deleted message, such as its quotes, pin, extensions,
+// reactions and poll.
 func strip(t *txn, c *conversation, m *Message) {
 	c.dropMessageUndo(t, m)
 	if unquote(t, c, m); m.More == nil {
@@ -88,5 +89,5 @@ func strip(t *txn, c *conversation, m *Message) {
 	more.Custom, more.ReplyTo, more.ReplySeq, more.Quote, more.Reactions = nil, "", 0, "", nil
 }
 
-// defaultRecallMillis is how long templates let senders recall.
+// defaultRecallMillis is the recall window of conversations created from a [Template].
 const defaultRecallMillis = 2 * 60 * 1000

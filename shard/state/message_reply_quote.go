@@ -7,13 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A quote is a copy, so that a reply is shown without another read. The quoted message knows
-// where its copies are: they go when it is recalled, deleted or replaced, or expires.
+// A quote is a copy of part of a message, so that showing a reply needs no second read. The quoted message has an index
+// of the replies that quote it. Their quotes are removed when it is recalled, deleted or replaced, or expires.
 
-// maxQuotes is how often one message is quoted.
+// maxQuotes limits how many replies can quote one message.
 const maxQuotes = 1000
 
-// reply finds the message that is replied to.
+// resolveReply sets ReplySeq from ReplyTo, and validates the quote.
 func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
 	if m.ReplyTo == "" {
 		return kernel.Result{}
@@ -27,7 +27,7 @@ func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
 	}
 	conv.loadStreamText(t, to)
 	switch text, _ := wire.TextOf(ShownType(to.ContentType), to.Body); {
-	case !strings.Contains(text, m.Quote): // so nobody puts words into another's mouth, and a quote has passed the app's gates
+	case !strings.Contains(text, m.Quote): // prevents forged quotes, and ensures that the quoted text has passed the app's moderation
 		return kernel.Refuse(kernel.Invalid, "the quote is no part of the text that is replied to")
 	case len(to.Targets) > 0 && to.From != t.Header.Actor:
 		return kernel.Refuse(kernel.Forbidden, "only its sender quotes a message that is for some members")
@@ -38,14 +38,14 @@ func (m *MessageMore) reply(t *txn, conv *conversation) kernel.Result {
 	}
 }
 
-// noteQuote tells the message that a new one quotes, if it quotes one.
+// indexQuote adds m to the index of the message that it quotes, if any.
 func noteQuote(t *txn, s kernel.Scope, m *Message) {
 	if m.More != nil && m.More.Quote != "" {
 		t.Put(appendSeq(asideKey(s, m.More.ReplySeq, asideQuote), m.Seq), marker())
 	}
 }
 
-// unquote takes a message's words out of the replies to it, and returns those.
+// unquote removes the quotes of m from the replies to it, and returns the sequences of those replies.
 func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 	prefix := asideKey(c.scope, m.Seq, asideQuote)
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxQuotes) {
@@ -57,8 +57,8 @@ func unquote(t *txn, c *conversation, m *Message) (replies []wire.Seq) {
 	return replies
 }
 
-// unquoteEditor removes the quotes of a message whose editor an edit replaces. They may have that
-// editor's words, which would then pass for somebody else's.
+// unquoteEditor removes the quotes of a message when an edit replaces [MessageMore.Editor]. The quotes may contain the
+// previous editor's text, which would then be attributed to somebody else.
 func unquoteEditor(t *txn, c *conversation, m *Message) {
 	if m.More == nil || m.More.Editor == "" || m.More.Editor == t.Header.Actor || !t.AtLevel(notificationsLevel) {
 		return
@@ -76,7 +76,7 @@ func dropQuote(t *txn, c *conversation, seq wire.Seq) {
 	}
 }
 
-// ShownType returns a stored content type as clients of the native protocol know it.
+// ShownType converts a stored content type to the one that native protocol clients see.
 func ShownType(stored string) string {
 	if stored == PlainContent {
 		return ""

@@ -12,23 +12,23 @@ import (
 // and the head with its [journal], which the sends of one entry share.
 type SendMessage struct {
 	Conversation wire.ConversationID
-	From         wire.UserID // for the app: whom it speaks as; empty: itself. A user speaks as himself
+	From         wire.UserID // app only: the user to send as; empty: the app itself. Ignored for other actors
 	Body         []byte
 	ContentType  string
 	Mentions     []wire.UserID // at most 100
 	MentionAll   bool
 	Targets      []wire.UserID // only for these members; at most 100
-	Receipt      bool          // the sender wants to know when it is delivered and read
+	Receipt      bool          // the sender requests delivery and read receipts
 
-	// ID, of the app alone, is the message's id instead of one that is made of its
-	// place: what is sent into several conversations can have one in all of them.
+	// ID replaces the generated message id, so that a message sent to several conversations can have the same id in all
+	// of them. Only the app may set it.
 	ID wire.MessageID
 
-	Push []byte // as [Message] has it
+	Push []byte // see [Message.Push]
 
 	More *SendMore
 
-	// Files are the ids of the uploads that Body names. They need format level 12.
+	// Files are the ids of the uploads that Body refers to. They need format level 12.
 	Files []string
 }
 
@@ -38,7 +38,7 @@ var (
 	_ optional.Frequent[bin.Reader, kernel.Names] = (*SendMessage)(nil)
 )
 
-// SendMore is what only some sends have.
+// SendMore holds the optional fields of a [SendMessage].
 type SendMore struct {
 	Carried
 	Rules  PairRules
@@ -55,7 +55,8 @@ func (m *SendMore) fields(f *form) {
 
 func (*SendMessage) Kind() kernel.Kind { return kindSendMessage }
 
-// Bundles implements [kernel.Bundler]: a send reads exceptions only of those who have none in memory.
+// Bundles implements [kernel.Bundler]. A send reads a user's exception rows only if they are not cached, so it never
+// reads a row of an open bundle.
 func (*SendMessage) Bundles() {}
 
 func (c *SendMessage) Subject() kernel.Subject { return ofConversation(c.Conversation) }
@@ -74,13 +75,13 @@ func (c *SendMessage) Append(b []byte) []byte {
 	}
 	pushes := len(c.Push) > 0 || more != nil
 	if c.Receipt || c.ID != "" || pushes {
-		b = bin.AppendBool(b, c.Receipt) // else as before there were receipts
+		b = bin.AppendBool(b, c.Receipt) // optional trailing fields are omitted to keep the older encoding
 	}
 	if c.ID != "" || pushes {
-		b = bin.AppendString(b, c.ID) // else as before the app could choose it
+		b = bin.AppendString(b, c.ID)
 	}
 	if pushes {
-		b = bin.AppendString(b, c.Push) // else as before there were push data
+		b = bin.AppendString(b, c.Push)
 	}
 	if more != nil {
 		b = appendFileIDs(appendForm(b, more), c.Files)
@@ -88,15 +89,14 @@ func (c *SendMessage) Append(b []byte) []byte {
 	return b
 }
 
-// Size is about how many bytes Append adds.
+// Size estimates how many bytes Append adds.
 func (c *SendMessage) Size() int {
 	return len(c.Conversation) + len(c.From) + len(c.Body) + len(c.ContentType) + len(c.Push)
 }
 
 func (c *SendMessage) Decode(in *bin.Reader) { c.DecodeWith(in, &kernel.Names{}) }
 
-// DecodeWith is Decode with strings that are kept. It sets all fields: apply uses one
-// command again and again.
+// DecodeWith is Decode with interned strings. It must set every field, because apply reuses one SendMessage value.
 func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 	c.Conversation = kernel.ReadName[wire.ConversationID](in, n)
 	c.From = kernel.ReadName[wire.UserID](in, n)
@@ -121,7 +121,7 @@ func (c *SendMessage) DecodeWith(in *bin.Reader, n *kernel.Names) {
 
 func (c *SendMessage) apply(t *txn, h *kernel.Header) kernel.Result { return c.send(t, h, false) }
 
-// send applies the command, for a sender who is there or has scheduled it.
+// send applies the command. scheduled is true if the message was scheduled earlier.
 func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Result {
 	conv := t.conversation(t.Scope)
 	if r := conv.live(t.Stamp); r != kernel.None {
@@ -178,7 +178,7 @@ func (c *SendMessage) send(t *txn, h *kernel.Header, scheduled bool) kernel.Resu
 	return result
 }
 
-// checkID refuses an id that somebody else than the app chose, or that is taken.
+// checkID refuses an id that is already taken, or that was set by an actor other than the app.
 func (c *SendMessage) checkID(t *txn, h *kernel.Header, conv *conversation) kernel.Result {
 	switch {
 	case c.ID == "":
@@ -192,8 +192,7 @@ func (c *SendMessage) checkID(t *txn, h *kernel.Header, conv *conversation) kern
 	}
 }
 
-// targets returns whom the message is for, and a result that lists those who
-// are not members.
+// targets returns the targets who are members, and a result that lists the other targets as refused.
 func (c *SendMessage) targets(t *txn, conv *conversation) ([]wire.UserID, kernel.Result) {
 	switch {
 	case len(c.Targets) == 0:
@@ -218,7 +217,7 @@ func (c *SendMessage) targets(t *txn, conv *conversation) ([]wire.UserID, kernel
 	return targets, result
 }
 
-// checkContent refuses what is too large to be a message.
+// checkContent refuses content that exceeds a message's limits.
 func checkContent(body []byte, contentType string, mentions []wire.UserID) kernel.Result {
 	switch {
 	case len(body) > wire.MaxBodyBytes:
@@ -232,7 +231,7 @@ func checkContent(body []byte, contentType string, mentions []wire.UserID) kerne
 	}
 }
 
-// send gives the message its place and time, and writes it.
+// send assigns a new message its sequence, offset and timestamp, and writes it.
 func (c *conversation) send(t *txn, m *Message) {
 	h, policy := &c.head, &c.info.Policy
 	before := h.timestamp
@@ -265,7 +264,8 @@ func (c *conversation) send(t *txn, m *Message) {
 	c.keep(t, m, before)
 }
 
-// keep writes a message that has its place; before is the time of the one before it.
+// storeNewMessage writes a message that already has its sequence, and updates the indexes. before is the previous
+// message's timestamp.
 func (c *conversation) keep(t *txn, m *Message, before int64) {
 	h, policy := &c.head, &c.info.Policy
 	m.Count = h.count
@@ -276,7 +276,7 @@ func (c *conversation) keep(t *txn, m *Message, before int64) {
 	if m.Counted {
 		mention(t, c.scope, m)
 	}
-	// The day's row is gone if all earlier messages are.
+	// The day's row is also needed if all earlier messages were trimmed, because it was deleted with them.
 	if m.Seq == 1 || before/dayMillis != m.Timestamp/dayMillis || m.Seq == h.floorSeq+1 && t.AtLevel(11) {
 		t.Put(c.dayKey(m.Timestamp), appendDay(nil, m.Seq))
 	}

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaySpeak refuses a user who may not tell a conversation anything now, a
-// transient message for example. It is the rule of sends, without a store.
+// MaySpeak returns an error if the user may not currently send to the conversation. It applies the permission checks of
+// [SendMessage] without storing anything, for example for a transient message.
 func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.UserID) error {
 	v, err := s.View()
 	if err != nil {
@@ -38,8 +38,8 @@ func (s *Queries) MaySpeak(app wire.AppID, id wire.ConversationID, user wire.Use
 	return v.Close()
 }
 
-// visitor is a user as a member, where no members are stored: everybody is one,
-// and the creator the owner.
+// implicitMember returns a user's membership in a conversation that stores no members. There, everybody is a member and
+// the creator is the owner.
 func (c *conversation) visitor(r kernel.Reader, user wire.UserID) Member {
 	m := Member{User: user, Role: RoleMember}
 	if user == c.info.Creator {
@@ -53,7 +53,7 @@ func (c *conversation) visitor(r kernel.Reader, user wire.UserID) Member {
 	return m
 }
 
-// speech refuses an actor with this membership, who may not speak at that time.
+// checkSpeaker refuses an actor whose membership m does not let them speak at the given time. It does not check bans.
 func (c *conversation) speech(actor wire.UserID, m *Member, now int64) kernel.Refusal {
 	who := c.info.Policy.Speak
 	switch {
@@ -72,8 +72,8 @@ func (c *conversation) speech(actor wire.UserID, m *Member, now int64) kernel.Re
 	}
 }
 
-// orBanned is a refusal of a user who is no stored member; that he is banned says
-// more than all others.
+// orBanned returns Banned if the user is banned, and refusal otherwise. It is for users without a member row, for whom
+// a ban is the most informative refusal.
 func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel.Refusal) kernel.Refusal {
 	if user != "" && c.banned(r, user) {
 		return kernel.Banned
@@ -81,8 +81,8 @@ func orBanned(c *conversation, r kernel.Reader, user wire.UserID, refusal kernel
 	return refusal
 }
 
-// touchable finds a message to which the actor may add something, or refuses. Who may only
-// listen may, but not who is muted.
+// findMessageToAnnotate finds a message for a reaction, vote or extension, or returns a refusal. Read-only members may
+// annotate messages, but muted users may not.
 func touchable(t *txn, id wire.ConversationID, message wire.MessageID, rules PairRules) (*conversation, *Message, kernel.Result) {
 	conv, m, r := changeable(t, t.Header, id, message)
 	if r != kernel.None {
@@ -94,7 +94,7 @@ func touchable(t *txn, id wire.ConversationID, message wire.MessageID, rules Pai
 	return conv, m, kernel.Result{}
 }
 
-// mayTouch refuses an actor who may not add anything to a message that was found.
+// mayAnnotate refuses an actor who may not react to, vote on, extend or pin the message.
 func (c *conversation) mayTouch(t *txn, m *Message, rules PairRules) kernel.Result {
 	if m.Recalled {
 		return kernel.Refuse(kernel.Gone, "the message was recalled")
@@ -117,7 +117,7 @@ func (c *conversation) maySend(t *txn, actor wire.UserID) kernel.Refusal {
 	return c.speechOf(t, actor)
 }
 
-// speechOf refuses an actor who may not say anything here now, stored or not.
+// maySpeak refuses an actor who may not currently send to the conversation, whether or not it stores messages.
 func (c *conversation) speechOf(t *txn, actor wire.UserID) kernel.Refusal {
 	switch {
 	case actor == "", mutant.On(mutant.CheckAtEdgeOnly): // a planted bug, see package mutant

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ReplaceMessage gives a message another content without telling anybody: whoever
-// reads it from now on reads that. Only the app may.
+// ReplaceMessage silently replaces a message's content, without marking it as edited. Later reads return the new
+// content. Only the app may do so.
 type ReplaceMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID

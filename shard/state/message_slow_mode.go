@@ -16,8 +16,8 @@ type lastSent struct{ Millis int64 }
 
 func (l *lastSent) fields(f *form) { f.of(&l.Millis) }
 
-// passSlowMode refuses a message that follows the actor's last one too soon, and otherwise notes
-// its time. So it must be the last check of a send. The app, the owner and managers are exempt.
+// enforceSlowMode refuses a message that follows the actor's last one too soon. Otherwise it records the time, so it
+// must be the last check of a send. The app, the owner and managers are exempt.
 func (c *conversation) passSlowMode(t *txn, actor wire.UserID) kernel.Result {
 	policy := &c.info.Policy
 	if policy.Charter == nil || policy.Charter.SlowMillis == 0 || actor == "" {
@@ -42,8 +42,8 @@ func (c *conversation) passSlowMode(t *txn, actor wire.UserID) kernel.Result {
 	return kernel.Result{}
 }
 
-// slowModeField ends the form of a command that has a policy change. It is absent unless the
-// change sets slow mode, which needs format level 11.
+// slowModeField encodes or decodes the optional last field of a command with a policy change. The field is present only
+// if the change sets slow mode, which needs format level 11.
 func (c *PolicyChange) slowModeField(f *form) {
 	if f.in == nil && c.SlowMillis != nil || f.in != nil && f.in.Len() > 0 {
 		f.of(&c.SlowMillis)

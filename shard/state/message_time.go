@@ -15,7 +15,7 @@ func (m *Message) ShownTime() int64 { return cmp.Or(m.Accepted, m.Sent()) }
 // from it, and chat lists sort by it.
 func (m *Message) Arrived() int64 { return cmp.Or(m.Redated, m.Accepted, m.Timestamp) }
 
-// date gives a new message its times. Timestamps never decrease within a conversation.
+// assignTimes sets a new message's Timestamp and Accepted. Timestamps never decrease within a conversation.
 func (h *head) date(t *txn, m *Message) {
 	if t.InFuture(h.timestamp) {
 		h.timestamp++ // LeanCloud's SDKs sort and page by it
@@ -27,7 +27,7 @@ func (h *head) date(t *txn, m *Message) {
 	}
 }
 
-// redate notes that a message from the future has arrived by now.
+// redate sets Redated to the current time if the message's arrival time is in the future.
 func (c *conversation) redate(t *txn, m *Message) {
 	if t.InFuture(m.Arrived()) {
 		m.Redated = t.Stamp

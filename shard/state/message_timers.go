@@ -8,7 +8,7 @@ import (
 // maxAheadMillis bounds a message's lifetime, a poll's duration, and how far ahead a message is scheduled.
 const maxAheadMillis = 366 * dayMillis
 
-// timedFields are the fields of polls and disappearing messages.
+// timedFields encodes or decodes the fields of polls and disappearing messages.
 func (c *Carried) timedFields(f *form) {
 	if c.Traits&TraitPoll != 0 {
 		if c.Poll == nil {
@@ -21,7 +21,7 @@ func (c *Carried) timedFields(f *form) {
 	}
 }
 
-// checkTimed refuses the lifetime or the poll of a message that is sent at a time.
+// checkTimed refuses an invalid lifetime or poll for a message that is sent at the given time.
 func (c *Carried) checkTimed(at int64) kernel.Result {
 	switch {
 	case c.Traits&TraitDisappearing != 0 && (c.Lifetime <= 0 || c.Lifetime > maxAheadMillis):
@@ -48,8 +48,8 @@ func (c *conversation) startTimers(t *txn, m *Message) {
 	}
 }
 
-// sweepMessage runs one of those timers. The message decides whether it is due: a restore also writes
-// the timers of a conversation that exists already, where their sequences name other messages.
+// sweepMessage handles a timer set by startTimers. It checks the message itself before acting, because a restore also
+// writes the timers of a conversation that already exists, and their sequences may refer to other messages there.
 func sweepMessage(t *txn, w kernel.Timer) kernel.Refusal {
 	s, _, err := kernel.SplitKey(w.Row)
 	if err != nil {

@@ -6,23 +6,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// This file has the rules of who is notified, which docs/guides/notifications.md shows as a table. Chat
-// lists, threads, mentions, calls and push notifications all ask [decide]. Only a conversation's own unread
-// count and its mention rows are kept incrementally, and TestCountsEqualVerdicts holds them equal to it.
+// This file has the rules for who is notified. docs/guides/notifications.md shows them as a table. Chat lists, threads,
+// mentions, calls and push notifications all call [decide]. Only a conversation's own unread count and its mention rows
+// are maintained incrementally, and TestCountsEqualVerdicts checks that they agree with decide.
 
-// notificationsLevel is the format level from which apply writes what these rules need.
+// notificationsLevel is the format level from which apply writes the data that these rules need.
 const notificationsLevel = 18
 
-// choicesLevel is the format level of [Muting], the archive, and drafts that put a chat into the list.
+// chatSettingsLevel is the format level of [Muting], the archive, and drafts that put a chat into the list.
 const choicesLevel = 22
 
-// verdict is what a message or a call means for one member.
+// verdict describes how a message or a call affects one member.
 type verdict struct {
 	visible   bool
-	unread    bool // it counts in its conversation or, if it is a reply, in its thread
-	mentioned bool // it is unread, and names them or all
+	unread    bool // it counts as unread in its conversation or, for a reply, in its thread
+	mentioned bool // it is unread, and mentions the member or everyone
 	pushed    bool // their devices should show a notification
-	silenced  bool // it would be pushed if the chat were not quiet. The app's hook may override that
+	silenced  bool // it would be pushed if notifications were not muted. The app's hook may force the push
 	ringing   bool
 }
 
@@ -32,28 +32,28 @@ type notifiable struct {
 	call    *Call
 }
 
-// situation is all that the rules need to know of a member. Apart from the user and the cursor, a zero
-// field holds nothing back. So a caller without the state gets the most that the entry can mean.
+// recipientState is the input of the rules for one member. Except for user and cursor, a zero field suppresses nothing.
+// So a caller that omits fields gets an upper bound on the verdict.
 type situation struct {
 	user wire.UserID
 
-	first wire.Offset // they can read the log from here
-	after wire.Seq    // and the messages after this one
-	since wire.Seq    // messages up to here came before they joined or cleared, or while they ignored the chat
+	first wire.Offset // the first log offset that the member can read
+	after wire.Seq    // the member can read the messages after this one
+	since wire.Seq    // messages up to here arrived before they joined or cleared the history, or while they ignored the chat
 
 	quiet, ignores bool
-	mentionsOnly   bool // although the chat is quiet, what calls for them is pushed
+	mentionsOnly   bool // mentions and calls are pushed even if quiet is set
 	uncounted      bool // the conversation has no unread counts
 
 	// The remaining fields depend on the entry.
-	cursor  ThreadCursor // in its thread. In the conversation itself, every member follows
+	cursor  ThreadCursor // the cursor in the message's thread; outside threads, Following is always set
 	hidden  bool         // they have deleted it for themselves
-	lowered bool         // a recall has taken it out of unread counts
-	ended   int64        // of a stream: when it ended
-	barred  bool         // a block or ban came between them and its sender while the stream was open, or the call rang
+	lowered bool         // a recall has removed it from unread counts
+	ended   int64        // for a streamed message: when the stream ended
+	barred  bool         // a block or ban affected the sender while the stream was open or the call was ringing
 }
 
-// decide says what a message or a call means for a member.
+// decide returns the verdict on a message or a call for one member.
 func decide(e notifiable, s *situation) verdict {
 	var v verdict
 	var push bool
@@ -69,7 +69,7 @@ func decide(e notifiable, s *situation) verdict {
 	return v
 }
 
-// callsFor reports whether it is a call, the record of a missed one, or a message that mentions a user.
+// isDirectedAt reports whether e is a call, the record of a missed call, or a message that mentions the user.
 func (e notifiable) callsFor(user wire.UserID) bool {
 	return e.call != nil || e.message.Is(TraitMissed) || e.message.mentions(user)
 }
@@ -122,8 +122,9 @@ func (m *Message) isPushable() bool {
 // MayPush reports whether the entry can cause a push notification for anybody.
 func (e *Entry) MayPush() bool { return e.CompletesMessage() && e.Message.isPushable() }
 
-// MayPushTo reports whether a message can cause a push notification for a member who follows its thread
-// and has not read it, and whether only the app's hook can force one. [Chats.StillUnread] has the last word.
+// MayPushTo reports whether a message can cause a push notification for a member, assuming that they follow its thread
+// and have not read it. quiet means that the push is sent only if the app's hook forces it. [Chats.StillUnread] makes
+// the final decision.
 func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 	s := member.situation()
 	s.cursor.Following = true
@@ -131,7 +132,7 @@ func (m *Message) MayPushTo(member *Member) (may, quiet bool) {
 	return v.pushed || v.silenced, v.silenced
 }
 
-// situation returns what a member's own row says.
+// recipientState returns the fields that can be derived from the member's row alone.
 func (m *Member) situation() situation {
 	more := m.more()
 	return situation{
@@ -140,7 +141,7 @@ func (m *Member) situation() situation {
 	}
 }
 
-// onArrival returns the most that a new message can mean for a user with this cursor.
+// onArrival returns an upper bound on the verdict on a new message, for a user with this cursor.
 func onArrival(m *Message, user wire.UserID, cursor ThreadCursor) verdict {
 	return decide(notifiable{message: m}, &situation{user: user, cursor: cursor})
 }

@@ -5,15 +5,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// recipient reads from the state what [decide] needs to know of one member. Its methods cannot be
-// called during a scan.
+// recipient loads the inputs of [decide] for one member from the store. Its methods must not be called during a scan.
 type recipient struct {
 	r      kernel.Reader
 	c      *conversation
-	member Member // of the app and in a room, it has only the user
+	member Member // only User is set for the app, and in a room
 }
 
-// recipient returns a user who is known to have access to the conversation.
+// recipient returns a recipient for the user. The caller must have checked their access to the conversation.
 func (c *conversation) recipient(r kernel.Reader, user wire.UserID) *recipient {
 	to := &recipient{r: r, c: c}
 	if t, ok := r.(*txn); ok {
@@ -36,17 +35,17 @@ func (to *recipient) threadCursor(root wire.Seq) ThreadCursor {
 	return cursor
 }
 
-// after returns the message after which the member can read.
+// after returns the sequence after which the member can read messages.
 func (to *recipient) after() wire.Seq {
 	return max(to.c.head.floorSeq, to.member.after(&to.c.info.Policy))
 }
 
-// unreadRange returns where messages can be unread for the member, with this cursor.
+// unreadRange returns the range of messages that can be unread for the member, given this cursor.
 func (to *recipient) unreadRange(cursor ThreadCursor) SeqRange {
 	return SeqRange{max(cursor.Read, to.member.situation().since, to.c.head.floorSeq) + 1, to.c.head.seq}
 }
 
-// situation leaves out what only push notifications need.
+// recipientState returns the inputs of [decide] for a message, except for those that only push notifications need.
 func (to *recipient) situation(m *Message, cursor ThreadCursor) situation {
 	s, c := to.member.situation(), to.c
 	s.after, s.uncounted, s.cursor = to.after(), !c.info.Policy.Unread, cursor
@@ -55,13 +54,13 @@ func (to *recipient) situation(m *Message, cursor ThreadCursor) situation {
 	return s
 }
 
-// verdict decides about a message, given the cursor that covers it. For a push, use [recipient.pushVerdict].
+// verdict returns the verdict on a message, given the cursor that covers it. For a push, use [recipient.pushVerdict].
 func (to *recipient) verdict(m *Message, cursor ThreadCursor) verdict {
 	s := to.situation(m, cursor)
 	return decide(notifiable{message: m}, &s)
 }
 
-// pushVerdict is the complete verdict about a message.
+// pushVerdict returns the complete verdict on a message, including whether to push it.
 func (to *recipient) pushVerdict(m *Message) verdict {
 	var s situation
 	if m.Is(TraitThreadReply) {
@@ -76,8 +75,7 @@ func (to *recipient) pushVerdict(m *Message) verdict {
 	return decide(notifiable{message: m}, &s)
 }
 
-// bars reports whether a user is banned from the conversation or its community, or is kept from writing
-// to a direct chat by a block.
+// isBarred reports whether the sender is banned from the conversation or its community, or is blocked in a direct chat.
 func (c *conversation) bars(r kernel.Reader, sender wire.UserID) bool {
 	if blocked, _ := estranged(r, c.scope, sender, 0); blocked != kernel.None {
 		return true
@@ -90,8 +88,8 @@ func (c *conversation) bars(r kernel.Reader, sender wire.UserID) bool {
 	return c != nil && c.banned(r, sender)
 }
 
-// threadAnchor returns a message by which the member knows a thread: its root, or else the newest
-// reply that they can read. It returns nil if they know of no such thread.
+// threadAnchor returns the message that represents a thread for the member: its root if they can read it, or else the
+// newest reply that they can read. It returns nil if they can read neither.
 func (to *recipient) threadAnchor(root wire.Seq) *Message {
 	if m := loadMessage(to.r, to.c.scope, root); m != nil && to.verdict(m, ThreadCursor{}).visible {
 		return m
@@ -109,7 +107,7 @@ func (to *recipient) newestReply(root wire.Seq) *Message {
 	return nil
 }
 
-// replyIn returns the newest reply that the member can read of a thread whose root they cannot, or nil.
+// replyIn returns the newest readable reply of a thread whose root the member cannot read, or nil.
 func (to *recipient) replyIn(thread wire.MessageID) *Message {
 	if root := to.c.rootSeq(to.r, thread); root != 0 {
 		if m := to.threadAnchor(root); m != nil && m.Is(TraitThreadReply) && m.More.Thread == thread {

@@ -8,41 +8,40 @@ import (
 
 // Options tune a State. The zero value is ready to use.
 type Options struct {
-	// Applied is told, after it can be read and on the goroutine of Apply, what
-	// each entry changed that edges or sweepers want to know. It must not
-	// block, nor keep the messages: see [Applied]. Default: nobody is told.
+	// Applied is called for each Raft entry with the changes that edges and sweepers need. It runs on the goroutine of
+	// Apply, after the changes have become readable. It must not block or retain the messages: see [Applied]. Default:
+	// none.
 	Applied func(Applied)
 
-	// Invalidate is told when stored messages change, before any query can see the change. It is
-	// not told of new or trimmed messages. It runs inside Apply, and must neither block nor query.
-	// Default: nobody is told.
+	// Invalidate is called when stored messages change, before any query can see the change. It is not called for new
+	// or trimmed messages. It runs inside Apply, and must neither block nor query. Default: none.
 	Invalidate func(Invalidation)
 
-	// ScrubAt is handed the rows of a slot as they are right after a Scrub
-	// command, on the goroutine of Apply. It must not block, and must close the
-	// Scrub in time: it pins the store's files. Default: scrubs do nothing.
+	// ScrubAt is called with a snapshot of a slot's rows right after a Scrub command, on the goroutine of Apply. It
+	// must not block. It must close the Scrub soon, because an open one pins the store's files. Default: scrubs do
+	// nothing.
 	ScrubAt func(*kernel.Scrub)
 
-	// Conversations, Members and Tokens bound how many decoded rows apply keeps
-	// in memory; up to twice as many are held between two rotations. Others are
-	// decoded again. Default 2048, 4096 and 4096, which is some 2 MB a shard when all are in use.
+	// Conversations, Members and Tokens limit how many decoded rows apply caches. Up to twice as many are held between
+	// two cache rotations. Evicted rows are decoded again. The defaults are 2048, 4096 and 4096, which take about 2 MB
+	// per shard when full.
 	Conversations, Members, Tokens int
 
-	// Packed and Keys answer reads without the store. The shards of a node share them. Default: none.
+	// Packed and Keys serve reads without accessing the store. The shards of a node share them. Default: none.
 	Packed *kernel.PackedCache
 	Keys   *kernel.KeyFilter
 
 	// Parent is the sealed shard that this one was split from: see [kernel.Options]. Default: none.
 	Parent *kernel.Core
 
-	// BatchBytes is how much is gathered before it goes to the store, at the
-	// next border of entries. Default 64 KiB.
+	// BatchBytes is the batch size at which buffered writes are committed to the store, at the next boundary between
+	// Raft entries. Default 64 KiB.
 	BatchBytes int
 
-	// Waiting is how many rows of the outbox may wait for 256 slots. Default 100,000.
+	// Waiting limits the undelivered outbox rows for each block of 256 target slots. Default 100,000.
 	Waiting int
 
-	// Logger takes the state's log. Default: nothing is logged.
+	// Logger receives the state's log messages. Default: nothing is logged.
 	Logger *slog.Logger
 }
 

@@ -8,28 +8,28 @@ import (
 // The kinds of outbox rows, with source and target. The numbers are on disk: add at
 // the end, never renumber.
 const (
-	OutboxMembership kernel.OutboxKind = 1  // conversation to user: he is a member, or not any more
-	OutboxBlock      kernel.OutboxKind = 2  // user to conversation: he does not want to be added, or does again
-	OutboxWill       kernel.OutboxKind = 3  // user to conversation: his will, now that his last session is lost
-	OutboxOffer      kernel.OutboxKind = 4  // conversation to the entry of its member set, the [UniqueKey] as user: it has these members now
-	OutboxBan        kernel.OutboxKind = 5  // conversation to user: it keeps him out, who was no member, or does not any more
-	OutboxChat       kernel.OutboxKind = 7  // conversation to user: it is warm, or how it stands for them
-	OutboxApplicants kernel.OutboxKind = 8  // conversation to user: whether requests to join wait for their decision
-	OutboxDecision   kernel.OutboxKind = 9  // conversation to user: what was decided on their request
+	OutboxMembership kernel.OutboxKind = 1  // conversation to user: their membership began or ended
+	OutboxBlock      kernel.OutboxKind = 2  // user to conversation: the user blocked or unblocked it
+	OutboxWill       kernel.OutboxKind = 3  // user to conversation: send the user's will, because their last session is lost
+	OutboxOffer      kernel.OutboxKind = 4  // conversation to the unique index (User holds the [UniqueKey]): it now has this member set
+	OutboxBan        kernel.OutboxKind = 5  // conversation to user: a non-member was banned or unbanned
+	OutboxChat       kernel.OutboxKind = 7  // conversation to user: their chat list row is out of date (warm), or its new state
+	OutboxApplicants kernel.OutboxKind = 8  // conversation to user: whether join requests await their decision
+	OutboxDecision   kernel.OutboxKind = 9  // conversation to user: the decision on their join request
 	outboxInvitation kernel.OutboxKind = 16 // conversation to user: they are invited, or no longer
-	OutboxBond       kernel.OutboxKind = 10 // pair to user: how they stand with the other
+	OutboxBond       kernel.OutboxKind = 10 // direct chat to user: their relationship with the other user
 	OutboxCalls      kernel.OutboxKind = 13 // conversation to user: which of their calls have changed, and whether one rings
 	OutboxCallStop   kernel.OutboxKind = 14 // user to conversation: a block or ban stops calls that ring there
 	OutboxScheduled  kernel.OutboxKind = 15 // conversation to user: their scheduled messages have changed
 )
 
-// noteVersion is the row with the version of a conversation's last note: of an outbox row that
-// tells of no entry, and so has no offset to go by.
+// noteVersion is the row that holds the version of a conversation's last note. A note is an outbox row without a log
+// entry, so it has no offset to use as its version.
 type noteVersion struct{ Last uint64 }
 
 func (n *noteVersion) fields(f *form) { f.of(&n.Last) }
 
-// nextNote returns a version above all before. It follows the time, so it does not go back when
+// nextNoteVersion returns a version higher than all earlier ones. It is based on the time, so it does not decrease if
 // the row is lost or erased.
 func nextNote(t *txn, s kernel.Scope) uint64 {
 	var n noteVersion
@@ -40,7 +40,7 @@ func nextNote(t *txn, s kernel.Scope) uint64 {
 	return n.Last
 }
 
-// note tells a user something of a conversation, in place of what of its kind was not told yet.
+// enqueueNote queues a note from a conversation to a user. It replaces an undelivered note of the same kind.
 func note(t *txn, s kernel.Scope, kind kernel.OutboxKind, n kernel.OutboxNote, user wire.UserID) {
 	n.At = t.Stamp
 	t.Note(&kernel.OutboxRow{
@@ -49,21 +49,19 @@ func note(t *txn, s kernel.Scope, kind kernel.OutboxKind, n kernel.OutboxNote, u
 	})
 }
 
-// membershipChange is what a conversation tells a user's slot. Its version is
-// the offset of the entry that made it: a later change of the same member has
-// a higher one.
+// membershipChange is a change that a conversation sends to a user's slot. Its version is the offset of the entry that
+// caused it, so a later change of the same member has a higher version.
 type membershipChange struct {
 	user   wire.UserID
-	member bool        // true: is a member since offset; false: is none since
+	member bool        // true: joined at offset; false: left at offset
 	offset wire.Offset // of the entry in the conversation log; the version
 	stamp  int64
-	by     wire.UserID // who did it; empty: the app or the cluster
+	by     wire.UserID // the actor; empty: the app or the cluster
 	gone   bool        // the conversation was destroyed or expired
 	reason []byte      // of a removal
 }
 
-// outboxMembership writes the row that tells the user's slot of a change; an
-// unsent older one is replaced.
+// enqueueMembership queues a change for the user's slot. It replaces an older undelivered change.
 func outboxMembership(t *txn, c *conversation, m membershipChange) {
 	t.Note(&kernel.OutboxRow{
 		OutboxRef: kernel.OutboxRef{
@@ -74,8 +72,8 @@ func outboxMembership(t *txn, c *conversation, m membershipChange) {
 	})
 }
 
-// outboxFull tells whether too many rows wait for the users' slots for more to
-// be added: the command must be refused with Backlogged.
+// outboxFull reports whether the outbox is full for the slot of any of the users. The command must then be refused with
+// Backlogged.
 func outboxFull(t *txn, c *conversation, users []wire.UserID) bool {
 	return t.OutboxFull(kernel.OutboxRef{Kind: OutboxMembership, App: c.scope.App, Conversation: c.id()}, users)
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Apply depends on these.
+// These constants determine what apply writes, so all replicas must use the same values.
 const (
-	peopleSweepMillis = 10 * 60 * 1000 // between two sweeps of a log that has events
+	peopleSweepMillis = 10 * 60 * 1000 // interval between sweeps of a log that has events
 	peopleSweepRows   = 500
 	peopleRowWork     = 3 * time.Microsecond
 )
 
-// peopleLog is an app's events about people in one slot: see package peopleevent.
+// peopleLog identifies the log of an app's people events in one slot: see package peopleevent.
 type peopleLog struct {
 	slot wire.Slot
 	app  wire.AppID
@@ -46,7 +46,7 @@ func (l peopleLog) scan(r kernel.Reader, after, upto wire.Offset, f func(wire.Of
 
 type peopleLogHead struct {
 	Last  wire.Offset
-	Timed bool // it has a timer, and may have events
+	Timed bool // a sweep timer is set, and the log may have events
 }
 
 func (h *peopleLogHead) fields(f *form) { f.of(&h.Last, &h.Timed) }
@@ -86,7 +86,7 @@ func (t *txn) recordPeopleEvent(s kernel.Scope, e *peopleevent.Event) {
 	}
 }
 
-// recordReport records the event of a command that has created or decided a report.
+// recordReportEvent records a people event if the command has created or decided a moderation report.
 func (t *txn) recordReport(c document.Command, result *kernel.Result) {
 	save, ok := c.(*document.Save)
 	switch {
@@ -98,7 +98,7 @@ func (t *txn) recordReport(c document.Command, result *kernel.Result) {
 	}
 }
 
-// sweepPeopleLog deletes the events that were delivered, and comes back while any are left.
+// sweepPeopleLog deletes the delivered events, and sets its timer again while any events remain.
 func sweepPeopleLog(t *txn, key []byte) {
 	var head peopleLogHead
 	o, ok := kernel.OwnerOf(key)
@@ -131,7 +131,7 @@ func sweepPeopleLog(t *txn, key []byte) {
 	}
 }
 
-// peopleEventNamesUser is an event's [userRule.owns].
+// peopleEventNamesUser implements [userRule.owns] for event rows.
 func peopleEventNamesUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	var row peopleEventRow
 	if decodeRow(value, &row) != nil {

@@ -7,51 +7,51 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Who may do a thing: the lowest role that may. The app may do everything.
+// Who is the lowest role that has a permission. The app has every permission.
 type Who uint8
 
-// The answers to who may.
+// The values of Who, from the most to the least restrictive.
 const (
 	WhoApp     Who = 0 // the app alone
 	WhoOwner   Who = 1
-	WhoManager Who = 2 // and the owner
+	WhoManager Who = 2 // managers and the owner
 	WhoMember  Who = 3 // any member
 	WhoAnyone  Who = 4 // any user of the app
 )
 
-// Policy says how one conversation behaves. It is stored with the conversation,
-// so a preset that changes later changes only new ones.
+// Policy configures one conversation. It is stored with the conversation, so a later change to a preset affects only
+// new conversations.
 type Policy struct {
 	Preset  Preset
-	Members bool // members are stored; else anyone is in, and sessions say who is present
+	Members bool // members are stored; otherwise anyone can enter, and sessions determine who is present
 	Store   bool // messages are stored
-	Past    bool // newcomers may read what was before them
-	Unread  bool // unread is counted
-	Lowered bool // by a recall
-	Notices bool // members are told who comes and goes
+	Past    bool // members can read the history from before they joined
+	Unread  bool // unread messages are counted
+	Lowered bool // a recall lowers unread counts
+	Notices bool // members are notified of joins, leaves and bans
 	Join    Who
 	Invite  Who
 	Remove  Who
 	Speak   Who
 	Change  Who // change name and properties
 	Manage  Who // set roles, mute members and the conversation
-	Block   Who // keep users out
-	Recall  Who // take back what others said
+	Block   Who // ban users
+	Recall  Who // recall other users' messages
 
-	Ranked     bool // who removes, mutes or blocks a member needs a higher role than his
-	OwnerStays bool // once roles were given, the owner neither leaves nor is removed, and nobody else becomes it
+	Ranked     bool // removing, muting or banning a member needs a higher role than theirs
+	OwnerStays bool // once roles were assigned, the owner cannot leave, be removed, or transfer ownership
 
 	Limits
 
 	Charter *Charter `json:",omitempty"` // nil: see [Policy.Chartered]
 }
 
-// Limits are a policy's numbers.
+// Limits are a policy's numeric settings.
 type Limits struct {
 	MemberLimit     uint32
-	Receipts        uint32 // delivered cursors are kept while there are at most so many members
-	RetentionMillis int64  // messages are kept so long; 0: for ever
-	TTLMillis       int64  // the conversation lives so long; 0: for ever
+	Receipts        uint32 // delivery cursors are kept only up to this number of members
+	RetentionMillis int64  // how long messages are kept; 0: indefinitely
+	TTLMillis       int64  // how long the conversation lives; 0: indefinitely
 
 	// DisappearMillis is the lifetime of new messages; 0: none. It needs format level 13.
 	DisappearMillis int64 `json:",omitempty"`
@@ -68,13 +68,13 @@ const (
 	policyNotices
 	policyRanked
 	policyOwnerStays
-	policyDisappears // the lifetime of messages follows the ttl
+	policyDisappears // DisappearMillis is encoded after the ttl
 	policyEnd
 
-	policyEnd1 = policyRanked // of the first version
+	policyEnd1 = policyRanked // the end of the flags in version 1
 )
 
-// flags are the policy's switches, by their bits.
+// flags pairs each boolean field of the policy with its bit.
 func (p *Policy) flags() []struct {
 	bit uint64
 	set *bool
@@ -94,8 +94,7 @@ func (p *Policy) flags() []struct {
 	}
 }
 
-// who is who may do what, in the order of the durable form. The first version
-// has the first policyWho1 of them.
+// who returns the permission fields in encoding order. Version 1 has only the first policyWho1 of them.
 func (p *Policy) who() []*Who {
 	return []*Who{&p.Join, &p.Invite, &p.Remove, &p.Speak, &p.Change, &p.Manage, &p.Block, &p.Recall}
 }
@@ -106,8 +105,8 @@ const policyWho1 = 6
 //
 //	| preset, 1 | flags | who: join, invite, remove, speak, change, manage, block, recall, 8 | member limit | receipts | retention | ttl |
 //
-// In the info's first version, block and recall are not there: who may manage
-// may; nor are the flags of roles: they count, and the owner may leave.
+// Version 1 of the info row omits block and recall, which then equal manage. It also omits the flags Ranked and
+// OwnerStays, which are then true and false.
 func appendPolicy(b []byte, p *Policy, version byte) []byte {
 	var flags uint64
 	for _, f := range p.flags() {
@@ -136,12 +135,12 @@ func appendPolicy(b []byte, p *Policy, version byte) []byte {
 	return b
 }
 
-// isFirst tells whether the first version says everything of the policy.
+// fitsVersion1 reports whether version 1 of the encoding can represent the policy.
 func (p *Policy) isFirst() bool {
 	return p.Block == p.Manage && p.Recall == p.Manage && p.Ranked && !p.OwnerStays && p.DisappearMillis == 0
 }
 
-// readPolicy reads the policy of an info of a version.
+// readPolicy decodes the policy in an info row of the given version.
 func readPolicy(in *bin.Reader, version byte) Policy {
 	p := Policy{Preset: Preset(in.Byte())}
 	who, end, flags := p.who(), uint64(policyEnd), in.Uvarint()

@@ -10,8 +10,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Joining says how strangers become members. Its numbers are durable, and are those of
-// the protocol.
+// Joining is the way in which non-members can join. Its numbers are stored on disk and match the protocol's.
 type Joining uint8
 
 // The ways to join.
@@ -23,7 +22,7 @@ const (
 	joiningEnd
 )
 
-// Joining says how strangers become members under the policy.
+// Joining returns how non-members can join under the policy.
 func (p *Policy) Joining() Joining {
 	switch {
 	case p.Join == WhoAnyone:
@@ -37,15 +36,15 @@ func (p *Policy) Joining() Joining {
 	}
 }
 
-// PolicyChange is what is to be otherwise in a policy. Its zero value changes nothing.
+// PolicyChange is a partial update of a policy. Its zero value changes nothing.
 type PolicyChange struct {
 	Join            Joining
 	Rights          []Right
 	On, Off         Feature
 	MemberLimit     uint32
 	RecallMillis    *int64
-	RetentionMillis *int64      // only the app may
-	Roles           []NamedRole // one that grants nothing is removed
+	RetentionMillis *int64      // only the app may set it
+	Roles           []NamedRole // a role that grants nothing is removed
 	SlowMillis      *int64      `json:",omitempty"` // see [PolicyChange.slowModeField]
 }
 
@@ -71,16 +70,16 @@ func (c *PolicyChange) fields(f *form) {
 
 const (
 	maxRoles = 50
-	// maxUserLimit is up to where users raise the limit of members; the app goes on.
+	// maxUserLimit is the highest member limit that a user can set. The app can go up to maxMemberLimit.
 	maxUserLimit = 10_000
 )
 
-// onlyJoin tells whether nothing changes but who may join.
+// onlyJoin reports whether the change sets no field other than Join.
 func (c *PolicyChange) onlyJoin() bool {
 	return len(c.Rights)+len(c.Roles) == 0 && c.On|c.Off == 0 && c.MemberLimit == 0 && c.RecallMillis == nil && c.RetentionMillis == nil && c.SlowMillis == nil
 }
 
-// check refuses what an actor cannot make of a policy.
+// check refuses a change that is invalid, or that has values which only the app may set.
 func (c *PolicyChange) check(p *Policy, actor wire.UserID) kernel.Result {
 	outside := func(millis *int64) bool { return millis != nil && (*millis < 0 || *millis > MaxRetentionMillis) }
 	switch {
@@ -105,12 +104,12 @@ func (c *PolicyChange) wantsMembers() bool {
 	return c.Join > JoinAnyone || c.MemberLimit != 0 || len(c.Roles) > 0 || c.Off&FeaturePast != 0 || c.On&(FeatureUnread|FeatureReceipts|FeatureTargets) != 0
 }
 
-// of returns a policy with the change, or refuses.
+// applyTo returns a copy of p with the change applied, or a refusal.
 func (c *PolicyChange) of(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if r := c.check(&p, actor); r.Refusal != kernel.None {
 		return p, r
 	}
-	if c.On&FeatureListed != 0 && p.unlimited() { // the charter would end that
+	if c.On&FeatureListed != 0 && p.unlimited() { // with a charter, unlimited would no longer hold
 		p.MemberLimit = math.MaxInt32
 	}
 	charter := p.Chartered()
@@ -183,7 +182,8 @@ func changedRoles(old, changes []NamedRole) []NamedRole {
 	return roles
 }
 
-// SetPolicy changes a conversation's policy. Who may approve can change who may join.
+// SetPolicy changes a conversation's policy. It needs [MayConfigure]. For a change of Join alone [MayApprove] is
+// enough, unless only the app may configure.
 type SetPolicy struct {
 	Conversation wire.ConversationID
 	Change       PolicyChange

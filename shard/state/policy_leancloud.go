@@ -1,20 +1,18 @@
 package state
 
-// Rules say who may do what to whom in a new conversation, beside its preset.
-// The numbers are durable.
+// Rules select a permission model for a new conversation, on top of its preset. The numbers are stored on disk.
 type Rules uint8
 
 // The rules.
 const (
-	RulesPreset Rules = 0 // the preset's
-	RulesOpen   Rules = 1 // all members are equal: each may add, remove and block any other; only the app mutes and gives roles
-	RulesRoles  Rules = 2 // owner and managers add, remove, mute, block and give roles, to members of lower roles
+	RulesPreset Rules = 0 // the preset's own permissions
+	RulesOpen   Rules = 1 // all members are equal: each may add, remove and ban any other; only the app mutes and assigns roles
+	RulesRoles  Rules = 2 // the owner and managers add users, and remove, mute, ban and assign roles to lower-ranked members
 	rulesEnd    Rules = 3
 )
 
-// ruled returns the policy under rules. They shape what users do to each other:
-// of system and temporary conversations, where only the app does, they change only
-// that messages are kept for ever, as under all rules but the preset's.
+// withRules returns the policy with the rules applied. Any rules other than [RulesPreset] keep messages indefinitely.
+// That is their only effect on system and temporary conversations, which the app manages.
 func (p Policy) ruled(r Rules) Policy {
 	if r == RulesPreset {
 		return p
@@ -36,6 +34,6 @@ func (p Policy) ruled(r Rules) Policy {
 	return p
 }
 
-// creatorOwns tells whether the creator is the owner whenever he is a member, when
-// he comes back, too. So it is under all rules but the preset's.
+// creatorOwns reports whether the creator is the owner whenever they are a member, even after rejoining. This holds
+// under all rules except [RulesPreset].
 func (p *Policy) creatorOwns() bool { return !p.Ranked || p.OwnerStays }

@@ -4,7 +4,7 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// The Changed of an [EntryPolicy] that switches [Policy.Notices]. Edges cache that flag.
+// The values of Changed in an [EntryPolicy] that switches [Policy.Notices]. Edges cache that flag.
 const noticesOn, noticesOff = `{"hide_member_changes":false}`, `{"hide_member_changes":true}`
 
 // switchNotices makes [Policy.Notices] follow a change of [FeatureHideMemberChanges].

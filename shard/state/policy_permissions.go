@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Permission is something that a policy leaves to some. Its numbers are durable, and up
-// to MayMentionAll those of the protocol.
+// Permission is an action that a policy restricts to certain roles. Its numbers are stored on disk. Those up to
+// MayMentionAll match the protocol's.
 type Permission uint8
 
-// The permissions. A role can grant those up to MayMentionAll.
+// The permissions. A custom role can grant those up to MayMentionAll.
 const (
 	MayInvite Permission = iota + 1
 	MayRemove
@@ -19,8 +19,8 @@ const (
 	MayChange
 	MayMute
 	MayBan
-	MayRecall // others' messages, and any after the window
-	MayEdit   // others' messages
+	MayRecall // recall other users' messages, and any message after the recall window
+	MayEdit   // edit other users' messages
 	MayPin
 	MayApprove
 	MayMentionAll
@@ -30,15 +30,15 @@ const (
 	permissionEnd
 )
 
-// Feature is a set of things that a conversation has. Its bits are durable.
+// Feature is a set of optional conversation features. Its bits are stored on disk.
 type Feature uint32
 
 // The features.
 const (
-	FeaturePast     Feature = 1 << iota // kept in [Policy.Past]
-	FeatureUnread                       // kept in [Policy.Unread]
-	FeatureApproval                     // strangers ask to join
-	FeatureFindable                     // strangers read name, properties and policy
+	FeaturePast     Feature = 1 << iota // history from before joining; stored in [Policy.Past]
+	FeatureUnread                       // unread counts; stored in [Policy.Unread]
+	FeatureApproval                     // non-members need approval to join
+	FeatureFindable                     // non-members can read the name, properties and policy
 	FeatureReceipts
 	FeatureExtensions
 	FeatureTargets
@@ -49,20 +49,20 @@ const (
 	featureEnd
 )
 
-// Charter is the part of a policy that only conversations have whose policy was chosen
-// or changed. It is shared, and never changed: a change makes another.
+// Charter is the extended part of a policy. A conversation has one only if its policy was chosen explicitly or changed
+// later. It is shared and immutable: copy it to change it.
 type Charter struct {
 	Template     Template
 	Features     Feature
-	Who          [permissionEnd - MayEdit]Who // of the permissions from MayEdit on
-	RecallMillis int64                        // how long senders can recall; 0: always
-	Roles        []NamedRole                  // by name
+	Who          [permissionEnd - MayEdit]Who // who has each of the permissions from MayEdit on
+	RecallMillis int64                        // how long senders can recall their messages; 0: no limit
+	Roles        []NamedRole                  // custom roles, sorted by name
 
 	// SlowMillis is the interval of slow mode; 0: off. The info's row has it after the other fields.
 	SlowMillis int64 `json:",omitempty"`
 }
 
-// NamedRole is what members with a title may, beside their rank.
+// NamedRole is a custom role. It grants permissions, beyond those of their rank, to members whose Title is its Name.
 type NamedRole struct {
 	Name   string
 	Grants uint32 // bit n: permission n
@@ -83,7 +83,7 @@ func (c *Charter) fields(f *form) {
 	several(f, &c.Roles)
 }
 
-// Chartered returns the policy's charter or, of one without, what holds there.
+// Chartered returns the policy's charter or, if it has none, a charter with the equivalent defaults.
 func (p *Policy) Chartered() Charter {
 	if p.Charter != nil {
 		return *p.Charter
@@ -102,7 +102,7 @@ func (p *Policy) Chartered() Charter {
 
 func (c *Charter) who(may Permission) *Who { return &c.Who[may-MayEdit] }
 
-// Who says who has a permission by their rank.
+// Who returns the lowest rank that has a permission.
 func (p *Policy) Who(may Permission) Who {
 	if may < MayEdit {
 		return *p.first(may)
@@ -111,12 +111,12 @@ func (p *Policy) Who(may Permission) Who {
 	return *c.who(may)
 }
 
-// first returns where one of the permissions before MayEdit is kept.
+// whoField returns the field that stores a permission below MayEdit.
 func (p *Policy) first(may Permission) *Who {
 	return [...]*Who{&p.Invite, &p.Remove, &p.Speak, &p.Change, &p.Manage, &p.Block, &p.Recall}[may-1]
 }
 
-// Has tells whether the conversation has a feature.
+// Has reports whether the conversation has a feature.
 func (p *Policy) Has(f Feature) bool {
 	switch f {
 	case FeaturePast:
@@ -128,7 +128,7 @@ func (p *Policy) Has(f Feature) bool {
 	}
 }
 
-// role returns the role with a name; nil: there is none.
+// role returns the custom role with the given name, or nil.
 func (p *Policy) role(name string) *NamedRole {
 	if p.Charter == nil || name == "" {
 		return nil
@@ -139,19 +139,19 @@ func (p *Policy) role(name string) *NamedRole {
 	return nil
 }
 
-// grants tells whether a member's title gives a permission.
+// grants reports whether a member's custom role grants a permission.
 func (p *Policy) grants(m *Member, may Permission) bool {
 	r := p.role(m.more().Title)
 	return r != nil && r.Grants&(1<<may) != 0
 }
 
-// permits tells whether a member has a permission, by rank or by title.
+// permits reports whether a member has a permission, by rank or by custom role.
 func (p *Policy) permits(m *Member, may Permission) bool {
 	who := p.Who(may)
 	return who != WhoApp && m.Role >= who.least() || p.grants(m, may)
 }
 
-// may refuses an actor who lacks a permission. The app has all.
+// may refuses an actor who lacks a permission. The app has every permission.
 func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Refusal {
 	p := &c.info.Policy
 	r := c.allow(t, actor, p.Who(may))
@@ -167,8 +167,8 @@ func (c *conversation) may(t *txn, actor wire.UserID, may Permission) kernel.Ref
 	}
 }
 
-// allow refuses an actor who may not do what the policy leaves to some. The app
-// may do everything.
+// checkRole refuses an actor whose rank is lower than who requires. It ignores custom roles and bans. The app always
+// passes.
 func (c *conversation) allow(t *txn, actor wire.UserID, who Who) kernel.Refusal {
 	if actor == "" || who == WhoAnyone {
 		return kernel.None
@@ -183,7 +183,7 @@ func (c *conversation) allow(t *txn, actor wire.UserID, who Who) kernel.Refusal 
 	return kernel.None
 }
 
-// least is the lowest role that may.
+// minRole returns the lowest role that w includes. Callers must handle WhoApp first.
 func (w Who) least() Role {
 	switch w {
 	case WhoOwner:

@@ -1,8 +1,7 @@
 package state
 
-// Template names the policy that a conversation began with. To all that knows only
-// presets, such a conversation is a basic one or a chat room. The numbers are durable,
-// and are those of the protocol.
+// Template identifies the policy that a conversation was created with. Code that supports only presets treats such a
+// conversation as a basic one or a chat room. The numbers are stored on disk and match the protocol's.
 type Template uint8
 
 // The templates.
@@ -16,7 +15,7 @@ const (
 	templateEnd
 )
 
-// Preset returns the preset that the template stands on.
+// Preset returns the preset that the template is based on.
 func (t Template) Preset() Preset {
 	if t == TemplateLive {
 		return PresetRoom
@@ -55,23 +54,23 @@ func (t Template) policy() Policy {
 	return p
 }
 
-// Preset names the kind of conversation that a policy was made for. Its numbers
-// are durable and are those of the protocol.
+// Preset identifies the kind of conversation that a policy was made for. Its numbers are stored on disk and match the
+// protocol's.
 type Preset uint8
 
 // The presets. A new kind of conversation is a new preset, not new code.
 const (
 	PresetBasic     Preset = 1
-	PresetRoom      Preset = 2 // chat room: users come and go with their sessions
-	PresetSystem    Preset = 3 // service: users subscribe, the app speaks
+	PresetRoom      Preset = 2 // chat room: users enter and leave with their sessions
+	PresetSystem    Preset = 3 // service: users subscribe, and only the app sends
 	PresetTemporary Preset = 4 // few members and a time to live
 )
 
 // systemMemberLimit is stored in the policy of system conversations; see [roster.memberLimit].
 const systemMemberLimit = 100_000
 
-// NewPolicy returns the policy of a preset, and false if there is none. The
-// time to live is the preset's default.
+// NewPolicy returns the policy of a preset, or false if the preset is unknown. The time to live is the preset's
+// default.
 func NewPolicy(p Preset) (Policy, bool) {
 	basic := Policy{
 		Preset: PresetBasic, Members: true, Store: true, Past: true, Unread: true, Lowered: true, Notices: true,
