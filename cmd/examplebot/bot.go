@@ -15,9 +15,10 @@ import (
 const (
 	contextMessages = 20
 	answerTimeout   = 10 * time.Minute
-	// flushEvery gathers a fast model's tokens into fewer appends.
+	// flushEvery is the interval between appends. It batches the tokens of a fast model.
 	flushEvery = 50 * time.Millisecond
-	// keepAliveEvery is how soon the bot learns of a stop while the model is silent.
+	// keepAliveEvery is the interval between empty appends while the model sends nothing. Their response shows whether
+	// a reader has stopped the stream.
 	keepAliveEvery = time.Second
 )
 
@@ -28,7 +29,8 @@ type bot struct {
 	model  model
 }
 
-// publicText returns the text of a message for all members. The answer is for all, so the model sees no other.
+// publicText returns the text of a message, or "" for a targeted message. All members see the answer, so the model must
+// not see targeted messages.
 func publicText(m *client.Message) string {
 	if text, ok := m.Text(); ok && len(m.Targets) == 0 {
 		return text
@@ -36,7 +38,8 @@ func publicText(m *client.Message) string {
 	return ""
 }
 
-// isQuestion leaves out streamed messages, so that two bots do not answer each other forever.
+// isQuestion reports whether the bot should answer m. It excludes streamed messages, so that two bots do not answer
+// each other forever.
 func (b bot) isQuestion(m *client.Message) bool {
 	return (b.only == "" || m.Conversation == b.only) && publicText(m) != "" && m.StreamEnd == 0
 }
@@ -54,7 +57,7 @@ func (b bot) answer(ctx context.Context, question client.Message) error {
 	if err != nil || stream.Ended {
 		return err
 	}
-	if err = b.relay(ctx, b.turns(page.Messages), stream); err == nil || wire.CodeOf(err) == wire.CodeGone { // gone: a reader has stopped it
+	if err = b.relay(ctx, b.turns(page.Messages), stream); err == nil || wire.CodeOf(err) == wire.CodeGone { // gone: a reader stopped the stream
 		return nil
 	}
 	return errors.Join(err, in.Message(stream.ID).Stop(ctx))

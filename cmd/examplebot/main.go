@@ -44,7 +44,7 @@ func run(opts client.Options, b bot, positionFile string) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = c.Close() }() // the program ends
+	defer func() { _ = c.Close() }() // the program is exiting
 	b.client, b.user = c, c.User()
 	options := client.BotOptions{OnMessage: b.answer}
 	if positionFile != "" {

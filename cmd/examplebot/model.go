@@ -22,7 +22,7 @@ type turn struct {
 	Content string `json:"content"`
 }
 
-// chunk is the data of one server-sent event. One that only reports usage has no choices.
+// chunk is the data of one server-sent event. A chunk that only reports usage has no choices.
 type chunk struct {
 	Choices []struct {
 		Delta        struct{ Content, Refusal string } `json:"delta"`
@@ -31,7 +31,7 @@ type chunk struct {
 	Error any `json:"error"`
 }
 
-// complete asks for the next turn, and sends its text to tokens as it arrives.
+// complete requests the next turn from the model, and sends its text to tokens as it arrives.
 func (m model) complete(ctx context.Context, turns []turn, tokens chan<- string) error {
 	body, _ := json.Marshal(map[string]any{"model": m.name, "messages": turns, "stream": true}) // strings always encode
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, strings.TrimSuffix(m.endpoint, "/")+"/chat/completions", bytes.NewReader(body))
@@ -48,7 +48,7 @@ func (m model) complete(ctx context.Context, turns []turn, tokens chan<- string)
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if resp.StatusCode != http.StatusOK {
-		why, _ := io.ReadAll(io.LimitReader(resp.Body, 1024)) // the status is enough
+		why, _ := io.ReadAll(io.LimitReader(resp.Body, 1024)) // best effort: the status code is enough
 		return fmt.Errorf("ask the model: %s: %s", resp.Status, why)
 	}
 	return readChunks(ctx, resp.Body, tokens)

@@ -39,28 +39,28 @@ type appCmd struct {
 }
 
 type appShowCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appShowCmd) Help() string {
 	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile). The keys are not printed."
 }
 
 // Run shows the app.
 func (c *appShowCmd) Run(ctx context.Context, e *env) error {
-	return c.ask(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, c.JSON, func(string) bool { return true })
+	return c.requestApp(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, c.JSON, func(string) bool { return true })
 }
 
 type appSetCmd struct {
-	asking
+	requestFlags
 	shorteningFlags
 	Settings map[string]string `arg:"" mapsep:"none" help:"The settings to change, each as NAME=VALUE. NAME= restores the default." placeholder:"NAME=VALUE"`
 	JSON     bool              `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appSetCmd) Help() string {
 	return `Example: quorate app set leanmessage.edit=on leanmessage.recall=on
 
@@ -79,26 +79,26 @@ func (c *appSetCmd) Run(ctx context.Context, e *env) error {
 		q.method, q.path = http.MethodPost, "/v1/app/preview"
 		e.say("dry run: nothing is changed")
 	}
-	return c.ask(ctx, e, q, c.JSON, named(c.Settings))
+	return c.requestApp(ctx, e, q, c.JSON, settingsFilter(c.Settings))
 }
 
 type appCreateCmd struct {
-	asking
+	requestFlags
 	Name     string            `arg:"" optional:"" help:"The app's display name."`
 	ID       string            `name:"id" help:"Keep the id of a LeanCloud app, and its keys, which are read from LEANCLOUD_APP_KEY and LEANCLOUD_APP_MASTER_KEY." placeholder:"ID"`
 	Settings map[string]string `name:"setting" mapsep:"none" help:"An app setting, as NAME=VALUE. Repeatable." placeholder:"NAME=VALUE"`
 	JSON     bool              `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appCreateCmd) Help() string {
 	return "Needs the master key of the operator app, which is the cluster's first app unless another was chosen. The new keys are printed only once, so store them.\n\nOther commands keep using the app in the profile. To use the new one, set QUORATE_APP, QUORATE_KEY and QUORATE_MASTER_KEY."
 }
 
-// Run makes the app.
+// Run creates the app.
 func (c *appCreateCmd) Run(ctx context.Context, e *env, parsed *kong.Context) error {
 	isID := func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == "id" }
-	if c.ID == "" && slices.ContainsFunc(parsed.Path, isID) { // usually a variable that this shell does not have
+	if c.ID == "" && slices.ContainsFunc(parsed.Path, isID) { // usually caused by an unset shell variable
 		e.say("warning: --id is empty, so the app gets a new id and new keys. To keep those of LeanCloud, export LEANCLOUD_APP_ID and run this again")
 	}
 	if err := door.CheckSettings(c.Settings); err != nil {
@@ -111,18 +111,19 @@ func (c *appCreateCmd) Run(ctx context.Context, e *env, parsed *kong.Context) er
 			return misused("--id needs the app's keys: set LEANCLOUD_APP_KEY and LEANCLOUD_APP_MASTER_KEY")
 		}
 	}
-	return c.ask(ctx, e, question{method: http.MethodPost, path: "/v1/apps", body: wanted, once: true}, c.JSON, named(c.Settings))
+	return c.requestApp(ctx, e, question{method: http.MethodPost, path: "/v1/apps", body: wanted, once: true}, c.JSON, settingsFilter(c.Settings))
 }
 
-// named picks the settings that somebody has named.
-func named(settings map[string]string) func(name string) bool {
+// settingsFilter returns a filter that accepts only the keys of settings.
+func settingsFilter(settings map[string]string) func(name string) bool {
 	return func(name string) bool { _, ok := settings[name]; return ok }
 }
 
-// ask asks for an app and prints it, with those of its settings that show picks.
-func (a *asking) ask(ctx context.Context, e *env, q question, asJSON bool, show func(name string) bool) error {
+// requestApp sends a request whose response is an app, and prints that app. Text output includes only the settings for
+// which show returns true.
+func (a *requestFlags) requestApp(ctx context.Context, e *env, q question, asJSON bool, show func(name string) bool) error {
 	var info node.AppInfo
-	if err := a.operate(ctx, e, q, &info); err != nil {
+	if err := a.adminRequest(ctx, e, q, &info); err != nil {
 		return err
 	}
 	if info.Warning != "" {
@@ -160,13 +161,13 @@ func (e *env) printApp(a *node.AppInfo, show func(name string) bool) error {
 			fmt.Fprint(e.stdout, "\n", settingText(s, value, set))
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(others)) { // of newer nodes
+	for _, name := range slices.Sorted(maps.Keys(others)) { // settings that only newer nodes have
 		fmt.Fprintf(e.stdout, "\n%s = %s\n", name, others[name])
 	}
 	return nil
 }
 
-// settingText is a setting in lines that a terminal has room for.
+// settingText formats a setting with its help, wrapped to the width of a terminal.
 func settingText(s door.Setting, value string, set bool) string {
 	const width, indent = 76, "   "
 	values := s.Values

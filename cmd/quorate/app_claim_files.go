@@ -10,13 +10,13 @@ import (
 )
 
 type appClaimFilesCmd struct {
-	asking
+	requestFlags
 	IDs    []string `arg:"" name:"id" help:"The apps' ids."`
 	Bucket string   `placeholder:"NAME" help:"The bucket, if it is one of an earlier configuration. Default: files.bucket."`
 	Yes    bool     `help:"Confirm that no other cluster needs the files."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appClaimFilesCmd) Help() string {
 	return `A restored app shares its files in a bucket with the original, and deletes none of them. Run this when the original cluster is gone for good, and never in a rehearsal. Deletions that have been waiting then take place.
 
@@ -35,7 +35,7 @@ func (c *appClaimFilesCmd) Run(ctx context.Context, e *env) error {
 	}
 	for _, id := range c.IDs {
 		q := question{method: http.MethodPut, path: "/v1/apps/" + url.PathEscape(id) + "/file-owner", body: map[string]string{"bucket": c.Bucket}}
-		if err := c.operate(ctx, e, q, new(struct{})); err != nil {
+		if err := c.adminRequest(ctx, e, q, new(struct{})); err != nil {
 			return err
 		}
 		fmt.Fprintf(e.stdout, "app %s: this cluster owns its files in the bucket\n", id)

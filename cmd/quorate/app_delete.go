@@ -14,14 +14,14 @@ import (
 )
 
 type appDeleteCmd struct {
-	asking
+	requestFlags
 	ID     wire.AppID `arg:"" help:"The app's id."`
 	Yes    bool       `help:"Confirm the deletion. Only a backup can bring the app back."`
 	NoWait bool       `help:"Return once the app is out of service, before its data is gone."`
 	JSON   bool       `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appDeleteCmd) Help() string {
 	return `Needs the master key of the operator app, which cannot be deleted itself. The app's keys stop working and its sessions end at once. The cluster then deletes its messages, users, objects and files, also if this command is interrupted or a node crashes. Until that is done, "quorate app list" shows the app as deleting, and its id cannot be used. Existing backups are not changed.
 
@@ -37,7 +37,7 @@ func (c *appDeleteCmd) Run(ctx context.Context, e *env) error {
 		return misused("this permanently deletes app %s with all its messages, users, objects and files: add --yes to confirm", c.ID)
 	}
 	var app node.AppInfo
-	if err := c.operate(ctx, e, question{method: http.MethodDelete, path: "/v1/apps/" + url.PathEscape(string(c.ID))}, &app); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodDelete, path: "/v1/apps/" + url.PathEscape(string(c.ID))}, &app); err != nil {
 		return err
 	}
 	if !c.NoWait {
@@ -60,7 +60,7 @@ func (c *appDeleteCmd) await(ctx context.Context, e *env) error {
 		var all struct {
 			Apps []node.AppInfo `json:"apps"`
 		}
-		err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/apps"}, &all)
+		err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/apps"}, &all)
 		if err != nil || !slices.ContainsFunc(all.Apps, func(a node.AppInfo) bool { return a.ID == c.ID }) {
 			return err
 		}

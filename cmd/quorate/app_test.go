@@ -90,7 +90,7 @@ func TestAppFitsATerminal(t *testing.T) {
 		}
 	}
 	out.Reset()
-	if err := e.printApp(&node.AppInfo{ID: "an-app-id"}, named(map[string]string{"leanmessage.edit": ""})); err != nil {
+	if err := e.printApp(&node.AppInfo{ID: "an-app-id"}, settingsFilter(map[string]string{"leanmessage.edit": ""})); err != nil {
 		t.Fatal(err)
 	}
 	if n := strings.Count(out.String(), "\nleanmessage."); n != 1 {

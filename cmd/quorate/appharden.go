@@ -10,14 +10,14 @@ import (
 )
 
 type appHardenCmd struct {
-	asking
+	requestFlags
 	DryRun bool `help:"Print the changes, and do not make them."`
 	JSON   bool `name:"json" help:"Print JSON, one line per change."`
 
 	ListImported bool `help:"Also list the imported conversations that stay open, and the members of imported conversations who joined or were added here."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appHardenCmd) Help() string {
 	return `Makes new and imported conversations private, lets only the back end choose conversation ids, stops blocked users from adding the blocker to them, and turns on rate limits for each user. It keeps every value that is already as strict, so a second run changes nothing. Conversations that were created here or have their own policy stay as they are, and no member is removed. It leaves files.id-urls on, because old messages may have such URLs.
 
@@ -27,7 +27,7 @@ To undo a change, run "quorate app set" with the old value. "quorate doctor" lis
 // Run changes the settings, prints each change, and counts the imported conversations.
 func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 	var app node.AppInfo
-	if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app"}, &app); err != nil {
 		return err
 	}
 	wasClosed := door.ByInvitation(app.Settings)
@@ -35,7 +35,7 @@ func (c *appHardenCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	err := c.reportImported(ctx, e, wasClosed)
-	if err != nil && !c.ListImported && ctx.Err() == nil { // the settings are in force, also in an older cluster
+	if err != nil && !c.ListImported && ctx.Err() == nil { // the settings are applied even if an older cluster cannot report on imports
 		e.say("warning: %v", err)
 		return nil
 	}
@@ -53,7 +53,7 @@ func (c *appHardenCmd) changeSettings(ctx context.Context, e *env, app *node.App
 	}
 	if c.DryRun {
 		e.say("dry run: nothing is changed")
-	} else if err := c.operate(ctx, e, question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: settings}}, app); err != nil {
+	} else if err := c.adminRequest(ctx, e, question{method: http.MethodPatch, path: "/v1/app", body: node.AppChange{Settings: settings}}, app); err != nil {
 		return err
 	}
 	w := table(e, false, "")

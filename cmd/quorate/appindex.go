@@ -20,7 +20,7 @@ type appIndexCmd struct {
 	JSON    bool     `name:"json" help:"Print JSON, with all duplicates."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appIndexCmd) Help() string {
 	return `Example:
   quorate app index

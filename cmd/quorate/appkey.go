@@ -19,26 +19,26 @@ type appKeyCmd struct {
 }
 
 type appKeyListCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appKeyListCmd) Help() string {
 	return "Shows each key's id, first characters and creation time. Keys in the state \"present\" sign session tokens. Replaced keys stay valid until they are revoked."
 }
 
-// Run lists.
+// Run lists the app's keys.
 func (c *appKeyListCmd) Run(ctx context.Context, e *env) error {
-	return c.keys(ctx, e, question{method: http.MethodGet, path: "/v1/app/keys"}, c.JSON)
+	return c.requestKeys(ctx, e, question{method: http.MethodGet, path: "/v1/app/keys"}, c.JSON)
 }
 
-// keys asks for the keys of the app, and prints them.
-func (a *asking) keys(ctx context.Context, e *env, q question, asJSON bool) error {
+// requestKeys sends a request whose response lists the app's keys, and prints them.
+func (a *requestFlags) requestKeys(ctx context.Context, e *env, q question, asJSON bool) error {
 	var all struct {
 		Keys []node.AppKey `json:"keys"`
 	}
-	if err := a.operate(ctx, e, q, &all); err != nil {
+	if err := a.adminRequest(ctx, e, q, &all); err != nil {
 		return err
 	}
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
@@ -56,7 +56,7 @@ func (a *asking) keys(ctx context.Context, e *env, q question, asJSON bool) erro
 		if !k.Present {
 			state = "replaced"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s…\t%s\t%s\n", k.ID, kindOf(k), oneLine(k.Begins), madeAt(k.Created), state)
+		fmt.Fprintf(w, "%s\t%s\t%s…\t%s\t%s\n", k.ID, kindOf(k), oneLine(k.Begins), formatCreated(k.Created), state)
 	}
 	return w.Flush()
 }
@@ -72,23 +72,23 @@ func kindOf(k node.AppKey) string {
 	}
 }
 
-func madeAt(created string) string {
+func formatCreated(created string) string {
 	at, err := time.Parse(time.RFC3339, created)
 	if err != nil {
 		return "with the app"
 	}
-	return moment(at)
+	return formatLocalTime(at)
 }
 
 type appKeyNewCmd struct {
-	asking
+	requestFlags
 	Master  bool `help:"Create a master key." xor:"kind"`
 	Signing bool `help:"Create a secret key that can only sign users' access tokens, for the back end of an app whose key is public." xor:"kind"`
 	Use     bool `help:"Store the new key in the profile, so that other commands use it."`
 	JSON    bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appKeyNewCmd) Help() string {
 	return `The key is printed only once. The old key stays valid until you revoke it, so you have time to deploy the new one to your servers.
 
@@ -99,17 +99,17 @@ After a leak:
   quorate app key revoke ID --yes`
 }
 
-// Run makes a key.
+// Run creates a key.
 func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	var p profile
 	var err error
-	if c.Use { // before there is a key that would not be used
-		if p, err = c.used(); err != nil {
+	if c.Use { // check the profile first, so that a failure leaves no unused key
+		if p, err = c.profileToUpdate(); err != nil {
 			return err
 		}
 	}
 	var k node.AppKey
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/keys", body: node.NewAppKey{Master: c.Master, Signing: c.Signing}, once: true}, &k); err != nil {
 		return err
 	}
 	if c.Signing && !k.Signing { // an earlier version ignores the field
@@ -123,12 +123,13 @@ func (c *appKeyNewCmd) Run(ctx context.Context, e *env) error {
 	if err != nil || !c.Use {
 		return err
 	}
-	return p.use(e, k)
+	return p.storeKey(e, k)
 }
 
-// used returns the profile that a new key goes into.
-func (c *appKeyNewCmd) used() (profile, error) {
-	asked, err := c.profile()
+// profileToUpdate returns the saved profile in which --use stores the new key. It fails unless that profile is for the
+// selected app.
+func (c *appKeyNewCmd) profileToUpdate() (profile, error) {
+	selected, err := c.profile()
 	if err != nil {
 		return profile{}, err
 	}
@@ -138,14 +139,14 @@ func (c *appKeyNewCmd) used() (profile, error) {
 		return profile{}, err
 	case p.App == "":
 		return profile{}, misused(`there is no profile to store the new key in: omit --use, or create one with "quorate profile save"`)
-	case p.App != asked.App:
-		return profile{}, misused("the profile is for app %s, not %s: omit --use", p.App, asked.App)
+	case p.App != selected.App:
+		return profile{}, misused("the profile is for app %s, not %s: omit --use", p.App, selected.App)
 	}
 	return p, nil
 }
 
-// use puts a new key into the profile.
-func (p profile) use(e *env, k node.AppKey) error {
+// storeKey saves a new key in the profile, and warns if an environment variable overrides it.
+func (p profile) storeKey(e *env, k node.AppKey) error {
 	if k.Master {
 		p.MasterKey = k.Key
 	} else {
@@ -167,23 +168,23 @@ func (p profile) use(e *env, k node.AppKey) error {
 }
 
 type appKeyWithdrawCmd struct {
-	asking
+	requestFlags
 	ID   string `arg:"" help:"The key's id, from \"app key list\"."`
 	Yes  bool   `help:"Confirm the change."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appKeyWithdrawCmd) Help() string {
 	return `Access tokens signed with the key are refused from then on, and their sessions end. You cannot revoke the last app key, or the master key that this command uses.
 
 Example: quorate app key revoke 3f9a12c4 --yes`
 }
 
-// Run withdraws the key.
+// Run revokes the key.
 func (c *appKeyWithdrawCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this revokes key %s and ends the sessions that it signed in: add --yes to confirm", c.ID)
 	}
-	return c.keys(ctx, e, question{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
+	return c.requestKeys(ctx, e, question{method: http.MethodDelete, path: "/v1/app/keys/" + c.ID}, c.JSON)
 }

@@ -18,19 +18,19 @@ type appLettersCmd struct {
 }
 
 type appLettersListCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appLettersListCmd) Help() string {
 	return "Each event is retried until the app's server (setting events.webhook) accepts it. An event that is refused five times, or not accepted within a day, becomes a dead letter: a range of a conversation's log. The messages themselves are not affected. Events for the after-hooks of classes are listed as class-hooks, with their object and hook."
 }
 
-// Run lists.
+// Run lists the dead letters and the size of each sink's retry queue.
 func (c *appLettersListCmd) Run(ctx context.Context, e *env) error {
 	var all node.Letters
-	if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/app/letters"}, &all); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/letters"}, &all); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -50,36 +50,36 @@ func (c *appLettersListCmd) Run(ctx context.Context, e *env) error {
 			of, what = l.Object, l.Hook
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%d\t%s\n",
-			oneLine(l.Outlet), oneLine(of), oneLine(what), moment(time.UnixMilli(l.Since)), l.Tries, oneLine(l.Reason))
+			oneLine(l.Outlet), oneLine(of), oneLine(what), formatLocalTime(time.UnixMilli(l.Since)), l.Tries, oneLine(l.Reason))
 	}
 	return w.Flush()
 }
 
-type appLettersAgainCmd struct{ deciding }
+type appLettersAgainCmd struct{ deadLetterFlags }
 
-// Run has them told again.
+// Run redelivers the dead letters, and retries the queued events immediately.
 func (c *appLettersAgainCmd) Run(ctx context.Context, e *env) error {
 	return c.decide(ctx, e, node.LetterDecision{Again: true})
 }
 
-type appLettersDropCmd struct{ deciding }
+type appLettersDropCmd struct{ deadLetterFlags }
 
-// Run forgets them.
+// Run deletes the dead letters.
 func (c *appLettersDropCmd) Run(ctx context.Context, e *env) error {
 	return c.decide(ctx, e, node.LetterDecision{Drop: true})
 }
 
-// deciding is what the commands that decide about letters have in common.
-type deciding struct {
-	asking
+// deadLetterFlags holds the flags shared by the retry and drop commands.
+type deadLetterFlags struct {
+	requestFlags
 	Conversation string `help:"Only the events of this conversation."`
 	JSON         bool   `name:"json" help:"Print JSON."`
 }
 
-func (c *deciding) decide(ctx context.Context, e *env, d node.LetterDecision) error {
+func (c *deadLetterFlags) decide(ctx context.Context, e *env, d node.LetterDecision) error {
 	d.Conversation = wire.ConversationID(c.Conversation)
 	var decided node.LettersDecided
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/app/letters", body: d}, &decided); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/letters", body: d}, &decided); err != nil {
 		return err
 	}
 	if c.JSON {

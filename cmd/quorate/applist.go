@@ -11,21 +11,21 @@ import (
 )
 
 type appListCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appListCmd) Help() string {
 	return "Needs the master key of the operator app, which is the cluster's first app unless another was chosen."
 }
 
-// Run lists.
+// Run lists the apps.
 func (c *appListCmd) Run(ctx context.Context, e *env) error {
 	var all struct {
 		Apps []node.AppInfo `json:"apps"`
 	}
-	if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/apps"}, &all); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/apps"}, &all); err != nil {
 		return err
 	}
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
@@ -49,13 +49,13 @@ func (c *appListCmd) Run(ctx context.Context, e *env) error {
 }
 
 type appOperatorCmd struct {
-	asking
+	requestFlags
 	ID   string `arg:"" help:"The app's id."`
 	Yes  bool   `help:"Confirm the change."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appOperatorCmd) Help() string {
 	return `Only the operator app's master key can create and list apps. In a new cluster, the operator app is the first app.
 
@@ -64,11 +64,11 @@ A cluster created by an early version has no operator app, and every master key 
 Example: quorate app operator 6565a1b20000c3d4e5f60718 --yes`
 }
 
-// Run chooses the operator's app.
+// Run sets the operator app.
 func (c *appOperatorCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("after this, only the master key of app %s can create and list apps: add --yes to confirm", c.ID)
 	}
 	q := question{method: http.MethodPut, path: "/v1/operator", body: node.NewOperator{App: wire.AppID(c.ID)}}
-	return c.ask(ctx, e, q, c.JSON, func(string) bool { return false })
+	return c.requestApp(ctx, e, q, c.JSON, func(string) bool { return false })
 }

@@ -24,17 +24,17 @@ type appReportsCmd struct {
 const reportsPath = "/v1/app/reports"
 
 type appReportsListCmd struct {
-	asking
+	requestFlags
 	Decided bool `help:"List decided reports instead, newest first."`
 	Limit   int  `help:"Maximum number of reports." default:"100"`
 	JSON    bool `name:"json" help:"Print JSON."`
 }
 
-// Run lists.
+// Run lists the reports.
 func (c *appReportsListCmd) Run(ctx context.Context, e *env) error {
 	query := url.Values{"limit": {strconv.Itoa(c.Limit)}, "decided": {strconv.FormatBool(c.Decided)}}
 	var all node.ReportList
-	if err := c.operate(ctx, e, question{method: http.MethodGet, path: reportsPath + "?" + query.Encode()}, &all); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: reportsPath + "?" + query.Encode()}, &all); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -43,7 +43,7 @@ func (c *appReportsListCmd) Run(ctx context.Context, e *env) error {
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "REPORT\tSINCE\tREPORTER\tREASON\tMESSAGE")
 	for _, r := range all.Reports {
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", r.ID, moment(time.UnixMilli(r.At)), oneLine(reporter(r)), oneLine(why(r)), reportedText(r))
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", r.ID, formatLocalTime(time.UnixMilli(r.At)), oneLine(reporter(r)), oneLine(reportReason(r)), reportedText(r))
 	}
 	if err := w.Flush(); err != nil {
 		return err
@@ -65,8 +65,8 @@ func reporter(r *moderation.Report) string {
 	}
 }
 
-// why is the reason of a report and, if there is one, the decision.
-func why(r *moderation.Report) string {
+// reportReason returns the reason for a report, followed by the decision if there is one.
+func reportReason(r *moderation.Report) string {
 	text := r.Reason
 	if len(r.Words) > 0 {
 		text = strings.Join(r.Words, ", ")
@@ -95,23 +95,23 @@ func reportedText(r *moderation.Report) string {
 	return oneLine(author + ": " + text)
 }
 
-type appReportsKeepCmd struct{ judging }
+type appReportsKeepCmd struct{ verdictFlags }
 
-// Run lets the message stay.
+// Run dismisses the report.
 func (c *appReportsKeepCmd) Run(ctx context.Context, e *env) error {
-	return c.judge(ctx, e, moderation.Keep)
+	return c.decide(ctx, e, moderation.Keep)
 }
 
-type appReportsRemoveCmd struct{ judging }
+type appReportsRemoveCmd struct{ verdictFlags }
 
-// Run recalls the message.
+// Run upholds the report, which recalls a reported message.
 func (c *appReportsRemoveCmd) Run(ctx context.Context, e *env) error {
-	return c.judge(ctx, e, moderation.Remove)
+	return c.decide(ctx, e, moderation.Remove)
 }
 
-// judging is what both decisions have in common.
-type judging struct {
-	asking
+// verdictFlags holds the flags shared by the keep and remove commands.
+type verdictFlags struct {
+	requestFlags
 	Report string `arg:"" help:"The report's id."`
 	By     string `help:"The moderator's name, stored with the decision." env:"USER" required:""`
 	Note   string `help:"A note to store with the decision."`
@@ -119,10 +119,10 @@ type judging struct {
 	JSON   bool   `name:"json" help:"Print JSON."`
 }
 
-func (c *judging) judge(ctx context.Context, e *env, v moderation.Verdict) error {
+func (c *verdictFlags) decide(ctx context.Context, e *env, v moderation.Verdict) error {
 	var r moderation.Report
 	q := question{method: http.MethodPost, path: reportsPath + "/" + url.PathEscape(c.Report), body: node.ReportDecision{Verdict: v, By: c.By, Note: c.Note, All: c.All}}
-	if err := c.operate(ctx, e, q, &r); err != nil {
+	if err := c.adminRequest(ctx, e, q, &r); err != nil {
 		return err
 	}
 	if c.JSON {

@@ -10,11 +10,11 @@ import (
 )
 
 type appStatsCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appStatsCmd) Help() string {
 	return "Prints how many users signed in on each of the last 31 days, in UTC, today first. Needs the app's master key."
 }
@@ -22,7 +22,7 @@ func (appStatsCmd) Help() string {
 // Run prints the counts.
 func (c *appStatsCmd) Run(ctx context.Context, e *env) error {
 	var stats node.AppStats
-	if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/app/stats"}, &stats); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/app/stats"}, &stats); err != nil {
 		return err
 	}
 	if c.JSON {

@@ -22,14 +22,14 @@ type appWordsCmd struct {
 const wordsPath = "/v1/app/words"
 
 type appWordsSetCmd struct {
-	asking
+	requestFlags
 	Action      string `arg:"" enum:"replace,refuse,report" help:"What happens to a message with a listed word: replace the word with ***, refuse the message, or report it."`
 	File        string `arg:"" help:"A file with one word or phrase per line, words separated by commas, a CSV table, or JSON."`
 	SkipInvalid bool   `help:"Leave out and print the entries that cannot be words, instead of failing."`
 	JSON        bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (appWordsSetCmd) Help() string {
 	return `Matching ignores case, full-width forms and whether accents are composed. In scripts with spaces between words, such as English, only whole words match: "ass" does not match "class". Add * to match inside longer words: "ass*", "*ass" or "*ass*". Chinese words match anywhere.
 
@@ -38,7 +38,7 @@ All nodes use the new list from the next message on.
 Example: quorate app words set replace words.txt`
 }
 
-// Run sets a list.
+// Run replaces a word list.
 func (c *appWordsSetCmd) Run(ctx context.Context, e *env) error {
 	file, err := os.ReadFile(c.File)
 	if err != nil {
@@ -61,14 +61,14 @@ func (c *appWordsSetCmd) Run(ctx context.Context, e *env) error {
 	if len(list) == 0 {
 		return misused(`%s has no words: to delete the list, run "quorate app words drop %s"`, c.File, c.Action)
 	}
-	return c.change(ctx, e, c.Action, list, c.JSON)
+	return c.setWordList(ctx, e, c.Action, list, c.JSON)
 }
 
-// change sets one list, or drops it if it has no words.
-func (a *asking) change(ctx context.Context, e *env, action string, list []string, asJSON bool) error {
+// setWordList replaces the word list for an action. An empty list deletes it.
+func (a *requestFlags) setWordList(ctx context.Context, e *env, action string, list []string, asJSON bool) error {
 	var changed node.ListsChanged
 	q := question{method: http.MethodPatch, path: wordsPath, body: node.WordLists{action: list}}
-	if err := a.operate(ctx, e, q, &changed); err != nil {
+	if err := a.adminRequest(ctx, e, q, &changed); err != nil {
 		return err
 	}
 	if asJSON {
@@ -79,14 +79,14 @@ func (a *asking) change(ctx context.Context, e *env, action string, list []strin
 }
 
 type appWordsListCmd struct {
-	asking
+	requestFlags
 	Action string `arg:"" optional:"" default:"all" enum:"all,replace,refuse,report" help:"Print the words of this list, in the file format of \"set\"."`
 	JSON   bool   `name:"json" help:"Print JSON, including all words."`
 }
 
-// Run lists.
+// Run prints the size of each word list, or the words of one list.
 func (c *appWordsListCmd) Run(ctx context.Context, e *env) error {
-	all, err := c.lists(ctx, e)
+	all, err := c.wordLists(ctx, e)
 	switch {
 	case err != nil:
 		return err
@@ -106,20 +106,20 @@ func (c *appWordsListCmd) Run(ctx context.Context, e *env) error {
 	return w.Flush()
 }
 
-func (a *asking) lists(ctx context.Context, e *env) (node.WordLists, error) {
+func (a *requestFlags) wordLists(ctx context.Context, e *env) (node.WordLists, error) {
 	var all node.WordLists
-	err := a.operate(ctx, e, question{method: http.MethodGet, path: wordsPath}, &all)
+	err := a.adminRequest(ctx, e, question{method: http.MethodGet, path: wordsPath}, &all)
 	return all, err
 }
 
 type appWordsCheckCmd struct {
-	asking
+	requestFlags
 	Text []string `arg:"" help:"The message text."`
 }
 
-// Run says what the lists say.
+// Run checks the text against the word lists, and prints the result.
 func (c *appWordsCheckCmd) Run(ctx context.Context, e *env) error {
-	all, err := c.lists(ctx, e)
+	all, err := c.wordLists(ctx, e)
 	if err != nil {
 		return err
 	}
@@ -149,16 +149,16 @@ func (c *appWordsCheckCmd) Run(ctx context.Context, e *env) error {
 }
 
 type appWordsDropCmd struct {
-	asking
+	requestFlags
 	Action string `arg:"" enum:"replace,refuse,report" help:"The list to delete."`
 	Yes    bool   `help:"Confirm the change."`
 	JSON   bool   `name:"json" help:"Print JSON."`
 }
 
-// Run drops a list.
+// Run deletes a word list.
 func (c *appWordsDropCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused(`the words are stored nowhere else ("quorate app words list %s" prints them): add --yes to delete the list`, c.Action)
 	}
-	return c.change(ctx, e, c.Action, []string{}, c.JSON)
+	return c.setWordList(ctx, e, c.Action, []string{}, c.JSON)
 }

@@ -20,7 +20,7 @@ import (
 const auditPageSize = 1000
 
 type auditCmd struct {
-	asking
+	requestFlags
 
 	Actor   string `help:"Only entries of this key, by its name or id." placeholder:"NAME"`
 	InApp   string `help:"Only entries of this app. Default: all apps and the cluster." placeholder:"ID"`
@@ -34,7 +34,7 @@ type auditCmd struct {
 	JSON    bool   `name:"json" help:"Print a line of JSON for each entry."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (auditCmd) Help() string {
 	return `Prints the newest entries first. COUNT is the number of similar requests that share an entry.
 
@@ -51,7 +51,7 @@ func (c *auditCmd) Run(ctx context.Context, e *env) error {
 	for left, first := cmp.Or(c.Limit, math.MaxInt), true; ; first = false {
 		query.Set("limit", strconv.Itoa(min(left, auditPageSize)))
 		var page node.AuditPage
-		if err := c.operate(ctx, e, question{method: http.MethodGet, path: "/v1/audit?" + query.Encode()}, &page); err != nil {
+		if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/audit?" + query.Encode()}, &page); err != nil {
 			return err
 		}
 		if first && page.Warning != "" {
@@ -95,7 +95,7 @@ func (c *auditCmd) filters() (url.Values, error) {
 	return query, nil
 }
 
-// parsePastTime reads an age or a time.
+// parsePastTime parses an absolute time, or an age such as "7d" that counts back from now.
 func parsePastTime(text string) (time.Time, bool) {
 	for _, layout := range []string{time.RFC3339, time.DateTime, time.DateOnly} {
 		if at, err := time.ParseInLocation(layout, text, time.Local); err == nil {
@@ -112,6 +112,6 @@ func (c *auditCmd) print(e *env, rows []node.AuditEntry) error {
 		if others := a.Refused + a.Failed; a.Outcome == "ok" && others > 0 {
 			outcome = fmt.Sprintf("ok, %d not", others)
 		}
-		return []any{moment(a.Time), a.Actor, a.Remote, a.App, outcome, a.Count, a.Action, a.Target}
+		return []any{formatLocalTime(a.Time), a.Actor, a.Remote, a.App, outcome, a.Count, a.Action, a.Target}
 	})
 }

@@ -28,20 +28,21 @@ type backupCmd struct {
 	Prune    backupPruneCmd    `cmd:"" help:"Delete all but a cluster's newest backups."`
 }
 
-// archived is the flags that name a place with backups.
-type archived struct {
+// archiveFlags holds the flags that select a backup location.
+type archiveFlags struct {
 	Dir            string `arg:"" help:"The backup location: a directory, or s3://bucket/prefix with AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment."`
 	PassphraseFile string `type:"existingfile" placeholder:"FILE" env:"QUORATE_PASSPHRASE_FILE" help:"File with the passphrase that encrypts the backups."`
 	JSON           bool   `name:"json" help:"Print JSON, one object per line."`
 }
 
-func (a *archived) open(ctx context.Context, e *env, opts backup.Options) (*backup.Archive, error) {
+func (a *archiveFlags) open(ctx context.Context, e *env, opts backup.Options) (*backup.Archive, error) {
 	opts.Wall, opts.Say = clock.System, e.say
 	return node.Backup{To: a.Dir, PassphraseFile: a.PassphraseFile}.Open(ctx, opts)
 }
 
-// each calls f with all backups that can be read, by cluster and the oldest first. It then reports the others.
-func (a *archived) each(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
+// each calls f for every readable backup, grouped by cluster and oldest first. It then returns the errors of the
+// unreadable backups.
+func (a *archiveFlags) each(ctx context.Context, e *env, f func(*backup.Archive, *backup.Manifest) error) error {
 	archive, err := a.open(ctx, e, backup.Options{})
 	if err != nil {
 		return err
@@ -68,7 +69,7 @@ func (a *archived) each(ctx context.Context, e *env, f func(*backup.Archive, *ba
 	return err
 }
 
-// adviseChoice adds the flag that names a backup to an error that asks for one.
+// adviseChoice extends a [backup.ChoiceError] with the flag that selects a backup. Other errors are returned unchanged.
 func adviseChoice(err error, flag string) error {
 	if errors.As(err, new(*backup.ChoiceError)) {
 		return fmt.Errorf("%w.\nTo continue, name a backup with %s ID. \"quorate backup list\" shows them", err, flag)
@@ -76,7 +77,7 @@ func adviseChoice(err error, flag string) error {
 	return err
 }
 
-// listedBackup is a backup without its keys.
+// listedBackup is the printed form of a backup. It omits the apps' keys.
 type listedBackup struct {
 	ID      string       `json:"id"`
 	Cluster string       `json:"cluster"`
@@ -97,25 +98,25 @@ func listedOf(m *backup.Manifest) listedBackup {
 	return l
 }
 
-func (a *archived) print(e *env, all ...listedBackup) error {
+func (a *archiveFlags) print(e *env, all ...listedBackup) error {
 	return printList(e, a.JSON, all, "BACKUP\tCLUSTER\tAPPS\tFILES\tSIZE\tADDED\tLOGS SINCE\tMISSING SHARDS", func(b listedBackup) []any {
 		return []any{b.ID, b.Cluster, len(b.Apps), b.Files, bytesText(uint64(b.Bytes)), bytesText(uint64(b.Added)), b.Base, strings.ReplaceAll(strings.Trim(fmt.Sprint(b.Missing), "[]"), " ", ",")}
 	})
 }
 
 type backupCreateCmd struct {
-	archived
-	asking
+	archiveFlags
+	requestFlags
 	FromDir            []string `type:"existingdir" sep:"none" placeholder:"DIR" help:"Read this data directory of a stopped node instead of a running cluster. Repeatable."`
 	AllowMissingShards bool     `help:"With --from-dir, make the backup even if no directory has some of the shards."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (backupCreateCmd) Help() string {
 	return "DIR is on this machine. Every backup is complete, but takes up space only for what has changed. It contains all messages and the apps' keys, so encrypt it or protect it like a node.\n\nWith --from-dir, no node needs to run, and nothing is written to the directories. Name all that are left: each shard is taken from its most advanced replica. If none of them has a shard, the command fails without --allow-missing-shards.\n\nExample: quorate backup create /mnt/backups --passphrase-file /root/passphrase"
 }
 
-// Run makes a backup.
+// Run creates a backup.
 func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
 	if len(c.FromDir) > 0 {
 		from, err := offline.OpenBackupSource(c.FromDir, clock.System, e.say)
@@ -128,7 +129,7 @@ func (c *backupCreateCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	defer adjustHeadroom(ctx, math.MaxUint64)() // it often runs beside a node, and its own heap is small
+	defer adjustHeadroom(ctx, math.MaxUint64)() // this command often shares a machine with a node, and its heap is small
 	return c.create(ctx, e, from)
 }
 
@@ -144,14 +145,14 @@ func (c *backupCreateCmd) create(ctx context.Context, e *env, from backup.Source
 	return c.print(e, listedOf(m))
 }
 
-type backupListCmd struct{ archived }
+type backupListCmd struct{ archiveFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (backupListCmd) Help() string {
 	return `A backup's id is its time in UTC. If a backup has LOGS SINCE, "restore --until" can restore any moment between that earlier backup and this one.`
 }
 
-// Run lists.
+// Run lists the backups.
 func (c *backupListCmd) Run(ctx context.Context, e *env) error {
 	var all []listedBackup
 	err := c.each(ctx, e, func(_ *backup.Archive, m *backup.Manifest) error {
@@ -167,13 +168,13 @@ func (c *backupListCmd) Run(ctx context.Context, e *env) error {
 }
 
 type backupVerifyCmd struct {
-	archived
+	archiveFlags
 	Repair bool `help:"Rebuild damaged files from their parity. Delete chunks that cannot be rebuilt, so that the next backup writes them again."`
 
 	AllowMissingShards bool `help:"Do not fail because a backup lacks shards."`
 }
 
-// Run verifies.
+// Run verifies all backups in the location.
 func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 	archive, err := c.open(ctx, e, backup.Options{})
 	if err != nil {
@@ -206,8 +207,8 @@ func (c *backupVerifyCmd) Run(ctx context.Context, e *env) error {
 }
 
 type backupRestoreCmd struct {
-	archived
-	asking
+	archiveFlags
+	requestFlags
 	Cluster          string              `placeholder:"NAME" help:"The cluster to restore, if the location has the backups of several."`
 	Backup           string              `xor:"when" placeholder:"ID" help:"The backup to restore. Default: the newest."`
 	Until            time.Time           `xor:"when" placeholder:"TIME" help:"Restore the state at this time between two backups, such as 2027-01-05T14:30:00Z."`
@@ -217,12 +218,12 @@ type backupRestoreCmd struct {
 	AllowMissingShards bool `help:"Restore the backup even if it lacks shards."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (backupRestoreCmd) Help() string {
 	return "Restores into the cluster of the profile, which may have any number of nodes. The apps keep their ids, keys and settings. An empty app of the same id is filled, and one with data is refused. A restore of all apps also brings back the cluster's settings. With --until, keys that were revoked later stay revoked. If the restore is interrupted, run it again. To rebuild a lost cluster, use \"quorate up --restore\".\n\nExample: quorate backup restore /mnt/backups"
 }
 
-// Run restores.
+// Run restores a backup.
 func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	to, err := c.remote(e)
 	if err != nil {
@@ -248,7 +249,7 @@ func (c *backupRestoreCmd) Run(ctx context.Context, e *env) error {
 	return printList(e, c.JSON, []backup.Restored{r}, "RESTORED FROM\tROWS\tFILES\tAPPS", func(r backup.Restored) []any { return []any{r.Backup, r.Rows, r.Files, joined(r.Apps)} })
 }
 
-// adviseOperatorApp says how to make the profile name the restored operator app.
+// adviseOperatorApp prints how to make the restored app the operator app again, unless the profile already uses it.
 func adviseOperatorApp(e *env, p profile, restored wire.AppID) {
 	if p.App == string(restored) {
 		return
@@ -261,32 +262,32 @@ func adviseOperatorApp(e *env, p profile, restored wire.AppID) {
 }
 
 type backupFindCmd struct {
-	archived
+	archiveFlags
 	User         wire.UserID         `xor:"what" placeholder:"ID" help:"The user to search for."`
 	Conversation wire.ConversationID `xor:"what" placeholder:"ID" help:"The conversation to search for."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (backupFindCmd) Help() string {
 	return "Give either --user or --conversation. ROWS counts the rows that an erasure would delete. ENTRIES counts the entries in the saved logs that contain the id anywhere.\n\nExample: quorate backup find /mnt/backups --user jerry"
 }
 
-// heldInBackup is what one backup has of it.
-type heldInBackup struct {
+// backupMatches counts the data of the user or conversation in one backup.
+type backupMatches struct {
 	Backup  string       `json:"backup"`
 	Apps    []wire.AppID `json:"apps"`
 	Rows    int          `json:"rows"`
 	Entries int          `json:"entries"`
 }
 
-// Run looks into all backups.
+// Run searches all backups.
 func (c *backupFindCmd) Run(ctx context.Context, e *env) error {
 	if c.User == "" && c.Conversation == "" {
 		return misused("add --user ID or --conversation ID")
 	}
-	var all []*heldInBackup
+	var all []*backupMatches
 	if err := c.each(ctx, e, func(a *backup.Archive, m *backup.Manifest) (err error) {
-		held := &heldInBackup{Backup: m.ID, Apps: []wire.AppID{}}
+		held := &backupMatches{Backup: m.ID, Apps: []wire.AppID{}}
 		all = append(all, held)
 		if held.Entries, err = a.Mentions(ctx, m, string(c.User)+string(c.Conversation)); err != nil {
 			return err
@@ -302,22 +303,22 @@ func (c *backupFindCmd) Run(ctx context.Context, e *env) error {
 	}); err != nil {
 		return err
 	}
-	return printList(e, c.JSON, all, "BACKUP\tROWS\tENTRIES\tAPPS", func(h *heldInBackup) []any { return []any{h.Backup, h.Rows, h.Entries, joined(h.Apps)} })
+	return printList(e, c.JSON, all, "BACKUP\tROWS\tENTRIES\tAPPS", func(h *backupMatches) []any { return []any{h.Backup, h.Rows, h.Entries, joined(h.Apps)} })
 }
 
 type backupPruneCmd struct {
-	archived
+	archiveFlags
 	Keep    int    `required:"" placeholder:"N" help:"Number of backups to keep."`
 	Cluster string `placeholder:"NAME" help:"The cluster whose backups to delete, if the location has several. It allows --keep 0."`
 	Yes     bool   `help:"Confirm the deletion."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (backupPruneCmd) Help() string {
 	return "Backups that are incomplete or dated in the future do not count towards --keep. The last good backup in a location is never deleted.\n\nExample, for a cluster that has been replaced: quorate backup prune /mnt/backups --cluster q-ljpqyfech4 --keep 0 --yes"
 }
 
-// Run deletes.
+// Run deletes the older backups.
 func (c *backupPruneCmd) Run(ctx context.Context, e *env) error {
 	if c.Keep < 0 || c.Keep == 0 && c.Cluster == "" || !c.Yes {
 		return misused("this deletes all but the newest backups: set --keep to 1 or more, and add --yes")

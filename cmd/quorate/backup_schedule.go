@@ -16,7 +16,7 @@ const (
 )
 
 type backupScheduleCmd struct {
-	asking
+	requestFlags
 	Location       string        `arg:"" optional:"" help:"An absolute directory on the nodes, or s3://bucket/prefix. Without it, the schedule is shown."`
 	Every          *string       `placeholder:"DURATION" help:"The interval between backups. Default: 24h."`
 	Keep           *int          `placeholder:"N" help:"How many backups to keep. The cluster's older ones in the location are deleted. Default: 7."`
@@ -26,7 +26,7 @@ type backupScheduleCmd struct {
 	JSON           bool          `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (backupScheduleCmd) Help() string {
 	return "A new schedule replaces the old one. If it keeps backups for a shorter time, those of the old one stay for another 24 hours, unless they are less than an hour old.\n\nExample: quorate backup schedule /var/backups/quorate --every 6h --keep 28"
 }
@@ -55,7 +55,7 @@ func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	var all node.Backups
-	switch err := c.operate(ctx, e, q, &all); {
+	switch err := c.adminRequest(ctx, e, q, &all); {
 	case err != nil:
 		return err
 	case c.JSON:
@@ -68,7 +68,7 @@ func (c *backupScheduleCmd) Run(ctx context.Context, e *env) error {
 	if len(all.Missing) > 0 {
 		e.say("no answer from %s", joined(all.Missing))
 	}
-	if q.method != http.MethodGet || len(all.Jobs) == 0 { // after a change, the nodes have yet to follow it
+	if q.method != http.MethodGet || len(all.Jobs) == 0 { // right after a change, the jobs still reflect the old schedule
 		return nil
 	}
 	return printList(e, false, all.Jobs, "NODE\tLOCATION\tNEWEST BACKUP\tERROR", func(j node.BackupJob) []any {

@@ -25,7 +25,7 @@ type benchCmd struct {
 	Login       benchLoginCmd       `cmd:"" help:"Measure sign-in with few and many conversations, singly and all at once."`
 }
 
-// benchFlags is what all measurements of a running cluster have.
+// benchFlags holds the flags shared by all benchmarks of an existing cluster.
 type benchFlags struct {
 	connection
 	Transport string `help:"ws or quic. Default: the scheme of the servers' URLs." enum:"ws,quic," default:""`
@@ -33,7 +33,7 @@ type benchFlags struct {
 	JSON      bool   `name:"json" help:"Print one JSON object."`
 }
 
-// loadFlags say how load is offered.
+// loadFlags holds the flags that control the generated load.
 type loadFlags struct {
 	Rate     float64       `help:"Requests per second, independent of the responses (open loop). 0: keep --in-flight requests outstanding." default:"0"`
 	InFlight int           `help:"Without --rate: outstanding requests across all connections." default:"64"`
@@ -42,8 +42,8 @@ type loadFlags struct {
 	Duration time.Duration `help:"Measurement time." default:"10s"`
 }
 
-// dialectFlag says what the clients of a measurement speak.
-type dialectFlag struct {
+// protocolFlag selects the protocol of a benchmark's clients.
+type protocolFlag struct {
 	Dialect string `help:"The clients' protocol during the measurement: native, or leanmessage over WebSocket." enum:"native,leanmessage" default:"native"`
 }
 
@@ -63,7 +63,7 @@ func (f *benchFlags) measure(ctx context.Context, e *env, s bench.Scenario) erro
 	return e.measure(ctx, s, target, f.JSON)
 }
 
-// measure runs a scenario, and prints its report. It fails if anything in it did.
+// measure runs a scenario, and prints its report. It returns an error if the report contains a failure.
 func (e *env) measure(ctx context.Context, s bench.Scenario, target bench.Target, asJSON bool) error {
 	target.Progress = e.say
 	r, err := s.Run(ctx, target)
@@ -81,8 +81,7 @@ func (e *env) measure(ctx context.Context, s bench.Scenario, target bench.Target
 	return err
 }
 
-// target is the cluster that the flags name. What only the master key shows is not
-// measured without it.
+// target returns the cluster that the flags select. Without the master key, the nodes' resource usage is not measured.
 func (f *benchFlags) target(ctx context.Context, e *env) (bench.Target, error) {
 	p, err := f.profile()
 	if err != nil {
@@ -99,8 +98,8 @@ func (f *benchFlags) target(ctx context.Context, e *env) (bench.Target, error) {
 	return t, err
 }
 
-// target is the cluster that a profile is of. The transport is that of its
-// servers if none is given.
+// target returns the profile's cluster as a benchmark target. If transport is empty, the profile's server URLs are used
+// unchanged.
 func (p profile) target(ctx context.Context, transport string) (bench.Target, error) {
 	conf, err := p.tls()
 	if err != nil {
@@ -110,7 +109,7 @@ func (p profile) target(ctx context.Context, transport string) (bench.Target, er
 	if p.MasterKey == "" {
 		return t, nil
 	}
-	t.Key = p.MasterKey // it signs users in also where the app key is public
+	t.Key = p.MasterKey // can sign users in even if the app key is public
 	var status node.Status
 	if err := p.admin(ctx, http.MethodGet, "/v1/cluster/status", &status); err != nil {
 		return t, err
@@ -119,15 +118,15 @@ func (p profile) target(ctx context.Context, transport string) (bench.Target, er
 		t.Servers = serversOf(p, &status, transport)
 	}
 	t.Usage = func(ctx context.Context) ([]node.Usage, error) {
-		return askNodes[node.Usage](ctx, p, &status, http.MethodGet, "/v1/node/usage")
+		return queryNodes[node.Usage](ctx, p, &status, http.MethodGet, "/v1/node/usage")
 	}
 	t.Memory = func(ctx context.Context) ([]node.Memory, error) {
-		return askNodes[node.Memory](ctx, p, &status, http.MethodPost, "/v1/node/memory")
+		return queryNodes[node.Memory](ctx, p, &status, http.MethodPost, "/v1/node/memory")
 	}
 	return t, nil
 }
 
-// serversOf are the nodes as the transport wants them.
+// serversOf returns the nodes' URLs for a transport, which is "ws" or "quic".
 func serversOf(p profile, s *node.Status, transport string) []string {
 	scheme := nodeScheme(p)
 	var servers []string
@@ -142,7 +141,7 @@ func serversOf(p profile, s *node.Status, transport string) []string {
 	return servers
 }
 
-// nodeScheme is how nodes speak HTTP: as the servers that are given do.
+// nodeScheme returns "https" if any of the profile's servers uses HTTPS or WSS, and otherwise "http".
 func nodeScheme(p profile) string {
 	for _, server := range p.Servers {
 		if base, ok := httpURL(server); ok && strings.HasPrefix(base, "https:") {
@@ -152,19 +151,19 @@ func nodeScheme(p profile) string {
 	return "http"
 }
 
-// askNodes asks every node the same.
-func askNodes[T any](ctx context.Context, p profile, s *node.Status, method, path string) ([]T, error) {
+// queryNodes sends the same request to all nodes concurrently, and returns the responses in the order of s.Nodes.
+func queryNodes[T any](ctx context.Context, p profile, s *node.Status, method, path string) ([]T, error) {
 	scheme := nodeScheme(p)
 	all, errs := make([]T, len(s.Nodes)), make([]error, len(s.Nodes))
-	var asking sync.WaitGroup
+	var requests sync.WaitGroup
 	for i, n := range s.Nodes {
-		asking.Go(func() {
+		requests.Go(func() {
 			one := p
 			one.Servers = []string{node.BaseURL(scheme, n.HTTP)}
 			errs[i] = one.admin(ctx, method, path, &all[i])
 		})
 	}
-	asking.Wait()
+	requests.Wait()
 	for i, err := range errs {
 		if err != nil {
 			return nil, fmt.Errorf("node %s: %w", s.Nodes[i].ID, err)

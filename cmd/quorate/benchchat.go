@@ -29,7 +29,7 @@ type benchChatCmd struct {
 	SearchP99     time.Duration `name:"search-p99" help:"Without --rate: the highest delivery p99 at which a step counts as sustained." default:"100ms"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchChatCmd) Help() string {
 	return `Connected users send to direct chats and groups. Recipients receive each message, move their read cursors and watch their chat lists, while others read history and sign in. Creating the default data set takes many minutes, so name it with --set. Exits with 1 if anything failed or was not delivered, or if a search sustained no rate.
 
@@ -39,7 +39,7 @@ Examples:
   quorate bench chat --users 300 --population 6000 --conversations 10000 --rate 200`
 }
 
-// Run measures.
+// Run runs the chat benchmark.
 func (c *benchChatCmd) Run(ctx context.Context, e *env) error {
 	b := bench.Chat{
 		Load: bench.Load{Rate: c.Rate, Limit: c.Limit, Warmup: c.Warmup, Duration: c.Duration},

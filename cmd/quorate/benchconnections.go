@@ -19,7 +19,7 @@ type benchConnectionsCmd struct {
 	Body          int           `help:"Message size in bytes." default:"256"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchConnectionsCmd) Help() string {
 	return `Memory is the growth of all nodes' processes, after a garbage collection. Needs the app's master key. Exits with 1 if a session failed.
 
@@ -28,7 +28,7 @@ Examples:
   quorate bench connections --sessions 1000 --rate 0.2`
 }
 
-// Run measures.
+// Run runs the connections benchmark.
 func (c *benchConnectionsCmd) Run(ctx context.Context, e *env) error {
 	return c.measure(ctx, e, bench.Connections{
 		Sessions: c.Sessions, Conversations: c.Conversations, Members: c.Members, Opening: c.Opening, Settle: c.Settle, Idle: c.Idle,

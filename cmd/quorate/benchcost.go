@@ -8,7 +8,7 @@ import (
 )
 
 type benchCostCmd struct {
-	ownFlags
+	tempClusterFlags
 	loadFlags
 	Rounds      int   `help:"Rounds in the small and the large setup, which alternate." default:"5"`
 	Connections int   `help:"Number of sending connections." default:"8"`
@@ -18,14 +18,14 @@ type benchCostCmd struct {
 	Body        int   `help:"Message size in bytes." default:"256"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchCostCmd) Help() string {
 	return `Starts two clusters of its own side by side, one with few conversations and one with many. Group sizes are compared within one cluster. --warmup and --duration apply to each round. Exits with 1 if the large setup costs 20 % more or less than the small one.
 
 Example: quorate bench cost --rate 2000 --warmup 1s --duration 3s --dir /data`
 }
 
-// Run measures.
+// Run runs the send cost benchmark on two temporary clusters.
 func (c *benchCostCmd) Run(ctx context.Context, e *env) (err error) {
 	if len(c.Members) != 2 || len(c.Stored) != 2 {
 		return misused("--members and --stored need two numbers each, a small and a large one")
@@ -39,19 +39,19 @@ func (c *benchCostCmd) Run(ctx context.Context, e *env) (err error) {
 	}
 	var targets []bench.Target
 	for range 2 {
-		cluster, failed := c.start(ctx, e)
-		if failed != nil {
-			return failed
+		cluster, setupErr := c.start(ctx, e)
+		if setupErr != nil {
+			return setupErr
 		}
 		defer func() { err = errors.Join(err, cluster.close()) }()
-		t, failed := cluster.target(ctx, c.Transport)
-		if failed != nil {
-			return failed
+		t, setupErr := cluster.target(ctx, c.Transport)
+		if setupErr != nil {
+			return setupErr
 		}
 		t.Progress = e.say
 		targets = append(targets, t)
 		if c.Port != 0 {
-			c.Port += 10 * c.Nodes // the second cluster has the ports behind those of the first
+			c.Port += 10 * c.Nodes // the second cluster uses the next port range
 		}
 	}
 	s.Large = targets[1]

@@ -9,7 +9,7 @@ import (
 )
 
 type benchFailoverCmd struct {
-	ownFlags
+	tempClusterFlags
 	Rate          float64       `help:"Messages per second, sent to the conversations in turn." default:"1000"`
 	Connections   int           `help:"Number of sending connections, one user each." default:"48"`
 	Conversations int           `help:"Number of conversations." default:"10000"`
@@ -19,14 +19,14 @@ type benchFailoverCmd struct {
 	Body          int           `help:"Message size in bytes." default:"256"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchFailoverCmd) Help() string {
 	return `Starts a cluster of its own, kills the node that leads the most shards with SIGKILL while messages are being sent, and reads everything back at the end. The longest time without success is the longest that any message waited for its acknowledgement. Exits with 1 if an acknowledged message is lost, a message is duplicated, or a conversation accepts no sends. Messages count as out of order if they were sent without waiting for the previous acknowledgement and swapped places while there was no leader.
 
 Example: quorate bench failover --conversations 10000 --rate 1000 --dir /data`
 }
 
-// Run measures.
+// Run runs the failover benchmark on a temporary cluster.
 func (c *benchFailoverCmd) Run(ctx context.Context, e *env) (err error) {
 	s := bench.Failover{
 		Rate: c.Rate, Connections: min(c.Connections, c.Conversations), Conversations: c.Conversations,

@@ -16,12 +16,12 @@ type benchFloodCmd struct {
 	Duration    time.Duration `help:"Measurement time of each phase." default:"20s"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchFloodCmd) Help() string {
 	return `Measures the send latency of ordinary users twice: alone, and while one user sends as fast as the nodes read and ignores every refusal. Prints the ratio of the two 99th percentiles. Run "quorate app harden" first, or the flood has no limit.`
 }
 
-// Run measures.
+// Run runs the flood benchmark.
 func (c *benchFloodCmd) Run(ctx context.Context, e *env) error {
 	load := bench.Load{Rate: c.Rate, Limit: 20_000, Warmup: c.Warmup, Duration: c.Duration}
 	return c.measure(ctx, e, bench.Flood{Load: load, Users: c.Users, Connections: c.Connections})

@@ -18,7 +18,7 @@ type benchHistoryCmd struct {
 	Strong        bool   `help:"Use linearizable reads, which go through the leader."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchHistoryCmd) Help() string {
 	return `Writes conversations, then reads their pages by sequence number and by time: cold (each page once, in random order) and warm (64 pages repeatedly). Without --set, the cold data has just been written and is partly in the nodes' memory. For empty caches, use --set, restart the nodes, and run it again.
 
@@ -27,7 +27,7 @@ Examples:
   quorate bench history --set big --conversations 5000 --messages 1000 --rate 500`
 }
 
-// Run measures.
+// Run runs the history benchmark.
 func (c *benchHistoryCmd) Run(ctx context.Context, e *env) error {
 	return c.measure(ctx, e, bench.History{
 		Load: c.load(), Set: c.Set, Connections: min(c.Connections, c.Conversations), Conversations: c.Conversations, Messages: c.Messages,

@@ -10,7 +10,7 @@ import (
 type benchIngestCmd struct {
 	benchFlags
 	loadFlags
-	dialectFlag
+	protocolFlag
 	Connections   int           `help:"Number of connections, one user each." default:"8"`
 	Conversations int           `help:"Number of conversations. Messages go to them in turn." default:"64"`
 	Members       int           `help:"Members per conversation." default:"1"`
@@ -21,7 +21,7 @@ type benchIngestCmd struct {
 	SearchP99     time.Duration `name:"search-p99" help:"With --search: the highest p99 latency at which a step counts as sustained." default:"100ms"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchIngestCmd) Help() string {
 	return `A message counts once it is on the disks of a quorum. Exits with 1 if any message failed.
 
@@ -32,7 +32,7 @@ Examples:
   quorate bench ingest --dialect leanmessage --in-flight 512`
 }
 
-// Run measures.
+// Run runs the ingest benchmark.
 func (c *benchIngestCmd) Run(ctx context.Context, e *env) error {
 	b := bench.Ingest{
 		Load: c.load(), Dialect: bench.Dialect(c.Dialect), Connections: c.Connections, Conversations: max(c.Conversations, c.Connections), Members: c.Members, Phones: c.Phones, BodyBytes: c.Body,

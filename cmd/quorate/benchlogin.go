@@ -17,7 +17,7 @@ type benchLoginCmd struct {
 	Opening       int     `name:"concurrency" aliases:"opening" help:"Sessions to reconnect concurrently. 0: all." default:"0"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (benchLoginCmd) Help() string {
 	return `A session is ready when it has signed in, has the list of its conversations, follows its own log and the newest 1,999 of them, and has the unread counts of the newest 50. A reconnecting session is ready when it has resumed its conversations and received every missed message. Exits with 1 if any session failed.
 
@@ -26,7 +26,7 @@ Examples:
   quorate bench login --sessions 2000 --conversations 100 --transport ws`
 }
 
-// Run measures.
+// Run runs the login benchmark.
 func (c *benchLoginCmd) Run(ctx context.Context, e *env) error {
 	return c.measure(ctx, e, bench.Login{
 		Counts: c.Counts, Rounds: c.Rounds, Sessions: c.Sessions, Conversations: c.Conversations, Members: c.Members, Changed: c.Changed, Opening: c.Opening,

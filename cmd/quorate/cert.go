@@ -25,12 +25,12 @@ type certCmd struct {
 	Show      certShowCmd      `cmd:"" help:"Show the subject, issuer and expiry of certificates."`
 }
 
-// The files of an authority, and those of a node.
+// The file names in a CA's directory and in a node's certificate directory.
 const (
-	authorityCert = "ca.crt"
-	authorityKey  = "ca.key"
-	nodeFile      = "node.pem"
-	clientFile    = "client.pem"
+	caCertFile = "ca.crt"
+	caKeyFile  = "ca.key"
+	nodeFile   = "node.pem"
+	clientFile = "client.pem"
 )
 
 type certAuthorityCmd struct {
@@ -38,20 +38,20 @@ type certAuthorityCmd struct {
 	Cluster string `required:"" help:"The cluster's id, as in the nodes' configuration." placeholder:"ID"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (certAuthorityCmd) Help() string {
 	return `Copy ca.crt to every node and to clients. Anyone with ca.key can create nodes of your cluster, so keep it off the nodes, and back it up. The CA is valid for ten years, and is never overwritten.
 
 Example: quorate cert ca ca --cluster chat`
 }
 
-// Run makes the authority.
+// Run creates the CA.
 func (c *certAuthorityCmd) Run(e *env) error {
 	if err := wire.ValidID(c.Cluster); err != nil {
 		return misused("--cluster %v", err)
 	}
-	cert, key := filepath.Join(c.Dir, authorityCert), filepath.Join(c.Dir, authorityKey)
-	if err := absent("move it away to create a new CA", cert, key); err != nil {
+	cert, key := filepath.Join(c.Dir, caCertFile), filepath.Join(c.Dir, caKeyFile)
+	if err := requireAbsent("move it away to create a new CA", cert, key); err != nil {
 		return err
 	}
 	ca, err := transport.NewCA(c.Cluster, clock.System)
@@ -81,7 +81,7 @@ type certNodeCmd struct {
 	Renew bool     `help:"Replace existing files. A running node reloads them within ten seconds."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (certNodeCmd) Help() string {
 	return `Writes node.pem, which the node presents to other nodes, client.pem, which it presents to clients, and a copy of ca.crt. Copy the directory to the node, and list the files under [tls] in its configuration. Each .pem also contains the private key, and only its owner can read it.
 
@@ -90,7 +90,7 @@ Examples:
   quorate cert node n1 --ca ca --renew`
 }
 
-// Run makes the certificates.
+// Run issues the node's certificates.
 func (c *certNodeCmd) Run(e *env) error {
 	if err := wire.ValidID(c.Node); err != nil {
 		return misused("the node's id %v", err)
@@ -98,11 +98,11 @@ func (c *certNodeCmd) Run(e *env) error {
 	if c.Days < 1 {
 		return misused("--days must be 1 or more")
 	}
-	ca, err := openAuthority(c.CA)
+	ca, err := loadCA(c.CA)
 	if err != nil {
 		return err
 	}
-	life := min(time.Duration(c.Days)*24*time.Hour, time.Until(ca.Pair().Leaf.NotAfter)) // nobody trusts it for longer
+	life := min(time.Duration(c.Days)*24*time.Hour, time.Until(ca.Pair().Leaf.NotAfter)) // a certificate cannot outlive its CA
 	if life <= 0 {
 		return fmt.Errorf("the CA in %s expired on %s: create a new one with \"quorate cert ca\"", c.CA, ca.Pair().Leaf.NotAfter.Format(time.DateOnly))
 	}
@@ -132,7 +132,7 @@ func (c *certNodeCmd) Run(e *env) error {
 func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transport.KeyPair) error {
 	for path := range files {
 		if !c.Renew {
-			if err := absent("add --renew to replace it", path); err != nil {
+			if err := requireAbsent("add --renew to replace it", path); err != nil {
 				return err
 			}
 		}
@@ -140,8 +140,8 @@ func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transpor
 	if err := fileowner.MkdirAll(c.Out); err != nil {
 		return fmt.Errorf("create the node's directory: %w", err)
 	}
-	cert := filepath.Join(c.Out, authorityCert)
-	if _, err := os.Stat(cert); errors.Is(err, fs.ErrNotExist) { // one that is there may hold two
+	cert := filepath.Join(c.Out, caCertFile)
+	if _, err := os.Stat(cert); errors.Is(err, fs.ErrNotExist) { // keep an existing file, which may hold two CAs
 		if err := writeSecret(cert, ca.Pair().CertPEM()); err != nil {
 			return err
 		}
@@ -166,8 +166,8 @@ func (c *certNodeCmd) write(e *env, ca *transport.CA, files map[string]*transpor
 	return nil
 }
 
-// hostsOf returns for which hosts a certificate is that is to be renewed. There are
-// none when there is no such file, or when another authority has signed it.
+// hostsOf returns the hosts of the certificate at path, for its renewal. It returns nil if the file does not exist, or
+// if another CA issued the certificate.
 func hostsOf(ca *transport.CA, path string) ([]string, error) {
 	if !exists(path) {
 		return nil, nil
@@ -190,12 +190,12 @@ func hostsIn(cert *x509.Certificate) []string {
 	return hosts
 }
 
-// openAuthority reads the authority that "cert authority" made, that of "dev", or
-// one that was made by hand.
-func openAuthority(dir string) (*transport.CA, error) {
-	paths := []string{filepath.Join(dir, authorityCert), filepath.Join(dir, authorityKey)}
+// loadCA loads the CA in dir. It reads ca.crt and ca.key, or the combined ca.pem of "quorate dev" if there is no
+// ca.key.
+func loadCA(dir string) (*transport.CA, error) {
+	paths := []string{filepath.Join(dir, caCertFile), filepath.Join(dir, caKeyFile)}
 	if _, err := os.Stat(paths[1]); errors.Is(err, fs.ErrNotExist) {
-		if dev := filepath.Join(dir, devAuthority); exists(dev) {
+		if dev := filepath.Join(dir, devCAFile); exists(dev) {
 			paths = []string{dev}
 		}
 	}
@@ -211,11 +211,11 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// absent refuses when one of the files is there already.
-func absent(instead string, paths ...string) error {
+// requireAbsent returns a usage error, which ends with advice, if any of the files exists.
+func requireAbsent(advice string, paths ...string) error {
 	for _, path := range paths {
 		if exists(path) {
-			return misused("%s already exists: %s", path, instead)
+			return misused("%s already exists: %s", path, advice)
 		}
 	}
 	return nil
@@ -226,27 +226,27 @@ type certShowCmd struct {
 	JSON  bool     `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (certShowCmd) Help() string {
 	return "Exits with 1 if any of the certificates has expired.\n\nExample: quorate cert show n1/node.pem n1/client.pem n1/ca.crt"
 }
 
-// shownCert is a certificate as it is shown.
+// shownCert is the printed form of a certificate.
 type shownCert struct {
 	File    string   `json:"file"`
 	Subject string   `json:"subject"`
 	Hosts   []string `json:"hosts,omitempty"`
 	Issuer  string   `json:"issuer"`
 
-	// The authorities of one cluster have one name: their keys tell them apart.
-	Key       string `json:"key,omitempty"` // of an authority
+	// All CAs of one cluster have the same name, so only their key ids distinguish them.
+	Key       string `json:"key,omitempty"` // set only for a CA
 	IssuerKey string `json:"issuer_key,omitempty"`
 
 	Begins time.Time `json:"begins"`
 	Ends   time.Time `json:"ends"`
 }
 
-// shownKey shortens the id of a key, which is a hash.
+// shownKey abbreviates a key id, which is a hash, to its first four bytes in hex.
 func shownKey(id []byte) string { return fmt.Sprintf("%x", id[:min(len(id), 4)]) }
 
 // Run shows the certificates.

@@ -23,14 +23,14 @@ type certACMECmd struct {
 }
 
 type acmeStatusCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON, one line per name."`
 }
 
 // Run lists the certificates.
 func (c *acmeStatusCmd) Run(ctx context.Context, e *env) error {
 	var status node.ACMEStatus
-	if err := c.operate(ctx, e, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return err
 	}
 	if len(status.Domains) == 0 {
@@ -69,7 +69,7 @@ type acmeAddCmd struct {
 	acmeFlags
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (acmeAddCmd) Help() string {
 	return `Each name must lead to nodes of the cluster. All nodes serve its certificate without a restart. Flags that you omit keep their earlier values.
 
@@ -87,7 +87,7 @@ func (c *acmeAddCmd) Run(ctx context.Context, e *env) error {
 
 type acmeRenewCmd struct{ acmeNames }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (acmeRenewCmd) Help() string {
 	return "The cluster renews certificates by itself. Use this after fixing the cause of a failure, or if a key may have leaked. It counts against the CA's rate limits, and does not revoke the old certificate."
 }
@@ -116,12 +116,12 @@ func (c *acmeRemoveCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-// changeACME makes a change, and waits for the orders of the names that it adds or renews.
+// changeACME applies a change, and waits for the certificates of the added and renewed names.
 func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	var status node.ACMEStatus
-	if err := p.askPatiently(ctx, question{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
+	if err := p.askWithRetry(ctx, question{method: http.MethodPatch, path: acmePath, body: change}, &status); err != nil {
 		return err
 	}
 	var failures []error
@@ -134,7 +134,7 @@ func (p profile) changeACME(ctx context.Context, e *env, change *node.ACMEChange
 func (p profile) awaitCertificate(ctx context.Context, e *env, name string) error {
 	for first := true; ctx.Err() == nil; first = false {
 		var status node.ACMEStatus
-		err := p.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, &status)
+		err := p.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status)
 		switch i := slices.IndexFunc(status.Domains, func(d node.DomainStatus) bool { return d.Name == name }); {
 		case ctx.Err() != nil:
 		case err != nil:
@@ -150,16 +150,17 @@ func (p profile) awaitCertificate(ctx context.Context, e *env, name string) erro
 		case first:
 			e.say("Ordering a certificate for %s…", name)
 		}
-		_ = clock.Sleep(ctx, wishEvery)
+		_ = clock.Sleep(ctx, pollInterval)
 	}
 	return fmt.Errorf(`stopped waiting for the certificate of %s. The cluster continues: see "quorate cert acme status"`, name)
 }
 
-// askPatiently repeats a question through an election, until it is answered or refused.
-func (p profile) askPatiently(ctx context.Context, q question, into any) error {
+// askWithRetry retries a request until it succeeds or is refused, for up to callTimeout. This outlasts a leader
+// election.
+func (p profile) askWithRetry(ctx context.Context, q question, into any) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	var first error // the last one may only say that the time is up
+	var first error // the last error may be only a timeout
 	for {
 		err := p.ask(ctx, q, into)
 		if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) {

@@ -26,7 +26,8 @@ type acmeFlags struct {
 	Challenge string `name:"acme-challenge" enum:",tls-alpn-01,http-01" default:"" help:"How the CA validates a name: tls-alpn-01 on port 443, which is the default, or http-01 on port 80."`
 }
 
-// account applies the flags to the cluster's account. For a new CA, it gets the agreement to the terms.
+// account returns the cluster's ACME account with the flags applied. For a new CA, the operator must agree to its terms
+// of service.
 func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (node.ACMEAccount, error) {
 	a := node.ACMEAccount{Directory: cmp.Or(f.Directory, old.Directory, letsEncrypt), Email: cmp.Or(f.Email, old.Email), Challenge: cmp.Or(f.Challenge, old.Challenge)}
 	if f.Roots != "" {
@@ -46,15 +47,16 @@ func (f *acmeFlags) account(ctx context.Context, e *env, old node.ACMEAccount) (
 	if err != nil {
 		return a, err
 	}
-	if terms != "" && !f.AgreeTOS && !agrees(ctx, e, terms) {
+	if terms != "" && !f.AgreeTOS && !promptForTerms(ctx, e, terms) {
 		return a, misused("the CA issues certificates only if you agree to its terms of service: read %s, and add --agree-tos", terms)
 	}
 	f.AgreeTOS = true
 	return a, nil
 }
 
-// agrees asks the operator. It does not read from a pipe, which may hold the rest of a script.
-func agrees(ctx context.Context, e *env, terms string) bool {
+// promptForTerms prompts the operator to agree to the terms of service. It returns false if stdin is not a terminal,
+// because a pipe may hold the rest of a script.
+func promptForTerms(ctx context.Context, e *env, terms string) bool {
 	if file, ok := e.stdin.(*os.File); ok {
 		if info, err := file.Stat(); err != nil || info.Mode()&os.ModeCharDevice == 0 {
 			return false
@@ -62,7 +64,7 @@ func agrees(ctx context.Context, e *env, terms string) bool {
 	}
 	e.say("The CA's terms of service are at %s\nDo you agree to them? [y/N]", terms)
 	answers := make(chan string, 1)
-	go func() { // after Ctrl-C, it ends with the process
+	go func() { // after Ctrl-C, this goroutine lives until the process exits
 		line, _ := bufio.NewReader(io.LimitReader(e.stdin, 100)).ReadString('\n')
 		answers <- strings.ToLower(strings.TrimSpace(line))
 	}()
@@ -74,10 +76,10 @@ func agrees(ctx context.Context, e *env, terms string) bool {
 	}
 }
 
-// addNames has the cluster get certificates for names, and waits for them.
+// addNames adds DNS names to the cluster, and waits for their certificates.
 func (f *acmeFlags) addNames(ctx context.Context, e *env, p profile, names []string, timeout time.Duration) error {
 	var status node.ACMEStatus
-	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := p.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return err
 	}
 	account, err := f.account(ctx, e, status.ACMEAccount)

@@ -29,13 +29,13 @@ type clusterCmd struct {
 }
 
 type clusterStatusCmd struct {
-	asking
+	requestFlags
 	JSON   bool `name:"json" help:"Print JSON."`
 	All    bool `help:"List every node, shard and warning, also of a large cluster."`
 	Strict bool `help:"Also exit with 1 on warnings, such as a certificate that expires within 30 days."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterStatusCmd) Help() string {
 	return `LEADS is the number of shards that a node leads. LAG is how many log entries the slowest replica of a shard is behind; it is above 0 under load. CHAINS compares the replicas' hash chains: they agree, one is behind (nothing can be compared right now), or they have forked.
 
@@ -44,10 +44,10 @@ A cluster with more than 12 nodes and edges, or more than 64 shards, is summariz
 Exits with 1 if the cluster is not healthy. Needs the app's master key (QUORATE_MASTER_KEY or the profile).`
 }
 
-// errUnhealthy makes the exit code of a status that is not good.
+// errUnhealthy makes "cluster status" exit with 1 for an unhealthy cluster.
 var errUnhealthy = errors.New("the cluster is not healthy: run \"quorate doctor\" for the cause")
 
-// errWarnings is that of a strict status with warnings.
+// errWarnings makes "cluster status --strict" exit with 1 if there are warnings.
 var errWarnings = errors.New("the cluster is healthy, but has warnings")
 
 // Run prints the status.
@@ -75,15 +75,16 @@ func (c *clusterStatusCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-func (a *asking) status(ctx context.Context, e *env) (node.Status, error) {
+func (a *requestFlags) status(ctx context.Context, e *env) (node.Status, error) {
 	s, _, err := a.statusAndNodes(ctx, e)
 	return s, err
 }
 
-// statusAndNodes also returns the URLs of the nodes that commands may fail over to.
-func (a *asking) statusAndNodes(ctx context.Context, e *env) (s node.Status, nodes []string, err error) {
+// statusAndNodes returns the cluster's status and the URLs of the nodes that commands may fail over to. It also updates
+// a saved profile that follows the nodes.
+func (a *requestFlags) statusAndNodes(ctx context.Context, e *env) (s node.Status, nodes []string, err error) {
 	var via string
-	if err := a.operate(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status", answeredBy: &via}, &s); err != nil {
+	if err := a.adminRequest(ctx, e, question{method: http.MethodGet, path: "/v1/cluster/status", respondedBy: &via}, &s); err != nil {
 		return s, nil, err
 	}
 	nodes = nodeURLs(&s, via)
@@ -91,7 +92,7 @@ func (a *asking) statusAndNodes(ctx context.Context, e *env) (s node.Status, nod
 	return s, nodes, nil
 }
 
-// stateOf returns a node's state, also by an earlier version, which does not say it.
+// stateOf returns a node's state. Earlier versions do not report one, so it falls back to "up" or "down".
 func stateOf(n *node.ProcessStatus) string {
 	return cmp.Or(n.State, map[bool]string{true: "up", false: "down"}[n.Up])
 }
@@ -124,7 +125,8 @@ func (e *env) printStatus(s *node.Status) error {
 	return w.Flush()
 }
 
-// inReadingOrder sorts the nodes of a large cluster by zone, and n2 before n10.
+// inReadingOrder sorts the nodes of a large cluster by zone and then by name, with n2 before n10. A small cluster keeps
+// its order.
 func inReadingOrder(s *node.Status, nodes []node.ProcessStatus) []node.ProcessStatus {
 	if !s.Large() {
 		return nodes
@@ -168,10 +170,10 @@ type clusterScrubCmd struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// errRot makes the exit code of a scrub that found a difference.
-var errRot = errors.New("replicas differ")
+// errReplicasDiffer makes a scrub exit with 1 if it found a difference.
+var errReplicasDiffer = errors.New("replicas differ")
 
-// Run scrubs.
+// Run scrubs all replicas, and prints the report.
 func (c *clusterScrubCmd) Run(ctx context.Context, e *env) error {
 	e.say("scrubbing all slots of all replicas…")
 	var r node.ScrubReport
@@ -198,7 +200,7 @@ func (c *clusterScrubCmd) Run(ctx context.Context, e *env) error {
 	case len(r.Damaged) > 0:
 		return errors.New("files are damaged. In a healthy cluster of three or more nodes, the affected nodes now copy their data from the others: scrub again afterwards")
 	case len(r.Differ) > 0:
-		return errRot
+		return errReplicasDiffer
 	case len(r.Missing) > 0:
 		return fmt.Errorf("%d ranges were not answered by all replicas: check \"quorate cluster status\", then scrub again", len(r.Missing))
 	}

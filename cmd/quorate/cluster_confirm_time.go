@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/clock"
 )
 
-type clusterConfirmTimeCmd struct{ asking }
+type clusterConfirmTimeCmd struct{ requestFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterConfirmTimeCmd) Help() string {
 	return `Retention and the pruning of backups wait after most clocks have jumped by more than 10 seconds, and after all nodes were off for more than a day. Check the time that "quorate doctor" shows before you confirm it: what has expired by that time is deleted. The command fails if this machine's time is not the cluster's.`
 }
@@ -18,7 +18,7 @@ func (clusterConfirmTimeCmd) Help() string {
 // Run confirms the time.
 func (c *clusterConfirmTimeCmd) Run(ctx context.Context, e *env) error {
 	body := map[string]time.Time{"now": clock.System()}
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/confirm-time", body: body}, &body); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/confirm-time", body: body}, &body); err != nil {
 		return err
 	}
 	e.say("Confirmed: it is %s UTC. Retention continues.", body["now"].UTC().Format(time.DateTime))

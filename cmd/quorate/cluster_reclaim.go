@@ -16,12 +16,12 @@ type clusterReclaimCmd struct {
 	JSON          bool `name:"json" help:"Print JSON, one line per node."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterReclaimCmd) Help() string {
 	return `Nodes do this by themselves after a large deletion. The command needs no quorum, and exits with 1 if a node has failed. LEFT is mostly Raft log that an absent or lagging replica needs. HELD FOR BACKUP is Raft log that a point-in-time restore needs, and is freed after the next backup.`
 }
 
-// reclaimedNode is what scripts rely on.
+// reclaimedNode is one node's result. Scripts rely on its JSON keys.
 type reclaimedNode struct {
 	Node        string `json:"node"`
 	Freed       uint64 `json:"freed_bytes"`
@@ -30,7 +30,7 @@ type reclaimedNode struct {
 	Error       string `json:"error,omitempty"`
 }
 
-// Run reclaims, and waits until that is done.
+// Run reclaims disk space on all nodes, and waits until they finish.
 func (c *clusterReclaimCmd) Run(ctx context.Context, e *env) error {
 	p, err := c.profile()
 	if err != nil {
@@ -58,7 +58,8 @@ func (c *clusterReclaimCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// printReclaimable adds the nodes' totals to a status, from 1 MiB.
+// printReclaimable prints the cluster's total reclaimable space and the space held for backups. It omits a total below
+// 1 MiB.
 func printReclaimable(w io.Writer, s *node.Status) {
 	var reclaimable, held uint64
 	for i := range s.Nodes {

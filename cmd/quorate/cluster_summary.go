@@ -26,7 +26,7 @@ func (e *env) printSummary(s *node.Status) error {
 	}
 	fmt.Fprintf(w, "cluster %s, meta leader %s: %s\n%s\n%s\n", s.Cluster, orDash(string(s.Meta.Leader)), verdict, countNodes(s), countShards(s))
 	warnings := s.Summary
-	if len(warnings) == 0 { // there are none, or the node is of an earlier version
+	if len(warnings) == 0 { // no warnings, or an earlier version that sends no summary
 		warnings = s.Warnings
 	}
 	printWarnings(w, warnings)
@@ -60,7 +60,7 @@ func countStates[T any](items []T, noun string, state func(*T) string) string {
 	return plural.Of(len(items), noun, noun+"s") + ": " + strings.Join(parts, ", ")
 }
 
-// nodeCondition is a node's state, or what is wrong with it although it is up.
+// nodeCondition returns a node's state, or a more specific problem such as a full disk.
 func nodeCondition(n *node.ProcessStatus) string {
 	switch state := stateOf(n); {
 	case n.StorageFull:
@@ -76,7 +76,7 @@ func nodeCondition(n *node.ProcessStatus) string {
 	}
 }
 
-// shardCondition uses the words of the console.
+// shardCondition returns a shard's state, in the same terms as the console.
 func shardCondition(s *node.ShardStatus) string {
 	switch {
 	case s.Leader == "":
@@ -92,7 +92,7 @@ func shardCondition(s *node.ShardStatus) string {
 	}
 }
 
-// zoneRow sums up the nodes of a zone. The lists have a value for each storage node that is up.
+// zoneRow summarizes the nodes of a zone. Each slice has one value for each storage node that is up.
 type zoneRow struct {
 	name                         string
 	nodes, edges, edgesUp        int

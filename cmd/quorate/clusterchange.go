@@ -13,7 +13,7 @@ import (
 )
 
 type clusterTokenCmd struct {
-	asking
+	requestFlags
 	Role    string        `enum:"storage,edge" default:"storage" help:"The new node's role: storage, or edge for one that only serves clients."`
 	Apps    *string       `placeholder:"IDS" help:"The only apps that the edge serves, with commas between. Such an edge never gets keys."`
 	Domains *string       `placeholder:"NAMES" help:"The only ACME names whose certificates the edge gets, with commas between. Such an edge never gets keys."`
@@ -21,7 +21,7 @@ type clusterTokenCmd struct {
 	JSON    bool          `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterTokenCmd) Help() string {
 	return "Anyone with the join token can become a node and read all data, so treat it like a password.\n\nOn the new machine:\n\n  quorate serve --join TOKEN --dir /var/lib/quorate"
 }
@@ -33,13 +33,13 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	if c.Apps != nil || c.Domains != nil {
 		request.Scope = &cluster.EdgeScope{Apps: splitList[wire.AppID](c.Apps), Domains: splitList[string](c.Domains)}
 	}
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: request}, &i); err != nil {
 		return err
 	}
-	if c.Role == node.RoleEdge && i.Role != c.Role { // the node has ignored the role, and its token would hand out the CA's key
+	if c.Role == node.RoleEdge && i.Role != c.Role { // an old node ignored the role, so its token would hand out the CA's key
 		return cluster.ErrOldNodes
 	}
-	if request.Scope != nil && i.Scope == nil { // likewise, and its edge would get all keys
+	if request.Scope != nil && i.Scope == nil { // an old node ignored the scope, so the edge would get all keys
 		return cluster.ErrOldNodes
 	}
 	if c.JSON {
@@ -49,7 +49,8 @@ func (c *clusterTokenCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// splitList keeps empty items for the node to refuse, so that an unset variable in a script lifts no limit.
+// splitList splits a comma-separated flag. It keeps empty items, which the node rejects, so that an unset shell
+// variable cannot remove a restriction.
 func splitList[T ~string](flag *string) (items []T) {
 	if flag != nil {
 		for item := range strings.SplitSeq(*flag, ",") {
@@ -60,31 +61,31 @@ func splitList[T ~string](flag *string) (items []T) {
 }
 
 type clusterRebalanceCmd struct {
-	wishing
+	adminOpFlags
 	Cancel bool `help:"Start no more balancing moves until the next rebalance. Moves in progress finish."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterRebalanceCmd) Help() string {
 	return `The cluster rebalances automatically after a node joins. This command waits for that, and also unpins the shards that "quorate shard move" has placed.`
 }
 
-// Run rebalances.
+// Run rebalances the cluster, and waits until that is done.
 func (c *clusterRebalanceCmd) Run(ctx context.Context, e *env) error {
 	done := "replicas and leaders are even"
 	if c.Cancel {
 		done = "automatic balancing is off until the next rebalance"
 	}
-	return c.grant(ctx, e, cluster.Wish{Do: cluster.Rebalance, Cancel: c.Cancel}, done)
+	return c.perform(ctx, e, cluster.Wish{Do: cluster.Rebalance, Cancel: c.Cancel}, done)
 }
 
 type clusterSetCmd struct {
-	asking
+	requestFlags
 	Settings map[string]string `arg:"" optional:"" mapsep:"none" help:"The settings to change, each as NAME=VALUE. NAME= restores the default. Without any, all settings are shown."`
 	JSON     bool              `name:"json" help:"Print JSON, one line per setting."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterSetCmd) Help() string { return "Example: quorate cluster set lost.after=30m" }
 
 // Run changes settings, and shows them.
@@ -94,22 +95,22 @@ func (c *clusterSetCmd) Run(ctx context.Context, e *env) error {
 		q.method, q.body = http.MethodPatch, c.Settings
 	}
 	var now struct{ Settings []cluster.PolicySetting }
-	if err := c.operate(ctx, e, q, &now); err != nil {
+	if err := c.adminRequest(ctx, e, q, &now); err != nil {
 		return err
 	}
 	return printList(e, c.JSON, now.Settings, "SETTING\tVALUE\tMEANING", func(s cluster.PolicySetting) []any { return []any{s.Name, s.Value, s.Help} })
 }
 
-type clusterRotateKeyCmd struct{ asking }
+type clusterRotateKeyCmd struct{ requestFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterRotateKeyCmd) Help() string {
 	return "All nodes get the new key from the cluster, without a restart. Removing a node also rotates the key."
 }
 
-// Run replaces the key.
+// Run rotates the gossip key.
 func (c *clusterRotateKeyCmd) Run(ctx context.Context, e *env) error {
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/gossip-key"}, new(struct{})); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/gossip-key"}, new(struct{})); err != nil {
 		return err
 	}
 	e.say("the gossip key has been rotated")

@@ -20,12 +20,12 @@ const initPrefix = "q-"
 
 type clusterInitCmd struct {
 	Dir string `required:"" type:"path" placeholder:"DIR" help:"The first node's data directory."`
-	whereabouts
+	locationFlags
 	PlainClients bool `help:"Serve HTTP and WebSocket without TLS, behind a proxy that terminates TLS."`
 	JSON         bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (clusterInitCmd) Help() string {
 	return `Writes the files but does not start the node. DIR/profile.json holds the operator app's keys for the other commands.
 
@@ -35,7 +35,7 @@ Example:
     quorate serve --dir /var/lib/quorate`
 }
 
-// Run makes the first node's directory.
+// Run creates the first node's directory and profile.
 func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return err
@@ -45,7 +45,7 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	app := cfg.Bootstrap.Apps[0]
-	server := node.BaseURL(map[bool]string{true: "http", false: "https"}[c.PlainClients], c.reached().HTTP)
+	server := node.BaseURL(map[bool]string{true: "http", false: "https"}[c.PlainClients], c.advertised().HTTP)
 	p := profile{Servers: []string{server}, Follows: true, App: string(app.ID), Key: app.Key, MasterKey: app.MasterKey, CA: string(ca.Pair().CertPEM())}
 	path := filepath.Join(c.Dir, nodeProfile)
 	if err := p.storeIn(path); err != nil {
@@ -62,9 +62,9 @@ func (c *clusterInitCmd) Run(ctx context.Context, e *env) error {
 	return err
 }
 
-// createCluster writes the directory of a cluster's first node, with a new CA and an operator app.
-// Without appID, the app gets a random one.
-func (w whereabouts) createCluster(dir string, tls node.TLS, appID wire.AppID, appSettings map[string]string) (node.Config, *transport.CA, error) {
+// createCluster writes the directory of a cluster's first node, with a new CA and an operator app. If appID is empty,
+// the app gets a random id.
+func (w locationFlags) createCluster(dir string, tls node.TLS, appID wire.AppID, appSettings map[string]string) (node.Config, *transport.CA, error) {
 	name := initPrefix + strings.ToLower(rand.Text()[:10])
 	ca, err := transport.NewCA(name, clock.System)
 	if err != nil {
@@ -78,7 +78,7 @@ func (w whereabouts) createCluster(dir string, tls node.TLS, appID wire.AppID, a
 	first := node.BootstrapApp{ID: cmp.Or(appID, app.ID), Name: app.Name, Key: string(app.Key), MasterKey: string(app.MasterKey), Settings: appSettings}
 	cfg := node.Config{
 		Cluster: name, Node: w.Name, TLS: tls, Gossip: node.NewGossip(), Storage: node.DefaultStorage(),
-		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{w.reached()}, Apps: []node.BootstrapApp{first}},
+		Bootstrap: node.Bootstrap{Nodes: []node.BootstrapNode{w.advertised()}, Apps: []node.BootstrapApp{first}},
 	}
-	return cfg, ca, w.settle(dir, cfg, ca.Pair())
+	return cfg, ca, w.writeWithCA(dir, cfg, ca.Pair())
 }

@@ -12,7 +12,7 @@ type completionCmd struct {
 	Shell string `arg:"" enum:"bash,zsh,fish" help:"bash, zsh or fish."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (completionCmd) Help() string {
 	return `The script completes commands and flags. Add one of these lines to your shell's startup file:
 
@@ -21,7 +21,7 @@ func (completionCmd) Help() string {
   fish: quorate completion fish | source`
 }
 
-// scripts ask the program itself, so that they fit each version.
+// scripts holds the completion script for each shell. They call "quorate complete", so they work with any version.
 //
 //nolint:gochecknoglobals // a lookup table
 var scripts = map[string]string{
@@ -49,12 +49,12 @@ func (c *completionCmd) Run(e *env) error {
 	return err
 }
 
-// completeCmd is what the scripts call.
+// completeCmd is the hidden command that the completion scripts call.
 type completeCmd struct {
 	Words []string `arg:"" optional:"" passthrough:""`
 }
 
-// Run prints what the last word may become.
+// Run prints the completions of the last word.
 func (c *completeCmd) Run(e *env, app *kong.Kong) error {
 	words := c.Words
 	if len(words) > 0 && words[0] == "--" {
@@ -68,8 +68,7 @@ func (c *completeCmd) Run(e *env, app *kong.Kong) error {
 	return nil
 }
 
-// completions returns what the last word may become: a command, a flag, or the value
-// of one that has few.
+// completions returns the completions of the last word: commands, flags or enum values.
 func completions(at *kong.Node, words []string) []string {
 	if len(words) == 0 {
 		words = []string{""}
@@ -80,7 +79,7 @@ func completions(at *kong.Node, words []string) []string {
 	for _, group := range at.AllFlags(true) {
 		for _, f := range group {
 			if len(before) > 0 && before[len(before)-1] == "--"+f.Name && f.Enum != "" {
-				return beginning(last, f.EnumSlice())
+				return withPrefix(last, f.EnumSlice())
 			}
 			all = append(all, "--"+f.Name)
 			for _, alias := range f.Aliases {
@@ -113,16 +112,17 @@ func descend(at *kong.Node, words []string) *kong.Node {
 	return at
 }
 
-// preferred offers old names only when no usual name matches.
-func preferred(prefix string, usual, old []string) []string {
-	if found := beginning(prefix, usual); len(found) > 0 {
+// preferred returns the current names that start with prefix. It returns old names (aliases) only if no current name
+// matches.
+func preferred(prefix string, current, old []string) []string {
+	if found := withPrefix(prefix, current); len(found) > 0 {
 		return found
 	}
-	return beginning(prefix, old)
+	return withPrefix(prefix, old)
 }
 
-func beginning(with string, words []string) []string {
-	words = slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" || !strings.HasPrefix(w, with) })
+func withPrefix(prefix string, words []string) []string {
+	words = slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" || !strings.HasPrefix(w, prefix) })
 	slices.Sort(words)
 	return slices.Compact(words)
 }

@@ -17,9 +17,9 @@ import (
 // readConfig reads the configuration in a node's directory.
 func readConfig(path string) (node.Config, error) { return loadConfig(path, filepath.Dir(path)) }
 
-// loadConfig reads a node's configuration from a file, if there is a path, and then from the
-// environment. Paths in it are relative to the file. flagDir is the value of --dir, if any. If it is
-// wrong, the error says everything that is wrong with it and with the files it names.
+// loadConfig reads a node's configuration from the file at path, if path is not empty, and then applies the
+// environment. Relative paths are resolved against the file's directory. flagDir is the value of --dir, if any. For an
+// invalid configuration, the error lists every problem, including problems with the files that it names.
 func loadConfig(path, flagDir string) (_ node.Config, err error) {
 	var text []byte
 	var cfg node.Config
@@ -39,7 +39,7 @@ func loadConfig(path, flagDir string) (_ node.Config, err error) {
 	}
 	dir := cfg.Dir
 	unknown = append(unknown, applyEnvironment(&cfg))
-	if flagDir != "" { // QUORATE_DIR stood for the flag, or the flag overrides it
+	if flagDir != "" { // --dir takes precedence over QUORATE_DIR
 		cfg.Dir = dir
 	}
 	base, err := filepath.Abs(filepath.Dir(path))
@@ -51,12 +51,12 @@ func loadConfig(path, flagDir string) (_ node.Config, err error) {
 			*p = filepath.Join(base, *p)
 		}
 	}
-	wrong := errors.Join(unknown...)
+	invalid := errors.Join(unknown...)
 	if err := cfg.Validate(); err != nil {
-		wrong = errors.Join(wrong, fmt.Errorf("%s:\n%w", configSources(path), err))
+		invalid = errors.Join(invalid, fmt.Errorf("%s:\n%w", configSources(path), err))
 	}
-	if wrong != nil { // a node that starts says the same of its files
-		return node.Config{}, misused("%v", errors.Join(wrong, node.CheckFiles(cfg)))
+	if invalid != nil { // a valid configuration has its files checked when the node starts
+		return node.Config{}, misused("%v", errors.Join(invalid, node.CheckFiles(cfg)))
 	}
 	return cfg, nil
 }
@@ -72,14 +72,14 @@ func configSources(path string) string {
 	return strings.Join(trimmed(sources), ", ")
 }
 
-// lineOf returns the line of an unknown setting: the last of the fewest lines
-// that have it when they are read alone. The library does not tell.
+// lineOf returns the line number of an unknown key. The TOML library does not report it, so lineOf parses ever longer
+// prefixes of the file until the key appears.
 func lineOf(text []byte, key toml.Key) int {
 	lines := bytes.SplitAfter(text, []byte("\n"))
 	for n := range lines {
 		meta, err := toml.Decode(string(bytes.Join(lines[:n+1], nil)), new(node.Config))
 		if err != nil {
-			continue // a value goes on in the next line
+			continue // the prefix ends inside a multi-line value
 		}
 		for _, found := range meta.Undecoded() {
 			if found.String() == key.String() {

@@ -34,7 +34,7 @@ func sectionKeys(prefix string, section reflect.Value) (all []configKey) {
 	return all
 }
 
-// applyEnvironment replaces the keys that have a variable, and reports all wrong values.
+// applyEnvironment overrides each key whose environment variable is set. The error lists all invalid values.
 func applyEnvironment(cfg *node.Config) error {
 	var errs []error
 	for _, key := range configKeys(cfg) {
@@ -47,8 +47,8 @@ func applyEnvironment(cfg *node.Config) error {
 	return errors.Join(errs...)
 }
 
-// clearEnvironment zeroes the settings that have a variable, before a configuration from another
-// node is stored. They would otherwise outlive their variables, and secrets would be on the disk.
+// clearEnvironment zeroes each key whose environment variable is set. It runs before a configuration from another node
+// is stored. Otherwise those values would outlive their variables, and secrets would be written to disk.
 func clearEnvironment(cfg *node.Config) {
 	was := *cfg
 	for _, key := range configKeys(cfg) {
@@ -59,8 +59,9 @@ func clearEnvironment(cfg *node.Config) {
 	cfg.Cluster, cfg.Node, cfg.Role, cfg.Bootstrap = was.Cluster, was.Node, was.Role, was.Bootstrap
 }
 
-// clearCredentials is [clearEnvironment] for the bucket's credentials alone, and returns their variables.
-// The bucket stays, so a start without the variables fails instead of storing files on the node's disk.
+// clearCredentials is like [clearEnvironment], but clears only the bucket's credentials. It returns the names of their
+// variables. The bucket setting is kept, so a start without the variables fails instead of storing files on the node's
+// disk.
 func clearCredentials(cfg *node.Config) (variables []string) {
 	drop := func(key string, value *string) {
 		if name := variableOf(key); *value != "" && hasVariable(name) {
@@ -72,7 +73,7 @@ func clearCredentials(cfg *node.Config) (variables []string) {
 	return variables
 }
 
-// validWithEnvironment reports whether variables supply what a configuration lacks.
+// validWithEnvironment reports whether cfg is valid once the environment variables are applied.
 func validWithEnvironment(cfg node.Config) bool {
 	return applyEnvironment(&cfg) == nil && cfg.Validate() == nil
 }
@@ -89,7 +90,7 @@ func (k configKey) set(text string) (err error) {
 		*field, err = time.ParseDuration(text)
 	case *[]string:
 		expected = "values separated by commas"
-		if strings.ContainsAny(text, `"'`) || text == "[]" { // a bracket alone may begin an IPv6 address
+		if strings.ContainsAny(text, `"'`) || text == "[]" { // brackets alone do not imply TOML: they may enclose an IPv6 address
 			err = k.setTOML(text)
 		} else {
 			*field = trimmed(strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == '\n' || r == '\r' }))
@@ -107,7 +108,7 @@ func (k configKey) set(text string) (err error) {
 		}
 		err = k.setTOML(text)
 	}
-	if err != nil { // it may quote a secret
+	if err != nil { // not wrapped, because err may quote a secret
 		return fmt.Errorf("%s: expected %s", k.variable, expected)
 	}
 	return nil
@@ -119,7 +120,7 @@ func (k configKey) setTOML(text string) error {
 	if err != nil {
 		return err
 	}
-	// The library skips a value for a map that is no table.
+	// The TOML library silently skips a non-table value for a map.
 	if len(meta.Undecoded()) > 0 || k.field.Kind() == reflect.Map && meta.Type("Value") != "Hash" {
 		return errors.New("a part of the value would be ignored")
 	}

@@ -24,23 +24,23 @@ type conversationCmd struct {
 	Erase   conversationEraseCmd   `cmd:"" help:"Delete a conversation and erase it from all disks."`
 }
 
-// kinds are the kinds of conversation, by the names of the command line.
+// kinds maps the values of --kind to conversation kinds.
 //
 //nolint:gochecknoglobals // a lookup table
 var kinds = map[string]client.Kind{"basic": client.Basic, "room": client.Room, "system": client.System, "temporary": client.Temporary}
 
-// presets are the policies to begin with, by the names of the command line.
+// presets maps the values of --preset to policy presets.
 //
 //nolint:gochecknoglobals // a lookup table
 var presets = map[string]client.Preset{"work": client.Work, "public": client.Public, "meeting": client.Meeting, "community": client.Community, "live": client.Live}
 
-// joins says who may join, by the names of the command line.
+// joins maps the values of --join to join rules.
 //
 //nolint:gochecknoglobals // a lookup table
 var joins = map[string]client.Join{"anyone": client.AnyoneJoins, "invited": client.InvitedJoins}
 
 type conversationCreateCmd struct {
-	asking
+	requestFlags
 	As      string   `required:"" help:"The user who creates it." placeholder:"USER"`
 	Members []string `help:"The other members, separated by commas." placeholder:"USER"`
 	Name    string   `help:"The conversation's name."`
@@ -51,7 +51,7 @@ type conversationCreateCmd struct {
 	JSON    bool     `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationCreateCmd) Help() string {
 	return `Examples:
   quorate conversation create --as tom --members jerry,mary --join invited --name 'Tea at five'
@@ -65,7 +65,7 @@ func (c *conversationCreateCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	defer func() { _ = q.Close() }()
-	ctx, cancel := c.within(ctx, e)
+	ctx, cancel := c.withTimeout(ctx, e)
 	defer cancel()
 	n := client.NewConversation{Kind: kinds[c.Kind], Name: c.Name, Unique: c.Unique, Join: joins[c.Join]}
 	if n.Preset = presets[c.Preset]; n.Preset != 0 && n.Kind == client.Basic {
@@ -86,7 +86,7 @@ func (c *conversationCreateCmd) Run(ctx context.Context, e *env) error {
 }
 
 type conversationShowCmd struct {
-	asking
+	requestFlags
 	ID   string  `arg:"" help:"The conversation's id."`
 	As   *string `help:"Read as this user. Default: as the app, with its master key." placeholder:"USER"`
 	JSON bool    `name:"json" help:"Print JSON."`
@@ -99,16 +99,16 @@ func (c *conversationShowCmd) Run(ctx context.Context, e *env) error {
 		return err
 	}
 	defer func() { _ = q.Close() }()
-	ctx, cancel := c.within(ctx, e)
+	ctx, cancel := c.withTimeout(ctx, e)
 	defer cancel()
 	info, err := q.Conversation(wire.ConversationID(c.ID)).Get(ctx, wire.MaxPageEntries)
 	if err != nil {
-		return failed("read the conversation", c.ID, err)
+		return conversationError("read the conversation", c.ID, err)
 	}
 	return e.printConversation(info, c.JSON)
 }
 
-// conversationJSON is a conversation as scripts read it.
+// conversationJSON is the --json form of a conversation.
 type conversationJSON struct {
 	ID          string   `json:"id"`
 	Name        string   `json:"name"`
@@ -120,7 +120,7 @@ type conversationJSON struct {
 	LastOffset  uint64   `json:"last_offset"`
 	CreatedAt   string   `json:"created_at"`
 	Existed     bool     `json:"existed,omitempty"`
-	Join        string   `json:"join,omitempty"` // who may come in by themselves
+	Join        string   `json:"join,omitempty"` // who may join without being added
 }
 
 func describe(info *client.Info) conversationJSON {
@@ -157,6 +157,6 @@ func (e *env) printConversation(info *client.Info, asJSON bool) error {
 		members += fmt.Sprintf(" and %d more", more)
 	}
 	fmt.Fprintf(w, "name\t%s\nkind\t%s\nmembers\t%s\nmessages\t%d\ncreated\t%s\n",
-		oneLine(out.Name), out.Kind, members, out.LastSeq, moment(info.Created))
+		oneLine(out.Name), out.Kind, members, out.LastSeq, formatLocalTime(info.Created))
 	return w.Flush()
 }

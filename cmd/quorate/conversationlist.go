@@ -17,13 +17,13 @@ import (
 )
 
 type conversationListCmd struct {
-	asking
+	requestFlags
 	As    *string `help:"List this user's conversations. Default: all of the app's, with its master key." placeholder:"USER"`
 	Limit int     `help:"Number of conversations, starting from the newest. 0: all." default:"50"`
 	JSON  bool    `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationListCmd) Help() string {
 	return `A user's list starts with the conversation that they joined last, and the app's list with the newest. The app's list omits temporary conversations.
 
@@ -32,15 +32,15 @@ Examples:
   quorate conversation list --limit 0 --json`
 }
 
-// listed is a conversation in a list.
-type listed struct {
+// listedConversation is the --json form of a conversation in a list.
+type listedConversation struct {
 	conversationJSON
 
-	JoinedAt string   `json:"joined_at,omitempty"` // by whose list it is
-	Members  []string `json:"members,omitempty"`   // left out: it would be some of them
+	JoinedAt string   `json:"joined_at,omitempty"` // when the --as user joined
+	Members  []string `json:"members,omitempty"`   // always empty: hides the embedded, partial list
 }
 
-// Run lists.
+// Run lists the conversations.
 func (c *conversationListCmd) Run(ctx context.Context, e *env) error {
 	q, err := c.dial(ctx, e, c.As)
 	if err != nil {
@@ -49,14 +49,14 @@ func (c *conversationListCmd) Run(ctx context.Context, e *env) error {
 	defer func() { _ = q.Close() }()
 	read, since := q.Conversations, "JOINED"
 	if c.As == nil {
-		read, since = c.ofApp, "CREATED"
+		read, since = c.appConversations, "CREATED"
 	}
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	if !c.JSON {
 		fmt.Fprintf(w, "CONVERSATION\tKIND\tMEMBERS\tMESSAGES\t%s\tNAME\n", since)
 	}
 	more, err := eachPage(c.Limit, func(after string, limit int) (int, string, error) {
-		ctx, cancel := c.within(ctx, e)
+		ctx, cancel := c.withTimeout(ctx, e)
 		defer cancel()
 		page, next, err := read(ctx, after, limit)
 		if err != nil {
@@ -65,7 +65,7 @@ func (c *conversationListCmd) Run(ctx context.Context, e *env) error {
 		for _, m := range page {
 			info, err := q.Conversation(m.Conversation).Get(ctx, 1)
 			if slices.Contains([]wire.Code{wire.CodeNotFound, wire.CodeGone, wire.CodeNotMember}, wire.CodeOf(err)) && err != nil {
-				continue // it has ended, or the user has left it, since the list was read
+				continue // deleted, expired or left by the user since the list was read
 			}
 			if err != nil {
 				return 0, "", fmt.Errorf("read the conversation %s: %w", m.Conversation, err)
@@ -85,8 +85,8 @@ func (c *conversationListCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-// ofApp lists conversations of the app, the newest first.
-func (c *conversationListCmd) ofApp(ctx context.Context, after string, limit int) (page []client.Membership, next string, err error) {
+// appConversations returns one page of the app's conversations, newest first.
+func (c *conversationListCmd) appConversations(ctx context.Context, after string, limit int) (page []client.Membership, next string, err error) {
 	p, err := c.profile()
 	if err != nil {
 		return nil, "", err
@@ -112,7 +112,7 @@ func (c *conversationListCmd) ofApp(ctx context.Context, after string, limit int
 }
 
 func (c *conversationListCmd) print(e *env, w *tabwriter.Writer, info *client.Info, joined time.Time) error {
-	out := listed{conversationJSON: describe(info)}
+	out := listedConversation{conversationJSON: describe(info)}
 	if !joined.IsZero() {
 		out.JoinedAt = joined.UTC().Format(time.RFC3339Nano)
 	} else {
@@ -121,15 +121,14 @@ func (c *conversationListCmd) print(e *env, w *tabwriter.Writer, info *client.In
 	if c.JSON {
 		return e.printJSON(out)
 	}
-	_, err := fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\n", out.ID, out.Kind, out.MemberCount, out.LastSeq, moment(joined), oneLine(out.Name))
+	_, err := fmt.Fprintf(w, "%s\t%s\t%d\t%d\t%s\t%s\n", out.ID, out.Kind, out.MemberCount, out.LastSeq, formatLocalTime(joined), oneLine(out.Name))
 	return err
 }
 
-// pageSize is how many things one question asks for.
+// pageSize is the maximum number of items in one request.
 const pageSize = 100
 
-// eachPage reads up to limit things (0: all), page by page, and tells whether there
-// are more.
+// eachPage reads up to limit items (0: all), page by page, and reports whether more remain.
 func eachPage(limit int, read func(after string, limit int) (n int, next string, err error)) (more bool, err error) {
 	after := ""
 	for left := limit; ; {

@@ -11,24 +11,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// conversationFlags name a conversation, and who does something to it.
+// conversationFlags selects a conversation and the acting user.
 type conversationFlags struct {
-	asking
+	requestFlags
 	ID   string  `arg:"" help:"The conversation's id."`
 	As   *string `help:"Act as this user. Default: as the app, with its master key." placeholder:"USER"`
 	JSON bool    `name:"json" help:"Print JSON."`
 }
 
-// do does something to the conversation, as who is named.
-func (f *conversationFlags) do(ctx context.Context, e *env, what func(context.Context, *client.Conversation) error) error {
+// do signs in as the acting user, or as the app, and calls action with the conversation.
+func (f *conversationFlags) do(ctx context.Context, e *env, action func(context.Context, *client.Conversation) error) error {
 	q, err := f.dial(ctx, e, f.As)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = q.Close() }()
-	ctx, cancel := f.within(ctx, e)
+	ctx, cancel := f.withTimeout(ctx, e)
 	defer cancel()
-	return what(ctx, q.Conversation(wire.ConversationID(f.ID)))
+	return action(ctx, q.Conversation(wire.ConversationID(f.ID)))
 }
 
 type conversationMembersCmd struct {
@@ -36,12 +36,12 @@ type conversationMembersCmd struct {
 	Limit int `help:"Maximum number of members. 0: all." default:"0"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationMembersCmd) Help() string {
 	return "Members are sorted by id.\n\nExample: quorate conversation members 6565a1b20000c3d4e5f60718"
 }
 
-// memberJSON is a member as scripts read it.
+// memberJSON is the --json form of a member.
 type memberJSON struct {
 	User     string `json:"user"`
 	Role     string `json:"role"`
@@ -49,12 +49,12 @@ type memberJSON struct {
 	Muted    bool   `json:"muted,omitempty"`
 }
 
-// roles are the roles of members, by the names of the command line.
+// roles maps member roles to their printed names.
 //
 //nolint:gochecknoglobals // a lookup table
 var roles = map[client.Role]string{client.RoleMember: "member", client.RoleManager: "manager", client.RoleOwner: "owner"}
 
-// Run lists.
+// Run lists the members.
 func (c *conversationMembersCmd) Run(ctx context.Context, e *env) error {
 	q, err := c.dial(ctx, e, c.As)
 	if err != nil {
@@ -66,11 +66,11 @@ func (c *conversationMembersCmd) Run(ctx context.Context, e *env) error {
 		fmt.Fprintln(w, "USER\tROLE\tJOINED\tMUTED")
 	}
 	_, err = eachPage(c.Limit, func(after string, limit int) (int, string, error) {
-		ctx, cancel := c.within(ctx, e)
+		ctx, cancel := c.withTimeout(ctx, e)
 		defer cancel()
 		page, next, err := q.Conversation(wire.ConversationID(c.ID)).Members(ctx, after, limit)
 		if err != nil {
-			return 0, "", failed("list the members of", c.ID, err)
+			return 0, "", conversationError("list the members of", c.ID, err)
 		}
 		for _, m := range page {
 			if err := c.print(e, w, &m); err != nil {
@@ -93,7 +93,7 @@ func (c *conversationMembersCmd) print(e *env, w *tabwriter.Writer, m *client.Me
 	if m.Muted {
 		muted = "yes"
 	}
-	_, err := fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", oneLine(string(m.User)), roles[m.Role], moment(m.Joined), muted)
+	_, err := fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", oneLine(string(m.User)), roles[m.Role], formatLocalTime(m.Joined), muted)
 	return err
 }
 
@@ -102,7 +102,7 @@ type conversationAddCmd struct {
 	Users []string `arg:"" help:"The users' ids."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationAddCmd) Help() string {
 	return "Example: quorate conversation add --as tom 6565a1b20000c3d4e5f60718 eve bob"
 }
@@ -112,9 +112,9 @@ func (c *conversationAddCmd) Run(ctx context.Context, e *env) error {
 	return c.do(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
 		skipped, err := conv.Add(ctx, userIDs(c.Users)...)
 		if err != nil {
-			return failed("add members to", c.ID, err)
+			return conversationError("add members to", c.ID, err)
 		}
-		return c.changed(e, "added", c.Users, skipped)
+		return c.reportChange(e, "added", c.Users, skipped)
 	})
 }
 
@@ -123,7 +123,7 @@ type conversationRemoveCmd struct {
 	Users []string `arg:"" help:"The users' ids."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationRemoveCmd) Help() string {
 	return "Example: quorate conversation remove --as tom 6565a1b20000c3d4e5f60718 eve"
 }
@@ -133,9 +133,9 @@ func (c *conversationRemoveCmd) Run(ctx context.Context, e *env) error {
 	return c.do(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
 		skipped, err := conv.Remove(ctx, userIDs(c.Users)...)
 		if err != nil {
-			return failed("remove members from", c.ID, err)
+			return conversationError("remove members from", c.ID, err)
 		}
-		return c.changed(e, "removed", c.Users, skipped)
+		return c.reportChange(e, "removed", c.Users, skipped)
 	})
 }
 
@@ -147,16 +147,16 @@ func userIDs(names []string) []wire.UserID {
 	return users
 }
 
-// changeJSON is what became of a command about members, as scripts read it.
+// changeJSON is the --json result of adding or removing members.
 type changeJSON struct {
 	Conversation string            `json:"conversation"`
 	Done         []string          `json:"done"`
-	Refused      map[string]string `json:"refused,omitempty"` // why, by user
+	Refused      map[string]string `json:"refused,omitempty"` // the reason for each refused user
 }
 
-// changed says for whom a command about members was done. It fails if it was not
-// done for all.
-func (f *conversationFlags) changed(e *env, past string, users []string, skipped []client.Skipped) error {
+// reportChange prints which users were added or removed, and which were refused. It returns an error if any user was
+// refused.
+func (f *conversationFlags) reportChange(e *env, verb string, users []string, skipped []client.Skipped) error {
 	out := changeJSON{Conversation: f.ID, Done: []string{}, Refused: map[string]string{}}
 	for _, s := range skipped {
 		out.Refused[string(s.User)] = s.Err.Text
@@ -171,7 +171,7 @@ func (f *conversationFlags) changed(e *env, past string, users []string, skipped
 			return err
 		}
 	} else if len(out.Done) > 0 {
-		e.say("%s: %s", past, strings.Join(out.Done, ", "))
+		e.say("%s: %s", verb, strings.Join(out.Done, ", "))
 	}
 	for _, s := range skipped {
 		e.say("%s: %s", s.User, s.Err.Text)
@@ -187,23 +187,23 @@ type conversationDeleteCmd struct {
 	Yes bool `help:"Confirm the change."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationDeleteCmd) Help() string {
 	return "The messages are deleted for everyone. This cannot be undone.\n\nExample: quorate conversation delete 6565a1b20000c3d4e5f60718 --yes"
 }
 
-// Run ends the conversation.
+// Run deletes the conversation.
 func (c *conversationDeleteCmd) Run(ctx context.Context, e *env) error {
 	return c.do(ctx, e, func(ctx context.Context, conv *client.Conversation) error {
 		info, err := conv.Get(ctx, 1)
 		if err != nil {
-			return failed("read the conversation", c.ID, err)
+			return conversationError("read the conversation", c.ID, err)
 		}
 		if !c.Yes {
 			return misused("this deletes %q for its %d members, with %d messages: add --yes to confirm", info.Name, info.MemberCount, info.LastSeq)
 		}
 		if err := conv.Destroy(ctx); err != nil {
-			return failed("delete the conversation", c.ID, err)
+			return conversationError("delete the conversation", c.ID, err)
 		}
 		if c.JSON {
 			return e.printJSON(map[string]string{"deleted": c.ID})

@@ -15,13 +15,13 @@ import (
 )
 
 type conversationPolicyCmd struct {
-	asking
+	requestFlags
 	ID     string   `arg:"" help:"The conversation's id."`
 	Change []string `arg:"" optional:"" sep:"none" help:"The fields to change, each as NAME=VALUE."`
 	JSON   bool     `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationPolicyCmd) Help() string {
 	return `These fields give the lowest rank with the permission (member, manager, owner or app):
   invite remove speak mute ban pin mention_all destroy
@@ -44,7 +44,7 @@ Examples:
   quorate conversation policy $tea join=approval speak=manager past=false`
 }
 
-// Run changes the policy if that is wanted, and shows it.
+// Run applies the given changes, if any, and prints the policy.
 func (c *conversationPolicyCmd) Run(ctx context.Context, e *env) error {
 	change, err := policyOf(c.Change)
 	if err == nil && len(change) > 0 {
@@ -64,14 +64,14 @@ func (c *conversationPolicyCmd) Run(ctx context.Context, e *env) error {
 	for _, name := range slices.Sorted(maps.Keys(got.Policy)) {
 		value := string(got.Policy[name])
 		if strings.HasPrefix(value, `"`) {
-			value = word(strings.Trim(value, `"`))
+			value = enumLabel(strings.Trim(value, `"`))
 		}
 		fmt.Fprintf(w, "%s\t%s\n", name, oneLine(value))
 	}
 	return w.Flush()
 }
 
-// policyOf makes the JSON of a policy of words.
+// policyOf converts NAME=VALUE arguments to the JSON fields of a policy.
 func policyOf(changes []string) (map[string]any, error) {
 	policy := map[string]any{}
 	for _, change := range changes {
@@ -92,13 +92,13 @@ func policyValue(name, text string) (any, error) {
 	switch f := (&pb.Policy{}).ProtoReflect().Descriptor().Fields().ByName(protoreflect.Name(name)); {
 	case f == nil || name == "preset":
 		return nil, misused("a policy has no field %q to change: --help lists the fields", name)
-	case name == "retention_seconds": // that command asks before it deletes
+	case name == "retention_seconds": // the retention command requires confirmation before it deletes
 		return nil, misused(`use "quorate conversation retention" to change how long messages are kept`)
 	case f.Enum() != nil:
 		var words []string
 		for i := 1; i < f.Enum().Values().Len(); i++ {
 			value := string(f.Enum().Values().Get(i).Name())
-			if words = append(words, word(value)); word(value) == text {
+			if words = append(words, enumLabel(value)); enumLabel(value) == text {
 				return value, nil
 			}
 		}

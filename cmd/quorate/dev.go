@@ -38,7 +38,7 @@ type devCmd struct {
 	AppSettings map[string]string `name:"app-setting" mapsep:"none" help:"An app setting, as NAME=VALUE. Repeatable. \"quorate app show\" lists the settings." placeholder:"NAME=VALUE"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (devCmd) Help() string {
 	return `Each node is a separate process, with its data in DIR/n1, DIR/n2 and so on. Ctrl-C stops all of them. The command creates an app with keys and writes the profile, so other commands use the cluster that was started last. It does not overwrite a profile from "quorate profile save". In that case, or to use several clusters, set QUORATE_PROFILE to DIR/profile.json.
 
@@ -49,13 +49,13 @@ The nodes read settings from the environment, such as QUORATE_LOG_LEVEL or QUORA
 A node that dies is not restarted automatically: run "quorate serve --config DIR/n2/quorate.toml". Nodes that joined with a join token also have to be started by hand.`
 }
 
-// devReadyTimeout bounds how long the nodes may take to serve.
+// devReadyTimeout bounds how long the nodes may take to become ready.
 const devReadyTimeout = 60 * time.Second
 
-// devWaitingEvery is how often dev says what it waits for.
+// devWaitingEvery is how often dev reports the node that it is waiting for.
 const devWaitingEvery = 5 * time.Second
 
-// devDemoPort is how far above the first port the demo chat is: behind the four of the first node.
+// devDemoPort is the offset of the demo chat's port from --port. It follows the first node's four ports.
 const devDemoPort = 4
 
 // devStopTimeout bounds how long a node may take to stop; then it is killed.
@@ -80,7 +80,7 @@ func (c *devCmd) checkFlags() error {
 	return nil
 }
 
-// Run runs the cluster until it is told to stop.
+// Run runs the cluster until ctx is canceled.
 func (c *devCmd) Run(ctx context.Context, e *env) error {
 	if err := c.checkFlags(); err != nil {
 		return err
@@ -105,7 +105,7 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	}
 	defer d.stop()
 	e.say("starting the cluster in %s; this takes a few seconds", c.Dir)
-	if err := d.start(layout.places); err != nil {
+	if err := d.start(layout.storageNodes); err != nil {
 		return err
 	}
 	if err := d.awaitReady(ctx); err != nil {
@@ -127,13 +127,13 @@ func (c *devCmd) Run(ctx context.Context, e *env) error {
 	return d.serve(ctx, profile)
 }
 
-// serve serves the demo chat and says that all is ready, until it is told to stop.
+// serve starts the demo chat, announces that the cluster is ready, and blocks until ctx is canceled.
 func (d *devCluster) serve(ctx context.Context, profile string) error {
 	backend := d.layout.forDemo()
 	backend.LiveKitURL = d.liveKitURL
 	if d.cmd.Samples {
 		d.addSamples(ctx, &backend)
-		report := func(err error) { d.e.say("the sample assistant cannot answer: %s", plain(err)) }
+		report := func(err error) { d.e.say("the sample assistant cannot answer: %s", userMessage(err)) }
 		if stop, err := startAssistant(ctx, d.layout.profile(), report); err != nil {
 			report(err)
 		} else {
@@ -141,7 +141,7 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 		}
 	}
 	backend.Panel, d.control = d.panel(), make(chan struct{}, 1)
-	defer func() { d.control <- struct{}{} }() // no node starts after this
+	defer func() { d.control <- struct{}{} }() // never released, so the panel cannot restart a node during shutdown
 	demo, err := web.Start(ctx, d.cmd.Port+devDemoPort, backend, clock.System)
 	if err != nil {
 		return err
@@ -149,7 +149,7 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 	defer demo.Close()
 	console, err := d.layout.profile().consoleLink(ctx, "")
 	if err != nil { // for example, the profile's app is no longer the operator app
-		d.e.say(`no link to the console was created, try "quorate console": %s`, plain(err))
+		d.e.say(`no link to the console was created, try "quorate console": %s`, userMessage(err))
 	}
 	if err := d.announce(profile, demo.URL, console); err != nil {
 		return err
@@ -159,34 +159,34 @@ func (d *devCluster) serve(ctx context.Context, profile string) error {
 	return nil
 }
 
-// devCluster is the running processes.
+// devCluster manages the node processes of a development cluster.
 type devCluster struct {
 	cmd    *devCmd
 	e      *env
 	layout *devLayout
 
-	// The nodes read this pipe. Its end tells them that this process has ended.
+	// The nodes read this pipe, and stop at EOF. That happens when this process exits, even if it is killed.
 	pipeRead, pipeWrite *os.File
 
-	control chan struct{} // full while the cluster panel kills or restarts a node
+	control chan struct{} // semaphore, held while the cluster panel kills or restarts a node
 
-	environment []string // of the nodes
+	environment []string // environment variables for the nodes
 
-	mu      sync.Mutex
+	mu      sync.Mutex // guards stopped and nodes
 	stopped bool
 	nodes   []*devNode
 	waits   sync.WaitGroup
 }
 
 type devNode struct {
-	place devPlace
+	spec  devNodeSpec
 	cmd   *exec.Cmd
 	log   *os.File
 	ended chan struct{}
 }
 
-// start starts some nodes.
-func (d *devCluster) start(places []devPlace) error {
+// start starts a process for each of the given nodes.
+func (d *devCluster) start(specs []devNodeSpec) error {
 	exe, err := os.Executable()
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
@@ -196,7 +196,7 @@ func (d *devCluster) start(places []devPlace) error {
 			return fmt.Errorf("make a pipe: %w", err)
 		}
 	}
-	for _, p := range places {
+	for _, p := range specs {
 		if err := d.startNode(exe, p); err != nil {
 			return err
 		}
@@ -204,27 +204,27 @@ func (d *devCluster) start(places []devPlace) error {
 	return nil
 }
 
-func (d *devCluster) startNode(exe string, p devPlace) error {
+func (d *devCluster) startNode(exe string, p devNodeSpec) error {
 	log, err := os.OpenFile(filepath.Join(p.dir, "quorate.log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return fmt.Errorf("open the log of node %s: %w", p.name, err)
 	}
-	n := &devNode{place: p, log: log, ended: make(chan struct{})}
-	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // it outlives the signal, to stop in order
+	n := &devNode{spec: p, log: log, ended: make(chan struct{})}
+	n.cmd = exec.Command(exe, "serve", "--config", p.config) //nolint:noctx // must outlive ctx, so that it can stop gracefully
 	n.cmd.ExtraFiles = []*os.File{d.pipeRead}
 	// With an arena for each thread, glibc keeps up to three times the stores' cache. The user's own setting wins.
 	n.cmd.Env = append(append([]string{"MALLOC_ARENA_MAX=1"}, d.environment...), parentFD+"=3")
 	n.cmd.Stderr = log
 	if d.cmd.Verbose {
 		d.e.say("node %s: %s serve --config %s", p.name, exe, p.config)
-		n.cmd.Stderr = &prefixed{to: d.e, prefix: p.name + " | ", also: log}
+		n.cmd.Stderr = &prefixWriter{to: d.e, prefix: p.name + " | ", log: log}
 	}
-	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // Ctrl-C is for dev, which stops them in order
+	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // only dev gets Ctrl-C, and then stops the nodes gracefully
 	if err := n.cmd.Start(); err != nil {
 		return errors.Join(fmt.Errorf("start node %s: %w", p.name, err), log.Close())
 	}
 	d.mu.Lock()
-	if i := slices.IndexFunc(d.nodes, func(old *devNode) bool { return old.place.name == p.name }); i >= 0 {
+	if i := slices.IndexFunc(d.nodes, func(old *devNode) bool { return old.spec.name == p.name }); i >= 0 {
 		d.nodes[i] = n
 	} else {
 		d.nodes = append(d.nodes, n)
@@ -234,19 +234,19 @@ func (d *devCluster) startNode(exe string, p devPlace) error {
 	return nil
 }
 
-// watch waits for a node's end, and says so if nobody wanted it.
+// watch waits for a node's process to exit, and reports the exit unless dev is stopping.
 func (d *devCluster) watch(exe string, n *devNode) {
 	err := n.cmd.Wait()
 	close(n.ended)
 	_ = n.log.Close()
 	d.mu.Lock()
-	wanted := d.stopped
+	stopping := d.stopped
 	d.mu.Unlock()
-	if wanted {
+	if stopping {
 		return
 	}
 	if n.removed() {
-		d.e.say("node %s was removed from the cluster and has exited", n.place.name)
+		d.e.say("node %s was removed from the cluster and has exited", n.spec.name)
 		return
 	}
 	why := "it was stopped by a signal"
@@ -254,13 +254,13 @@ func (d *devCluster) watch(exe string, n *devNode) {
 		why = err.Error()
 	}
 	d.e.say("node %s (pid %d) has exited: %s. Its log is %s; start it again with:\n  %s serve --config %s",
-		n.place.name, n.cmd.Process.Pid, why, filepath.Join(n.place.dir, "quorate.log"), exe, n.place.config)
-	if err != nil && n.cmd.ProcessState.Exited() { // by itself, so it has said why
+		n.spec.name, n.cmd.Process.Pid, why, filepath.Join(n.spec.dir, "quorate.log"), exe, n.spec.config)
+	if err != nil && n.cmd.ProcessState.Exited() { // not killed by a signal, so its log has the cause
 		d.e.say("the end of its log:\n%s", lastLines(n.log.Name(), 3))
 	}
 }
 
-// removed tells whether the node has ended because it is not of the cluster any more.
+// removed reports whether the node has exited because it was removed from the cluster.
 func (n *devNode) removed() bool {
 	return !n.running() && strings.Contains(lastLines(n.log.Name(), 1), identity.WasRemoved)
 }
@@ -282,8 +282,7 @@ func (d *devCluster) members() []*devNode {
 	return slices.DeleteFunc(nodes, (*devNode).removed)
 }
 
-// awaitReady waits until every node serves, and says for which one when it takes
-// long.
+// awaitReady waits until every node is healthy. It periodically reports the node that it is waiting for.
 func (d *devCluster) awaitReady(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, devReadyTimeout)
 	defer cancel()
@@ -292,17 +291,17 @@ func (d *devCluster) awaitReady(ctx context.Context) error {
 	slow := time.NewTicker(devWaitingEvery)
 	defer slow.Stop()
 	for _, n := range d.nodes {
-		for !n.removed() && !healthy(ctx, hc, n.place.client) {
+		for !n.removed() && !healthy(ctx, hc, n.spec.client) {
 			select {
 			case <-n.ended:
 				if n.removed() {
 					continue
 				}
-				return fmt.Errorf("node %s did not start: see the end of %s:\n%s", n.place.name, n.log.Name(), lastLines(n.log.Name(), 5))
+				return fmt.Errorf("node %s did not start: see the end of %s:\n%s", n.spec.name, n.log.Name(), lastLines(n.log.Name(), 5))
 			case <-ctx.Done():
-				return fmt.Errorf("node %s is not ready yet: see %s: %w", n.place.name, n.log.Name(), ctx.Err())
+				return fmt.Errorf("node %s is not ready yet: see %s: %w", n.spec.name, n.log.Name(), ctx.Err())
 			case <-slow.C:
-				d.e.say("waiting for node %s, whose log ends with:\n%s", n.place.name, lastLines(n.log.Name(), 1))
+				d.e.say("waiting for node %s, whose log ends with:\n%s", n.spec.name, lastLines(n.log.Name(), 1))
 			case <-time.After(30 * time.Millisecond):
 			}
 		}
@@ -310,7 +309,7 @@ func (d *devCluster) awaitReady(ctx context.Context) error {
 	return nil
 }
 
-// setUpApp gives the app the settings of the command line.
+// setUpApp applies the --app-setting flags to the app.
 func (d *devCluster) setUpApp(ctx context.Context) error {
 	if len(d.cmd.AppSettings) == 0 {
 		return nil
@@ -324,7 +323,8 @@ func (d *devCluster) setUpApp(ctx context.Context) error {
 	return nil
 }
 
-// liveKitURL returns the app's setting. The page must load while the cluster is down, so a failure counts as none.
+// liveKitURL returns the app's LiveKit URL. It returns "" on failure, because the demo page must load while the cluster
+// is down.
 func (d *devCluster) liveKitURL(ctx context.Context) string {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
@@ -357,13 +357,13 @@ func lastLines(path string, n int) string {
 	return "  " + strings.Join(lines[max(0, len(lines)-n):], "\n  ")
 }
 
-// devReady is what dev prints for scripts.
+// devReady is the line that --json prints when the cluster is ready.
 type devReady struct {
 	Nodes []devReadyNode `json:"nodes"`
 	App   devApp         `json:"app"`
 	Chat  string         `json:"chat"` // the URL of the demo
 
-	Console string `json:"console,omitempty"` // a link that signs in
+	Console string `json:"console,omitempty"` // a sign-in link
 }
 
 type devReadyNode struct {
@@ -375,13 +375,13 @@ type devReadyNode struct {
 	Role string `json:"role"`
 }
 
-// announce says that the cluster is ready, and what to do next.
+// announce prints the cluster's addresses and keys, and some commands to try.
 func (d *devCluster) announce(profile, chat, console string) error {
 	app := d.layout.App
 	ready := devReady{App: app, Chat: chat, Console: console}
 	for _, n := range d.members() {
 		ready.Nodes = append(ready.Nodes, devReadyNode{
-			Name: n.place.name, PID: n.cmd.Process.Pid, HTTP: "http://" + n.place.client, QUIC: n.place.client, Dir: n.place.dir, Role: n.place.role,
+			Name: n.spec.name, PID: n.cmd.Process.Pid, HTTP: "http://" + n.spec.client, QUIC: n.spec.client, Dir: n.spec.dir, Role: n.spec.role,
 		})
 	}
 	if len(ready.Nodes) == 0 {
@@ -405,10 +405,10 @@ func (d *devCluster) announce(profile, chat, console string) error {
 	if err != nil {
 		return fmt.Errorf("find this program: %w", err)
 	}
-	for _, line := range toTry(exe, profile) {
+	for _, line := range exampleCommands(exe, profile) {
 		fmt.Fprintf(w, "  %s\n", line)
 	}
-	if len(ready.Nodes) < 3 { // there is no quorum without one of them
+	if len(ready.Nodes) < 3 { // killing a node would lose the quorum
 		fmt.Fprint(w, "\nCtrl-C stops the cluster.\n")
 		return nil
 	}
@@ -416,8 +416,8 @@ func (d *devCluster) announce(profile, chat, console string) error {
 	return nil
 }
 
-// toTry is what somebody can type into another terminal, as it stands.
-func toTry(exe, profile string) []string {
+// exampleCommands returns shell commands that can be pasted unchanged into another terminal.
+func exampleCommands(exe, profile string) []string {
 	name, lines := filepath.Base(exe), []string(nil)
 	if found, err := exec.LookPath(name); err != nil || !sameFile(found, exe) {
 		lines = append(lines, "export PATH="+quoted(filepath.Dir(exe))+":$PATH")
@@ -441,7 +441,7 @@ func sameFile(a, b string) bool {
 	return err == nil && os.SameFile(one, other)
 }
 
-// quoted is a path as a shell takes it.
+// quoted quotes a path for a POSIX shell, if necessary.
 func quoted(path string) string {
 	plain := func(r rune) bool {
 		return r == '/' || r == '.' || r == '-' || r == '_' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z'
@@ -459,7 +459,7 @@ func (d *devCluster) stop() {
 	nodes := d.nodes
 	d.mu.Unlock()
 	for _, n := range nodes {
-		_ = n.cmd.Process.Signal(syscall.SIGTERM) // it may have ended
+		_ = n.cmd.Process.Signal(syscall.SIGTERM) // it may have exited already
 	}
 	timeout := time.AfterFunc(devStopTimeout, func() {
 		for _, n := range nodes {
@@ -471,27 +471,27 @@ func (d *devCluster) stop() {
 	_, _ = d.pipeRead.Close(), d.pipeWrite.Close() // they may be nil
 }
 
-// prefixed writes lines to stderr with the node's name, and to its log.
-type prefixed struct {
-	to     *env
-	prefix string
-	also   *os.File
-	rest   []byte
+// prefixWriter copies a node's output to its log file, and prints each line to stderr with a prefix.
+type prefixWriter struct {
+	to      *env
+	prefix  string
+	log     *os.File
+	partial []byte
 }
 
 // Write implements io.Writer.
-func (p *prefixed) Write(b []byte) (int, error) {
-	if _, err := p.also.Write(b); err != nil {
+func (p *prefixWriter) Write(b []byte) (int, error) {
+	if _, err := p.log.Write(b); err != nil {
 		return 0, err
 	}
-	p.rest = append(p.rest, b...)
+	p.partial = append(p.partial, b...)
 	for {
-		line, rest, ok := strings.Cut(string(p.rest), "\n")
+		line, rest, ok := strings.Cut(string(p.partial), "\n")
 		if !ok {
 			return len(b), nil
 		}
 		p.to.say("%s%s", p.prefix, line)
-		p.rest = []byte(rest)
+		p.partial = []byte(rest)
 	}
 }
 

@@ -43,8 +43,8 @@ func scriptedAnswer(question string) string {
 	return "I know only a few answers. " + assistantTopics + assistantNote
 }
 
-// assistant is the sample bot. It answers in direct chats and when it is mentioned. It also greets each
-// user's first message of the day in the sample group, so that nobody writes there without an answer.
+// assistant is the sample bot. It answers in direct chats and when it is mentioned. It also greets each user's first
+// message of the day in the sample group, so that every newcomer gets a reply.
 type assistant struct{ client *client.Client }
 
 // startAssistant runs the bot until ctx ends or stop is called.
@@ -57,14 +57,14 @@ func startAssistant(ctx context.Context, p profile, report func(error)) (stop fu
 	}
 	bot, err := c.StartBot(ctx, client.BotOptions{OnMessage: assistant{c}.answer, OnError: report})
 	if err != nil {
-		_ = c.Close() // it has sent nothing
+		_ = c.Close() // nothing was sent yet
 		return nil, err
 	}
-	return func() { _, _ = c.Close(), bot.Wait() }, nil // both only say that it has stopped
+	return func() { _, _ = c.Close(), bot.Wait() }, nil // both errors only report the shutdown
 }
 
 func (a assistant) answer(ctx context.Context, m client.Message) error {
-	// The samples and the cluster panel's test messages have such ids.
+	// The prefix marks the sample messages and the cluster panel's test messages.
 	if strings.HasPrefix(m.ClientID, sampleIDPrefix) || m.From == "" || m.StreamEnd != 0 || len(m.Targets) > 0 {
 		return nil
 	}
@@ -102,7 +102,7 @@ func streamWords(ctx context.Context, chat *client.Conversation, draft client.Dr
 	if err == nil {
 		err = stream.End(ctx, "")
 	}
-	if wire.CodeOf(err) == wire.CodeGone { // a reader has stopped it
+	if wire.CodeOf(err) == wire.CodeGone { // a reader stopped the stream
 		return nil
 	}
 	return err

@@ -11,15 +11,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// startEdges lets the edges join that the cluster does not know, and starts all of them.
+// startEdges registers the edges that have not joined the cluster yet, and then starts all edges.
 func (d *devCluster) startEdges(ctx context.Context) error {
 	if len(d.layout.edges) == 0 {
 		return nil
 	}
-	var members []devPlace
+	var members []devNodeSpec
 	for i, p := range d.layout.edges {
 		if !exists(p.config) {
-			refused, err := d.joinEdge(ctx, whereabouts{Name: wire.NodeID(p.name), Port: d.cmd.Port + 10*(d.cmd.Nodes+i)})
+			refused, err := d.joinEdge(ctx, locationFlags{Name: wire.NodeID(p.name), Port: d.cmd.Port + 10*(d.cmd.Nodes+i)})
 			if refused {
 				d.e.say("edge %s is left out (%v); a higher --edges adds another", p.name, err)
 				continue
@@ -40,8 +40,9 @@ func (d *devCluster) startEdges(ctx context.Context) error {
 	return d.awaitReady(ctx)
 }
 
-// joinEdge only registers an edge. As for all its nodes, dev writes the configuration and the certificates itself.
-func (d *devCluster) joinEdge(ctx context.Context, at whereabouts) (refused bool, _ error) {
+// joinEdge registers an edge with the cluster, and writes no files. Dev writes each node's configuration and
+// certificates itself.
+func (d *devCluster) joinEdge(ctx context.Context, at locationFlags) (refused bool, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, devReadyTimeout)
 	defer cancel()
 	var status node.Status
@@ -57,6 +58,6 @@ func (d *devCluster) joinEdge(ctx context.Context, at whereabouts) (refused bool
 	if err != nil {
 		return false, err
 	}
-	w, err := (&serveCmd{whereabouts: at}).askToJoin(ctx, d.e, &token, identity.New("", "", 0).Store)
+	w, err := (&serveCmd{locationFlags: at}).requestJoin(ctx, d.e, &token, identity.New("", "", 0).Store)
 	return w.Refused, err
 }

@@ -11,10 +11,10 @@ import (
 // devEnvironment is the environment for the nodes of dev.
 type devEnvironment struct {
 	entries       []string
-	used, ignored []string // the variables that are settings of a node
+	used, ignored []string // names of the variables that are node settings
 }
 
-// newDevEnvironment passes on all settings but those that dev chooses itself.
+// newDevEnvironment filters an environment for the nodes. It removes the settings that dev chooses itself.
 func newDevEnvironment(entries []string, hasWeb bool) (d devEnvironment, _ error) {
 	settings := serveVariables()
 	for _, entry := range entries {
@@ -28,7 +28,7 @@ func newDevEnvironment(entries []string, hasWeb bool) (d devEnvironment, _ error
 		case !devNodesShare(setting) || hasWeb && setting == variableOf("web"):
 			d.ignored = append(d.ignored, name)
 			continue
-		case name == variableOf("web"): // each node would resolve it in its own directory
+		case name == variableOf("web"): // each node would resolve a relative path against its own directory
 			path, err := filepath.Abs(value)
 			if err != nil {
 				return d, err
@@ -55,9 +55,9 @@ func serveVariables() (names []string) {
 	return names
 }
 
-// devNodesShare reports whether all nodes of dev can have the same value of a setting. The others are
-// identities, directories, addresses and certificates, or say how a cluster forms. The bucket and the
-// backup location are left out too: a shell may have those of a production cluster.
+// devNodesShare reports whether all dev nodes can share one value of a setting. Identities, directories, addresses,
+// certificates and bootstrap settings cannot be shared. The bucket and the backup location are excluded too, because
+// the shell may have a production cluster's values.
 func devNodesShare(variable string) bool {
 	return slices.ContainsFunc([]string{
 		"log", "web", "webhooks", "chat_page", "push", "shared_machine", "listen.per_address", "listen.no_webtransport", "proxy.trusted",
@@ -65,7 +65,7 @@ func devNodesShare(variable string) bool {
 	}, func(key string) bool { return strings.HasPrefix(variable+"_", variableOf(key)+"_") })
 }
 
-// report says which settings come from the environment, since they may have been meant for another cluster.
+// report prints which settings come from the environment, since they may have been meant for another cluster.
 func (d *devEnvironment) report(e *env) {
 	if len(d.used) > 0 {
 		e.say("the nodes use these settings from the environment: %s", strings.Join(d.used, ", "))

@@ -12,20 +12,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// panelStatus is the cluster as it concerns one conversation.
+// panelStatus is the status of the nodes and of the shard that holds one conversation.
 type panelStatus struct {
 	Shard wire.ShardID `json:"shard"`
 	Nodes []panelNode  `json:"nodes"`
-	Error string       `json:"error,omitempty"` // why no node has answered
+	Error string       `json:"error,omitempty"` // set if the status request failed
 }
 
 type panelNode struct {
 	Name    string `json:"name"`
-	Running bool   `json:"running"` // as a child of this process, so it can be killed
+	Running bool   `json:"running"` // runs as a child of this process, so it can be killed
 	Up      bool   `json:"up"`
-	Replica bool   `json:"replica"` // of the conversation's shard
+	Replica bool   `json:"replica"` // holds a replica of the conversation's shard
 	Leader  bool   `json:"leader"`
-	Applied uint64 `json:"applied,omitempty"` // the index in that shard's log
+	Applied uint64 `json:"applied,omitempty"` // the replica's applied Raft index
 }
 
 // panel returns the back end of the demo's cluster panel. It has no authentication, so only the demo's
@@ -44,7 +44,7 @@ func (d *devCluster) servePanelStatus(rw http.ResponseWriter, r *http.Request) {
 	var status node.Status
 	var out panelStatus
 	if err := d.layout.profile().ask(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
-		out.Error = plain(err)
+		out.Error = userMessage(err)
 	}
 	var shard node.ShardStatus
 	slot := wire.SlotOf(wire.AppID(d.layout.App.ID), r.FormValue("conversation"))
@@ -57,12 +57,12 @@ func (d *devCluster) servePanelStatus(rw http.ResponseWriter, r *http.Request) {
 	}
 	rw.Header().Set("Content-Type", "application/json")
 	rw.Header().Set("Cache-Control", "no-store")
-	_ = json.NewEncoder(rw).Encode(out) // the browser has gone
+	_ = json.NewEncoder(rw).Encode(out) // fails only if the browser has disconnected
 }
 
 func (n *devNode) describe(status *node.Status, shard *node.ShardStatus) panelNode {
-	id := wire.NodeID(n.place.name)
-	out := panelNode{Name: n.place.name, Running: n.running(), Replica: slices.Contains(shard.Voters, id)}
+	id := wire.NodeID(n.spec.name)
+	out := panelNode{Name: n.spec.name, Running: n.running(), Replica: slices.Contains(shard.Voters, id)}
 	out.Up = slices.ContainsFunc(slices.Concat(status.Nodes, status.Edges), func(p node.ProcessStatus) bool { return p.ID == id && p.Up })
 	if i := slices.IndexFunc(shard.Replicas, func(r node.ReplicaStatus) bool { return r.Node == id }); i >= 0 {
 		out.Leader, out.Applied = shard.Leader == id, shard.Replicas[i].Applied
@@ -70,7 +70,8 @@ func (n *devNode) describe(status *node.Status, shard *node.ShardStatus) panelNo
 	return out
 }
 
-// nodeAction runs an action on the node that the path names, one at a time and never after stop.
+// nodeAction returns a handler that runs act on the node named in the URL path. Actions run one at a time, and never
+// after shutdown has begun.
 func (d *devCluster) nodeAction(act func(context.Context, *devNode) error) http.HandlerFunc {
 	return func(rw http.ResponseWriter, r *http.Request) {
 		select {
@@ -80,7 +81,7 @@ func (d *devCluster) nodeAction(act func(context.Context, *devNode) error) http.
 			return
 		}
 		nodes := d.members()
-		i := slices.IndexFunc(nodes, func(n *devNode) bool { return n.place.name == r.PathValue("name") })
+		i := slices.IndexFunc(nodes, func(n *devNode) bool { return n.spec.name == r.PathValue("name") })
 		if i < 0 {
 			http.Error(rw, "quorate dev has started no such node", http.StatusNotFound)
 		} else if err := act(r.Context(), nodes[i]); err != nil {
@@ -91,22 +92,23 @@ func (d *devCluster) nodeAction(act func(context.Context, *devNode) error) http.
 
 func killNode(_ context.Context, n *devNode) error {
 	if !n.running() {
-		return fmt.Errorf("node %s is down, or was started by hand", n.place.name)
+		return fmt.Errorf("node %s is down, or was started by hand", n.spec.name)
 	}
 	if err := n.cmd.Process.Kill(); err != nil {
-		return fmt.Errorf("kill node %s: %w", n.place.name, err)
+		return fmt.Errorf("kill node %s: %w", n.spec.name, err)
 	}
 	<-n.ended
 	return nil
 }
 
-// restartNode does nothing if the node runs, because two tabs may ask for it.
+// restartNode starts a stopped node. It does nothing if the node is running, because two browser tabs may request a
+// restart.
 func (d *devCluster) restartNode(ctx context.Context, n *devNode) error {
 	hc := &http.Client{Timeout: time.Second}
 	defer hc.CloseIdleConnections()
-	if n.running() || healthy(ctx, hc, n.place.client) {
+	if n.running() || healthy(ctx, hc, n.spec.client) {
 		return nil
 	}
-	d.e.say("starting node %s again", n.place.name)
-	return d.start([]devPlace{n.place})
+	d.e.say("starting node %s again", n.spec.name)
+	return d.start([]devNodeSpec{n.spec})
 }

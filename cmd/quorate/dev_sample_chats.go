@@ -14,7 +14,7 @@ const (
 	sampleAccount   = "sample-post"
 )
 
-// sampleIDPrefix begins the client ids of messages that no person has written.
+// sampleIDPrefix is the prefix of the client ids of generated messages.
 const sampleIDPrefix = "sample-"
 
 const sampleBrewing = `Use about **2 g of leaves** per cup:
@@ -30,12 +30,12 @@ Warm the pot first, and check it for *dormice*.`
 // sampleMessage is one message of a sample chat.
 type sampleMessage struct {
 	from, text string
-	quote      string // of the previous message, which this one answers
-	inThread   bool   // of the previous message that is in none
-	streamed   bool   // as Markdown
+	quote      string // if set, this is a reply that quotes the previous message
+	inThread   bool   // posted in the thread of the last top-level message
+	streamed   bool   // sent as a Markdown stream
 	pinned     bool
 	files      []sampleFile
-	options    []string // of a poll, whose question is the text
+	options    []string // if set, this is a poll and text is its question
 	votes      map[string]int
 	reactions  []sampleReaction
 }
@@ -106,7 +106,7 @@ func sampleChats() []sampleChat {
 	}
 }
 
-// sampleDirectChats returns what sample users write to each new user.
+// sampleDirectChats returns the direct messages that the sample users send to each new user.
 func sampleDirectChats() [][]sampleMessage {
 	return [][]sampleMessage{
 		{{from: sampleAssistant, streamed: true, text: "Hello! I am a sample bot, and my answers are scripted. " + assistantTopics}},

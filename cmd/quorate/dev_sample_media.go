@@ -38,7 +38,7 @@ func samplePhoto(name string, x, y, size int) sampleFile {
 
 // sampleTune returns a WAV file of "Twinkle, twinkle, little star", whistled.
 func sampleTune() ([]byte, error) {
-	const rate, beat = 8000, 3000 // samples in a second, and in a note
+	const rate, beat = 8000, 3000 // samples per second, and per note
 	var samples []int16
 	for _, hertz := range []float64{523, 523, 784, 784, 880, 880, 784, 0, 698, 698, 659, 659, 587, 587, 523, 0} {
 		for i := range beat {

@@ -14,9 +14,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// seededProperty is the profile property of users who have their sample chats. On the group's
-// owner, it says that the shared chats are complete. Its value is samplesVersion, so the data directory
-// of an older version gets the present samples too.
+// seededProperty is a profile property that marks users whose sample chats exist. On the group's owner, it marks the
+// shared chats as complete. Its value is samplesVersion, so a data directory from an older version gets the current
+// samples too.
 const (
 	seededProperty = "has_samples"
 	samplesVersion = "2"
@@ -25,8 +25,8 @@ const (
 // jsonFields is a JSON object of the server API.
 type jsonFields = map[string]any
 
-// addSamples creates the shared chats, and has the demo give the samples to whoever signs in. The
-// app's settings may forbid a step, so a failure is reported and stops neither a start nor a sign-in.
+// addSamples creates the shared chats, and installs a hook that gives each user their samples at sign-in. The app's
+// settings may forbid a step, so a failure is only reported: it fails neither the start nor the sign-in.
 func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 	once := func(ctx context.Context, user string, seed func(*seeder, context.Context, string)) {
 		ctx, cancel := context.WithTimeout(ctx, callTimeout)
@@ -49,8 +49,8 @@ func (d *devCluster) addSamples(ctx context.Context, demo *web.Cluster) {
 	}
 }
 
-// seeder writes samples through the server API, and does nothing after its first error. For a day,
-// repeating a step changes nothing, so an interrupted or concurrent run leaves no duplicates.
+// seeder writes samples through the server API, and does nothing after its first error. Steps are deduplicated for a
+// day, so an interrupted or concurrent run leaves no duplicates.
 type seeder struct {
 	profile profile
 	err     error
@@ -116,7 +116,8 @@ func (s *seeder) createChats(ctx context.Context, owner string) {
 	s.call(ctx, "", "change_counters", jsonFields{"conversation": sampleRoom, "set": jsonFields{"likes": 42}})
 }
 
-// create ignores a refusal, because the conversation exists after an interrupted run. If it does not, the first send fails.
+// create creates a conversation or topic, and returns its id. It ignores a refusal, because the conversation may exist
+// from an interrupted run. If it does not exist, the first send fails.
 func (s *seeder) create(ctx context.Context, operation string, fields jsonFields) (id string) {
 	if s.err != nil {
 		return ""
@@ -140,7 +141,8 @@ func (s *seeder) welcome(ctx context.Context, user string) {
 	s.call(ctx, sampleAlice, "send_message", fields)
 }
 
-// sampleFields begins a message that is sent once for its key, without a push notification.
+// sampleFields returns the common fields of a sample message. The message is deduplicated by key, and sends no push
+// notification.
 func sampleFields(conversation string, key any) jsonFields {
 	id := fmt.Sprintf("%s%s-%v", sampleIDPrefix, samplesVersion, key)
 	return jsonFields{"conversation": conversation, "client_id": id, "push_options": jsonFields{"disabled": true}}
@@ -189,7 +191,7 @@ func (s *seeder) elements(ctx context.Context, conversation string, m sampleMess
 		content, err := f.content()
 		s.err = cmp.Or(s.err, err)
 		file := s.call(ctx, m.from, "begin_upload", jsonFields{"conversation": conversation, "name": f.name, "size": len(content)})
-		s.request(ctx, "upload "+f.name, question{method: http.MethodPut, path: file.URL, body: json.RawMessage(content)}) // sent as it is
+		s.request(ctx, "upload "+f.name, question{method: http.MethodPut, path: file.URL, body: json.RawMessage(content)}) // a RawMessage is sent unencoded
 		file = s.call(ctx, m.from, "finish_upload", jsonFields{"conversation": conversation, "file_id": file.FileID})
 		if file.Audio != nil {
 			elements = append(elements, jsonFields{"audio": file.Audio})

@@ -26,31 +26,34 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// devLayout is where a development cluster keeps what:
+// devLayout describes the files of a development cluster:
 //
-//	DIR/cluster.json       its id, app and secrets
-//	DIR/profile.json       how other commands find it
-//	DIR/ca.pem             its authority, with the key;  DIR/ca.crt without
-//	DIR/n1/quorate.toml    the configuration of the first node
-//	DIR/n1/node.pem        what it shows to nodes;  client.pem: to clients
-//	DIR/n1/quorate.log     its log;  DIR/n1/data: everything else
+//	DIR/cluster.json       the cluster's id, app and secrets
+//	DIR/profile.json       the profile for other commands
+//	DIR/ca.pem             the CA certificate with its key
+//	DIR/ca.crt             the CA certificate alone
+//	DIR/n1/quorate.toml    the first node's configuration
+//	DIR/n1/node.pem        its certificate for peers
+//	DIR/n1/client.pem      its certificate for clients
+//	DIR/n1/quorate.log     its log
+//	DIR/n1/data            its data
 type devLayout struct {
 	devSecrets
 
-	dir    string
-	web    string // of files for browsers; empty: none
-	ca     *transport.CA
-	places []devPlace // of the storage nodes
-	edges  []devPlace
+	dir          string
+	web          string // directory of static files; empty: none
+	ca           *transport.CA
+	storageNodes []devNodeSpec
+	edges        []devNodeSpec
 }
 
-// devAuthority is the file of its authority, certificate and key.
-const devAuthority = "ca.pem"
+// devCAFile is the file that holds the CA's certificate and key.
+const devCAFile = "ca.pem"
 
-// devPrefix is how the ids of development clusters begin.
+// devPrefix is the prefix of every development cluster's id.
 const devPrefix = "dev-"
 
-// devSecrets is what is made once.
+// devSecrets is the content of cluster.json, which is generated at the first start.
 type devSecrets struct {
 	Cluster string `json:"cluster"`
 	Nodes   int    `json:"nodes"`
@@ -66,16 +69,15 @@ type devApp struct {
 	MasterKey string `json:"master_key"`
 }
 
-// devPlace is one node's place.
-type devPlace struct {
+// devNodeSpec holds one node's name, role, paths and addresses.
+type devNodeSpec struct {
 	name, role, dir, config string
 
 	client, peer, gossip, metrics string
 }
 
-// lockDev makes the directory and keeps others from running a cluster in it:
-// they would write other configurations under the nodes. It ends with the file,
-// or the process.
+// lockDev creates and locks the directory. Otherwise a second "quorate dev" would overwrite the configurations of
+// running nodes. The lock is released when the file is closed or the process exits.
 func lockDev(dir string) (*os.File, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory %s: %w", dir, err)
@@ -91,8 +93,8 @@ func lockDev(dir string) (*os.File, error) {
 	return f, nil
 }
 
-// prepareDev makes what is not there, and the configuration anew: ports and
-// certificates may have changed.
+// prepareDev creates the cluster's missing files. It always reissues the storage nodes' certificates, and rewrites their
+// configurations because the ports may have changed.
 func prepareDev(c *devCmd) (*devLayout, error) {
 	l := &devLayout{dir: c.Dir, web: c.Web}
 	if err := l.loadSecrets(c); err != nil {
@@ -105,12 +107,12 @@ func prepareDev(c *devCmd) (*devLayout, error) {
 		return nil, err
 	}
 	for i := 1; i <= c.Nodes; i++ {
-		l.places = append(l.places, c.place(fmt.Sprintf("n%d", i), node.RoleStorage, i))
+		l.storageNodes = append(l.storageNodes, c.nodeSpec(fmt.Sprintf("n%d", i), node.RoleStorage, i))
 	}
 	for i := 1; i <= c.Edges; i++ {
-		l.edges = append(l.edges, c.place(fmt.Sprintf("e%d", i), node.RoleEdge, c.Nodes+i))
+		l.edges = append(l.edges, c.nodeSpec(fmt.Sprintf("e%d", i), node.RoleEdge, c.Nodes+i))
 	}
-	for _, p := range l.places {
+	for _, p := range l.storageNodes {
 		if err := l.prepareNode(p); err != nil {
 			return nil, fmt.Errorf("prepare node %s: %w", p.name, err)
 		}
@@ -118,15 +120,15 @@ func prepareDev(c *devCmd) (*devLayout, error) {
 	return l, nil
 }
 
-func (c *devCmd) place(name, role string, number int) devPlace {
+func (c *devCmd) nodeSpec(name, role string, number int) devNodeSpec {
 	dir := filepath.Join(c.Dir, name)
-	return devPlace{
+	return devNodeSpec{
 		name: name, role: role, dir: dir, config: filepath.Join(dir, nodeConfig),
 		client: portOf(c.Port, number, 0), peer: portOf(c.Port, number, 1), gossip: portOf(c.Port, number, 2), metrics: portOf(c.Port, number, 3),
 	}
 }
 
-func (l *devLayout) issue(p devPlace) (*transport.KeyPair, error) {
+func (l *devLayout) issue(p devNodeSpec) (*transport.KeyPair, error) {
 	if p.role == node.RoleEdge {
 		return l.ca.IssueEdge(wire.NodeID(p.name), 0)
 	}
@@ -161,7 +163,7 @@ func (l *devLayout) loadSecrets(c *devCmd) error {
 }
 
 func (l *devLayout) openCA() error {
-	path := filepath.Join(l.dir, devAuthority)
+	path := filepath.Join(l.dir, devCAFile)
 	pair, err := transport.LoadKeyPair(path)
 	switch {
 	case err == nil:
@@ -177,7 +179,7 @@ func (l *devLayout) openCA() error {
 	return writeSecret(filepath.Join(l.dir, "ca.crt"), l.ca.Pair().CertPEM())
 }
 
-func (l *devLayout) prepareNode(p devPlace) error {
+func (l *devLayout) prepareNode(p devNodeSpec) error {
 	if err := os.MkdirAll(p.dir, 0o700); err != nil {
 		return fmt.Errorf("make its directory: %w", err)
 	}
@@ -188,11 +190,11 @@ func (l *devLayout) prepareNode(p devPlace) error {
 	if err := own.Store(filepath.Join(p.dir, "node.pem")); err != nil {
 		return err
 	}
-	shown, err := l.ca.IssueServer([]string{"localhost", "127.0.0.1", "::1"}, 0)
+	clientCert, err := l.ca.IssueServer([]string{"localhost", "127.0.0.1", "::1"}, 0)
 	if err != nil {
 		return err
 	}
-	if err := shown.Store(filepath.Join(p.dir, "client.pem")); err != nil {
+	if err := clientCert.Store(filepath.Join(p.dir, "client.pem")); err != nil {
 		return err
 	}
 	var text bytes.Buffer
@@ -203,13 +205,13 @@ func (l *devLayout) prepareNode(p devPlace) error {
 	return writeSecret(p.config, text.Bytes())
 }
 
-func (l *devLayout) config(p devPlace) node.Config {
+func (l *devLayout) config(p devNodeSpec) node.Config {
 	storage := node.DefaultStorage()
-	storage.ReservePercent = 1 // of a large disk that is nearly full there is enough for a trial
+	storage.ReservePercent = 1 // a large, nearly full disk still has enough space for development
 	cfg := node.Config{
 		Cluster: l.Cluster, Node: wire.NodeID(p.name), Dir: "data", SharedMachine: true, Web: l.web, Webhooks: []string{"127.0.0.1", "localhost"},
 		Listen: node.Listen{Client: p.client, Peer: p.peer, Gossip: p.gossip, Metrics: p.metrics},
-		TLS:    node.TLS{CA: "../ca.crt", Authority: "../" + devAuthority, Node: "node.pem", Client: "client.pem", PlainClients: true},
+		TLS:    node.TLS{CA: "../ca.crt", Authority: "../" + devCAFile, Node: "node.pem", Client: "client.pem", PlainClients: true},
 		Gossip: node.Gossip{Key: l.Gossip}, Storage: storage,
 		Bootstrap: node.Bootstrap{Shards: l.Shards, Apps: []node.BootstrapApp{
 			{
@@ -218,7 +220,7 @@ func (l *devLayout) config(p devPlace) node.Config {
 			},
 		}},
 	}
-	for i, o := range l.places {
+	for i, o := range l.storageNodes {
 		n := node.BootstrapNode{ID: wire.NodeID(o.name), Peer: o.peer, Gossip: o.gossip, HTTP: o.client, QUIC: o.client}
 		if l.Zones > 0 {
 			n.Zone = fmt.Sprint("z", i%l.Zones+1)
@@ -232,10 +234,10 @@ func (l *devLayout) config(p devPlace) node.Config {
 	return cfg
 }
 
-// forDemo is what the demo chat knows of the cluster.
+// forDemo returns the cluster's addresses and keys for the demo chat.
 func (l *devLayout) forDemo() web.Cluster {
-	c := web.Cluster{App: wire.AppID(l.App.ID), Key: l.App.Key, SigningKey: l.App.MasterKey} // the key may be public
-	serving := l.places
+	c := web.Cluster{App: wire.AppID(l.App.ID), Key: l.App.Key, SigningKey: l.App.MasterKey} // the app key may be public
+	serving := l.storageNodes
 	if len(l.edges) > 0 {
 		serving = l.edges
 	}
@@ -245,36 +247,35 @@ func (l *devLayout) forDemo() web.Cluster {
 	return c
 }
 
-// ownProfile is the file with the cluster's own profile.
+// ownProfile returns the path of the profile in the cluster's directory.
 func (l *devLayout) ownProfile() string { return filepath.Join(l.dir, "profile.json") }
 
-// renewKeys takes the newest keys of the app that are known and good. "app key new
-// --use" puts them into a profile, of which there are two, and the nodes know which
-// keys were withdrawn.
+// renewKeys updates l.App to the newest keys that are known locally and still valid. "app key new --use" may have
+// stored newer keys in the cluster's profile or in the user's. Only the nodes can report which keys were revoked.
 func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args ...any)) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	known := []profile{l.profile()}
 	for _, path := range []string{l.ownProfile(), commonProfile()} {
-		if p, err := readProfile(path); err == nil && p.App == l.App.ID { // what is wrong with it is said when it is written
+		if p, err := readProfile(path); err == nil && p.App == l.App.ID { // storeProfile deals with an unreadable profile
 			known = append(known, p)
 		}
 	}
 	for _, p := range known {
-		asks := l.profile()
-		if asks.MasterKey = p.MasterKey; asks.MasterKey == "" {
+		candidate := l.profile()
+		if candidate.MasterKey = p.MasterKey; candidate.MasterKey == "" {
 			continue
 		}
-		var good struct{ Keys []node.AppKey }
-		err := asks.ask(ctx, question{method: http.MethodGet, path: "/v1/app/keys"}, &good)
+		var valid struct{ Keys []node.AppKey }
+		err := candidate.ask(ctx, question{method: http.MethodGet, path: "/v1/app/keys"}, &valid)
 		switch {
 		case errors.As(err, new(*refusedError)):
-			continue // it was withdrawn
+			continue // this master key was revoked
 		case err != nil:
 			return fmt.Errorf("list the app's valid keys: %w", err)
 		}
-		for _, k := range slices.Backward(good.Keys) { // the newest last
-			if k.Signing { // a profile may have one in place of the app key
+		for _, k := range slices.Backward(valid.Keys) { // oldest first, so the newest match wins
+			if k.Signing { // a profile may hold a signing key in place of the app key
 				continue
 			}
 			for _, p := range known {
@@ -292,16 +293,14 @@ func (l *devLayout) renewKeys(ctx context.Context, say func(format string, args 
 	return nil
 }
 
-// commonProfile is the file of the profile that all commands use; empty: there is no
-// place for it.
+// commonProfile returns the path of the user's default profile, or "" if it cannot be determined.
 func commonProfile() string {
 	path, _ := ownProfilePath()
 	return path
 }
 
-// storeProfile writes the profile that the other commands use, unless a person has
-// made the one that is there. It returns the file to name in QUORATE_PROFILE; empty:
-// there is no need to.
+// storeProfile writes the cluster's own profile and the user's default profile. It keeps a default profile that dev did
+// not create. It returns the path to set in QUORATE_PROFILE, or "" if the default profile was written.
 func (l *devLayout) storeProfile(say func(format string, args ...any)) (name string, err error) {
 	p := l.profile()
 	if err := p.storeIn(l.ownProfile()); err != nil {
@@ -311,23 +310,23 @@ func (l *devLayout) storeProfile(say func(format string, args ...any)) (name str
 	if path == "" {
 		return l.ownProfile(), nil
 	}
-	there, err := readProfile(path)
+	existing, err := readProfile(path)
 	switch {
-	case err == nil && !there.isEmpty() && !there.isDev():
+	case err == nil && !existing.isEmpty() && !existing.isDev():
 		return l.ownProfile(), nil
-	case err != nil: // it may hold a person's keys all the same
+	case err != nil: // unreadable, but it may still hold the user's keys
 		if os.Rename(path, path+".damaged") != nil {
-			return l.ownProfile(), nil //nolint:nilerr // nothing else can be done about it
+			return l.ownProfile(), nil //nolint:nilerr // fall back to the cluster's own profile
 		}
 		say("%v: it was renamed to %s.damaged, and a new profile was written", err, path)
 	}
 	return "", p.storeIn(path)
 }
 
-// profile is what the other commands use.
+// profile returns the profile with which other commands reach this cluster.
 func (l *devLayout) profile() profile {
 	p := profile{App: l.App.ID, Key: l.App.Key, MasterKey: l.App.MasterKey, CA: string(l.ca.Pair().CertPEM())}
-	for _, o := range l.places {
+	for _, o := range l.storageNodes {
 		p.Servers = append(p.Servers, "http://"+o.client)
 	}
 	return p

@@ -61,7 +61,7 @@ func TestDevKeepsRenewedKeys(t *testing.T) {
 		_ = json.NewEncoder(rw).Encode(answer)
 	}))
 	defer n.Close()
-	l.places[0].client = n.Listener.Addr().String()
+	l.storageNodes[0].client = n.Listener.Addr().String()
 	renewed := devApp{ID: first.ID, Key: "renewed key", MasterKey: "renewed master key"}
 	for name, c := range map[string]struct {
 		own, common devApp // in the profiles

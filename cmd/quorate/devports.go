@@ -14,14 +14,14 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// checkPorts says which port is taken, and by whom, before anything is started.
+// checkPorts returns an error if one of the nodes' ports is in use. It runs before any node starts.
 func (d *devCluster) checkPorts(ctx context.Context) error {
 	var lc net.ListenConfig
-	for _, p := range slices.Concat(d.layout.places, d.layout.edges) {
+	for _, p := range slices.Concat(d.layout.storageNodes, d.layout.edges) {
 		for _, address := range []string{p.client, p.peer, p.gossip, p.metrics} {
 			l, err := lc.Listen(ctx, "tcp", address)
 			if errors.Is(err, syscall.EADDRINUSE) {
-				return fmt.Errorf("%s is in use: %s", address, d.whoListens(ctx, p.client))
+				return fmt.Errorf("%s is in use: %s", address, d.portConflictAdvice(ctx, p.client))
 			}
 			if err != nil {
 				return fmt.Errorf("try %s: %w", address, err)
@@ -34,39 +34,39 @@ func (d *devCluster) checkPorts(ctx context.Context) error {
 	return nil
 }
 
-// whoListens says what to do about a node's ports that are taken. What listens for its
-// clients tells whether it is a node.
-func (d *devCluster) whoListens(ctx context.Context, client string) string {
+// portConflictAdvice returns advice for a node whose ports are in use. It queries the client port to find out whether
+// another Quorate node listens there.
+func (d *devCluster) portConflictAdvice(ctx context.Context, client string) string {
 	port := d.cmd.Port + 1000
 	if port+10*d.cmd.Nodes > 65535 {
 		port = d.cmd.Port - 1000
 	}
 	others := fmt.Sprintf("stop it, or choose other ports with --port %d (make run ARGS=\"--port %d\")", port, port)
-	there := askWho(ctx, client)
+	info := identifyListener(ctx, client)
 	switch {
-	case there.Service == "quorate" && there.Cluster == d.layout.Cluster:
-		return fmt.Sprintf("node %s of this cluster was started there by hand: stop it first, with Ctrl-C in its terminal", there.Node)
-	case there.Service == "quorate":
-		return fmt.Sprintf("node %s of cluster %s runs there: %s", there.Node, there.Cluster, others)
-	case there.starts:
-		return there.Status + ": " + others
+	case info.Service == "quorate" && info.Cluster == d.layout.Cluster:
+		return fmt.Sprintf("node %s of this cluster was started there by hand: stop it first, with Ctrl-C in its terminal", info.Node)
+	case info.Service == "quorate":
+		return fmt.Sprintf("node %s of cluster %s runs there: %s", info.Node, info.Cluster, others)
+	case info.starting:
+		return info.Status + ": " + others
 	default:
 		return "another program listens there: " + others
 	}
 }
 
-// listener is what a node says of itself to everybody.
-type listener struct {
+// listenerInfo is a node's response to an unauthenticated GET /.
+type listenerInfo struct {
 	Service string `json:"service"`
 	Node    string `json:"node"`
 	Cluster string `json:"cluster"`
-	Status  string `json:"status"` // while it starts
+	Status  string `json:"status"` // set while the node is starting
 
-	starts bool
+	starting bool
 }
 
-// askWho asks what listens at an address. What is no node has no name.
-func askWho(ctx context.Context, address string) (l listener) {
+// identifyListener queries the HTTP server at address. It returns the zero value if there is no JSON response.
+func identifyListener(ctx context.Context, address string) (l listenerInfo) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/", http.NoBody)
@@ -79,8 +79,8 @@ func askWho(ctx context.Context, address string) (l listener) {
 	}
 	defer func() { _ = resp.Body.Close() }()
 	if json.NewDecoder(http.MaxBytesReader(nil, resp.Body, 1<<12)).Decode(&l) != nil {
-		return listener{}
+		return listenerInfo{}
 	}
-	l.starts = resp.Header.Get(node.HeaderDone) == "no" && l.Status != ""
+	l.starting = resp.Header.Get(node.HeaderDone) == "no" && l.Status != ""
 	return l
 }

@@ -11,13 +11,13 @@ import (
 )
 
 type doctorCmd struct {
-	asking
+	requestFlags
 	Fix  bool `help:"Fix what is safe to fix: directories that other users can read."`
 	All  bool `help:"Print every finding, also of a large cluster."`
 	JSON bool `name:"json" help:"Print JSON, one line per finding."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (doctorCmd) Help() string {
 	return "Checks nodes, who answers at their addresses, shards, versions, certificates, clocks, disks, UDP buffers, open file limits, directories, backups, app keys, unsigned logins, and what is still open to abuse in each app. Exits with 1 if there is a problem; warnings do not count.\n\nThe findings of a large cluster are grouped by cause and zone, with the problems first."
 }
@@ -25,7 +25,7 @@ func (doctorCmd) Help() string {
 // Run prints the findings.
 func (c *doctorCmd) Run(ctx context.Context, e *env) error {
 	x := node.Examination{Fix: c.Fix}
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/cluster/doctor", body: x}, &x); err != nil {
 		return err
 	}
 	shown := x.Findings

@@ -23,8 +23,8 @@ const (
 	maxVariableBytes = 1 << 20
 )
 
-// serviceLink matches the NAME=value that Kubernetes injects for each Service. One that is called
-// quorate gives QUORATE_PORT=tcp://10.0.0.1:7400, which is not meant for --port.
+// serviceLink matches the NAME=value entries that Kubernetes injects for each Service. A Service named quorate produces
+// QUORATE_PORT=tcp://10.0.0.1:7400, which is not meant for --port.
 var serviceLink = regexp.MustCompile(`^\w+_(SERVICE_HOST=|SERVICE_PORT(_\w+)?=|PORT_\d+_(TCP|UDP|SCTP)\w*=|PORT=(tcp|udp|sctp)://)`)
 
 // variableOf returns the environment variable for a flag of serve or a key of the configuration.
@@ -32,7 +32,7 @@ func variableOf(name string) string {
 	return variablePrefix + strings.ToUpper(strings.NewReplacer(".", "_", "-", "_").Replace(name))
 }
 
-// getVariable returns a variable without surrounding space.
+// getVariable returns a variable's value without surrounding space. It returns "" for a Kubernetes service link.
 func getVariable(name string) string {
 	value := strings.TrimSpace(os.Getenv(name))
 	if serviceLink.MatchString(name + "=" + value) {
@@ -43,8 +43,8 @@ func getVariable(name string) string {
 
 func hasVariable(name string) bool { return getVariable(name)+getVariable(name+fileSuffix) != "" }
 
-// readVariable returns the value of NAME, or the text of the file at NAME_FILE. An empty variable is
-// not set. Errors never quote the value, which may be a secret.
+// readVariable returns the value of NAME, or the text of the file at NAME_FILE. An empty variable counts as unset.
+// Errors never quote the value, which may be a secret.
 func readVariable(name string, kind reflect.Kind) (value string, err error) {
 	value = getVariable(name)
 	if path := getVariable(name + fileSuffix); path != "" {
@@ -78,8 +78,9 @@ func readValueFile(path string) (string, error) {
 	return value, err
 }
 
-// resolveFlag gives kong the value of a flag of serve that the command line lacks, or nil.
-// For other commands, it reads the _FILE form of the variables that their flags declare.
+// resolveFlag is the kong resolver for flags that are missing from the command line. For serve, it reads the flag's
+// QUORATE_ variable. For other commands, it reads the _FILE form of the variable that the flag declares. It returns nil
+// if there is no value.
 func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, error) {
 	given := func(name string) bool {
 		return slices.ContainsFunc(ctx.Path, func(p *kong.Path) bool { return p.Flag != nil && p.Flag.Name == name })
@@ -92,14 +93,14 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 		}
 		name = flag.Envs[0]
 	case flag.Name == "config" && given("dir"),
-		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // it is the key dir then
+		flag.Name == "dir" && (given("config") || hasVariable(variableOf("config"))): // QUORATE_DIR then sets the configuration key dir
 		return nil, nil
 	}
 	value, err := readVariable(name, flag.Target.Kind())
 	if value == "" {
 		return nil, err
 	}
-	// A trial, because kong's own error would not say where the value is from.
+	// Parse the value here first, because kong's own error would not name the variable.
 	trial := *flag.Value
 	if err := trial.Parse(kong.Scan().PushTyped(value, kong.FlagValueToken), reflect.New(flag.Target.Type()).Elem()); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, errors.Unwrap(err))
@@ -107,7 +108,7 @@ func resolveFlag(ctx *kong.Context, parent *kong.Path, flag *kong.Flag) (any, er
 	return value, nil
 }
 
-// AfterApply warns of variables that nothing reads. They are no error, since scripts may have their own.
+// AfterApply warns about unknown QUORATE_ variables. They are not errors, since scripts may define their own.
 func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
 	known := []string{parentFD, "QUORATE_PROFILE", "QUORATE_MASTER_KEY", "QUORATE_OPERATOR_KEY", "QUORATE_S3_ADDRESSING"}
 	known = append(known, "QUORATE_MASTER_KEY_FILE", "QUORATE_OPERATOR_KEY_FILE")
@@ -132,7 +133,7 @@ func (*serveCmd) AfterApply(ctx *kong.Context, e *env) error {
 	return err
 }
 
-// difference returns how many bytes two names have besides their common beginning and end.
+// difference returns the total length of a and b without their common prefix and suffix.
 func difference(a, b string) int {
 	for a != "" && b != "" && a[0] == b[0] {
 		a, b = a[1:], b[1:]

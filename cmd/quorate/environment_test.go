@@ -105,7 +105,7 @@ func TestFlagVariables(t *testing.T) {
 	setVariables(t, "LOG_LEVEL=debug", "LOG_JSON=true", "ZONE=a", "SEEDS=x,y", "JOIN_FILE="+fileWith(t, "token\n"), "LISTEN_METRCS=:1", "APP=a",
 		"PORT=tcp://10.0.0.1:7400", "SERVICE_HOST=10.0.0.1", "EDGE_SERVICE_PORT_CLIENT=7400", "PORT_7400_TCP_ADDR=10.0.0.1")
 	got, said := parseServe(t, "--zone", "b")
-	if want := (&serveCmd{LogLevel: "debug", LogJSON: true, UpgradeHold: "off", Seeds: []string{"x", "y"}, Join: "token", whereabouts: whereabouts{Zone: "b"}}); !reflect.DeepEqual(got, want) {
+	if want := (&serveCmd{LogLevel: "debug", LogJSON: true, UpgradeHold: "off", Seeds: []string{"x", "y"}, Join: "token", locationFlags: locationFlags{Zone: "b"}}); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	if !strings.Contains(said, "QUORATE_LISTEN_METRCS is not a setting, and is ignored. The most similar one is QUORATE_LISTEN_METRICS.") {

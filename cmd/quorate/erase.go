@@ -10,8 +10,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// erasing is the flags of a command that erases.
-type erasing struct {
+// eraseFlags holds the flags shared by the erase commands.
+type eraseFlags struct {
 	connection
 	Yes  bool `help:"Confirm the erasure, which cannot be undone."`
 	JSON bool `name:"json" help:"Print JSON."`
@@ -21,7 +21,7 @@ const eraseHelp = `
 
 The command scans all rows until no match is left. Each node then rewrites its stores, which takes about as long as copying them. Existing backups are not changed: "quorate backup find" lists those that have the data.`
 
-func (c *erasing) erase(ctx context.Context, e *env, what state.Erasure, text string) error {
+func (c *eraseFlags) erase(ctx context.Context, e *env, what state.Erasure, text string) error {
 	if !c.Yes {
 		return misused("this permanently erases %s: add --yes to confirm", text)
 	}
@@ -51,32 +51,32 @@ func (c *erasing) erase(ctx context.Context, e *env, what state.Erasure, text st
 }
 
 type userEraseCmd struct {
-	erasing
+	eraseFlags
 	User wire.UserID `arg:"" help:"The user's id."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userEraseCmd) Help() string {
 	return "Erases the user's messages, uploads, memberships, read marks, devices and reports, and the account with the same id. The app must delete the objects of its own classes itself." + eraseHelp +
 		"\n\nExample: quorate user erase jerry --yes"
 }
 
-// Run erases.
+// Run erases the user.
 func (c *userEraseCmd) Run(ctx context.Context, e *env) error {
 	return c.erase(ctx, e, state.Erasure{User: c.User}, fmt.Sprintf("user %s and all their messages", c.User))
 }
 
 type conversationEraseCmd struct {
-	erasing
+	eraseFlags
 	ID wire.ConversationID `arg:"" help:"The conversation's id."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationEraseCmd) Help() string {
 	return "The id stays reserved, so that it is never used again." + eraseHelp + "\n\nExample: quorate conversation erase CONVERSATION --yes"
 }
 
-// Run erases.
+// Run erases the conversation.
 func (c *conversationEraseCmd) Run(ctx context.Context, e *env) error {
 	return c.erase(ctx, e, state.Erasure{Conversation: c.ID}, fmt.Sprintf("conversation %s and all its messages", c.ID))
 }

@@ -12,15 +12,16 @@ import (
 )
 
 const (
-	// collectionSeconds is how long a busy node's heap should last until the next garbage collection.
+	// collectionSeconds is the target interval between garbage collections on a busy node.
 	collectionSeconds = 10
-	// The garbage that it may hold for that is a share of the node's memory, up to a bound.
+	// The headroom for garbage is at most 1/headroomShare of the node's memory, and at most maxHeadroom bytes.
 	headroomShare, maxHeadroom = 128, 512 << 20
-	// The percentage multiplies a live heap that can grow until the next adjustment, so it has a bound too.
+	// GOGC is capped too, because it multiplies a live heap that can grow before the next adjustment.
 	defaultGCPercent, maxGCPercent = 100, 300
 )
 
-// gcPercent returns the value of GOGC for a node that allocates so many bytes a second.
+// gcPercent returns the GOGC value for a node with the given memory, live heap and allocations per second, all in
+// bytes.
 func gcPercent(memory, live, allocated uint64) int {
 	const step = 50 // each change stops the world briefly
 	headroom := min(allocated*collectionSeconds, memory/headroomShare, maxHeadroom)
@@ -54,7 +55,7 @@ func adjustHeadroom(ctx context.Context, memory uint64) (undo func()) {
 	}
 }
 
-// readHeap returns the bytes that GOGC is a percentage of, and all that were ever allocated.
+// readHeap returns the size of the live heap and stacks, on which GOGC is based, and the total bytes ever allocated.
 func readHeap() (live, allocated uint64) {
 	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/stack:bytes"}, {Name: "/gc/heap/allocs:bytes"}}
 	metrics.Read(samples)

@@ -5,10 +5,10 @@ import (
 	"runtime/debug"
 )
 
-// limitHeap has the garbage collector keep the heap within a node's memory, and returns a function
-// that undoes it. It leaves room for what the collector does not see: the row cache, the program, the
-// kernel's buffers, and the stores' caches and memtables unless the heap includes them.
-// A memory of 0 is unknown, and changes nothing.
+// limitHeap sets Go's soft memory limit from the node's memory, and returns a function that restores the old limit. It
+// reserves memory that the garbage collector does not track: the row cache, the program and the kernel's buffers.
+// Unless includesStores is set, it also reserves memory for the stores' caches and memtables. A memory of 0 means
+// unknown, and changes nothing.
 func limitHeap(memory uint64, includesStores bool) (undo func()) {
 	if memory == 0 {
 		return func() {}

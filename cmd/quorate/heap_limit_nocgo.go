@@ -2,5 +2,5 @@
 
 package main
 
-// storesOnHeap is true because Pebble has no malloc for its cache and memtables.
+// storesOnHeap is true because, without cgo, Pebble allocates its cache and memtables on the Go heap.
 const storesOnHeap = true

@@ -53,9 +53,9 @@ func newParser(c *cli, options ...kong.Option) (*kong.Kong, error) {
 	}, options...)...)
 }
 
-// onlyCommand leaves all other top-level commands out of the parser, because building them
-// delays the start of every command. It leaves nothing out if name is no command, or one that
-// reads the others: complete offers their words, and serve knows their variables.
+// onlyCommand removes all other top-level commands from the parser, because building them delays every start. It
+// removes nothing if name is not a command. It also removes nothing for complete, which offers the other commands'
+// names, and for serve, which checks their variables.
 func onlyCommand(name string) kong.Option {
 	var others []string
 	found := false
@@ -75,7 +75,7 @@ func onlyCommand(name string) kong.Option {
 	return kong.IgnoreFields(`^cli\.(` + strings.Join(others, "|") + `)$`)
 }
 
-// helpCmd is turned into --help before it is parsed.
+// helpCmd only lists "help" as a command. [asFlags] rewrites it to --help before parsing.
 type helpCmd struct {
 	Command []string `arg:"" optional:"" help:"The command."`
 }
@@ -127,7 +127,8 @@ func commands(n *kong.Node) []*kong.Node {
 	return all
 }
 
-// spellings returns every way to write a command. The first has no alias, and the last has all.
+// spellings returns every way to write a command. The first uses no alias, and the last uses an alias wherever one
+// exists.
 func spellings(n *kong.Node) (all []string) {
 	if n.Parent == nil {
 		return []string{n.Name}
@@ -140,10 +141,10 @@ func spellings(n *kong.Node) (all []string) {
 	return all
 }
 
-// usualPath returns a command as the help shows it, such as "quorate app dead-letters retry".
-func usualPath(n *kong.Node) string { return spellings(n)[0] }
+// canonicalPath returns a command as the help shows it, such as "quorate app dead-letters retry".
+func canonicalPath(n *kong.Node) string { return spellings(n)[0] }
 
-// oldPath returns a command under the names that it had first, or "" if they have not changed.
+// oldPath returns a command's path under its old names, or "" if it was never renamed.
 func oldPath(n *kong.Node) string {
 	if all := spellings(n); len(all) > 1 {
 		return all[len(all)-1]

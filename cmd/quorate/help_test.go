@@ -24,7 +24,7 @@ func TestOldNames(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
-		return c, usualPath(parsed.Selected())
+		return c, canonicalPath(parsed.Selected())
 	}
 	for _, c := range []struct{ usual, old, rest string }{
 		{"app dead-letters list", "app letters list", ""},
@@ -109,7 +109,7 @@ func TestOverview(t *testing.T) {
 		}
 		_, own, _ := try(t, top.Name, "--help")
 		for _, n := range top.Leaves(true) {
-			if path := strings.TrimPrefix(usualPath(n), "quorate "); !strings.Contains(own, "\n  "+path+" ") {
+			if path := strings.TrimPrefix(canonicalPath(n), "quorate "); !strings.Contains(own, "\n  "+path+" ") {
 				t.Errorf("the help of %s does not list %s", top.Name, path)
 			}
 		}

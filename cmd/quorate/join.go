@@ -19,10 +19,10 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// joinTimeout is how long a machine tries to join while no node answers, or none reaches a majority.
+// joinTimeout is how long a join is retried while no node responds or the cluster has no quorum.
 const joinTimeout = 20 * time.Second
 
-// join makes the directory that of a node of the token's cluster.
+// join joins the token's cluster, and writes the new node's directory.
 func (c *serveCmd) join(ctx context.Context, e *env) error {
 	token, err := node.ParseToken(c.Join)
 	if err != nil {
@@ -32,26 +32,26 @@ func (c *serveCmd) join(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	w, err := c.askToJoin(ctx, e, &token, store)
+	w, err := c.requestJoin(ctx, e, &token, store)
 	if err != nil {
 		return fmt.Errorf("join the cluster: %w", err)
 	}
 	return c.finishJoin(e, &w, store)
 }
 
-// warnOfUnusedToken is for a directory that holds a node. That is no error, because the token that the
-// node joined with often stays in its environment.
+// warnOfUnusedToken warns that a join token is ignored because dir already holds a node. This is not an error, because
+// the token often stays in the node's environment after the join.
 func warnOfUnusedToken(e *env, token, dir string) {
 	if token != "" {
 		e.say("The join token is not used, because %s holds a node already. If this machine is a copy of another one, empty that directory to join as a new node.", dir)
 	}
 }
 
-// pendingJoin is the file that keeps the name of a joining node's store. With it the same request
-// works again, if the answer is lost.
+// pendingJoin is the file that holds a joining node's store id. It lets the node repeat the same request if the
+// response is lost.
 const pendingJoin = "joining"
 
-// beginJoin makes the directory, and returns the name of its store.
+// beginJoin creates the node's directory, and returns its store id. It reuses the id of an unfinished join.
 func (c *serveCmd) beginJoin(ctx context.Context) (_ string, err error) {
 	if err := cmp.Or(makeNodeDir(c.Dir), c.check(ctx)); err != nil {
 		return "", err
@@ -60,8 +60,8 @@ func (c *serveCmd) beginJoin(ctx context.Context) (_ string, err error) {
 	if !exists(pending) {
 		err = writeSecret(pending, []byte(identity.New("", "", 0).Store))
 	}
-	store, unread := os.ReadFile(pending)
-	return string(store), errors.Join(err, unread)
+	store, readErr := os.ReadFile(pending)
+	return string(store), errors.Join(err, readErr)
 }
 
 func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
@@ -71,7 +71,7 @@ func (c *serveCmd) finishJoin(e *env, w *node.Welcome, store string) error {
 	if err := c.writeNodeDir(w, store); err != nil {
 		return err
 	}
-	if c.public.domain == "" { // "quorate up" says how the node runs
+	if c.public.domain == "" { // "quorate up" prints its own instructions
 		e.say("This is node %s of cluster %s. From now on, start it with: quorate serve --dir %s", w.Config.Node, w.Config.Cluster, quoted(c.Dir))
 	}
 	return os.Remove(filepath.Join(c.Dir, pendingJoin))
@@ -81,7 +81,7 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 	if w.Config.Role == node.RoleEdge {
 		return c.writeFiles(c.Dir, w.Config, map[string][]byte{caCertificate: w.Edge.CA, nodeCertificate: w.Edge.Node, clientCertificate: w.Edge.Client})
 	}
-	if c.Role == node.RoleEdge { // an older node has ignored the role
+	if c.Role == node.RoleEdge { // an older node ignored the role
 		return fmt.Errorf("remove node %s again: %w", w.Config.Node, cluster.ErrOldNodes)
 	}
 	authority, err := transport.ParseKeyPair(w.Authority)
@@ -89,46 +89,47 @@ func (c *serveCmd) writeNodeDir(w *node.Welcome, store string) error {
 		return fmt.Errorf("read the cluster's CA: %w", err)
 	}
 	w.Config.Dir = c.Dir
-	w.Config.Proxy.Listen = "" // an address of the node that answered
-	if !c.DiskLost {           // else the node names it, once it knows that no other process is this node
+	w.Config.Proxy.Listen = "" // this address belongs to the responding node
+	if !c.DiskLost {           // with --disk-lost, the node records the id itself, after ruling out a duplicate process
 		err = node.NameStore(w.Config, store)
 	}
 	if err != nil {
 		return err
 	}
-	return c.settle(c.Dir, w.Config, authority)
+	return c.writeWithCA(c.Dir, w.Config, authority)
 }
 
-// askToJoin asks the token's nodes in turn.
-func (c *serveCmd) askToJoin(ctx context.Context, e *env, token *node.Token, store string) (node.Welcome, error) {
+// requestJoin sends a join request to the token's nodes in turn, until one admits or refuses this node, or joinTimeout
+// expires.
+func (c *serveCmd) requestJoin(ctx context.Context, e *env, token *node.Token, store string) (node.Welcome, error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
-	var answered error // the last "not now" of a node
+	var lastNodeErr error // the last retryable error from a node
 	for try := 0; ; try++ {
-		w, err := c.askPeer(ctx, token.Peers[try%len(token.Peers)], token, store)
+		w, err := c.requestJoinFrom(ctx, token.Peers[try%len(token.Peers)], token, store)
 		if err == nil || w.Refused || errors.Is(err, transport.ErrIdentity) || errors.As(err, new(*misuseError)) {
 			return w, err
 		}
 		if w.Error != "" {
-			answered = err
+			lastNodeErr = err
 		}
 		switch ended := clock.Sleep(ctx, time.Second); {
 		case errors.Is(ctx.Err(), context.Canceled):
 			return w, ctx.Err()
-		case ended != nil: // the cause is not wrapped: the hints for it are for clients
-			return w, cmp.Or(answered, fmt.Errorf(silentPeers, strings.Join(token.Peers, ", "), plain(err)))
+		case ended != nil: // do not wrap the cause, whose hints apply only to clients
+			return w, cmp.Or(lastNodeErr, fmt.Errorf(unreachablePeersFormat, strings.Join(token.Peers, ", "), userMessage(err)))
 		case try < len(token.Peers):
-			e.say("not joined yet, retrying for %v: %s", joinTimeout, plain(err))
+			e.say("not joined yet, retrying for %v: %s", joinTimeout, userMessage(err))
 		}
 	}
 }
 
-const silentPeers = `the nodes in the join token (%s) do not respond: %s. If they are gone, create a new token with "quorate cluster join-token". Otherwise check that a quorum of the cluster is running and that this machine can reach it`
+const unreachablePeersFormat = `the nodes in the join token (%s) do not respond: %s. If they are gone, create a new token with "quorate cluster join-token". Otherwise check that a quorum of the cluster is running and that this machine can reach it`
 
-// askPeer asks one of them.
-func (c *serveCmd) askPeer(ctx context.Context, peer string, token *node.Token, store string) (w node.Welcome, _ error) {
+// requestJoinFrom sends a join request to one peer.
+func (c *serveCmd) requestJoinFrom(ctx context.Context, peer string, token *node.Token, store string) (w node.Welcome, _ error) {
 	answer, err := transport.AskToJoin(ctx, peer, token.Authority, func(local string) ([]byte, error) {
-		return c.request(token, store, local)
+		return c.encodeJoinRequest(token, store, local)
 	})
 	if err != nil {
 		return w, err
@@ -149,7 +150,8 @@ func parseWelcome(peer string, answer []byte) (w node.Welcome, _ error) {
 	return w, nil
 }
 
-// chooseHost puts a node without flags at the address from which it reaches the cluster.
+// chooseHost defaults --host to local, the address from which this node reaches the cluster, if neither --host nor
+// --port is set. It rejects a loopback host if the cluster is on another machine.
 func (c *serveCmd) chooseHost(local string) error {
 	if c.Host == "" && c.Port == 0 {
 		c.Host = local
@@ -160,10 +162,10 @@ func (c *serveCmd) chooseHost(local string) error {
 	return nil
 }
 
-// request says who this node is.
-func (c *serveCmd) request(token *node.Token, store, local string) ([]byte, error) {
+// encodeJoinRequest returns the join request that describes this node.
+func (c *serveCmd) encodeJoinRequest(token *node.Token, store, local string) ([]byte, error) {
 	if err := c.chooseHost(local); err != nil {
 		return nil, err
 	}
-	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.reached(), Store: store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role})
+	return json.Marshal(node.JoinRequest{Secret: token.Secret[:], Node: c.advertised(), Store: store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role})
 }

@@ -18,7 +18,7 @@ func TestTokenOfNodesThatAreGone(t *testing.T) {
 	token := node.Token{Peers: []string{l.Addr().String()}}
 	_ = l.Close()
 	virtual.Test(t, func(t *testing.T) {
-		_, err := new(serveCmd).askToJoin(t.Context(), &env{stderr: io.Discard}, &token, "")
+		_, err := new(serveCmd).requestJoin(t.Context(), &env{stderr: io.Discard}, &token, "")
 		if err == nil {
 			t.Fatal("it has joined")
 		}

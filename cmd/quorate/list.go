@@ -6,7 +6,7 @@ import (
 	"text/tabwriter"
 )
 
-// printList prints a table for people, or a line of JSON for each of its rows.
+// printList prints rows as a table, or as one line of JSON each.
 func printList[T any](e *env, asJSON bool, rows []T, head string, cells func(T) []any) error {
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	if !asJSON {

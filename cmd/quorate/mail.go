@@ -13,12 +13,12 @@ type mailCmd struct {
 }
 
 type mailTestCmd struct {
-	asking
+	requestFlags
 	To   string `arg:"" help:"The recipient's address."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (mailTestCmd) Help() string {
 	return `Example: quorate mail test ann@example.com
 
@@ -28,7 +28,7 @@ A node sends the mail using the users.mail.* settings (see docs/leancloud/mail.m
 // Run sends the mail.
 func (c *mailTestCmd) Run(ctx context.Context, e *env) error {
 	var tested node.MailTested
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/app/mail", body: node.MailTest{To: c.To}, once: true}, &tested); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/mail", body: node.MailTest{To: c.To}, once: true}, &tested); err != nil {
 		return err
 	}
 	if c.JSON {

@@ -1,9 +1,7 @@
-// Command quorate runs the nodes of a Quorate cluster and is the tool of its
-// operators and developers.
+// Command quorate runs the nodes of a Quorate cluster. It is also the command-line tool for operators and developers.
 //
-// Results go to stdout, sentences to stderr. The exit code is 0 when it is
-// done, 1 when it failed and 2 when it was called wrongly. Everything that
-// prints results prints one JSON object a line with --json.
+// Results go to stdout, and progress and errors go to stderr. The exit code is 0 on success, 1 on failure and 2 for a
+// usage error. With --json, commands print their results as one JSON object per line.
 package main
 
 import (
@@ -28,21 +26,21 @@ func main() {
 	os.Exit(code)
 }
 
-// env is what a command works with beside its flags.
+// env holds a command's standard streams.
 type env struct {
 	stdin  io.Reader
 	stdout io.Writer
 	stderr io.Writer
 }
 
-// say prints a sentence for people.
+// say prints a line to stderr, with unsafe terminal characters replaced.
 func (e *env) say(format string, args ...any) {
 	fmt.Fprintln(e.stderr, safe(fmt.Sprintf(format, args...), "\n\t"))
 }
 
-// cli is the command line: a command is a field.
+// cli is the root of the command line. Each command is a field.
 type cli struct {
-	operating
+	operatorCommands
 	App          appCmd          `cmd:"" help:"Manage apps: settings, keys, dead letters, moderation and import."`
 	User         userCmd         `cmd:"" help:"Inspect, ban, kick, export and erase users."`
 	Mail         mailCmd         `cmd:"" help:"Test the app's SMTP settings."`
@@ -60,8 +58,8 @@ type cli struct {
 	PrintVersion versionFlag `name:"version" help:"Print the version."`
 }
 
-// operating are the commands of those who run a cluster.
-type operating struct {
+// operatorCommands groups the commands for cluster operators.
+type operatorCommands struct {
 	Dev     devCmd     `cmd:"" help:"Run a development cluster on this machine."`
 	Up      upCmd      `cmd:"" help:"Set up and start a production node, with a public certificate."`
 	Serve   serveCmd   `cmd:"" help:"Run one node."`
@@ -84,11 +82,11 @@ const (
 	exitMisused = 2
 )
 
-// run is main without the process around it, so that tests can call it.
+// run executes a command line and returns its exit code. It is separate from main so that tests can call it.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int) {
 	e := &env{stdin: os.Stdin, stdout: terminal{stdout}, stderr: stderr}
 	for _, arg := range args {
-		if !utf8.ValidString(arg) { // kong would put U+FFFD into names and files' paths
+		if !utf8.ValidString(arg) { // kong would put U+FFFD into names and file paths
 			e.say("quorate: %q is not UTF-8: is the terminal set to another encoding?", arg)
 			return exitMisused
 		}
@@ -104,7 +102,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 		return exitFailed
 	}
 	parsed, err := parser.Parse(args)
-	if exit >= 0 { // help or the version was asked for and printed
+	if exit >= 0 { // kong has printed the help or the version
 		return exit
 	}
 	if err != nil {
@@ -112,7 +110,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 		if strings.Contains(err.Error(), "unknown flag -") && !strings.Contains(err.Error(), "unknown flag --") {
 			e.say(`To pass an argument that begins with "-", put it last, after "--".`)
 		}
-		e.say(`Run "%s --help" for usage.`, meant(err))
+		e.say(`Run "%s --help" for usage.`, selectedCommand(err))
 		return exitMisused
 	}
 	err = parsed.Run()
@@ -122,10 +120,10 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 	case errors.As(err, new(*misuseError)):
 		e.say("quorate: %v", err)
 		return exitMisused
-	case errors.Is(err, errEnded):
+	case errors.Is(err, errInterrupted):
 		return exitDone
 	default:
-		e.say("quorate: %s", plain(err))
+		e.say("quorate: %s", userMessage(err))
 		if text := cmp.Or(staleProfileHint(err), hint(err)); text != "" {
 			e.say("%s", text)
 		}
@@ -133,24 +131,25 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (code int
 	}
 }
 
-// errEnded is returned by a command that a person ends with Ctrl-C, because it
-// has no end of its own.
-var errEnded = errors.New("ended")
+// errInterrupted is returned when Ctrl-C stops a command that would otherwise run or wait indefinitely. The exit code
+// is 0.
+var errInterrupted = errors.New("ended")
 
-// misuseError says that a command was called wrongly.
+// misuseError is a usage error. The exit code is 2.
 type misuseError struct{ text string }
 
 func (e *misuseError) Error() string { return e.text }
 
+// misused returns a usage error.
 func misused(format string, args ...any) error {
 	return &misuseError{fmt.Sprintf(format, args...)}
 }
 
-// meant returns the command that somebody called wrongly.
-func meant(err error) string {
-	if wrong, ok := errors.AsType[*kong.ParseError](err); ok {
-		if n := wrong.Context.Selected(); n != nil {
-			return usualPath(n)
+// selectedCommand returns the path of the command that a parse error refers to.
+func selectedCommand(err error) string {
+	if parseErr, ok := errors.AsType[*kong.ParseError](err); ok {
+		if n := parseErr.Context.Selected(); n != nil {
+			return canonicalPath(n)
 		}
 	}
 	return "quorate"

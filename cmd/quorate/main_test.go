@@ -155,11 +155,11 @@ func TestToTry(t *testing.T) {
 	if err := os.WriteFile(exe, nil, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if lines := toTry(exe, "/tmp/p.json"); lines[0] != "export PATH='"+dir+"':$PATH" || !strings.HasPrefix(lines[1], "export QUORATE_PROFILE=/tmp/p.json ") {
+	if lines := exampleCommands(exe, "/tmp/p.json"); lines[0] != "export PATH='"+dir+"':$PATH" || !strings.HasPrefix(lines[1], "export QUORATE_PROFILE=/tmp/p.json ") {
 		t.Errorf("outside of PATH it says %q", lines)
 	}
 	t.Setenv("PATH", dir)
-	if lines := toTry(exe, ""); !strings.HasPrefix(lines[0], "tea=$(quorate conversation create") {
+	if lines := exampleCommands(exe, ""); !strings.HasPrefix(lines[0], "tea=$(quorate conversation create") {
 		t.Errorf("in PATH it says %q", lines)
 	}
 }

@@ -39,10 +39,10 @@ type messageSendCmd struct {
 	Timeout      time.Duration `help:"Timeout for one message or one part of a file, including retries." default:"60s"`
 	JSON         bool          `name:"json" help:"Print JSON."`
 
-	hasText bool // it may be empty
+	hasText bool // the text argument was given, even if empty
 }
 
-// AfterApply is called by the parser.
+// AfterApply records whether the text argument was given. Kong calls it after parsing.
 //
 //nolint:unparam // the parser needs this signature
 func (c *messageSendCmd) AfterApply(parsed *kong.Context) error {
@@ -50,7 +50,7 @@ func (c *messageSendCmd) AfterApply(parsed *kong.Context) error {
 	return nil
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (messageSendCmd) Help() string {
 	return `Each message is retried until it is on the disks of a quorum. Retries never create duplicates.
 
@@ -61,7 +61,7 @@ Examples:
   git log -1 | quorate message send --as tom 6565a1b20000c3d4e5f60718 -`
 }
 
-// Run sends.
+// Run sends the messages.
 func (c *messageSendCmd) Run(ctx context.Context, e *env) error {
 	if c.Count < 1 || c.InFlight < 1 {
 		return misused("--count and --in-flight must be at least 1")
@@ -80,19 +80,19 @@ func (c *messageSendCmd) Run(ctx context.Context, e *env) error {
 	if c.File != nil {
 		return c.sendFile(ctx, e, c.Text)
 	}
-	q, err := (&asking{c.connection, c.Timeout}).dial(ctx, e, &c.As)
+	q, err := (&requestFlags{c.connection, c.Timeout}).dial(ctx, e, &c.As)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = q.Close() }()
-	s := &sending{cmd: c, e: e, verbatim: verbatim, places: make(chan struct{}, c.InFlight)}
+	s := &sendProgress{cmd: c, e: e, verbatim: verbatim, inFlight: make(chan struct{}, c.InFlight)}
 	return s.run(ctx, q.Conversation(wire.ConversationID(c.Conversation)))
 }
 
-// readText reads a message. The line break that programs end with is none of it.
+// readText reads a message's text, and removes one trailing line break.
 func readText(from io.Reader) (string, error) {
-	const most = 2 * (wire.MaxBodyBytes + 3) // in UTF-16, with its mark and a line break of Windows
-	text, err := io.ReadAll(io.LimitReader(from, most))
+	const maxBytes = 2 * (wire.MaxBodyBytes + 3) // allows for UTF-16 with a byte order mark and CRLF
+	text, err := io.ReadAll(io.LimitReader(from, maxBytes))
 	if err != nil {
 		return "", fmt.Errorf("read the message from standard input: %w", err)
 	}
@@ -106,13 +106,13 @@ func readText(from io.Reader) (string, error) {
 	return string(text), nil
 }
 
-// sending is the progress of a send command.
-type sending struct {
-	cmd    *messageSendCmd
-	e      *env
-	places chan struct{} // one for each message without an answer
+// sendProgress tracks the messages of a send command. The send callbacks update the counters under mu.
+type sendProgress struct {
+	cmd      *messageSendCmd
+	e        *env
+	inFlight chan struct{} // semaphore with one slot per unacknowledged message
 
-	verbatim bool     // what another program wrote has no number in it
+	verbatim bool     // do not replace %d: the text is a single message from stdin
 	files    []string // the ids of the message's uploads
 
 	mu       sync.Mutex
@@ -121,12 +121,12 @@ type sending struct {
 	firstErr error
 }
 
-func (s *sending) run(ctx context.Context, conv *client.Conversation) error {
+func (s *sendProgress) run(ctx context.Context, conv *client.Conversation) error {
 	started := time.Now()
 	var waits sync.WaitGroup
 	for i := 1; i <= s.cmd.Count && s.ok(); i++ {
 		select {
-		case s.places <- struct{}{}:
+		case s.inFlight <- struct{}{}:
 		case <-ctx.Done():
 		}
 		if ctx.Err() != nil {
@@ -142,7 +142,7 @@ func (s *sending) run(ctx context.Context, conv *client.Conversation) error {
 			defer waits.Done()
 			defer cancel()
 			s.done(conv.ID(), text, sent, err)
-			<-s.places
+			<-s.inFlight
 		})
 	}
 	waits.Wait()
@@ -158,19 +158,19 @@ func (s *sending) run(ctx context.Context, conv *client.Conversation) error {
 	return s.firstErr
 }
 
-func (s *sending) ok() bool {
+func (s *sendProgress) ok() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.firstErr == nil
 }
 
-func (s *sending) done(conv wire.ConversationID, text string, sent client.Sent, err error) {
+func (s *sendProgress) done(conv wire.ConversationID, text string, sent client.Sent, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err != nil {
 		s.failed++
 		if s.firstErr == nil {
-			s.firstErr = failed("send to", string(conv), err)
+			s.firstErr = conversationError("send to", string(conv), err)
 		}
 		return
 	}

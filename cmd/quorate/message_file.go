@@ -17,7 +17,7 @@ import (
 
 // sendFile uploads the file, and sends it with the text.
 func (c *messageSendCmd) sendFile(ctx context.Context, e *env, text string) error {
-	info, err := os.Stat(*c.File) // first, because opening a pipe would wait
+	info, err := os.Stat(*c.File) // before Open, which would block on a named pipe
 	switch {
 	case c.Count != 1:
 		return misused("a file belongs to one message: omit --count")
@@ -31,7 +31,7 @@ func (c *messageSendCmd) sendFile(ctx context.Context, e *env, text string) erro
 		return fmt.Errorf("--file: %w", err)
 	}
 	defer func() { _ = file.Close() }()
-	q, err := (&asking{c.connection, c.Timeout}).dial(ctx, e, &c.As)
+	q, err := (&requestFlags{c.connection, c.Timeout}).dial(ctx, e, &c.As)
 	if err != nil {
 		return err
 	}
@@ -39,16 +39,16 @@ func (c *messageSendCmd) sendFile(ctx context.Context, e *env, text string) erro
 	ctx, progress := watchTransfer(ctx, e, c.Timeout)
 	defer progress.stop()
 	conv, name := q.Conversation(wire.ConversationID(c.Conversation)), strings.ToValidUTF8(filepath.Base(*c.File), "_")
-	element, err := conv.Upload(ctx, client.Upload{Name: name, Content: file, Size: info.Size(), Progress: progress.reach})
+	element, err := conv.Upload(ctx, client.Upload{Name: name, Content: file, Size: info.Size(), Progress: progress.update})
 	if err != nil {
-		return failed("upload to", c.Conversation, err)
+		return conversationError("upload to", c.Conversation, err)
 	}
 	draft := client.Draft{Elements: []client.Element{element}}
 	if text != "" {
 		draft.Elements = append(draft.Elements, client.Element{Text: text})
 	}
 	sent, err := conv.Send(ctx, draft)
-	s := &sending{cmd: c, e: e, files: fileIDs(draft.Elements)}
+	s := &sendProgress{cmd: c, e: e, files: fileIDs(draft.Elements)}
 	s.done(conv.ID(), text, sent, err)
 	return s.firstErr
 }
@@ -64,14 +64,14 @@ func fileIDs(elements []client.Element) (ids []string) {
 }
 
 type messageDownloadCmd struct {
-	asking
+	requestFlags
 	Conversation string  `arg:"" help:"The conversation's id."`
 	File         string  `arg:"" help:"The file's id, as \"message list\" shows it."`
 	Path         string  `arg:"" help:"The file to create."`
 	As           *string `help:"Read as this user. Default: as the app, with its master key." placeholder:"USER"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (messageDownloadCmd) Help() string {
 	return `An existing file is never overwritten.
 
@@ -79,7 +79,7 @@ Examples:
   quorate message download --as tom 6565a1b20000c3d4e5f60718 9f86d081884c7d659a2feaa0c55ad015 cat.jpg`
 }
 
-// Run downloads.
+// Run downloads the file.
 func (c *messageDownloadCmd) Run(ctx context.Context, e *env) error {
 	file, err := os.OpenFile(c.Path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
@@ -105,7 +105,7 @@ func (c *messageDownloadCmd) download(ctx context.Context, e *env, to io.Writer)
 	return nil
 }
 
-// transferProgress reports a long transfer, and ends one that makes no progress for a timeout.
+// transferProgress reports the progress of a long transfer. It cancels a transfer that stalls for longer than timeout.
 type transferProgress struct {
 	e        *env
 	timeout  time.Duration
@@ -121,12 +121,12 @@ func watchTransfer(ctx context.Context, e *env, timeout time.Duration) (context.
 	return ctx, &transferProgress{e: e, timeout: timeout, timer: timer, cancel: cancel, reported: time.Now()}
 }
 
-func (p *transferProgress) reach(bytes int64) {
+func (p *transferProgress) update(bytes int64) {
 	if bytes > p.bytes {
 		p.bytes = bytes
 		p.timer.Reset(p.timeout)
 	}
-	if time.Since(p.reported) >= patience {
+	if time.Since(p.reported) >= slowReportDelay {
 		p.reported = time.Now()
 		p.e.say("%d MiB transferred", bytes>>20)
 	}
@@ -134,7 +134,7 @@ func (p *transferProgress) reach(bytes int64) {
 
 // Write implements io.Writer. It only counts.
 func (p *transferProgress) Write(b []byte) (int, error) {
-	p.reach(p.bytes + int64(len(b)))
+	p.update(p.bytes + int64(len(b)))
 	return len(b), nil
 }
 

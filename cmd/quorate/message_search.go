@@ -12,7 +12,7 @@ import (
 )
 
 type messageSearchCmd struct {
-	asking
+	requestFlags
 	Query        []string      `arg:"" optional:"" help:"Words or \"quoted phrases\", which are found anywhere in a text or a file name."`
 	As           *string       `help:"Search as this user. Default: as the app, which needs --conversation." placeholder:"USER"`
 	Conversation string        `help:"Only in this conversation. Default: in all of the user's." placeholder:"ID"`
@@ -25,7 +25,7 @@ type messageSearchCmd struct {
 	JSON         bool          `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (messageSearchCmd) Help() string {
 	return `Each line has the conversation, the message's sequence number, its time, the sender and the text. Days and times are in your time zone.
 
@@ -35,7 +35,7 @@ Examples:
   quorate message search --conversation 6565a1b20000c3d4e5f60718 --type image,video`
 }
 
-// Run searches.
+// Run searches messages, and prints the matches.
 func (c *messageSearchCmd) Run(ctx context.Context, e *env) error {
 	search, err := c.search()
 	if err != nil {
@@ -65,7 +65,7 @@ func (c *messageSearchCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-// search converts the flags.
+// search builds the search request from the flags.
 func (c *messageSearchCmd) search() (s client.MessageSearch, err error) {
 	switch {
 	case c.Limit < 0:
@@ -85,7 +85,8 @@ func (c *messageSearchCmd) search() (s client.MessageSearch, err error) {
 	return s, err
 }
 
-// parseDayOrTime returns the first and last millisecond of a local day, or a time twice.
+// parseDayOrTime parses a local day or an RFC 3339 time. For a day, it returns the first and last millisecond. For a
+// time, both results are that time.
 func parseDayOrTime(flag, text string) (first, last time.Time, _ error) {
 	if day, err := time.ParseInLocation(time.DateOnly, text, time.Local); err == nil {
 		return day, day.AddDate(0, 0, 1).Add(-time.Millisecond), nil
@@ -98,15 +99,15 @@ func parseDayOrTime(flag, text string) (first, last time.Time, _ error) {
 }
 
 func (c *messageSearchCmd) printPage(ctx context.Context, e *env, q *client.Client, search client.MessageSearch) (client.Listed[client.Message], error) {
-	ctx, cancel := c.within(ctx, e)
+	ctx, cancel := c.withTimeout(ctx, e)
 	page, err := q.Search().Messages(ctx, search)
 	cancel()
 	if err != nil && c.Conversation != "" {
-		return page, failed("search", c.Conversation, err)
+		return page, conversationError("search", c.Conversation, err)
 	}
 	for _, m := range page.Items {
 		if !c.JSON {
-			_, _ = fmt.Fprintf(e.stdout, "%s  ", oneLine(string(m.Conversation))) // the next write fails too
+			_, _ = fmt.Fprintf(e.stdout, "%s  ", oneLine(string(m.Conversation))) // printMessage reports a write error
 		}
 		if err := e.printMessage(m, c.JSON); err != nil {
 			return page, err

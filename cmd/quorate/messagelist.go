@@ -8,7 +8,7 @@ import (
 )
 
 type messageListCmd struct {
-	asking
+	requestFlags
 	Conversation string  `arg:"" help:"The conversation's id."`
 	As           *string `help:"Read as this user. Default: as the app, with its master key." placeholder:"USER"`
 	Limit        int     `help:"Number of messages, counting back from the newest. 0: all." default:"20"`
@@ -16,7 +16,7 @@ type messageListCmd struct {
 	JSON         bool    `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (messageListCmd) Help() string {
 	return `Each line has the message's sequence number, its time in your time zone, the sender and the text.
 
@@ -25,7 +25,7 @@ Examples:
   quorate message list --as tom 6565a1b20000c3d4e5f60718 --before 181 --limit 100`
 }
 
-// Run lists.
+// Run lists the messages.
 func (c *messageListCmd) Run(ctx context.Context, e *env) error {
 	if c.Limit < 0 {
 		return misused("--limit must be 0 or more")
@@ -67,19 +67,19 @@ func (c *messageListCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-// page reads one page. A long history takes as long as it takes, but no page of it.
+// page reads one page of history. The timeout applies to each page, not to the whole listing.
 func (c *messageListCmd) page(ctx context.Context, e *env, conv *client.Conversation, r client.Range) (*client.Page, error) {
-	ctx, cancel := c.within(ctx, e)
+	ctx, cancel := c.withTimeout(ctx, e)
 	defer cancel()
 	page, err := conv.History(ctx, r)
 	if err != nil {
-		return nil, failed("read the history of", c.Conversation, err)
+		return nil, conversationError("read the history of", c.Conversation, err)
 	}
 	return page, nil
 }
 
-// first finds where the messages begin that are wanted, going back page by page:
-// not every message is for every reader. It tells whether there are older ones.
+// first returns the sequence number at which the listing starts, and whether older messages exist. It pages backward
+// instead of subtracting the limit, because the reader may not see every message.
 func (c *messageListCmd) first(ctx context.Context, e *env, conv *client.Conversation) (from wire.Seq, older bool, err error) {
 	if c.Limit == 0 || c.Before == 1 {
 		return 1, false, nil

@@ -9,7 +9,7 @@ import (
 )
 
 type messageTailCmd struct {
-	asking
+	requestFlags
 	Conversation string  `arg:"" help:"The conversation's id."`
 	As           *string `help:"Read as this user. Default: as the app, with its master key." placeholder:"USER"`
 	Since        uint64  `help:"Start at this sequence number, as shown by \"message list\". Without it or --from, only new messages are shown." placeholder:"NUMBER"`
@@ -18,7 +18,7 @@ type messageTailCmd struct {
 	JSON         bool    `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (messageTailCmd) Help() string {
 	return `Reconnects after a lost connection without missing a message. Joins and leaves are reported on standard error.
 
@@ -27,7 +27,7 @@ Examples:
   quorate message tail --as jerry 6565a1b20000c3d4e5f60718 --since 181 --json`
 }
 
-// Run follows.
+// Run prints the conversation's messages as they arrive.
 func (c *messageTailCmd) Run(ctx context.Context, e *env) error {
 	if c.From >= 0 && c.Since > 0 {
 		return misused("--since and --from both set the starting point: use only one")
@@ -39,14 +39,14 @@ func (c *messageTailCmd) Run(ctx context.Context, e *env) error {
 	defer func() { _ = q.Close() }()
 	sub, err := c.subscribe(ctx, e, q.Conversation(wire.ConversationID(c.Conversation)))
 	if err != nil {
-		return failed("follow", c.Conversation, err)
+		return conversationError("follow", c.Conversation, err)
 	}
 	defer sub.Close()
 	e.say("following %s; press Ctrl-C to stop", c.Conversation)
 	for shown := 0; c.Messages == 0 || shown < c.Messages; {
 		entry, err := sub.Next(ctx)
 		if ctx.Err() != nil {
-			return errEnded
+			return errInterrupted
 		}
 		if err != nil {
 			return err
@@ -66,7 +66,7 @@ func (c *messageTailCmd) Run(ctx context.Context, e *env) error {
 }
 
 func (c *messageTailCmd) subscribe(ctx context.Context, e *env, conv *client.Conversation) (*client.Subscription, error) {
-	ctx, cancel := c.within(ctx, e)
+	ctx, cancel := c.withTimeout(ctx, e)
 	defer cancel()
 	from := client.FromEnd
 	switch {
@@ -77,14 +77,14 @@ func (c *messageTailCmd) subscribe(ctx context.Context, e *env, conv *client.Con
 		if err != nil {
 			return nil, err
 		}
-		if len(page.Messages) > 0 { // else it is one to come
+		if len(page.Messages) > 0 { // otherwise that message does not exist yet, so start at the end
 			from = page.Messages[0].Offset - 1
 		}
 	}
 	return conv.Subscribe(ctx, from)
 }
 
-// sayEntry tells a person of what is no message.
+// sayEntry prints a join, a leave or the conversation's deletion to stderr.
 func (e *env) sayEntry(entry *client.Entry) {
 	users := make([]string, len(entry.Users))
 	for i, u := range entry.Users {

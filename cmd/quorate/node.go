@@ -19,18 +19,18 @@ type nodeCmd struct {
 }
 
 type nodeListCmd struct {
-	asking
+	requestFlags
 	Zone     *string `help:"List only the nodes of this zone."`
 	Problems bool    `help:"List only the nodes that are not simply up, such as those with a full or slow disk."`
 	JSON     bool    `name:"json" help:"Print JSON, one line per node."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (nodeListCmd) Help() string {
 	return `STATE is up, down, joining (it has not served yet), draining, or lost (it has been down so long that its replicas move to other nodes).`
 }
 
-// listedNode is what scripts rely on.
+// listedNode is one row of "node list". Scripts rely on its JSON keys.
 type listedNode struct {
 	Name     wire.NodeID `json:"name"`
 	State    string      `json:"state"`
@@ -42,7 +42,7 @@ type listedNode struct {
 	Sessions int         `json:"sessions"`
 }
 
-// Run lists.
+// Run lists the nodes.
 func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 	s, err := c.status(ctx, e)
 	if err != nil {
@@ -76,7 +76,7 @@ func (c *nodeListCmd) Run(ctx context.Context, e *env) error {
 	})
 }
 
-// shardsOn returns the shards of which a node has a replica, or should have one.
+// shardsOn returns the shards that have, or should have, a replica on the node.
 func shardsOn(s *node.Status, id wire.NodeID) (shards []node.ShardStatus) {
 	for _, sh := range s.Shards {
 		if slices.Contains(sh.Voters, id) || slices.ContainsFunc(sh.Replicas, func(r node.ReplicaStatus) bool { return r.Node == id }) {
@@ -87,29 +87,29 @@ func shardsOn(s *node.Status, id wire.NodeID) (shards []node.ShardStatus) {
 }
 
 type nodeDrainCmd struct {
-	wishing
+	adminOpFlags
 	Name        wire.NodeID   `arg:"" help:"The node's name."`
 	More        []wire.NodeID `arg:"" optional:"" help:"Further nodes. All drain at once, so that no replica moves from one of them to another."`
 	Cancel      bool          `help:"Cancel the drain, so that the node is used again."`
 	FewerCopies bool          `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (nodeDrainCmd) Help() string {
 	return "The node stays in the cluster, and its clients are asked to reconnect elsewhere; those of an edge move gradually. A restart does not need a drain.\n\nExample: quorate node drain n4"
 }
 
-// Run drains.
+// Run drains the nodes, or cancels their drain.
 func (c *nodeDrainCmd) Run(ctx context.Context, e *env) error {
 	done := "node %s is drained"
 	if c.Cancel {
 		done = "node %s is no longer draining"
 	}
-	return c.grantEach(ctx, e, cluster.Wish{Do: cluster.Drain, Cancel: c.Cancel, Fewer: c.FewerCopies}, appendMissing([]wire.NodeID{c.Name}, c.More...), done)
+	return c.performOnNodes(ctx, e, cluster.Wish{Do: cluster.Drain, Cancel: c.Cancel, Fewer: c.FewerCopies}, appendMissing([]wire.NodeID{c.Name}, c.More...), done)
 }
 
 type nodeRemoveCmd struct {
-	wishing
+	adminOpFlags
 	Name        wire.NodeID   `arg:"" help:"The node's name. It may be down."`
 	More        []wire.NodeID `arg:"" optional:"" help:"Further nodes. All drain at once, so that no replica moves from one of them to another."`
 	FewerCopies bool          `name:"fewer-replicas" aliases:"fewer-copies" help:"Proceed even if fewer than three nodes remain. Shards then have fewer replicas."`
@@ -117,28 +117,28 @@ type nodeRemoveCmd struct {
 
 const removedText = "node %s is removed. If it is still running, it exits by itself. Wipe its directory, which on a storage node holds the cluster's keys; if your profile.json is in there, move it out first"
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (nodeRemoveCmd) Help() string {
 	return "No data is lost: the node is removed only after other nodes have all its replicas. Until then, \"quorate node drain NAME --cancel\" cancels the removal.\n\nAn edge is removed at once, and its certificate stops working. To move its clients gradually, drain it first.\n\nExample: quorate node remove n4"
 }
 
-// Run removes.
+// Run drains and removes the nodes.
 func (c *nodeRemoveCmd) Run(ctx context.Context, e *env) error {
-	return c.grantEach(ctx, e, cluster.Wish{Do: cluster.Remove, Fewer: c.FewerCopies}, appendMissing([]wire.NodeID{c.Name}, c.More...), removedText)
+	return c.performOnNodes(ctx, e, cluster.Wish{Do: cluster.Remove, Fewer: c.FewerCopies}, appendMissing([]wire.NodeID{c.Name}, c.More...), removedText)
 }
 
 type nodeReplaceCmd struct {
-	wishing
+	adminOpFlags
 	Name wire.NodeID `arg:"" help:"The node to replace. It may be down."`
 	With wire.NodeID `required:"" placeholder:"NEW" help:"The replacement node, which must have joined already."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (nodeReplaceCmd) Help() string {
 	return "Until it is done, \"quorate node drain NAME --cancel\" cancels the replacement.\n\nExample: quorate node replace n3 --with n4"
 }
 
-// Run replaces.
+// Run replaces the node.
 func (c *nodeReplaceCmd) Run(ctx context.Context, e *env) error {
-	return c.grant(ctx, e, cluster.Wish{Do: cluster.Remove, Node: c.Name, To: c.With}, fmt.Sprintf(removedText, c.Name))
+	return c.perform(ctx, e, cluster.Wish{Do: cluster.Remove, Node: c.Name, To: c.With}, fmt.Sprintf(removedText, c.Name))
 }

@@ -19,12 +19,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A node that "cluster init" or "serve --join" has made keeps everything in one directory:
+// A node created by "cluster init" or "serve --join" keeps everything in one directory:
 //
-//	DIR/quorate.toml    its configuration; written last, and never again
-//	DIR/ca.pem          the cluster's authority, with the key; DIR/ca.crt without
-//	DIR/node.pem        what it shows to nodes; client.pem: to clients. It issues both itself
-//	DIR/log, state …    its data
+//	DIR/quorate.toml    the configuration; written last, and never rewritten
+//	DIR/ca.pem          the cluster's CA certificate with its key
+//	DIR/ca.crt          the CA certificate alone
+//	DIR/node.pem        the certificate for peers, which the node issues itself
+//	DIR/client.pem      the certificate for clients, which the node issues itself
+//	DIR/log, state …    the data
 //
 // An edge has neither ca.pem nor data, and storage nodes issue its certificates.
 const (
@@ -35,10 +37,10 @@ const (
 	clientCertificate = "client.pem"
 )
 
-const usualPort = 7400
+const defaultPort = 7400
 
-// whereabouts are the flags that say where a new node is.
-type whereabouts struct {
+// locationFlags holds a new node's name, address and zone.
+type locationFlags struct {
 	Name wire.NodeID `help:"The new node's name. Default: the next of n1, n2, …, or for an edge of e1, e2, …"`
 	Host string      `help:"The name or address at which nodes and clients reach this machine. With it, the node listens on all addresses."`
 	Port int         `placeholder:"P" help:"The client port. Peers use P+1, gossip P+2, and metrics P+3 on loopback. Default: 7400. Without --host, all ports are on loopback."`
@@ -47,7 +49,7 @@ type whereabouts struct {
 	public publicNode
 }
 
-func (w whereabouts) check(ctx context.Context) error {
+func (w locationFlags) check(ctx context.Context) error {
 	if w.Port < 0 || w.Port > 65532 {
 		return misused("--port must be a port with three free ports above it")
 	}
@@ -64,24 +66,24 @@ func (w whereabouts) check(ctx context.Context) error {
 	return nil
 }
 
-func (w whereabouts) address(host string, plus int) string {
-	return net.JoinHostPort(host, strconv.Itoa(cmp.Or(w.Port, usualPort)+plus))
+func (w locationFlags) address(host string, plus int) string {
+	return net.JoinHostPort(host, strconv.Itoa(cmp.Or(w.Port, defaultPort)+plus))
 }
 
-func (w whereabouts) loopback() bool {
+func (w locationFlags) loopback() bool {
 	return w.Host == "" || w.Host == "localhost" || net.ParseIP(w.Host).IsLoopback()
 }
 
 // listenHost is empty if the node listens on all addresses.
-func (w whereabouts) listenHost() string {
+func (w locationFlags) listenHost() string {
 	if w.loopback() {
 		return cmp.Or(w.Host, "127.0.0.1")
 	}
 	return ""
 }
 
-// reached says where others find the node.
-func (w whereabouts) reached() node.BootstrapNode {
+// advertised returns the node's name, zone and addresses as peers and clients see them.
+func (w locationFlags) advertised() node.BootstrapNode {
 	host := cmp.Or(w.Host, "127.0.0.1")
 	clients := w.address(host, 0)
 	if w.public.domain != "" {
@@ -90,8 +92,8 @@ func (w whereabouts) reached() node.BootstrapNode {
 	return node.BootstrapNode{ID: w.Name, Zone: w.Zone, HTTP: clients, QUIC: clients, Peer: w.address(host, 1), Gossip: w.address(host, 2)}
 }
 
-// settle completes a configuration and writes it, with the authority, into a directory.
-func (w whereabouts) settle(dir string, cfg node.Config, authority *transport.KeyPair) error {
+// writeWithCA is like writeFiles for a storage node, which also gets the CA's certificate and key.
+func (w locationFlags) writeWithCA(dir string, cfg node.Config, authority *transport.KeyPair) error {
 	withKey, err := authority.MarshalPEM()
 	if err != nil {
 		return err
@@ -100,8 +102,9 @@ func (w whereabouts) settle(dir string, cfg node.Config, authority *transport.Ke
 	return w.writeFiles(dir, cfg, map[string][]byte{cfg.TLS.Authority: withKey, caCertificate: authority.CertPEM()})
 }
 
-// writeFiles completes a configuration and writes it into a directory, after some certificates.
-func (w whereabouts) writeFiles(dir string, cfg node.Config, certificates map[string][]byte) error {
+// writeFiles completes cfg with the listen addresses and file names. It writes the certificates into dir, and then the
+// configuration.
+func (w locationFlags) writeFiles(dir string, cfg node.Config, certificates map[string][]byte) error {
 	host := w.listenHost()
 	cfg.Dir, cfg.SharedMachine = ".", w.loopback()
 	cfg.Listen.Client, cfg.Listen.Peer, cfg.Listen.Gossip, cfg.Listen.Metrics = w.address(host, 0), w.address(host, 1), w.address(host, 2), w.address("127.0.0.1", 3)
@@ -121,7 +124,7 @@ func (w whereabouts) writeFiles(dir string, cfg node.Config, certificates map[st
 	return writeSecret(filepath.Join(dir, nodeConfig), text.Bytes())
 }
 
-// makeNodeDir makes the directory of a new node, and refuses one that has another's data.
+// makeNodeDir creates the directory of a new node. It refuses a directory that already holds a node.
 func makeNodeDir(dir string) error {
 	for _, name := range []string{nodeConfig, "log", "state", "meta"} {
 		if exists(filepath.Join(dir, name)) {

@@ -26,7 +26,7 @@ type operatorKeyCmd struct {
 }
 
 type operatorKeyCreateCmd struct {
-	asking
+	requestFlags
 
 	Name      string  `arg:"" help:"Who uses the key. The audit log shows this name."`
 	ReadOnly  bool    `help:"The key can change nothing and sees no secrets."`
@@ -35,7 +35,7 @@ type operatorKeyCreateCmd struct {
 	JSON      bool    `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (operatorKeyCreateCmd) Help() string {
 	return `The key is printed only once. Sign in to the console with it, or set QUORATE_OPERATOR_KEY for the command line.
 
@@ -55,7 +55,7 @@ func (c *operatorKeyCreateCmd) Run(ctx context.Context, e *env) error {
 			return misused("--moderates needs the id of an app")
 		}
 	}
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: operatorKeysPath, body: body, once: true}, &k); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: operatorKeysPath, body: body, once: true}, &k); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -90,12 +90,12 @@ func accessOf(k node.OperatorKey) string {
 }
 
 type operatorKeyListCmd struct {
-	asking
+	requestFlags
 
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (operatorKeyListCmd) Help() string {
 	return `Keys whose names begin with "console-" belong to sign-in links. Expired keys are not listed.`
 }
@@ -106,29 +106,29 @@ func (c *operatorKeyListCmd) Run(ctx context.Context, e *env) error {
 }
 
 // operatorKeys prints the keys in the response to a request.
-func (a *asking) operatorKeys(ctx context.Context, e *env, q question, asJSON bool) error {
+func (a *requestFlags) operatorKeys(ctx context.Context, e *env, q question, asJSON bool) error {
 	var all node.OperatorKeys
-	if err := a.operate(ctx, e, q, &all); err != nil {
+	if err := a.adminRequest(ctx, e, q, &all); err != nil {
 		return err
 	}
 	return printList(e, asJSON, all.Keys, "NAME\tID\tACCESS\tCREATED\tBY\tEXPIRES", func(k node.OperatorKey) []any {
 		expires := "never"
 		if !k.Expires.IsZero() {
-			expires = moment(k.Expires)
+			expires = formatLocalTime(k.Expires)
 		}
-		return []any{k.Name, k.ID, accessOf(k), moment(k.Created), k.CreatedBy, expires}
+		return []any{k.Name, k.ID, accessOf(k), formatLocalTime(k.Created), k.CreatedBy, expires}
 	})
 }
 
 type operatorKeyRevokeCmd struct {
-	asking
+	requestFlags
 
 	Name string `arg:"" help:"The key's name."`
 	Yes  bool   `help:"Confirm the change."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (operatorKeyRevokeCmd) Help() string {
 	return `Keys that were created with this key stay valid. The command lists the remaining keys, and who created each.
 

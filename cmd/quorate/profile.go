@@ -26,41 +26,41 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// profile is where client commands connect to when they are not told. "profile
-// save" and "dev" write it.
+// profile holds the default servers, app and keys of client commands. Flags and environment variables override it.
+// "profile save", "dev", "cluster init" and "up" write it.
 type profile struct {
 	Servers   []string `json:"servers"`
 	App       string   `json:"app"`
 	Key       string   `json:"key"`
 	MasterKey string   `json:"master_key"`   // or an operator key
 	CA        string   `json:"ca,omitempty"` // PEM
-	// SystemCAs says whether the system's CAs are trusted beside CA. See [profile.withDefaultTrust].
+	// SystemCAs is true if the system's CAs are trusted in addition to CA. See [profile.withDefaultTrust].
 	SystemCAs *bool `json:"system_cas,omitempty"`
-	// Follows says that Servers are the cluster's nodes, and change with them.
+	// Follows is true if Servers is updated when the cluster's nodes change.
 	Follows bool `json:"follows,omitempty"`
-	// Nodes are those of Servers that the cluster has named. It may take only these away again.
+	// Nodes lists the entries of Servers that came from the cluster. An update may remove only these.
 	Nodes []string `json:"nodes,omitempty"`
 	// PublicURL is where browsers reach the cluster, if not at Servers. "quorate up" sets it.
 	PublicURL string `json:"public_url,omitempty"`
 
-	config string // of the node on this machine, if the profile is from "quorate up"
+	config string // path of the local node's configuration, for a profile from "quorate up"
 }
 
 // profilePath returns the profile that commands use: the user's own, or else that of this machine's node.
-func profilePath() (string, error) { return profilePathOr(filepath.Join(usualDir, nodeProfile)) }
+func profilePath() (string, error) { return profilePathOr(filepath.Join(defaultDir, nodeProfile)) }
 
 func profilePathOr(fallback string) (string, error) {
 	own, err := ownProfilePath()
 	if os.Getenv("QUORATE_PROFILE") != "" || exists(own) {
 		return own, err
 	}
-	if p, _ := readProfile(fallback); !p.isEmpty() { // most users may not read it
+	if p, _ := readProfile(fallback); !p.isEmpty() { // most users lack permission to read it
 		return fallback, nil
 	}
 	return own, err
 }
 
-// ownProfilePath is where the user's profile is kept.
+// ownProfilePath returns the path of the user's own profile.
 func ownProfilePath() (string, error) {
 	if path := os.Getenv("QUORATE_PROFILE"); path != "" {
 		return path, nil
@@ -72,7 +72,7 @@ func ownProfilePath() (string, error) {
 	return filepath.Join(dir, "quorate", "profile.json"), nil
 }
 
-// loadProfile reads the profile; without a file it is empty.
+// loadProfile reads the profile. It returns an empty profile if the file does not exist.
 func loadProfile() (profile, error) {
 	path, err := profilePath()
 	if err != nil {
@@ -99,7 +99,7 @@ func readProfile(path string) (profile, error) {
 	return p, nil
 }
 
-// store writes the profile for its owner only.
+// store writes the profile to the file that commands use. Only the file's owner can read it.
 func (p profile) store() (path string, err error) {
 	if path, err = profilePath(); err != nil {
 		return "", err
@@ -118,10 +118,10 @@ func (p profile) storeIn(path string) error {
 	return writeSecret(path, append(text, '\n'))
 }
 
-// writeSecret replaces a file as a whole, readable by its owner only.
+// writeSecret atomically replaces a file. Only the file's owner can read it.
 func writeSecret(path string, text []byte) error {
 	next := path + ".next"
-	_ = os.Remove(next) // root must not follow a link that the node's user has put there
+	_ = os.Remove(next) // root must not follow a symlink planted by the node's user
 	f, err := os.OpenFile(next, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err == nil {
 		_, err = f.Write(text)
@@ -136,7 +136,7 @@ func writeSecret(path string, text []byte) error {
 	return nil
 }
 
-// connection is the flags of every command that speaks to a cluster.
+// connection holds the flags of every command that connects to a cluster.
 type connection struct {
 	Server []string `help:"Server URLs: quic://, ws:// or http:// with host and port. With several, the command fails over to the next." env:"QUORATE_SERVER" placeholder:"URL"`
 	App    string   `help:"App id." env:"QUORATE_APP" placeholder:"ID"`
@@ -144,7 +144,7 @@ type connection struct {
 	CA     string   `help:"PEM file with the CA of the servers' certificates." placeholder:"FILE" type:"existingfile" env:"QUORATE_CA"`
 }
 
-// resolve returns what to connect to, and how to check it.
+// resolve returns the effective profile and its TLS configuration.
 func (c connection) resolve() (profile, *tls.Config, error) {
 	p, err := c.profile()
 	if err != nil {
@@ -154,12 +154,12 @@ func (c connection) resolve() (profile, *tls.Config, error) {
 	return p, conf, err
 }
 
-// withDevTrust adds the CA of "quorate dev" to the system's for servers on loopback. They may be its
-// edges or nodes that have joined it, which its profile does not list.
+// withDevTrust trusts the CA of "quorate dev" and the system's CAs if all servers are on loopback. Those servers may be
+// edges or joined nodes of the dev cluster, which its profile does not list.
 func (p profile) withDevTrust() profile {
 	remote := func(server string) bool {
 		u, err := url.Parse(server)
-		return err != nil || !whereabouts{Host: u.Hostname()}.loopback()
+		return err != nil || !locationFlags{Host: u.Hostname()}.loopback()
 	}
 	if stored, err := loadProfile(); err == nil && p.CA == "" && stored.isDev() && !slices.ContainsFunc(p.Servers, remote) {
 		p.CA, p.SystemCAs = stored.CA, new(true)
@@ -167,7 +167,7 @@ func (p profile) withDevTrust() profile {
 	return p
 }
 
-// profile fills in from the environment and the profile what is not given.
+// profile returns the saved profile, overridden by the flags and the environment.
 func (c connection) profile() (profile, error) {
 	p, err := loadProfile()
 	if err != nil {
@@ -177,7 +177,7 @@ func (c connection) profile() (profile, error) {
 	if len(c.Server) > 0 {
 		given := trimmed(c.Server)
 		if p.isDev() && !shareHost(given, p.Servers) {
-			p.CA = "" // that of "quorate dev" is for its own cluster
+			p.CA = "" // the dev CA applies only to the dev cluster
 		}
 		p.Servers, p.Follows, p.Nodes, p.PublicURL, p.config = given, false, nil, "", ""
 	}
@@ -189,12 +189,12 @@ func (c connection) profile() (profile, error) {
 		if err != nil {
 			return profile{}, fmt.Errorf("read the CA certificate: %w", err)
 		}
-		p.CA, p.SystemCAs = string(textfile.Decode(text)), new(false) // it may be kept in JSON, which is UTF-8
+		p.CA, p.SystemCAs = string(textfile.Decode(text)), new(false) // decoded because it may be saved as JSON, which is UTF-8
 	}
 	switch {
 	case len(p.Servers) == 0:
 		return profile{}, misused(`no server is known: add --server, set QUORATE_SERVER, or create a profile with "quorate profile save" or "quorate dev". On a node's machine, use sudo`)
-	case p.App == "" && !operatorkey.Is(p.MasterKey): // a node then selects the operator app
+	case p.App == "" && !operatorkey.Is(p.MasterKey): // with an operator key, the node defaults to the operator app
 		return profile{}, misused("no app is known: add --app or set QUORATE_APP")
 	}
 	for _, server := range p.Servers {
@@ -207,8 +207,8 @@ func (c connection) profile() (profile, error) {
 
 // applyKeys overrides a profile's app and keys with the flags and the environment.
 func (c connection) applyKeys(p *profile) error {
-	// A file of variables that was saved on Windows leaves "\r" behind the values.
-	if app := strings.TrimSpace(c.App); app != "" && app != p.App { // the profile's keys are another app's
+	// An environment file saved on Windows leaves "\r" after each value.
+	if app := strings.TrimSpace(c.App); app != "" && app != p.App { // the profile's keys belong to another app
 		if p.App, p.Key = app, ""; !operatorkey.Is(p.MasterKey) {
 			p.MasterKey = ""
 		}
@@ -226,7 +226,7 @@ func (c connection) applyKeys(p *profile) error {
 	return nil
 }
 
-// shareHost tells whether two lists of servers have one in common.
+// shareHost reports whether two lists of server URLs have a host:port in common.
 func shareHost(a, b []string) bool {
 	hosts := func(servers []string) (hosts []string) {
 		for _, server := range servers {
@@ -240,7 +240,7 @@ func shareHost(a, b []string) bool {
 	return slices.ContainsFunc(hosts(a), func(host string) bool { return slices.Contains(known, host) })
 }
 
-// trimmed returns the values of a list that a person has typed, such as "jerry, mary".
+// trimmed trims the space around each value of a list such as "jerry, mary", and drops empty values.
 func trimmed(list []string) []string {
 	var values []string
 	for _, v := range list {
@@ -251,16 +251,17 @@ func trimmed(list []string) []string {
 	return values
 }
 
-// withDefaultTrust has a profile of "cluster init" trust the system's CAs too: nobody has chosen
-// its CA, and the nodes may get a public certificate later. In other profiles, the CA is a pin.
+// withDefaultTrust makes a profile from "cluster init" trust the system's CAs too. The user did not choose its CA, and
+// the nodes may get a public certificate later. In other profiles, the CA is pinned.
 func (p profile) withDefaultTrust() profile {
-	if p.SystemCAs == nil && p.Follows && strings.HasPrefix(p.authority(), "quorate "+initPrefix) {
+	if p.SystemCAs == nil && p.Follows && strings.HasPrefix(p.caName(), "quorate "+initPrefix) {
 		p.SystemCAs = new(true)
 	}
 	return p
 }
 
-// tls returns how to check the servers.
+// tls returns the TLS configuration that verifies the servers. It returns nil, the system default, if the profile has
+// no CA.
 func (p profile) tls() (*tls.Config, error) {
 	if p.CA == "" {
 		return nil, nil
@@ -287,7 +288,8 @@ func withSystemRoots(named []*x509.Certificate) *x509.CertPool {
 	return pool
 }
 
-// signingKey is what signs users in: an operator key, the app's key, or else its master key.
+// signingKey returns the key that signs users' access tokens. It prefers an operator key, then the app key, then the
+// master key.
 func (p profile) signingKey() string {
 	if p.Key == "" || operatorkey.Is(p.MasterKey) {
 		return p.MasterKey
@@ -295,8 +297,8 @@ func (p profile) signingKey() string {
 	return p.Key
 }
 
-// signIn says how to sign in as a user, or as the app itself when none is named. ctx
-// is that of the command, not of the dialing.
+// signIn returns the client options to sign in as user, or as the app itself if user is nil. The handlers keep ctx, so
+// it must be the command's context and not the dial's.
 func (c connection) signIn(ctx context.Context, e *env, user *string) (client.Options, error) {
 	if user != nil {
 		if err := wire.ValidID(*user); err != nil {
@@ -334,14 +336,14 @@ func (c connection) options(ctx context.Context, e *env) (client.Options, profil
 	}, p, nil
 }
 
-// waitNotices returns handlers that say why a command is waiting. A limit is reported only once,
-// because it may delay each of many messages.
+// waitNotices returns handlers that print why a command is waiting. A rate limit is reported only once, because it may
+// delay each of many messages.
 func waitNotices(ctx context.Context, e *env) client.Handlers {
 	var limited sync.Once
 	return client.Handlers{
 		Disconnected: func(err error) {
 			if ctx.Err() == nil && err != nil {
-				e.say("connection lost, reconnecting: %s", plain(err))
+				e.say("connection lost, reconnecting: %s", userMessage(err))
 			}
 		},
 		Refused: func(err *wire.Error, _ time.Duration) {

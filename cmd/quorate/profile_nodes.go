@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// follow updates the servers of a profile that "cluster init" has made. via is the server that
-// has named the nodes. If it is not one of them, it is a proxy or a tunnel, and the nodes' own
-// addresses may mean nothing here.
+// follow updates the servers of a saved profile that has Follows set. via is the server that listed the nodes. If via
+// is not one of the nodes, it is a proxy or a tunnel. Nothing changes then, because the nodes' own addresses may be
+// unreachable from here.
 func (c connection) follow(nodes []string, via string) {
 	p, err := loadProfile()
 	if err != nil || !p.Follows || len(c.Server) > 0 || !slices.Contains(nodes, via) {
@@ -20,11 +20,11 @@ func (c connection) follow(nodes []string, via string) {
 	}), nodes...)
 	if !slices.Equal(servers, p.Servers) || !slices.Equal(nodes, p.Nodes) {
 		p.Servers, p.Nodes = servers, nodes
-		_, _ = p.store() // one that cannot be written stays as it is
+		_, _ = p.store() // best effort: the profile may be read-only
 	}
 }
 
-// nodeURLs returns the URLs of the nodes at which the master key is as safe as at via.
+// nodeURLs returns the node URLs that protect the master key in transit at least as well as via does.
 func nodeURLs(s *node.Status, via string) (urls []string) {
 	for i := range s.Nodes {
 		if at := s.Nodes[i].URL; at != "" && protection(at) >= protection(via) {
@@ -34,12 +34,13 @@ func nodeURLs(s *node.Status, via string) (urls []string) {
 	return urls
 }
 
-// protection ranks a URL: TLS is above plain HTTP on loopback, and that above plain HTTP on a network.
+// protection ranks a URL's transport security: 2 for TLS, 1 for plain HTTP on loopback, and 0 for plain HTTP on a
+// network.
 func protection(server string) int {
 	switch u, err := url.Parse(server); {
 	case err == nil && u.Scheme == "https":
 		return 2
-	case err == nil && whereabouts{Host: u.Hostname()}.loopback():
+	case err == nil && locationFlags{Host: u.Hostname()}.loopback():
 		return 1
 	default:
 		return 0

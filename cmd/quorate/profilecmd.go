@@ -18,12 +18,12 @@ type profileShowCmd struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (profileShowCmd) Help() string {
 	return "Shows which keys are stored, but not their values. Flags and environment variables override the profile."
 }
 
-// profileJSON is a profile as scripts read it, without its keys.
+// profileJSON is the --json form of a profile. It shows only whether each key is set.
 type profileJSON struct {
 	Path      string   `json:"path"`
 	Servers   []string `json:"servers"`
@@ -43,7 +43,7 @@ func (c *profileShowCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
-	out := profileJSON{Path: path, Servers: p.Servers, App: p.App, Key: p.Key != "", MasterKey: p.MasterKey != "", Authority: p.authority()}
+	out := profileJSON{Path: path, Servers: p.Servers, App: p.App, Key: p.Key != "", MasterKey: p.MasterKey != "", Authority: p.caName()}
 	if c.JSON {
 		return e.printJSON(out)
 	}
@@ -71,8 +71,8 @@ func (p profile) keyNames() string {
 	return strings.Join(names, ", ")
 }
 
-// authority names the authority of the servers; empty: the machine's do.
-func (p profile) authority() string {
+// caName returns the common name of the profile's CA, or "" if the profile uses only the system's CAs.
+func (p profile) caName() string {
 	if p.CA == "" {
 		return ""
 	}
@@ -83,14 +83,14 @@ func (p profile) authority() string {
 	return all[0].Subject.CommonName
 }
 
-// isDev tells whether "quorate dev" has made the profile: it names its clusters.
-func (p profile) isDev() bool { return strings.HasPrefix(p.authority(), "quorate "+devPrefix) }
+// isDev reports whether "quorate dev" wrote the profile, judging by the cluster id in the CA's name.
+func (p profile) isDev() bool { return strings.HasPrefix(p.caName(), "quorate "+devPrefix) }
 
 type profileSaveCmd struct {
 	connection
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (profileSaveCmd) Help() string {
 	return `Values that you omit are unchanged. Pass the keys in the environment, where other users cannot see them. For several profiles, point QUORATE_PROFILE at a separate file for each.
 

@@ -28,24 +28,24 @@ type pushCmd struct {
 	Test pushTestCmd `cmd:"" help:"Send a push notification to all of a user's devices, and show the results."`
 }
 
-// maxCredentials is how long a file of credentials may be.
+// maxCredentials is the maximum size of a credentials file, in bytes.
 const maxCredentials = 64 << 10
 
 type pushSetCmd struct {
-	asking
+	requestFlags
 	Name string `arg:"" help:"apns, fcm, webpush, webhook, huawei, harmony, honor, xiaomi, oppo, vivo or meizu. Append /PROFILE for the devices that name that profile."`
 	File string `arg:"" help:"A JSON file with the credentials; - reads them from standard input."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (pushSetCmd) Help() string {
 	return `Example: quorate push set huawei huawei.json
 
 See docs/guides/push.md for each service's fields. The credentials replace any existing ones, and are never shown again.`
 }
 
-// Run sets them.
+// Run sets a push service's credentials.
 func (c *pushSetCmd) Run(ctx context.Context, e *env) error {
 	if err := push.CheckName(c.Name); err != nil {
 		return misused("%v", err)
@@ -54,10 +54,10 @@ func (c *pushSetCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	return c.services(ctx, e, question{method: http.MethodPut, path: "/v1/app/push/" + c.Name, body: credentials}, c.JSON)
+	return c.requestPushServices(ctx, e, question{method: http.MethodPut, path: "/v1/app/push/" + c.Name, body: credentials}, c.JSON)
 }
 
-// readJSON reads a file, or stdin.
+// readJSON reads and validates a JSON file. The path "-" means stdin.
 func (e *env) readJSON(path string) (json.RawMessage, error) {
 	from := e.stdin
 	if path != "-" {
@@ -84,10 +84,10 @@ func (e *env) readJSON(path string) (json.RawMessage, error) {
 	return text, nil
 }
 
-// services asks for the push services of the app, and prints them.
-func (a *asking) services(ctx context.Context, e *env, q question, asJSON bool) error {
+// requestPushServices sends a request whose response lists the app's push services, and prints them.
+func (a *requestFlags) requestPushServices(ctx context.Context, e *env, q question, asJSON bool) error {
 	var all node.Pushes
-	if err := a.operate(ctx, e, q, &all); err != nil {
+	if err := a.adminRequest(ctx, e, q, &all); err != nil {
 		return err
 	}
 	if asJSON {
@@ -96,48 +96,48 @@ func (a *asking) services(ctx context.Context, e *env, q question, asJSON bool) 
 	w := tabwriter.NewWriter(e.stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "SERVICE\tCREDENTIALS SET")
 	for _, s := range all.Services {
-		fmt.Fprintf(w, "%s\t%s\n", oneLine(s.Name), moment(time.UnixMilli(s.Set)))
+		fmt.Fprintf(w, "%s\t%s\n", oneLine(s.Name), formatLocalTime(time.UnixMilli(s.Set)))
 	}
 	return w.Flush()
 }
 
 type pushListCmd struct {
-	asking
+	requestFlags
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// Run lists them.
+// Run lists the push services.
 func (c *pushListCmd) Run(ctx context.Context, e *env) error {
-	return c.services(ctx, e, question{method: http.MethodGet, path: "/v1/app/push"}, c.JSON)
+	return c.requestPushServices(ctx, e, question{method: http.MethodGet, path: "/v1/app/push"}, c.JSON)
 }
 
 type pushDropCmd struct {
-	asking
+	requestFlags
 	Name string `arg:"" help:"The service, as shown by \"push list\"."`
 	Yes  bool   `help:"Confirm the change."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Run forgets them.
+// Run deletes a push service's credentials.
 func (c *pushDropCmd) Run(ctx context.Context, e *env) error {
 	if !c.Yes {
 		return misused("this deletes the credentials of %s, which cannot be read back, and drops the push notifications queued for the service: add --yes to confirm, or replace them with \"push set\"", c.Name)
 	}
-	return c.services(ctx, e, question{method: http.MethodDelete, path: "/v1/app/push/" + c.Name}, c.JSON)
+	return c.requestPushServices(ctx, e, question{method: http.MethodDelete, path: "/v1/app/push/" + c.Name}, c.JSON)
 }
 
 type pushKeyCmd struct {
 	Contact string `arg:"" help:"Where browser vendors can contact you: mailto:… or https://…"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (pushKeyCmd) Help() string {
 	return `Example: quorate push vapid-key mailto:chat@example.com >webpush.json
 
 The public key, which your web page passes to the browser as applicationServerKey, is printed to stderr. Keep the file: subscriptions are permanently tied to the key.`
 }
 
-// Run makes them.
+// Run generates the VAPID credentials.
 func (c *pushKeyCmd) Run(_ context.Context, e *env) error {
 	if !strings.HasPrefix(c.Contact, "mailto:") && !strings.HasPrefix(c.Contact, "https://") {
 		return misused("the contact must begin with mailto: or https://")
@@ -151,17 +151,17 @@ func (c *pushKeyCmd) Run(_ context.Context, e *env) error {
 }
 
 type pushTestCmd struct {
-	asking
+	requestFlags
 	User string `required:"" help:"The user whose devices are notified."`
 	Text string `help:"The text to show. Default: the app's default notification (setting push.notice)."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Run tries them.
+// Run sends a test notification to the user's devices.
 func (c *pushTestCmd) Run(ctx context.Context, e *env) error {
 	var tried node.PushTried
 	trial := node.PushTrial{User: wire.UserID(c.User), Text: c.Text}
-	if err := c.operate(ctx, e, question{method: http.MethodPost, path: "/v1/app/push", body: trial, once: true}, &tried); err != nil {
+	if err := c.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/app/push", body: trial, once: true}, &tried); err != nil {
 		return err
 	}
 	if err := c.print(e, tried); err != nil {

@@ -18,8 +18,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// admin asks a node over HTTP with the app's master key, the first of the
-// servers that answers.
+// admin sends an admin API request without a body, and decodes the JSON response. See [profile.ask].
 func (c connection) admin(ctx context.Context, method, path string, into any) error {
 	p, err := c.profile()
 	if err != nil {
@@ -32,23 +31,23 @@ func (p profile) admin(ctx context.Context, method, path string, into any) error
 	return p.ask(ctx, question{method: method, path: path}, into)
 }
 
-// question is what an operator asks a node for.
+// question is an HTTP request to a node, authenticated with the master key or an operator key.
 type question struct {
 	method, path string
-	body         any    // sent as JSON, which a json.RawMessage is; nil: nothing is
-	user         string // as whom the app asks the server API
-	serverAPI    bool   // it is an operation of the server API, not of the admin API
-	once         bool   // doing it twice would be wrong
+	body         any    // encoded as JSON, unless it is a json.RawMessage; nil: no body
+	user         string // the user to act as in the server API; empty: the app
+	serverAPI    bool   // the path belongs to the server API, not the admin API
+	once         bool   // not idempotent, so never resent after an unknown outcome
 
-	answeredBy *string // if not nil, it gets the base URL of the server that has answered
+	respondedBy *string // if not nil, receives the base URL of the server that responded
 }
 
 // isAdmin reports whether the request goes to the admin API, where status 403 has only one cause.
 func (q question) isAdmin() bool { return strings.HasPrefix(q.path, "/v1/") && !q.serverAPI }
 
-func (q question) answered(base string) {
-	if q.answeredBy != nil {
-		*q.answeredBy = base
+func (q question) recordResponder(base string) {
+	if q.respondedBy != nil {
+		*q.respondedBy = base
 	}
 }
 
@@ -60,6 +59,8 @@ func (p profile) client() (*http.Client, error) {
 	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf}}, err
 }
 
+// ask sends a request to the profile's servers in turn until one succeeds, and decodes the JSON response. It stops
+// early at a refusal or a usage error. A request with once set moves to the next server only after a [notStartedError].
 func (p profile) ask(ctx context.Context, q question, into any) error {
 	hc, err := p.client()
 	if err != nil {
@@ -84,15 +85,15 @@ func (p profile) ask(ctx context.Context, q question, into any) error {
 		bases = slices.Delete(bases, i, i+1)
 		if err == nil {
 			if err = json.Unmarshal(answer, into); err == nil {
-				q.answered(base)
+				q.recordResponder(base)
 				return nil
 			}
 			err = fmt.Errorf("decode the response of %s: %w", base, err)
 		}
 		if errors.As(err, new(*misuseError)) || errors.As(err, new(*refusedError)) {
-			return err // others would say the same
+			return err // other servers would return the same error
 		}
-		if q.once && !errors.As(err, new(*undoneError)) {
+		if q.once && !errors.As(err, new(*notStartedError)) {
 			return fmt.Errorf("the outcome is unknown, so check whether it was done before you try again: %w", err)
 		}
 		if len(errs) != 1 || errs[0].Error() != err.Error() {
@@ -102,7 +103,7 @@ func (p profile) ask(ctx context.Context, q question, into any) error {
 	return joinFailures(errs)
 }
 
-// joinFailures returns why no server has answered, in a few lines however many there are.
+// joinFailures combines the servers' errors into one. It shortens a long list to its first few errors.
 func joinFailures(errs []error) error {
 	const maxShown = 5
 	if len(errs) == 0 {
@@ -129,25 +130,25 @@ func httpURL(server string) (string, bool) {
 	}
 }
 
-// maxAnswer bounds what a node may answer.
+// maxAnswer is the maximum size of a response body, in bytes.
 const maxAnswer = 64 << 20
 
-// refusedError is a node's "no", which the others would say too.
+// refusedError is a definitive refusal. Other nodes would refuse the request too, so it is not retried.
 type refusedError struct {
 	text        string
-	status      int // of a refusal with 403, 404 or 409
+	status      int // 403, 404 or 409; 0 if the key was rejected
 	wrongKey    bool
 	notOperator bool // the master key is valid, but not that of the operator app
 }
 
 func (e *refusedError) Error() string { return e.text }
 
-// undoneError is why a node has not begun to do what it was to be asked for.
-type undoneError struct{ error }
+// notStartedError is a failure before the node began to execute the request, so a retry is safe.
+type notStartedError struct{ error }
 
-func (e *undoneError) Unwrap() error { return e.error }
+func (e *notStartedError) Unwrap() error { return e.error }
 
-// call asks one node. It takes at most one of so many equal shares of the time that is left.
+// call sends a request to one node. It uses at most 1/shares of the remaining time, which leaves time for other nodes.
 func (p profile) call(ctx context.Context, hc *http.Client, base string, q question, shares int) ([]byte, error) {
 	if end, ok := ctx.Deadline(); ok {
 		var cancel context.CancelFunc
@@ -169,7 +170,7 @@ func (p profile) call(ctx context.Context, hc *http.Client, base string, q quest
 	return p.read(resp, base, q)
 }
 
-// send sends a question, with its body apart.
+// send sends a request with the given body, and ignores q.body. The caller must close the response body.
 func (p profile) send(ctx context.Context, hc *http.Client, base string, q question, body io.Reader) (*http.Response, error) {
 	reached := false
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { reached = true }})
@@ -184,7 +185,7 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q quest
 	if q.user != "" {
 		req.Header.Set("X-Quorate-User", url.PathEscape(q.user))
 	}
-	if strings.HasPrefix(q.path, "/1.") { // the REST API has headers of its own
+	if strings.HasPrefix(q.path, "/1.") { // the LeanCloud REST API has its own headers
 		req.Header.Set("X-LC-Id", p.App)
 		req.Header.Set("X-LC-Key", p.MasterKey+",master")
 	}
@@ -192,21 +193,21 @@ func (p profile) send(ctx context.Context, hc *http.Client, base string, q quest
 	resp, err := hc.Do(req)
 	if err != nil {
 		if err = fmt.Errorf("call a node: %w", err); !reached {
-			err = &undoneError{err}
+			err = &notStartedError{err}
 		}
 		return nil, err
 	}
 	return resp, nil
 }
 
-// read returns a good answer, or what is wrong.
+// read returns the body of a successful response, and converts any other response to an error.
 func (p profile) read(resp *http.Response, base string, q question) ([]byte, error) {
 	answer, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("read the response of %s: %w", base, err)
 	case resp.Header.Get(node.HeaderDone) == "no":
-		return nil, &undoneError{fmt.Errorf("call %s: %s", base+q.path, reason(answer))}
+		return nil, &notStartedError{fmt.Errorf("call %s: %s", base+q.path, reason(answer))}
 	case resp.StatusCode == http.StatusBadRequest:
 		return nil, misused("%s", reason(answer))
 	case operatorkey.Is(p.MasterKey) && (resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden):
@@ -221,7 +222,7 @@ func (p profile) read(resp *http.Response, base string, q question) ([]byte, err
 	return answer, nil
 }
 
-// reason returns the text of a node's refusal.
+// reason extracts the error message from a response body.
 func reason(answer []byte) string {
 	var refusal struct {
 		Error string `json:"error"`

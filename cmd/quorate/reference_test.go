@@ -27,7 +27,7 @@ const (
 )
 
 func TestReferenceOfCommands(t *testing.T) {
-	parser, err := kong.New(&asking{}, kong.NoDefaultHelp())
+	parser, err := kong.New(&requestFlags{}, kong.NoDefaultHelp())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,7 +45,7 @@ func TestReferenceOfCommands(t *testing.T) {
 		if n.Hidden {
 			continue
 		}
-		path, level := usualPath(n), "####"
+		path, level := canonicalPath(n), "####"
 		if n.Parent.Parent == nil {
 			level = "###"
 			index = append(index, commandLink(n.Name, path))
@@ -70,7 +70,7 @@ func commandLink(text, path string) string {
 // to its command.
 func commandValues(t *testing.T, n *kong.Node, shared []*kong.Flag, firstUse map[string]string) string {
 	t.Helper()
-	path, own, lacks := usualPath(n), slices.Clone(n.Flags), []string(nil)
+	path, own, lacks := canonicalPath(n), slices.Clone(n.Flags), []string(nil)
 	for _, s := range shared {
 		i := slices.IndexFunc(own, func(f *kong.Flag) bool { return f.Name == s.Name && f.Help == s.Help && slices.Equal(f.Envs, s.Envs) })
 		if i >= 0 {

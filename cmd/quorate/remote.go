@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/node/backup"
 )
 
-// remote returns the cluster as backups know it. A request that fails is repeated at one server after
-// another, for as long as --timeout says.
-func (a *asking) remote(e *env) (backup.Remote, error) {
+// remote returns the cluster as a source or target for backups. A failed request is retried on each server in turn
+// until --timeout expires.
+func (a *requestFlags) remote(e *env) (backup.Remote, error) {
 	p, err := a.profile()
 	if err != nil {
 		return nil, err
@@ -24,17 +24,17 @@ func (a *asking) remote(e *env) (backup.Remote, error) {
 
 func (p profile) remote(e *env, timeout time.Duration) (backup.Remote, error) {
 	hc, err := p.client()
-	at := 0 // the server that has answered last
+	at := 0 // the server to try next, kept across requests
 	return func(ctx context.Context, path string, body func(io.Writer) error) (io.ReadCloser, error) {
 		var failing time.Time
 		for ; ; at++ {
 			answer, err := p.stream(ctx, hc, p.Servers[at%len(p.Servers)], path, body)
-			if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) || clock.Sleep(ctx, wishEvery) != nil {
+			if err == nil || errors.As(err, new(*refusedError)) || errors.As(err, new(*misuseError)) || clock.Sleep(ctx, pollInterval) != nil {
 				return answer, err
 			}
 			if failing.IsZero() {
 				failing = time.Now()
-				e.say("retrying for %v (--timeout): %s", timeout, plain(err))
+				e.say("retrying for %v (--timeout): %s", timeout, userMessage(err))
 			}
 			if time.Since(failing) > timeout {
 				return nil, err
@@ -43,7 +43,7 @@ func (p profile) remote(e *env, timeout time.Duration) (backup.Remote, error) {
 	}, err
 }
 
-// stream asks one server, and returns a good answer unread.
+// stream sends a request with a streamed body to one server. It returns the unread body of a successful response.
 func (p profile) stream(ctx context.Context, hc *http.Client, server, path string, body func(io.Writer) error) (io.ReadCloser, error) {
 	base, ok := httpURL(server)
 	if !ok {
@@ -51,7 +51,7 @@ func (p profile) stream(ctx context.Context, hc *http.Client, server, path strin
 	}
 	r, w := io.Pipe()
 	defer func() { _ = r.Close() }()
-	go func() { _ = w.CloseWithError(body(w)) }() // it ends with the reader
+	go func() { _ = w.CloseWithError(body(w)) }() // closing r ends this goroutine
 	q := question{method: http.MethodPost, path: path}
 	resp, err := p.send(ctx, hc, base, q, r)
 	if err != nil {

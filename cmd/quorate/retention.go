@@ -16,14 +16,14 @@ type shorteningFlags struct {
 }
 
 type conversationRetainCmd struct {
-	asking
+	requestFlags
 	shorteningFlags
 	ID   string `arg:"" help:"The conversation's id."`
 	Keep string `arg:"" help:"A duration such as 90d or 12h, or forever."`
 	Yes  bool   `help:"Confirm that older messages are deleted."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (conversationRetainCmd) Help() string {
 	return "This overrides the app setting messages.retention. A shorter retention takes effect after the grace period (messages.retention-grace, 24 hours by default). Until then, setting the previous value undoes it.\n\nExample: quorate conversation retention CONVERSATION 30d --yes"
 }
@@ -41,7 +41,7 @@ func (c *conversationRetainCmd) Run(ctx context.Context, e *env) error {
 	if c.DryRun {
 		q.method, q.path = http.MethodPost, q.path+"/preview"
 	}
-	if err := c.operate(ctx, e, q, &r); err != nil {
+	if err := c.adminRequest(ctx, e, q, &r); err != nil {
 		return err
 	}
 	if c.DryRun {

@@ -11,14 +11,13 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// monitorSlack is how late the runtime's monitor may wake.
+// monitorSlack is the timer slack of the Go runtime's monitor thread (sysmon): how late the kernel may wake it.
 const monitorSlack = 5 * time.Millisecond
 
-// setThreads lets more goroutines than processors run at once, since each
-// sync of the disk blocks one. processors is what Go has found that this process
-// may use, which in a container may be less than the machine has.
+// setThreads raises GOMAXPROCS above the number of processors, because each fsync blocks one thread. processors is the
+// number that Go detected for this process, which in a container may be less than the machine has.
 //
-// The extra threads give one process on two cores 75 % more commands. They cost throughput when three
+// On two cores, the extra threads raise a single process's command throughput by 75%. They lower it when three
 // processes share those cores, so a shared machine gets none.
 func setThreads(cfg node.Config, processors int) {
 	if os.Getenv("GOMAXPROCS") == "" {
@@ -33,17 +32,14 @@ func threads(processors int, shared bool) int {
 	return max(4, 2*processors)
 }
 
-// calmMonitor makes the runtime's monitor thread sleep longer: while a program
-// does many short system calls, as a node does with each sync, it looks after
-// them every 20 µs, which on a small machine takes a tenth of all processor time
-// and twice as many context switches. What it is for, taking a processor from a
-// goroutine that is blocked in the kernel, matters less with more processors
-// than goroutines that sync.
+// raiseMonitorSlack makes the Go runtime's monitor thread (sysmon) wake less often. The monitor polls every 20 µs while
+// a program makes many short system calls, as a node does for each fsync. On a small machine, that costs a tenth of all
+// CPU time and twice as many context switches. The monitor's job is to take a processor away from a goroutine that is
+// blocked in the kernel. That matters less when GOMAXPROCS exceeds the number of goroutines in fsync.
 //
-// The kernel's timer slack of that one thread is raised. That wants the
-// capability CAP_SYS_NICE; without it everything is as it was. The monitor is
-// the first thread that the runtime starts after the main one.
-func calmMonitor(logger *slog.Logger) {
+// The function raises the kernel's timer slack for that one thread, which is the first that the runtime starts after
+// the main thread. This needs CAP_SYS_NICE. Without it, nothing changes.
+func raiseMonitorSlack(logger *slog.Logger) {
 	threads, err := os.ReadDir("/proc/self/task")
 	if err != nil || len(threads) < 2 {
 		return // not Linux

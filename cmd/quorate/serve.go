@@ -31,28 +31,28 @@ type serveCmd struct {
 
 	AdvertiseURL advertisedURL `name:"advertise-url" placeholder:"URL" help:"The URL that clients are given for this node, such as that of a load balancer."`
 
-	Seeds       []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
-	Join        string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. If DIR holds a node already, that node starts, with a warning."`
-	Role        string   `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge. With --seeds, the role to join in."`
-	whereabouts `group:"Joining"`
+	Seeds         []string `placeholder:"HOST" group:"Joining" help:"Join without a token, with QUORATE_JOIN_SECRET or QUORATE_JOIN_EDGE_SECRET. List all storage nodes, in the same order everywhere, as HOST or HOST:PEER-PORT. If all are empty, the first founds the cluster. --name defaults to the host name."`
+	Join          string   `env:"QUORATE_JOIN" placeholder:"TOKEN" group:"Joining" help:"Join the cluster that issued this join token. If DIR holds a node already, that node starts, with a warning."`
+	Role          string   `enum:",storage,edge" default:"" group:"Joining" help:"Refuse to join unless the token is for this role: storage or edge. With --seeds, the role to join in."`
+	locationFlags `group:"Joining"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (serveCmd) Help() string {
 	return "The log goes to stderr. SIGTERM and Ctrl-C stop the node gracefully: it hands over its leaderships and clients first. SIGHUP reloads the certificates, which the node also does automatically when they change.\n\nEvery flag and configuration key can also come from the environment, such as QUORATE_LOG_LEVEL or QUORATE_LISTEN_METRICS. With _FILE appended, a variable names a file that holds the value.\n\nExamples:\n\n    quorate serve --join TOKEN --dir /var/lib/quorate\n    quorate serve --dir /var/lib/quorate\n    quorate serve --config /etc/quorate/n1.toml"
 }
 
-// Where a node is that the unit of systemd or the image starts.
-const usualDir, usualConfig = "/var/lib/quorate", "/etc/quorate/quorate.toml"
+// The default directory and configuration file, which the systemd unit and the container image use.
+const defaultDir, defaultConfig = "/var/lib/quorate", "/etc/quorate/quorate.toml"
 
-// parentFD names the environment variable with a file descriptor that "dev"
-// gives to its nodes: it ends when dev does, also when dev is killed.
+// parentFD names the environment variable that holds the file descriptor of a pipe from "quorate dev". The pipe reaches
+// EOF when dev exits, even if dev is killed.
 const parentFD = "QUORATE_PARENT_FD"
 
-// Run runs the node until it is told to stop.
+// Run runs the node until ctx is canceled.
 func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	hangup := make(chan os.Signal, 1)
-	signal.Notify(hangup, syscall.SIGHUP) // which ends a process that does not
+	signal.Notify(hangup, syscall.SIGHUP) // by default, SIGHUP would terminate the process
 	defer signal.Stop(hangup)
 	cfg, err := c.config(ctx, e)
 	if err != nil {
@@ -64,16 +64,16 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	calmMonitor(logger)
+	raiseMonitorSlack(logger)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	watchParent(cancel)
 
-	// A node that cannot go on ends at once, whatever hangs: only so are its
-	// leaderships free for others.
+	// After a fatal error, the process exits immediately. A graceful shutdown might hang, and keep other nodes from
+	// taking over its leaderships.
 	fatal := func(err error) {
 		e.say("quorate: node %s is exiting: %v", cfg.Node, err)
-		again(e, err)
+		restartAfterDamage(e, err)
 		os.Exit(exitFailed)
 	}
 	env, err := node.System(cfg, logger, fatal)
@@ -110,20 +110,20 @@ func (c *serveCmd) Run(ctx context.Context, e *env) error {
 	return nil
 }
 
-// again has the process begin anew after damage, from which its next start recovers. It keeps its id,
-// and needs no supervisor for that.
-func again(e *env, cause error) {
+// restartAfterDamage re-executes the program if cause is [node.ErrDamaged], because the next start recovers from the
+// damage. The process keeps its PID, and needs no supervisor.
+func restartAfterDamage(e *env, cause error) {
 	if exe, err := os.Executable(); err == nil && errors.Is(cause, node.ErrDamaged) {
 		e.say("quorate: restarting")
 		e.say("quorate: start this node again: %v", syscall.Exec(exe, os.Args, os.Environ()))
 	}
 }
 
-// config reads the node's configuration, after joining if there is none yet.
+// config reads the node's configuration. If there is none yet, it first joins the cluster.
 func (c *serveCmd) config(ctx context.Context, e *env) (node.Config, error) {
 	if c.Config+c.Dir == "" {
-		if c.Dir = usualDir; exists(usualConfig) {
-			c.Dir, c.Config = "", usualConfig
+		if c.Dir = defaultDir; exists(defaultConfig) {
+			c.Dir, c.Config = "", defaultConfig
 		}
 	}
 	if len(c.Seeds) > 0 {
@@ -145,7 +145,7 @@ func (c *serveCmd) config(ctx context.Context, e *env) (node.Config, error) {
 	return cfg, err
 }
 
-// configFile returns the path of the configuration, or "" if the environment has all of it.
+// configFile returns the path of the configuration, or "" if the configuration comes only from the environment.
 func (c *serveCmd) configFile(ctx context.Context, e *env) (string, error) {
 	path := cmp.Or(c.Config, filepath.Join(c.Dir, nodeConfig))
 	switch {
@@ -153,7 +153,7 @@ func (c *serveCmd) configFile(ctx context.Context, e *env) (string, error) {
 		return "", misused("--join needs --dir, where the configuration is written")
 	case exists(path):
 		warnOfUnusedToken(e, c.Join, c.Dir)
-		if c.whereabouts != (whereabouts{}) && c.Join == "" && len(c.Seeds) == 0 {
+		if c.locationFlags != (locationFlags{}) && c.Join == "" && len(c.Seeds) == 0 {
 			e.say("--name, --host, --port and --zone apply only to joining: this node uses the values in %s", path)
 		}
 		return path, nil
@@ -182,7 +182,7 @@ func (c *serveCmd) logger(e *env) (*slog.Logger, error) {
 	return slog.New(slog.NewTextHandler(e.stderr, opts)), nil
 }
 
-// reload has the node read its certificates anew at each SIGHUP.
+// reload calls read at each SIGHUP, which reloads the node's certificates.
 func reload(ctx context.Context, hangup <-chan os.Signal, read func()) {
 	for {
 		select {
@@ -194,15 +194,14 @@ func reload(ctx context.Context, hangup <-chan os.Signal, read func()) {
 	}
 }
 
-// watchParent calls stop when the process that started this one has ended, if it
-// left a pipe to tell.
+// watchParent calls stop when the parent process exits. It does nothing unless the parent passed a pipe in [parentFD].
 func watchParent(stop func()) {
 	fd, err := strconv.Atoi(os.Getenv(parentFD))
 	if err != nil {
 		return
 	}
 	pipe := os.NewFile(uintptr(fd), "parent")
-	go func() { // ends with the process
+	go func() { // runs until EOF or until the process exits
 		if _, err := io.Copy(io.Discard, pipe); err == nil {
 			stop()
 		}

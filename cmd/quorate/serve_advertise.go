@@ -40,8 +40,8 @@ func (a advertisedURL) hostPort() string {
 	return net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port))
 }
 
-// advertise updates the node's own addresses in a valid configuration. With seeds, --host and --zone
-// count at every start, because a container can move and its file is hard to edit.
+// advertise updates the node's own addresses in a valid configuration. With --seeds, --host and --zone apply at every
+// start, because a container can move and its configuration file is hard to edit.
 func (c *serveCmd) advertise(cfg *node.Config) {
 	own := &cfg.Bootstrap.Nodes[slices.IndexFunc(cfg.Bootstrap.Nodes, func(n node.BootstrapNode) bool { return n.ID == cfg.Node })]
 	if len(c.Seeds) > 0 {
@@ -54,17 +54,17 @@ func (c *serveCmd) advertise(cfg *node.Config) {
 	}
 	if c.AdvertiseURL != "" {
 		own.HTTP, own.QUIC = c.AdvertiseURL.origin(), c.AdvertiseURL.hostPort()
-		if cfg.TLS.PlainClients { // a proxy that terminates TLS passes no QUIC
+		if cfg.TLS.PlainClients { // a proxy that terminates TLS does not forward QUIC
 			own.QUIC = ""
 		}
 	}
 }
 
-// ownNameTimeout is twice the time for which the DNS of Kubernetes usually caches a name.
+// ownNameTimeout is twice the usual cache time of the Kubernetes DNS.
 const ownNameTimeout = time.Minute
 
-// awaitOwnName waits until a host name leads to this machine. Gossip resolves it once, and a new
-// pod's name is at first unknown, or still has the address of the pod before.
+// awaitOwnName waits until host resolves to this machine, for up to ownNameTimeout. Gossip resolves the name only once.
+// At first, a new pod's name is unknown or still resolves to the previous pod.
 func awaitOwnName(ctx context.Context, e *env, host string) error {
 	if host == "" || net.ParseIP(host) != nil {
 		return nil
@@ -78,8 +78,8 @@ func awaitOwnName(ctx context.Context, e *env, host string) error {
 			e.say("waiting up to %v until %s leads to this machine: %v", ownNameTimeout, host, err)
 		}
 		if clock.Sleep(ctx, time.Second) != nil {
-			return errEnded
+			return errInterrupted
 		}
 	}
-	return nil // its ports may be forwarded
+	return nil // continue anyway: the host may forward its ports to this machine
 }

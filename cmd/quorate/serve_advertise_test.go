@@ -7,15 +7,15 @@ import (
 )
 
 func TestAdvertise(t *testing.T) {
-	stored, moved := whereabouts{Host: "10.0.0.1", Port: 80}.reached(), whereabouts{Host: "fd00::2", Zone: "b"}
+	stored, moved := locationFlags{Host: "10.0.0.1", Port: 80}.advertised(), locationFlags{Host: "fd00::2", Zone: "b"}
 	for name, tc := range map[string]struct {
 		flags serveCmd
 		plain bool
 		want  node.BootstrapNode
 	}{
-		"a host without seeds": {serveCmd{whereabouts: moved}, false, stored},
+		"a host without seeds": {serveCmd{locationFlags: moved}, false, stored},
 		"seeds without a host": {serveCmd{Seeds: []string{"s"}}, false, stored},
-		"a new address":        {serveCmd{Seeds: []string{"s"}, whereabouts: moved}, false, whereabouts{Host: "fd00::2", Port: 80, Zone: "b"}.reached()},
+		"a new address":        {serveCmd{Seeds: []string{"s"}, locationFlags: moved}, false, locationFlags{Host: "fd00::2", Port: 80, Zone: "b"}.advertised()},
 		"a load balancer":      {serveCmd{AdvertiseURL: "https://chat/"}, false, node.BootstrapNode{Peer: stored.Peer, Gossip: stored.Gossip, HTTP: "https://chat", QUIC: "chat:443"}},
 		"a proxy":              {serveCmd{AdvertiseURL: "https://chat"}, true, node.BootstrapNode{Peer: stored.Peer, Gossip: stored.Gossip, HTTP: "https://chat"}},
 	} {

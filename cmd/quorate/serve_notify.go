@@ -16,13 +16,13 @@ const (
 	maxStatusBytes = 1000        // systemd drops a message of over 4 KiB
 )
 
-// notifyStarted tells systemd, if it runs this process, that the start has succeeded. Further calls
-// update the status. See sd_notify(3).
+// notifyStarted notifies systemd, if it runs this process, that the start has succeeded. Further calls update the
+// status. See sd_notify(3).
 //
 // A node that waits for its peers counts as started. Otherwise a script that starts one server after
 // another would never get past the first.
 func notifyStarted(ctx context.Context, e *env, status string) {
-	socket := os.Getenv("NOTIFY_SOCKET") // it stays set, because the process may execute itself again
+	socket := os.Getenv("NOTIFY_SOCKET") // not unset, because the process may re-execute itself
 	if socket == "" {
 		return
 	}

@@ -27,19 +27,19 @@ import (
 type seedRequest struct {
 	node.JoinRequest
 
-	FirstSeed string `json:"first_seed"` // the only one that the sender lets found a cluster
+	FirstSeed string `json:"first_seed"` // the only seed that the sender allows to bootstrap
 }
 
-// seeker asks the seeds to admit a new node.
-type seeker struct {
-	flags   *serveCmd
-	secret  *transport.JoinSecret
-	store   string
-	founder *founder // nil unless this node may found the cluster
+// seedJoiner sends a new node's join requests to the seeds.
+type seedJoiner struct {
+	flags        *serveCmd
+	secret       *transport.JoinSecret
+	store        string
+	bootstrapper *bootstrapper // nil unless this node may bootstrap the cluster
 }
 
-// joinSeeds makes the directory that of a node of the seeds' cluster, or founds that cluster. It waits
-// as long as that takes, so nodes can start in any order.
+// joinSeeds joins or bootstraps the seeds' cluster, and writes the node's directory. It waits without a timeout, so
+// nodes can start in any order.
 func (c *serveCmd) joinSeeds(ctx context.Context, e *env) error {
 	var given node.Config
 	c.Role = cmp.Or(c.Role, node.RoleStorage)
@@ -57,18 +57,18 @@ func (c *serveCmd) joinSeeds(ctx context.Context, e *env) error {
 	if err := c.chooseName(store); err != nil {
 		return err
 	}
-	s := seeker{flags: c, secret: secret, store: store}
+	s := seedJoiner{flags: c, secret: secret, store: store}
 	if c.isFirstSeed() {
-		if s.founder, err = listenAsFounder(ctx, cmp.Or(given.Listen.Peer, c.peerListener()), c.Seeds, secret); err != nil {
+		if s.bootstrapper, err = listenAsBootstrapper(ctx, cmp.Or(given.Listen.Peer, c.peerListener()), c.Seeds, secret); err != nil {
 			return err
 		}
-		defer s.founder.close()
+		defer s.bootstrapper.close()
 	}
 	w, err := s.await(ctx, e)
 	switch {
 	case errors.Is(err, errNoCluster):
-		s.founder.close()
-		return c.foundCluster(ctx, e, &given)
+		s.bootstrapper.close()
+		return c.bootstrapCluster(ctx, e, &given)
 	case err != nil:
 		return err
 	}
@@ -76,7 +76,8 @@ func (c *serveCmd) joinSeeds(ctx context.Context, e *env) error {
 	return c.finishJoin(e, &w, store)
 }
 
-// checkSeeds reports what a node lacks to use its seeds, and gives them their default port.
+// checkSeeds validates the settings that --seeds needs. It also adds the default port to each seed, and removes
+// duplicates.
 func (c *serveCmd) checkSeeds(given *node.Config) error {
 	var seeds []string
 	for _, seed := range trimmed(c.Seeds) {
@@ -89,7 +90,7 @@ func (c *serveCmd) checkSeeds(given *node.Config) error {
 		}
 	}
 	switch c.Seeds = seeds; {
-	case len(seeds) == 0, len(seeds) == 1 && seeds[0] == c.reached().Peer:
+	case len(seeds) == 0, len(seeds) == 1 && seeds[0] == c.advertised().Peer:
 		return errors.New(`--seeds names no other node: list all storage nodes, or create a single node with "quorate cluster init"`)
 	case given.Cluster+string(given.Node) != "" || len(given.Bootstrap.Nodes) > 0:
 		return errors.New("--seeds replaces QUORATE_CLUSTER, QUORATE_NODE and QUORATE_BOOTSTRAP_NODES: remove them, and name the node with QUORATE_NAME")
@@ -102,7 +103,7 @@ func (c *serveCmd) checkSeeds(given *node.Config) error {
 func seedAddress(seed string) (string, error) {
 	host, port, err := net.SplitHostPort(seed)
 	if err != nil {
-		host, port = strings.Trim(seed, "[]"), strconv.Itoa(usualPort+1)
+		host, port = strings.Trim(seed, "[]"), strconv.Itoa(defaultPort+1)
 	}
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil || host == "" || strings.ContainsAny(host, " /\n") {
 		return "", fmt.Errorf("--seeds has %q, expected a host, or host:port with its peer port", seed)
@@ -111,18 +112,18 @@ func seedAddress(seed string) (string, error) {
 }
 
 func (c *serveCmd) isFirstSeed() bool {
-	return c.Role == node.RoleStorage && !c.DiskLost && c.Seeds[0] == c.reached().Peer
+	return c.Role == node.RoleStorage && !c.DiskLost && c.Seeds[0] == c.advertised().Peer
 }
 
 func (c *serveCmd) peerListener() string {
 	if c.loopback() {
-		return c.reached().Peer
+		return c.advertised().Peer
 	}
 	return c.address("", 1)
 }
 
-// chooseName defaults to the host name, by which the cluster recognises a storage node that has lost
-// its disk. An edge without its directory is a new one, so its name gets a random end.
+// chooseName defaults the node's name to the host name, by which the cluster recognises a storage node that has lost
+// its disk. An edge without its directory counts as a new edge, so its name gets a random suffix.
 func (c *serveCmd) chooseName(store string) error {
 	if c.Name == "" {
 		host, err := os.Hostname()
@@ -137,19 +138,20 @@ func (c *serveCmd) chooseName(store string) error {
 	return nil
 }
 
-// errNoCluster says that none of the seeds has a cluster, and that this node is to found it.
+// errNoCluster means that no seed has a cluster, so this node must bootstrap one.
 var errNoCluster = errors.New("no seed has a cluster")
 
-// await asks the seeds in turn until one admits or refuses the node.
-func (s *seeker) await(ctx context.Context, e *env) (node.Welcome, error) {
+// await sends join requests to the seeds in turn until one admits or refuses the node. It returns errNoCluster if this
+// node must bootstrap the cluster.
+func (s *seedJoiner) await(ctx context.Context, e *env) (node.Welcome, error) {
 	logged := rate.Sometimes{Interval: 10 * time.Second}
 	for {
 		var reasons []string
 		for _, seed := range s.flags.Seeds {
-			if seed == s.flags.reached().Peer {
+			if seed == s.flags.advertised().Peer {
 				continue
 			}
-			w, err := s.ask(ctx, seed)
+			w, err := s.requestJoin(ctx, seed)
 			switch {
 			case err == nil:
 				return w, nil
@@ -158,8 +160,8 @@ func (s *seeker) await(ctx context.Context, e *env) (node.Welcome, error) {
 			}
 			reasons = append(reasons, err.Error())
 		}
-		if s.founder != nil {
-			reason := s.founder.obstacle()
+		if s.bootstrapper != nil {
+			reason := s.bootstrapper.waitReason()
 			if reason == "" {
 				return node.Welcome{}, errNoCluster
 			}
@@ -170,19 +172,19 @@ func (s *seeker) await(ctx context.Context, e *env) (node.Welcome, error) {
 			notifyStarted(ctx, e, "Waiting: "+strings.Join(reasons, "; "))
 		})
 		if clock.Sleep(ctx, time.Second) != nil {
-			return node.Welcome{}, errEnded
+			return node.Welcome{}, errInterrupted
 		}
 	}
 }
 
-func (s *seeker) ask(ctx context.Context, seed string) (node.Welcome, error) {
+func (s *seedJoiner) requestJoin(ctx context.Context, seed string) (node.Welcome, error) {
 	c := s.flags
 	response, err := s.secret.Ask(ctx, seed, func(local string) ([]byte, error) {
 		if err := c.chooseHost(local); err != nil {
 			return nil, err
 		}
-		r := node.JoinRequest{Node: c.reached(), Store: s.store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role}
-		if c.Role == node.RoleEdge { // its certificates are for the host in this request
+		r := node.JoinRequest{Node: c.advertised(), Store: s.store, Level: cluster.FormatLevel, Lost: c.DiskLost, Role: c.Role}
+		if c.Role == node.RoleEdge { // the edge's certificates are issued for the host in this request
 			r.Node.HTTP = cmp.Or(c.AdvertiseURL.hostPort(), r.Node.HTTP)
 		}
 		return json.Marshal(seedRequest{JoinRequest: r, FirstSeed: c.Seeds[0]})
@@ -193,8 +195,8 @@ func (s *seeker) ask(ctx context.Context, seed string) (node.Welcome, error) {
 	return parseWelcome(seed, response)
 }
 
-// forgetRemovedEdge has an edge with seeds join anew at its next start. A pod keeps its directory
-// when its container restarts, and would fail for ever.
+// forgetRemovedEdge deletes the configuration of a removed edge that uses --seeds, so that the edge joins again at its
+// next start. A pod keeps its directory when its container restarts, and would otherwise fail forever.
 func (c *serveCmd) forgetRemovedEdge(cause error) error {
 	if len(c.Seeds) == 0 || !errors.Is(cause, node.ErrEdgeRemoved) {
 		return cause

@@ -8,15 +8,15 @@ import (
 )
 
 const (
-	// maxShares bounds into how many shares a request's time is divided. With more servers than
-	// that, a share would be too short for a request that has to wait, so they are probed first.
+	// maxShares is the maximum number of servers among which a request's timeout is divided. With more servers, each
+	// share would be too short for a slow request, so the servers are probed first.
 	maxShares = 3
-	// probeDelay is the head start of earlier servers over the next ones, whose number doubles each time.
+	// probeDelay is the delay between rounds of probes. Each round doubles the number of servers.
 	probeDelay = 250 * time.Millisecond
 )
 
-// firstResponding returns the index of a server that responds to HTTP, or -1. It prefers earlier ones,
-// takes at most a share of the time left, and sends no key.
+// firstResponding returns the index of a server that responds to HTTP, or -1. It prefers earlier servers, uses at most
+// 1/maxShares of the remaining time, and sends no key.
 func firstResponding(ctx context.Context, hc *http.Client, bases []string) int {
 	var probes sync.WaitGroup
 	defer probes.Wait()

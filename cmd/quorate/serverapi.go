@@ -7,15 +7,15 @@ import (
 	"time"
 )
 
-// call asks the server API, as a user or as the app. Unlike a session, that does not make the user online.
-func (a *asking) call(ctx context.Context, e *env, op apiOperation, request, into any) error {
-	return a.operate(ctx, e, question{method: http.MethodPost, path: "/v1/" + op.name, body: request, user: op.user, serverAPI: true}, into)
+// call runs a server API operation, as a user or as the app. Unlike a session, it does not mark the user as online.
+func (a *requestFlags) call(ctx context.Context, e *env, op apiOperation, request, into any) error {
+	return a.adminRequest(ctx, e, question{method: http.MethodPost, path: "/v1/" + op.name, body: request, user: op.user, serverAPI: true}, into)
 }
 
-// apiOperation is an operation of the server API, and as whom it is asked; empty: as the app.
+// apiOperation names a server API operation and the user to run it as. An empty user means the app.
 type apiOperation struct{ name, user string }
 
-// apiTime is a time in an answer of the server API.
+// apiTime is a timestamp in a server API response: Unix milliseconds in a string.
 type apiTime string
 
 func (t apiTime) String() string {
@@ -23,5 +23,5 @@ func (t apiTime) String() string {
 	if err != nil {
 		return "never"
 	}
-	return moment(time.UnixMilli(millis))
+	return formatLocalTime(time.UnixMilli(millis))
 }

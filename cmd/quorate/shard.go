@@ -19,18 +19,18 @@ type shardCmd struct {
 }
 
 type shardListCmd struct {
-	asking
+	requestFlags
 	Node     wire.NodeID `help:"List only the shards that have a replica on this node."`
 	Problems bool        `help:"List only the shards that are not healthy, with their state."`
 	JSON     bool        `name:"json" help:"Print JSON, one line per shard."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (shardListCmd) Help() string {
 	return "SIZE is measured on the leader's disk, and omits the last few megabytes that are only in its log. COMMANDS/S covers the last full minute."
 }
 
-// listedShard is what scripts rely on.
+// listedShard is one row of "shard list". Scripts rely on its JSON keys.
 type listedShard struct {
 	ID       wire.ShardID  `json:"id"`
 	First    wire.Slot     `json:"first_slot"`
@@ -45,7 +45,7 @@ type listedShard struct {
 	missing []wire.NodeID
 }
 
-// Run lists.
+// Run lists the shards.
 func (c *shardListCmd) Run(ctx context.Context, e *env) error {
 	s, err := c.status(ctx, e)
 	if err != nil {
@@ -78,8 +78,9 @@ func (c *shardListCmd) Run(ctx context.Context, e *env) error {
 	})
 }
 
-// grantFor is grant for the shards that have these ids now.
-func (c *wishing) grantFor(ctx context.Context, e *env, wish cluster.Wish, ids []wire.ShardID, done string) error {
+// performOnShards is like perform for the shards that currently have these ids. It sends each shard's Since value too,
+// because splits and merges reuse ids.
+func (c *adminOpFlags) performOnShards(ctx context.Context, e *env, wish cluster.Wish, ids []wire.ShardID, done string) error {
 	s, err := c.status(ctx, e)
 	if err != nil {
 		return err
@@ -91,54 +92,54 @@ func (c *wishing) grantFor(ctx context.Context, e *env, wish cluster.Wish, ids [
 		}
 		wish.Shards = append(wish.Shards, cluster.Life{Shard: id, Since: s.Shards[i].Since})
 	}
-	return c.grant(ctx, e, wish, done)
+	return c.perform(ctx, e, wish, done)
 }
 
 type shardSplitCmd struct {
-	wishing
+	adminOpFlags
 	ID wire.ShardID `arg:"" help:"The shard's id."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (shardSplitCmd) Help() string {
 	return "The first half of the slots keeps the id. Nothing is copied: writes to the shard pause briefly. A merge undoes a split.\n\nExample: quorate shard split 2"
 }
 
-// Run splits.
+// Run splits the shard.
 func (c *shardSplitCmd) Run(ctx context.Context, e *env) error {
-	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Split}, []wire.ShardID{c.ID}, fmt.Sprintf("shard %d is split", c.ID))
+	return c.performOnShards(ctx, e, cluster.Wish{Do: cluster.Split}, []wire.ShardID{c.ID}, fmt.Sprintf("shard %d is split", c.ID))
 }
 
 type shardMergeCmd struct {
-	wishing
+	adminOpFlags
 	ID    wire.ShardID `arg:"" help:"The id of one shard."`
 	Other wire.ShardID `arg:"" help:"The shard just before or after it in \"quorate shard list\"."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (shardMergeCmd) Help() string {
 	return "The shard with the higher slots first moves to the nodes of the other one, whose id the merged shard keeps.\n\nExample: quorate shard merge 2 4"
 }
 
-// Run merges.
+// Run merges the two shards.
 func (c *shardMergeCmd) Run(ctx context.Context, e *env) error {
-	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Merge}, []wire.ShardID{c.ID, c.Other}, fmt.Sprintf("shards %d and %d are merged", c.ID, c.Other))
+	return c.performOnShards(ctx, e, cluster.Wish{Do: cluster.Merge}, []wire.ShardID{c.ID, c.Other}, fmt.Sprintf("shards %d and %d are merged", c.ID, c.Other))
 }
 
 type shardMoveCmd struct {
-	wishing
+	adminOpFlags
 	ID     wire.ShardID `arg:"" help:"The shard's id."`
 	To     wire.NodeID  `xor:"end" placeholder:"NODE" help:"The destination node."`
 	From   wire.NodeID  `placeholder:"NODE" help:"The node that gives up its replica. Default: the one with the most replicas."`
 	Cancel bool         `xor:"end" help:"Cancel the move in progress, instead of --to."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (shardMoveCmd) Help() string {
 	return "The shard is pinned there until \"quorate cluster rebalance\", or until one of its nodes is drained or lost.\n\nExample: quorate shard move 2 --to n4"
 }
 
-// Run moves.
+// Run moves the shard, or cancels its move.
 func (c *shardMoveCmd) Run(ctx context.Context, e *env) error {
 	done := fmt.Sprintf("node %s has shard %d and leads it", c.To, c.ID)
 	switch {
@@ -154,5 +155,5 @@ func (c *shardMoveCmd) Run(ctx context.Context, e *env) error {
 	case c.To == "":
 		return misused("add --to NODE or --cancel")
 	}
-	return c.grantFor(ctx, e, cluster.Wish{Do: cluster.Move, Node: c.From, To: c.To, Cancel: c.Cancel}, []wire.ShardID{c.ID}, done)
+	return c.performOnShards(ctx, e, cluster.Wish{Do: cluster.Move, Node: c.From, To: c.To, Cancel: c.Cancel}, []wire.ShardID{c.ID}, done)
 }

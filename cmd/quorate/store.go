@@ -26,7 +26,7 @@ type storeShowCmd struct {
 	JSON bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (storeShowCmd) Help() string {
 	return "The node must be stopped. Nothing is written to the directory.\n\nUNAPPLIED counts the Raft log entries that are not yet in the state on disk. After a crash, they are applied at the next start. The last of them may never have been committed."
 }
@@ -85,7 +85,7 @@ type storeMessagesCmd struct {
 	JSON         bool   `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (storeMessagesCmd) Help() string {
 	return "The node must be stopped. Nothing is written to the directory. Lists all messages, oldest first, as this node has them, even if other replicas differ."
 }
@@ -138,12 +138,12 @@ type storeTrustCmd struct {
 	Shard wire.ShardID `arg:"" help:"The shard's id."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (storeTrustCmd) Help() string {
 	return "Use this when two replicas have diverged, the cluster cannot determine which is correct, and you have found out with \"quorate store messages\". Trust the correct replica, and let the other node copy everything again. The node must be stopped. It serves the shard again from its next start."
 }
 
-// Run trusts the replica.
+// Run marks the diverged replica as trusted.
 func (c *storeTrustCmd) Run(e *env) error {
 	defer restoreNodeOwners(e, c.Dir)
 	if err := offline.Trust(c.Dir, c.Shard); err != nil {

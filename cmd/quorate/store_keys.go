@@ -11,7 +11,7 @@ type storeKeysCmd struct {
 	JSON bool       `name:"json" help:"Print JSON, one object per line."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (storeKeysCmd) Help() string {
 	return `Prints the newest key and master key, which are secrets. The node may be running or stopped, and nothing is written to the directory. If somebody else may have the lost key, replace it with "quorate app key new --master" and "quorate app key revoke".
 

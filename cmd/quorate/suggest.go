@@ -13,14 +13,14 @@ import (
 // suggestCommand replaces the error for an unknown command with one that names the nearest
 // commands. Kong searches only one level, so it would not find "cluster status" for "status".
 func suggestCommand(err error) error {
-	wrong, ok := errors.AsType[*kong.ParseError](err)
+	parseErr, ok := errors.AsType[*kong.ParseError](err)
 	rest, unexpected := strings.CutPrefix(err.Error(), "unexpected argument ")
 	if !ok || !unexpected {
 		return err
 	}
-	parent := wrong.Context.Selected()
+	parent := parseErr.Context.Selected()
 	if parent == nil {
-		parent = wrong.Context.Model.Node
+		parent = parseErr.Context.Model.Node
 	}
 	word, _, _ := strings.Cut(rest, ", did you mean ")
 	nearest := nearestCommands(parent, strings.ToLower(word))
@@ -30,8 +30,8 @@ func suggestCommand(err error) error {
 	return fmt.Errorf("unknown command %q: did you mean %s?", word, strings.Join(nearest, " or "))
 }
 
-// nearestCommands returns the quoted commands below parent whose names need the fewest edits of
-// word, and of those the least nested. It allows one edit for every three letters.
+// nearestCommands returns the quoted paths of the commands below parent with the smallest edit distance from word. In a
+// tie, it keeps the least nested ones. It allows one edit for every three letters.
 func nearestCommands(parent *kong.Node, word string) (nearest []string) {
 	var best []int
 	for _, n := range commands(parent)[1:] {
@@ -47,7 +47,7 @@ func nearestCommands(parent *kong.Node, word string) (nearest []string) {
 			best, nearest = rank, nil
 		}
 		if slices.Equal(rank, best) {
-			nearest = append(nearest, strconv.Quote(usualPath(n)))
+			nearest = append(nearest, strconv.Quote(canonicalPath(n)))
 		}
 	}
 	return nearest

@@ -14,8 +14,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// isUnsafe tells a character that makes a terminal do something, or show a line in
-// another order than it is written.
+// isUnsafe reports whether r is a control character, a line or paragraph separator, or a bidirectional control. These
+// can command a terminal, or reorder the displayed text.
 func isUnsafe(r rune) bool {
 	switch {
 	case unicode.IsControl(r), r == '\u2028', r == '\u2029':
@@ -27,8 +27,7 @@ func isUnsafe(r rune) bool {
 	}
 }
 
-// safe is a text that somebody else has written, for a terminal, with the unsafe
-// characters that are allowed.
+// safe sanitizes untrusted text for a terminal. It replaces each unsafe character with U+FFFD, except those in allowed.
 func safe(text, allowed string) string {
 	return strings.Map(func(r rune) rune {
 		if isUnsafe(r) && !strings.ContainsRune(allowed, r) {
@@ -38,8 +37,8 @@ func safe(text, allowed string) string {
 	}, text)
 }
 
-// terminal replaces unsafe characters, except line breaks and tabs, in all that a command prints.
-// Text that may contain those two still needs [oneLine]. Each write must hold whole characters.
+// terminal replaces unsafe characters, except line breaks and tabs, in a command's output. Untrusted text that may
+// contain line breaks or tabs still needs [oneLine]. Each write must hold whole characters.
 type terminal struct{ w io.Writer }
 
 // Write implements io.Writer.
@@ -61,27 +60,27 @@ func (j jsonLines) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// oneLine is such a text within a line.
+// oneLine sanitizes untrusted text for use within a single line.
 func oneLine(text string) string { return safe(text, "") }
 
-// indented is such a text over several lines. All but the first are indented: none
-// can pass for a message of somebody else.
+// indented sanitizes untrusted multi-line text. It indents all lines after the first, so that no line can pass for
+// another user's message.
 func indented(text string) string {
 	text = strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
 	return strings.ReplaceAll(safe(text, "\n\t"), "\n", "\n    ")
 }
 
-// moment is a time as people read it: theirs, and in which zone that is.
-func moment(t time.Time) string { return t.Local().Format("2006-01-02 15:04:05 -07:00") }
+// formatLocalTime formats t in the local time zone, with the UTC offset.
+func formatLocalTime(t time.Time) string { return t.Local().Format("2006-01-02 15:04:05 -07:00") }
 
-// typeNames are what messages of SDKs of LeanMessage are called.
+// typeNames maps the message types of LeanMessage SDKs to their printed names.
 //
 //nolint:gochecknoglobals // a lookup table
 var typeNames = map[int64]string{
 	wire.TypeImage: "image", wire.TypeAudio: "audio", wire.TypeVideo: "video", wire.TypeLocation: "location", wire.TypeFile: "file",
 }
 
-// shownText is what a person is shown of a message.
+// shownText returns a human-readable form of a message's body.
 func shownText(m *client.Message) string {
 	if m.Recalled {
 		return "(recalled)"
@@ -119,21 +118,21 @@ func typedText(t *wire.Typed) string {
 	return strings.Join(parts, " ")
 }
 
-// messageJSON is a message as scripts read it.
+// messageJSON is the --json form of a message.
 type messageJSON struct {
 	Conversation string          `json:"conversation"`
 	Seq          uint64          `json:"seq"`
 	ID           string          `json:"id"`
 	From         string          `json:"from"`
 	Timestamp    int64           `json:"timestamp"` // milliseconds since 1970
-	Text         string          `json:"text"`      // as it was sent
+	Text         string          `json:"text"`      // the unmodified body, if it is UTF-8
 	Offset       uint64          `json:"offset"`
 	ContentType  string          `json:"content_type,omitempty"`
 	Edited       bool            `json:"edited,omitempty"`
-	Editor       string          `json:"editor,omitempty"` // who has edited it last, if not its sender
+	Editor       string          `json:"editor,omitempty"` // the last editor, if not the sender
 	Recalled     bool            `json:"recalled,omitempty"`
-	Typed        json.RawMessage `json:"typed,omitempty"` // the same, of an SDK of LeanMessage: its text is _lctext
-	Bytes        []byte          `json:"bytes,omitempty"` // of a message that is no text
+	Typed        json.RawMessage `json:"typed,omitempty"` // the body of a typed LeanMessage message, with its text in _lctext
+	Bytes        []byte          `json:"bytes,omitempty"` // the body, if it is not UTF-8
 	Files        []string        `json:"files,omitempty"` // the ids of its uploads
 }
 
@@ -162,7 +161,7 @@ func (e *env) printMessage(m client.Message, asJSON bool) error {
 	case !m.Edited.IsZero():
 		text += " (edited)"
 	}
-	_, err := fmt.Fprintf(e.stdout, "%d  %s  %s: %s\n", m.Seq, moment(m.Time), oneLine(string(m.From)), text)
+	_, err := fmt.Fprintf(e.stdout, "%d  %s  %s: %s\n", m.Seq, formatLocalTime(m.Time), oneLine(string(m.From)), text)
 	return err
 }
 
@@ -175,8 +174,8 @@ func (e *env) printJSON(v any) error {
 	return err
 }
 
-// escaped writes unsafe characters in JSON as their numbers: it may go to a
-// terminal, too. They stand in strings alone.
+// escaped replaces unsafe characters in compact JSON with \uXXXX escapes, because JSON may go to a terminal too. Such
+// characters occur only inside strings, so the result is equivalent.
 func escaped(text []byte) []byte {
 	out := make([]byte, 0, len(text)+1)
 	for _, r := range string(text) {

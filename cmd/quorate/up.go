@@ -48,7 +48,7 @@ type upNetwork struct {
 	SkipDNSCheck bool        `name:"skip-dns-check" help:"Do not look up the names, for example because only the CA can resolve them. Needs --host."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (upCmd) Help() string {
 	return `Creates a cluster with a hardened app that keeps its messages, or joins one, and gets a certificate from Let's Encrypt. The node runs as quorate.service if systemd has that unit, and otherwise in the foreground.
 
@@ -81,24 +81,24 @@ func (c *upCmd) Run(ctx context.Context, e *env) error {
 			return err
 		}
 	}
-	if c.Dir != usualDir || c.Foreground || !hasService(ctx) {
+	if c.Dir != defaultDir || c.Foreground || !hasService(ctx) {
 		return c.serve(ctx, e, local)
 	}
 	if err := startService(ctx, c.Dir, c.Timeout); err != nil {
 		return err
 	}
-	c.repairOwners(e, local) // the directory may have belonged to root until now
+	c.repairOwners(e, local) // root may have owned the directory until now
 	e.say("Started node %s as %s. Its log: journalctl -u quorate", local.cfg.Node, serviceUnit)
 	local.exited = serviceExited
 	return c.finish(ctx, e, local)
 }
 
-// repairOwners gives the node's user what root has written or copied into its directories.
+// repairOwners makes the node's user the owner of files that root has written or copied into the node's directories.
 func (c *upCmd) repairOwners(e *env, local *localNode) {
 	restoreOwners(e, c.Dir)
 	restoreBackupOwners(e, local.cfg.Backup.To)
-	if owner, ok := fileowner.Of(c.Dir); ok && c.Dir == usualDir && exists(usualBackups) {
-		giveTo(e, owner, usualBackups) // "cp -a" also changes the owner of the directory itself
+	if owner, ok := fileowner.Of(c.Dir); ok && c.Dir == defaultDir && exists(defaultBackupDir) {
+		chownTree(e, owner, defaultBackupDir) // "cp -a" also changes the owner of the directory itself
 	}
 }
 
@@ -113,8 +113,8 @@ func (c *upCmd) checkFlags() (err error) {
 		return misused("--https-port must not be 0")
 	case c.Backup != "" && !filepath.IsAbs(c.Backup) && !strings.HasPrefix(c.Backup, "s3://"):
 		return misused("--backup must be an absolute path or s3://bucket/prefix")
-	case c.Dir == usualDir && exists(usualConfig):
-		return misused(`this machine's node is configured in %s: start it with "quorate serve", and get certificates with "quorate cert acme add"`, usualConfig)
+	case c.Dir == defaultDir && exists(defaultConfig):
+		return misused(`this machine's node is configured in %s: start it with "quorate serve", and get certificates with "quorate cert acme add"`, defaultConfig)
 	default:
 		return c.checkRecoveryFlags()
 	}
@@ -147,8 +147,8 @@ func (c *upCmd) prepare(ctx context.Context, e *env) (_ *localNode, err error) {
 	return local, cmp.Or(c.checkSameNode(local), c.checkSameRestore())
 }
 
-// challengeWarning is not empty if http-01 is chosen for a node that was created without port 80.
-// That is no error, because a proxy may forward the challenges.
+// challengeWarning returns a warning if http-01 is chosen for a node that does not listen on port 80, and otherwise "".
+// This is not an error, because a proxy may forward the challenges.
 func (c *upCmd) challengeWarning(listenHTTP string) string {
 	if c.Challenge != cluster.ChallengeHTTP || listenHTTP != "" {
 		return ""
@@ -157,7 +157,7 @@ func (c *upCmd) challengeWarning(listenHTTP string) string {
 		filepath.Join(c.Dir, nodeConfig))
 }
 
-// create writes the directory of a new node. It first checks all that it can.
+// create writes the directory of a new node. It checks the flags, DNS names and ports before it writes anything.
 func (c *upCmd) create(ctx context.Context, e *env) error {
 	if c.DiskLost && (c.Join == "" || c.Name == "") {
 		return misused(`--disk-lost needs the node's --name, from "quorate node list", and --join with a token from "quorate cluster join-token". Run those on another server. If none is left, use --restore instead`)
@@ -166,7 +166,7 @@ func (c *upCmd) create(ctx context.Context, e *env) error {
 	if err != nil {
 		return err
 	}
-	w := whereabouts{Name: c.Name, Zone: c.Zone, Host: host, Port: c.Port}
+	w := locationFlags{Name: c.Name, Zone: c.Zone, Host: host, Port: c.Port}
 	w.public = publicNode{domain: c.Domain[0], port: strconv.Itoa(int(c.HTTPSPort)), httpChallenges: c.Challenge == cluster.ChallengeHTTP}
 	if err := w.check(ctx); err != nil {
 		return err
@@ -175,13 +175,13 @@ func (c *upCmd) create(ctx context.Context, e *env) error {
 		return err
 	}
 	if c.Join != "" {
-		return (&serveCmd{Dir: c.Dir, Join: c.Join, DiskLost: c.DiskLost, whereabouts: w}).join(ctx, e)
+		return (&serveCmd{Dir: c.Dir, Join: c.Join, DiskLost: c.DiskLost, locationFlags: w}).join(ctx, e)
 	}
 	return c.createFirst(ctx, e, w)
 }
 
 // createFirst writes the directory of a new cluster's first node.
-func (c *upCmd) createFirst(ctx context.Context, e *env, w whereabouts) error {
+func (c *upCmd) createFirst(ctx context.Context, e *env, w locationFlags) error {
 	chosen, err := c.chooseBackup(ctx, e)
 	if err != nil {
 		return err
@@ -204,7 +204,7 @@ func (c *upCmd) createFirst(ctx context.Context, e *env, w whereabouts) error {
 	return err
 }
 
-// checkSameNode refuses flags that describe another node than the one in the directory.
+// checkSameNode refuses flags that do not match the node in the directory.
 func (c *upCmd) checkSameNode(local *localNode) error {
 	if name := local.public.Hostname(); !strings.EqualFold(name, c.Domain[0]) {
 		return misused(`%s holds node %s, whose name is %s. For a further name, run "quorate cert acme add %s". To rename the node, change its http and quic in %s, and restart it`,
@@ -237,7 +237,7 @@ func (c *upCmd) serve(ctx context.Context, e *env, local *localNode) error {
 	go func() {
 		defer close(finished)
 		if err := c.finish(setup, e, local); err != nil && setup.Err() == nil {
-			e.say("quorate: %s\nThe setup is incomplete. The node keeps running, so use another terminal to repeat the command.", plain(err))
+			e.say("quorate: %s\nThe setup is incomplete. The node keeps running, so use another terminal to repeat the command.", userMessage(err))
 		}
 	}()
 	err := (&serveCmd{Dir: c.Dir, LogLevel: "warn", UpgradeHold: c.UpgradeHold}).Run(ctx, e)

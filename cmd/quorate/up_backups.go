@@ -10,14 +10,15 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// scheduleBackups applies --backup or the restored schedule, and describes the cluster's. It never replaces one.
+// scheduleBackups sets the backup schedule from --backup or from the restored backup, and returns a description of the
+// schedule in effect. It never replaces an existing schedule.
 func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string, error) {
 	progress, err := readRestoreProgress(c.Dir)
 	if err != nil {
 		return "", err
 	}
 	var now node.Backups
-	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
+	if err := p.askWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/backups"}, &now); err != nil {
 		return "", fmt.Errorf("read the backup schedule: %w", err)
 	}
 	s := now.Schedule
@@ -32,13 +33,13 @@ func (c *upCmd) scheduleBackups(ctx context.Context, e *env, p profile) (string,
 	}
 	restoreBackupOwners(e, s.To)
 	if now.Schedule == nil {
-		if err := p.askPatiently(ctx, question{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
+		if err := p.askWithRetry(ctx, question{method: http.MethodPut, path: schedulePath, body: s}, &now); err != nil {
 			return "", fmt.Errorf("schedule backups to %s: %w.\nCorrect that, or name another location with --backup. Under systemd, the node reads a bucket's credentials from /etc/quorate/environment when it starts", s.To, err)
 		}
 	} else if c.PassphraseFile != "" && s.PassphraseFile == "" {
 		e.say(`The cluster's schedule does not encrypt, and --passphrase-file does not change it: use "quorate backup schedule".`)
 	}
-	if progress.Schedule != nil { // so that it does not return after "backup schedule --off"
+	if progress.Schedule != nil { // clear it, or a later "up" would undo "backup schedule --off"
 		progress.Schedule = nil
 		err = progress.store(c.Dir)
 	}
@@ -58,7 +59,7 @@ func (c *upCmd) newSchedule(e *env, restored *node.BackupSchedule) *node.BackupS
 	return &s
 }
 
-// restoreBackupOwners is [restoreOwners] for a location, if it is a directory with backups.
+// restoreBackupOwners calls [restoreOwners] only if location is a local directory with backups.
 func restoreBackupOwners(e *env, location string) {
 	if filepath.IsAbs(location) && exists(filepath.Join(location, "key")) {
 		restoreOwners(e, location)

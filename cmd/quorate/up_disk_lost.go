@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 )
 
-// diskLostFile in a node's directory stands for "serve --disk-lost", which "up" cannot pass through
-// systemd. The node removes it once it has rejoined.
+// diskLostFile is a marker file in a node's directory with the effect of "serve --disk-lost". It exists because "up"
+// cannot pass flags through systemd. The node removes it once it has rejoined.
 const diskLostFile = "disk-lost"
 
 func markDiskLost(dir string) error {

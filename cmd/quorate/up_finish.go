@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// finish does what needs a running node, and prints the next steps. Each step may be repeated.
+// finish performs the setup steps that need a running node, and prints what to do next. Each step is idempotent.
 func (c *upCmd) finish(ctx context.Context, e *env, local *localNode) error {
 	if err := local.await(ctx, e, c.Timeout); err != nil {
 		return err
@@ -61,7 +61,7 @@ Node %[1]s is up at %[2]s
 
 %[8]s`
 
-// commandFor returns how to call quorate so that it uses a profile.
+// commandFor returns the shell command that runs quorate with the profile at path.
 func commandFor(path string) string {
 	command := "quorate"
 	if used, _ := profilePath(); used != path {
@@ -73,11 +73,11 @@ func commandFor(path string) string {
 	return command
 }
 
-// nextNodes returns the commands that complete a cluster of three, or else add one node. A node that
-// has joined prints none, because the first node has.
+// nextNodes returns the node count and the commands that grow the cluster to three nodes, or by one if it has three
+// already. With --join it omits the commands, because the first node printed them.
 func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string, error) {
 	var status node.Status
-	if err := p.askPatiently(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
+	if err := p.askWithRetry(ctx, question{method: http.MethodGet, path: "/v1/cluster/status"}, &status); err != nil {
 		return "", err
 	}
 	var text strings.Builder
@@ -94,7 +94,7 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	text.WriteString("Each command below adds one server, within an hour. Point its DNS name, or another of your choice, at that server first.\n")
 	for i := range max(missing, 1) {
 		token := node.Invitation{Seconds: int64(time.Hour.Seconds())}
-		if err := p.askPatiently(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
+		if err := p.askWithRetry(ctx, question{method: http.MethodPost, path: "/v1/cluster/tokens", body: token}, &token); err != nil {
 			return "", fmt.Errorf("create a join token: %w", err)
 		}
 		fmt.Fprintf(&text, "\n  sudo quorate up --domain n%d.%s%s --join %s\n", count+1+i, c.Domain[len(c.Domain)-1], flags, token.Token)
@@ -102,11 +102,11 @@ func (c *upCmd) nextNodes(ctx context.Context, p profile, flags string) (string,
 	return text.String(), nil
 }
 
-// sharedFlags returns the flags that the next nodes need too. The challenge must be the cluster's
-// current one, because the flag also sets it.
+// sharedFlags returns the flags that further nodes need too. It uses the cluster's current ACME challenge, because
+// --acme-challenge would change the cluster's setting.
 func sharedFlags(ctx context.Context, local *localNode) (flags string, _ error) {
 	var status node.ACMEStatus
-	if err := local.profile.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
+	if err := local.profile.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, &status); err != nil {
 		return "", err
 	}
 	if port := local.public.Port(); port != "" {

@@ -20,15 +20,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// localNode is the node on this machine. It is reached on loopback with the cluster's own CA or its tls.client,
-// which works whatever is wrong with DNS or the public certificate.
+// localNode is the node on this machine. Commands reach it on loopback, and verify it with the cluster's own CA or its
+// tls.client certificate. This works even if DNS or the public certificate is broken.
 type localNode struct {
 	cfg      node.Config
 	public   *url.URL
 	peer     string
-	profile  profile                     // it has keys after [localNode.saveProfile]
+	profile  profile                     // has keys only after [localNode.saveProfile]
 	exited   func(context.Context) error // reports a crash; may be nil
-	restored bool                        // a restore has just replaced the keys of the closed operator app
+	restored bool                        // a restore has just replaced the operator app's temporary keys
 }
 
 func openLocalNode(config string) (*localNode, error) {
@@ -41,11 +41,11 @@ func openLocalNode(config string) (*localNode, error) {
 	}
 	own := cfg.Bootstrap.Nodes[slices.IndexFunc(cfg.Bootstrap.Nodes, func(b node.BootstrapNode) bool { return b.ID == cfg.Node })]
 	public, badURL := url.Parse(strings.TrimSuffix(node.BaseURL("https", own.HTTP), ":443"))
-	ca, unread := os.ReadFile(cfg.TLS.CA)
-	if err := errors.Join(badURL, unread); err != nil {
+	ca, readErr := os.ReadFile(cfg.TLS.CA)
+	if err := errors.Join(badURL, readErr); err != nil {
 		return nil, err
 	}
-	host, port, _ := net.SplitHostPort(cfg.Listen.Client) // it is validated
+	host, port, _ := net.SplitHostPort(cfg.Listen.Client) // readConfig has validated it
 	if host == "" || net.ParseIP(host).IsUnspecified() {
 		host = "127.0.0.1"
 	}
@@ -53,7 +53,7 @@ func openLocalNode(config string) (*localNode, error) {
 	return &localNode{cfg: cfg, public: public, peer: own.Peer, profile: p}, nil
 }
 
-// probe reports whether the node answers, and why it is not ready.
+// probe reports whether the node responds. The error is nil if the node is ready.
 func (n *localNode) probe(ctx context.Context) (running bool, notReady error) {
 	conf, err := profile{CA: n.profile.CA}.tls()
 	if err != nil {
@@ -73,32 +73,32 @@ func (n *localNode) probe(ctx context.Context) (running bool, notReady error) {
 	if resp.StatusCode == http.StatusOK {
 		return true, nil
 	}
-	body, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10)) // a part of the reason will do
+	body, _ := io.ReadAll(io.LimitReader(resp.Body, 4<<10)) // a partial reason is enough
 	return true, errors.New(strings.TrimSpace(reason(body)))
 }
 
 // await waits until the node is ready, and saves a storage node's profile.
 func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) error {
 	began := time.Now()
-	for said := began; ; {
+	for reported := began; ; {
 		running, notReady := n.probe(ctx)
 		if notReady == nil && n.cfg.Role != node.RoleEdge {
-			notReady = n.saveProfile(ctx) // new keys reach a snapshot after a moment
+			notReady = n.saveProfile(ctx) // fails until new keys are in the meta snapshot
 		}
 		switch {
 		case notReady == nil:
 			return nil
 		case time.Since(began) > timeout:
-			return fmt.Errorf("node %s is not ready: %s. Check that a majority of the nodes is running, and that they can connect to %s", n.cfg.Node, plain(notReady), n.peer)
-		case time.Since(said) > repeatEvery:
-			said = time.Now()
-			e.say("Waiting for the node: %s", plain(notReady))
-		case !running && n.exited != nil && time.Since(began) > repeatEvery: // by then systemd has retried an earlier failure
+			return fmt.Errorf("node %s is not ready: %s. Check that a majority of the nodes is running, and that they can connect to %s", n.cfg.Node, userMessage(notReady), n.peer)
+		case time.Since(reported) > progressRepeatInterval:
+			reported = time.Now()
+			e.say("Waiting for the node: %s", userMessage(notReady))
+		case !running && n.exited != nil && time.Since(began) > progressRepeatInterval: // by then systemd has retried an earlier failure
 			if err := n.exited(ctx); err != nil {
 				return err
 			}
 		}
-		if err := clock.Sleep(ctx, wishEvery); err != nil {
+		if err := clock.Sleep(ctx, pollInterval); err != nil {
 			return err
 		}
 	}
@@ -106,10 +106,10 @@ func (n *localNode) await(ctx context.Context, e *env, timeout time.Duration) er
 
 func (n *localNode) profilePath() string { return filepath.Join(n.cfg.Dir, nodeProfile) }
 
-// saveProfile reads the operator app's current keys from the node's disk, and stores them for the
-// other commands. A profile that another command has written stays.
+// saveProfile reads the operator app's current keys from the node's disk, and stores them for the other commands. It
+// does not overwrite a profile that another command wrote.
 func (n *localNode) saveProfile(ctx context.Context) error {
-	// Not offline.Keys: its test of the directory's lock would release the lock of a node in this process.
+	// Do not use offline.Keys: it tests the directory's lock, which would release the lock of a node in this process.
 	meta, err := cluster.ReadSnapshotTable(filepath.Join(n.cfg.Dir, "meta"))
 	if err != nil {
 		return fmt.Errorf("read the app's keys: %w", err)
@@ -123,8 +123,8 @@ func (n *localNode) saveProfile(ctx context.Context) error {
 		return errors.New("it knows no operator app")
 	}
 	n.profile.App, n.profile.Key, n.profile.MasterKey = string(app.ID), string(app.Key), string(app.MasterKey)
-	// Only the current operator app may ask this, so it fails while the snapshot is outdated.
-	err = n.profile.askPatiently(ctx, question{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
+	// Only the current operator app may send this request, so it fails while the snapshot is outdated.
+	err = n.profile.askWithRetry(ctx, question{method: http.MethodGet, path: acmePath}, new(node.ACMEStatus))
 	if err != nil {
 		return fmt.Errorf("try the keys on its disk: %w", err)
 	}

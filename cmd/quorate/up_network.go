@@ -14,14 +14,14 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// publicNode says where clients reach a node of "quorate up". Other nodes use an address instead of
-// the domain, because that may later lead to several nodes.
+// publicNode is the address at which clients reach a node created by "quorate up". Other nodes use an IP address
+// instead of the domain, because the domain may later resolve to several nodes.
 type publicNode struct {
 	domain, port   string
-	httpChallenges bool // it listens on port 80 too
+	httpChallenges bool // the node also listens on port 80
 }
 
-// configure makes a node listen for the public on host. The zero value changes nothing.
+// configure sets the node's public listen addresses on host. The zero publicNode changes nothing.
 func (p publicNode) configure(cfg *node.Config, host string) {
 	if p.domain != "" {
 		cfg.Listen.Client, cfg.ChatPage = net.JoinHostPort(host, p.port), true
@@ -31,8 +31,8 @@ func (p publicNode) configure(cfg *node.Config, host string) {
 	}
 }
 
-// checkPublicPorts reports a port for clients that the node could not listen on.
-func (w whereabouts) checkPublicPorts(ctx context.Context) error {
+// checkPublicPorts returns an error if the node could not listen on one of its public ports.
+func (w locationFlags) checkPublicPorts(ctx context.Context) error {
 	var cfg node.Config
 	w.public.configure(&cfg, w.listenHost())
 	release := func(socket io.Closer, err error) error {
@@ -52,10 +52,10 @@ func (w whereabouts) checkPublicPorts(ctx context.Context) error {
 	return err
 }
 
-// lookupFunc is [net.Resolver.LookupNetIP].
+// lookupFunc has the signature of [net.Resolver.LookupNetIP].
 type lookupFunc func(ctx context.Context, network, host string) ([]netip.Addr, error)
 
-// peerHost checks the names, and returns the address at which other nodes reach this machine.
+// peerHost checks that the domains resolve, and returns the address at which other nodes reach this machine.
 func (c *upCmd) peerHost(ctx context.Context, e *env, lookup lookupFunc) (string, error) {
 	if c.SkipDNSCheck {
 		if c.Host == "" {
@@ -63,7 +63,7 @@ func (c *upCmd) peerHost(ctx context.Context, e *env, lookup lookupFunc) (string
 		}
 		return c.Host, nil
 	}
-	var addresses []netip.Addr // of the first name
+	var addresses []netip.Addr // after the loop, the addresses of the first domain
 	for _, name := range slices.Backward(c.Domain) {
 		var err error
 		if addresses, err = lookup(ctx, "ip", name); err != nil {
@@ -93,7 +93,8 @@ func (c *upCmd) peerHost(ctx context.Context, e *env, lookup lookupFunc) (string
 	return private.String(), nil
 }
 
-// sourceAddress returns this machine's address on the route to another, or zero. It sends nothing.
+// sourceAddress returns the local address from which this machine would reach to, or zero if there is no route. It
+// sends no packet.
 func sourceAddress(to netip.Addr) netip.Addr {
 	conn, err := net.DialUDP("udp", nil, net.UDPAddrFromAddrPort(netip.AddrPortFrom(to, httpsPort)))
 	if err != nil {

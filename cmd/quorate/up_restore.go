@@ -27,7 +27,8 @@ type upRecovery struct {
 	DiskLost           bool   `help:"This node's data is lost: copy everything from the other nodes. If its directory is empty, add --name and --join."`
 }
 
-// maxBackupAge is the age from which the newest backup suggests a stale copy, or a clock that is ahead.
+// maxBackupAge is the greatest plausible age of the newest backup. An older one suggests a stale copy, or a clock that
+// is ahead.
 const maxBackupAge = 30 * 24 * time.Hour
 
 // restoreFile holds a node's [restoreProgress].
@@ -37,10 +38,10 @@ const restoreFile = "restore.json"
 // node's configuration, so a node without it was not created by --restore.
 type restoreProgress struct {
 	Backup  string `json:"backup"`
-	Cluster string `json:"cluster,omitempty"` // as --cluster gave it, or else the backup's
+	Cluster string `json:"cluster,omitempty"` // from --cluster, or else from the backup
 	Loaded  bool   `json:"loaded,omitempty"`  // all data is in the cluster
-	Opened  bool   `json:"opened,omitempty"`  // the apps serve
-	// Schedule is the backup's, until the cluster has one.
+	Opened  bool   `json:"opened,omitempty"`  // the restored apps are in service
+	// Schedule is the backup schedule stored in the backup. It is cleared once the cluster has a schedule.
 	Schedule *node.BackupSchedule `json:"schedule,omitempty"`
 }
 
@@ -76,7 +77,7 @@ func (c *upCmd) checkRecoveryFlags() error {
 }
 
 func (c *upCmd) openArchive(ctx context.Context, e *env, location string) (*backup.Archive, error) {
-	a := archived{Dir: location, PassphraseFile: cmp.Or(c.PassphraseFile, os.Getenv("QUORATE_PASSPHRASE_FILE"))}
+	a := archiveFlags{Dir: location, PassphraseFile: cmp.Or(c.PassphraseFile, os.Getenv("QUORATE_PASSPHRASE_FILE"))}
 	return a.open(ctx, e, backup.Options{AllowMissingShards: c.AllowMissingShards})
 }
 
@@ -99,7 +100,8 @@ func (c *upCmd) chooseBackup(ctx context.Context, e *env) (*backup.Manifest, err
 	return m, archive.CheckComplete(ctx, m)
 }
 
-// checkBackupAge compares the clock with the only other time that a fresh server has.
+// checkBackupAge rejects a backup that is dated in the future or older than maxBackupAge. On a fresh server, the
+// backup's time is the only reference for checking the clock.
 func checkBackupAge(id string, now time.Time) error {
 	switch age := now.Sub(backup.TimeOf(id)); {
 	case backup.InFuture(id, now):
@@ -111,14 +113,15 @@ func checkBackupAge(id string, now time.Time) error {
 	}
 }
 
-// refuseUsedLocation stops an operator who repeats the first setup after a loss.
+// refuseUsedLocation fails if the --backup location already holds backups. This stops an operator from creating an
+// empty cluster by repeating the original setup command after a loss.
 func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
 	if c.Backup == "" {
 		return nil
 	}
 	archive, err := c.openArchive(ctx, e, c.Backup)
 	used := errors.Is(err, backup.ErrEncrypted)
-	if err == nil { // the node reports other errors, and may have credentials that this process lacks
+	if err == nil { // ignore other errors: the node reports them, and may have credentials that this process lacks
 		ids, _ := archive.IDs(ctx)
 		used = len(ids) > 0
 	}
@@ -135,7 +138,7 @@ func (c *upCmd) refuseUsedLocation(ctx context.Context, e *env) error {
 // gets new keys, so no client can write to it before the restore has filled it.
 func (c *upCmd) beginRestore(e *env, m *backup.Manifest) (wire.AppID, error) {
 	if m == nil {
-		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // of an attempt that created no node
+		return "", os.RemoveAll(filepath.Join(c.Dir, restoreFile)) // may be left from an attempt that created no node
 	}
 	progress := restoreProgress{Backup: m.ID, Cluster: cmp.Or(c.Cluster, m.Cluster)}
 	if m.Admin != nil && m.Admin.Schedule != "" {
@@ -169,7 +172,7 @@ func (c *upCmd) checkSameRestore() error {
 	}
 }
 
-// restore does what is left of --restore. The profile then has the restored keys.
+// restore runs the remaining steps of --restore. Afterwards the profile has the restored keys.
 func (c *upCmd) restore(ctx context.Context, e *env, local *localNode) error {
 	progress, err := readRestoreProgress(c.Dir)
 	if err != nil || c.Restore == "" {

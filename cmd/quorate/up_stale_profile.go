@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// staleProfileHint explains a refused key if it is from a profile that "up" wrote, and is otherwise empty.
+// staleProfileHint returns advice if a key was refused and the profile was written by "up". Otherwise it returns "".
 func staleProfileHint(err error) string {
 	refused, ok := errors.AsType[*refusedError](err)
 	badKey := ok && (refused.wrongKey || refused.notOperator) || wire.CodeOf(err) == wire.CodeUnauthenticated
 	if !badKey || hasVariable("QUORATE_MASTER_KEY") || hasVariable("QUORATE_OPERATOR_KEY") {
 		return ""
 	}
-	p, _ := loadProfile() // without one, there is no hint
+	p, _ := loadProfile() // without a profile, there is no hint
 	public, err := url.Parse(p.PublicURL)
 	if err != nil || public.Host == "" {
 		return ""

@@ -15,18 +15,18 @@ import (
 )
 
 const (
-	serviceUnit  = "quorate.service"
-	usualBackups = "/var/backups/quorate" // the unit may write there
+	serviceUnit      = "quorate.service"
+	defaultBackupDir = "/var/backups/quorate" // the unit may write there
 )
 
 // systemctl runs a command on the unit, and returns its output.
 func systemctl(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, "systemctl", append(args, serviceUnit)...)
-	var complaint strings.Builder
-	cmd.Stderr = &complaint
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return "", fmt.Errorf("%s: %w: %s", strings.Join(cmd.Args, " "), err, strings.TrimSpace(complaint.String()))
+		return "", fmt.Errorf("%s: %w: %s", strings.Join(cmd.Args, " "), err, strings.TrimSpace(stderr.String()))
 	}
 	return strings.TrimSpace(string(out)), nil
 }
@@ -40,7 +40,8 @@ func hasService(ctx context.Context) bool {
 	return err == nil && state != "not-found"
 }
 
-// startService gives a node's directory to the unit's user, and starts the unit now and at each boot.
+// startService makes the unit's user the owner of the node's directory. It then starts the unit, and enables it at
+// boot.
 func startService(ctx context.Context, dir string, timeout time.Duration) error {
 	name, err := systemctl(ctx, "show", "--value", "--property=User")
 	if err != nil {

@@ -16,16 +16,16 @@ import (
 	"github.com/quorate/quorate/transport"
 )
 
-// localConfig returns the configuration of the node for which "up" has written a profile. It is beside
-// the profile, unless "profile save" has made a copy.
+// localConfig returns the path of the node configuration that belongs to a profile from "up". The configuration is next
+// to the profile, unless the profile is a copy made by "profile save".
 func localConfig(profileFile string) string {
 	if beside := filepath.Join(filepath.Dir(profileFile), nodeConfig); exists(beside) {
 		return beside
 	}
-	return filepath.Join(usualDir, nodeConfig)
+	return filepath.Join(defaultDir, nodeConfig)
 }
 
-// localCertificates returns what is in a node's tls.client now, or nil. It does not validate the
+// localCertificates returns the certificates currently in a node's tls.client file, or nil. It does not validate the
 // configuration, which may need variables that only the service has.
 func localCertificates(config string) []*x509.Certificate {
 	var cfg node.Config
@@ -36,13 +36,13 @@ func localCertificates(config string) []*x509.Certificate {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(filepath.Dir(config), path)
 	}
-	text, _ := os.ReadFile(path) // without it, the usual verification says what is wrong
+	text, _ := os.ReadFile(path) // without the file, normal verification reports the problem
 	all, _ := transport.ParseAuthorities(text)
 	return all
 }
 
-// trustLocalNode makes conf also accept the certificate in tls.client of this machine's node. The profile
-// of "up" connects on loopback, which an operator's own certificate does not name, and its CA may be unknown.
+// trustLocalNode makes conf also accept the local node's tls.client certificate. A profile from "up" connects on
+// loopback. An operator's own certificate does not cover that address, and its CA may be unknown.
 func (p profile) trustLocalNode(conf *tls.Config) *tls.Config {
 	if p.config == "" || len(p.Servers) != 1 {
 		return conf
@@ -52,7 +52,7 @@ func (p profile) trustLocalNode(conf *tls.Config) *tls.Config {
 	if err != nil || server.Hostname() == "" || len(own) == 0 {
 		return conf
 	}
-	conf.InsecureSkipVerify = true // VerifyConnection does it
+	conf.InsecureSkipVerify = true // VerifyConnection verifies the certificate instead
 	conf.VerifyConnection = func(state tls.ConnectionState) error {
 		shown := state.PeerCertificates
 		if slices.ContainsFunc(own, shown[0].Equal) {

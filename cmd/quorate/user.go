@@ -28,9 +28,9 @@ type userCmd struct {
 	Erase    userEraseCmd    `cmd:"" help:"Erase a user and their messages from all disks."`
 }
 
-// userFlags name a user of the app.
+// userFlags selects a user of the app.
 type userFlags struct {
-	asking
+	requestFlags
 	User string `arg:"" help:"The user's id."`
 	JSON bool   `name:"json" help:"Print JSON."`
 }
@@ -41,7 +41,7 @@ type userBanCmd struct {
 	For    string `help:"How long the ban lasts, such as 12h or 7d. Default: until it is lifted." placeholder:"DURATION"`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userBanCmd) Help() string {
 	return "Needs the app's master key (QUORATE_MASTER_KEY or the profile).\n\nExample: quorate user ban eve --for 7d --reason spam"
 }
@@ -61,7 +61,7 @@ func (c *userBanCmd) Run(ctx context.Context, e *env) error {
 
 type userUnbanCmd struct{ userFlags }
 
-// Run lets the user in again.
+// Run lifts the user's ban.
 func (c *userUnbanCmd) Run(ctx context.Context, e *env) error {
 	_, err := c.ban(ctx, e, question{method: http.MethodDelete})
 	return err
@@ -73,20 +73,20 @@ func (f *userFlags) ban(ctx context.Context, e *env, q question) (u node.UserInf
 		return u, misused("the user's id %v", err)
 	}
 	q.path = "/v1/users/" + url.PathEscape(f.User) + "/ban"
-	if err := f.operate(ctx, e, q, &u); err != nil {
+	if err := f.adminRequest(ctx, e, q, &u); err != nil {
 		return u, err
 	}
 	if f.JSON {
 		return u, e.printJSON(u)
 	}
-	said := "may sign in"
+	state := "may sign in"
 	if u.Banned {
-		said = "is banned"
+		state = "is banned"
 	}
 	if u.Until != 0 {
-		said += " until " + moment(time.UnixMilli(u.Until))
+		state += " until " + formatLocalTime(time.UnixMilli(u.Until))
 	}
-	_, err := fmt.Fprintf(e.stdout, "%s %s\n", oneLine(string(u.ID)), said)
+	_, err := fmt.Fprintf(e.stdout, "%s %s\n", oneLine(string(u.ID)), state)
 	return u, err
 }
 
@@ -95,12 +95,12 @@ type userKickCmd struct {
 	Reason string `help:"The reason, in at most 20 characters (the setting leanmessage.limit.kick-reason). LeanMessage SDKs get it with the close, and native clients in the user's log."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userKickCmd) Help() string {
 	return "Signs the user out on all devices. Tokens that were issued before the kick no longer sign them in, and a device gets no push notifications until it signs in again.\n\nExample: quorate user kick eve --reason 'Please sign in again'"
 }
 
-// Run ends the sessions.
+// Run ends the user's sessions.
 func (c *userKickCmd) Run(ctx context.Context, e *env) error {
 	if err := wire.ValidID(c.User); err != nil {
 		return misused("the user's id %v", err)
@@ -108,7 +108,7 @@ func (c *userKickCmd) Run(ctx context.Context, e *env) error {
 	q := question{
 		method: http.MethodPost, path: "/1.2/rtm/clients/" + url.PathEscape(c.User) + "/kick", body: map[string]string{"reason": c.Reason},
 	}
-	if err := c.operate(ctx, e, q, new(struct{})); err != nil {
+	if err := c.adminRequest(ctx, e, q, new(struct{})); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -119,30 +119,30 @@ func (c *userKickCmd) Run(ctx context.Context, e *env) error {
 }
 
 type userOnlineCmd struct {
-	asking
+	requestFlags
 	Users []string `arg:"" help:"The users' ids."`
 	JSON  bool     `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userOnlineCmd) Help() string {
 	return "Prints the users who are online, one per line.\n\nExample: quorate user online tom jerry mary"
 }
 
-// onlineAtOnce is how many users one question names.
-const onlineAtOnce = 20
+// onlineBatchSize is the maximum number of users in one request.
+const onlineBatchSize = 20
 
-// Run asks.
+// Run prints the users who are online.
 func (c *userOnlineCmd) Run(ctx context.Context, e *env) error {
-	for some := range slices.Chunk(c.Users, onlineAtOnce) {
-		var there struct {
+	for batch := range slices.Chunk(c.Users, onlineBatchSize) {
+		var online struct {
 			Results []string `json:"results"`
 		}
-		q := question{method: http.MethodPost, path: "/1.2/rtm/clients/check-online", body: map[string][]string{"client_ids": some}}
-		if err := c.operate(ctx, e, q, &there); err != nil {
+		q := question{method: http.MethodPost, path: "/1.2/rtm/clients/check-online", body: map[string][]string{"client_ids": batch}}
+		if err := c.adminRequest(ctx, e, q, &online); err != nil {
 			return err
 		}
-		for _, user := range there.Results {
+		for _, user := range online.Results {
 			var err error
 			if c.JSON {
 				err = e.printJSON(map[string]string{"user": user})

@@ -10,7 +10,7 @@ import (
 
 type userDevicesCmd struct{ userFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userDevicesCmd) Help() string {
 	return "Clients that name no device are not listed.\n\nExample: quorate user devices ann"
 }
@@ -51,7 +51,7 @@ type userSignOutCmd struct {
 	Others bool   `help:"Keep this device, and sign out all others."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userSignOutCmd) Help() string {
 	return "The device's tokens no longer sign it in, and it gets no push notifications. " +
 		"\"quorate user kick\" signs out all devices.\n\nExample: quorate user sign-out ann phone"
@@ -73,7 +73,7 @@ func (c *userSignOutCmd) Run(ctx context.Context, e *env) error {
 	if len(names) == 0 {
 		return fmt.Errorf(`%s is not signed in on any named device: "quorate user kick" also signs out clients without a name`, c.User)
 	}
-	if !known { // a typing error would leave the device signed in, or with --others sign it out
+	if !known { // a typo would leave the device signed in, or sign it out with --others
 		return fmt.Errorf("%s is not signed in on %q; their devices are [%s]", c.User, c.Device, strings.Join(names, ", "))
 	}
 	request := map[string]any{"user": c.User, "device": c.Device, "others": c.Others}

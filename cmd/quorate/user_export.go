@@ -22,20 +22,20 @@ type userExportCmd struct {
 	Out string `required:"" placeholder:"FILE" help:"The ZIP archive to create."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userExportCmd) Help() string {
 	return "Writes what \"quorate user erase\" would remove as JSON, with the user's files. Other people's messages and secrets are left out, and so are the objects of the app's own classes. " +
 		"The archive gets its name only when it is complete.\n\nExample: quorate user export jerry --out jerry.zip"
 }
 
-// exportSummary is what --json prints.
+// exportSummary is the --json result of an export.
 type exportSummary struct {
 	Out     string   `json:"out"`
 	Records int      `json:"records"`
 	Missing []string `json:"missing,omitempty"`
 }
 
-// Run exports.
+// Run exports the user's data.
 func (c *userExportCmd) Run(ctx context.Context, e *env) error {
 	if err := wire.ValidID(c.User); err != nil {
 		return misused("the user's id %v", err)
@@ -49,9 +49,9 @@ func (c *userExportCmd) Run(ctx context.Context, e *env) error {
 	}
 	defer func() { _ = app.Close() }()
 	summary := exportSummary{Out: c.Out}
-	if err := createWhole(c.Out, func(w io.Writer) error {
+	if err := createAtomically(c.Out, func(w io.Writer) error {
 		return writeExport(w, &summary, func(after string) (client.ExportPage, error) {
-			ctx, cancel := c.within(ctx, e)
+			ctx, cancel := c.withTimeout(ctx, e)
 			defer cancel()
 			return app.People().Export(ctx, wire.UserID(c.User), after)
 		})
@@ -107,9 +107,9 @@ func writeExport(w io.Writer, summary *exportSummary, next func(after string) (c
 	}
 }
 
-// createWhole creates a file that only its owner can read, and that has its name only once it is complete.
-// A killed process leaves PATH.partial, which the next one replaces.
-func createWhole(path string, write func(io.Writer) error) error {
+// createAtomically writes PATH.partial, and renames it to path once it is complete. Only the file's owner can read it.
+// A killed process leaves PATH.partial behind, and the next run replaces it.
+func createAtomically(path string, write func(io.Writer) error) error {
 	partial := path + ".partial"
 	if err := os.Remove(partial); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -119,7 +119,7 @@ func createWhole(path string, write func(io.Writer) error) error {
 		return err
 	}
 	err = cmp.Or(write(file), file.Sync())
-	own, _ := file.Stat() // nil is the same as no file
+	own, _ := file.Stat() // on failure, SameFile below returns false
 	err = cmp.Or(err, file.Close())
 	if now, _ := os.Lstat(partial); !os.SameFile(own, now) {
 		return cmp.Or(err, fmt.Errorf("%s was removed or replaced meanwhile, perhaps by another export", partial))

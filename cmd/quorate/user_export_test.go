@@ -21,7 +21,7 @@ func TestExportArchiveIsWholeOrAbsent(t *testing.T) {
 	dir, errLost := t.TempDir(), errors.New("the cluster is gone")
 	out := filepath.Join(dir, "ann.zip")
 	export := func(failAt string) (summary exportSummary, _ error) {
-		err := createWhole(out, func(w io.Writer) error {
+		err := createAtomically(out, func(w io.Writer) error {
 			return writeExport(w, &summary, func(after string) (client.ExportPage, error) {
 				if _, err := os.Stat(out); err == nil {
 					t.Error("the archive has its name before it is complete")

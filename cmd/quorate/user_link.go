@@ -20,7 +20,7 @@ type userLinkCmd struct {
 	JSON bool          `name:"json" help:"Print JSON."`
 }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userLinkCmd) Help() string {
 	return `Anyone with the link can act as that user, so treat it like a password. Signing out on the page ends the link. The page is served by the nodes of "quorate up", and by others with chat_page = true.
 
@@ -45,10 +45,10 @@ func (c *userLinkCmd) Run(e *env) error {
 	}
 	key := p.Key
 	if c.Key == "" {
-		if operatorkey.Is(p.MasterKey) { // the profile's app key would give more than the operator has chosen
+		if operatorkey.Is(p.MasterKey) { // the profile's app key would grant more than the chosen operator key
 			return misused("an operator key cannot sign a link: set QUORATE_KEY to a key of the app")
 		}
-		key = cmp.Or(p.MasterKey, key) // an app key that is public signs no token
+		key = cmp.Or(p.MasterKey, key) // a public app key cannot sign access tokens
 	}
 	if key == "" || p.App == "" {
 		return misused("a link is signed with a key of the app: set QUORATE_APP, and QUORATE_KEY or QUORATE_MASTER_KEY")

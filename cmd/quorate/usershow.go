@@ -13,7 +13,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// personJSON is what these commands show of a person of the server API.
+// personJSON holds the fields that these commands print from a server API person.
 type personJSON struct {
 	User    string
 	Profile struct {
@@ -31,13 +31,14 @@ type personJSON struct {
 	}
 }
 
-// word is the value of an enum for people: "signed out" for ONLINE_SIGNED_OUT.
-func word(value string) string {
+// enumLabel converts an enum value to readable text, such as "signed out" for ONLINE_SIGNED_OUT.
+func enumLabel(value string) string {
 	_, rest, _ := strings.Cut(value, "_")
 	return strings.ReplaceAll(strings.ToLower(rest), "_", " ")
 }
 
-// pages asks for all pages of a list. With --json it prints each item of it as the server API has it; else it shows them.
+// pages fetches all pages of a list. With --json, it prints each item as the server API returned it. Otherwise it calls
+// list.show for each item.
 func pages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, list pagedList[T]) error {
 	if err := wire.ValidID(f.User); err != nil {
 		return misused("the user's id %v", err)
@@ -48,7 +49,7 @@ func pages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, li
 		if err := f.call(ctx, e, op, list.request, &page); err != nil {
 			return err
 		}
-		_ = json.Unmarshal(page[list.field], &items) // an empty list is left out
+		_ = json.Unmarshal(page[list.field], &items) // the response omits an empty list
 		for _, item := range items {
 			var one T
 			err := json.Unmarshal(item, &one)
@@ -69,7 +70,7 @@ func pages[T any](ctx context.Context, e *env, f *userFlags, op apiOperation, li
 
 type pagedList[T any] struct {
 	request map[string]any
-	field   string // of the answer
+	field   string // the response field that holds the items
 	show    func(*T)
 }
 
@@ -83,7 +84,7 @@ func table(e *env, asJSON bool, head string) *tabwriter.Writer {
 
 type userShowCmd struct{ userFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userShowCmd) Help() string { return "Example: quorate user show ann" }
 
 // Run shows the user.
@@ -91,8 +92,8 @@ func (c *userShowCmd) Run(ctx context.Context, e *env) error {
 	w := table(e, c.JSON, "")
 	err := pages(ctx, e, &c.userFlags, apiOperation{name: "get_people"}, pagedList[personJSON]{map[string]any{"users": []string{c.User}}, "people", func(p *personJSON) {
 		fmt.Fprintf(w, "%s\nname\t%s\navatar\t%s\nonline\t%s\nseen\t%s\nstatus\t%s\nshown to\t%s\nfriends by\t%s\n",
-			oneLine(p.User), oneLine(p.Profile.Name), oneLine(p.Profile.Avatar), cmp.Or(word(p.Presence.Online), "not known: see the app's setting presence"),
-			p.Presence.Seen, oneLine(p.Presence.Status), word(p.Profile.Presence), word(p.Profile.Befriend))
+			oneLine(p.User), oneLine(p.Profile.Name), oneLine(p.Profile.Avatar), cmp.Or(enumLabel(p.Presence.Online), "not known: see the app's setting presence"),
+			p.Presence.Seen, oneLine(p.Presence.Status), enumLabel(p.Profile.Presence), enumLabel(p.Profile.Befriend))
 		for _, name := range slices.Sorted(maps.Keys(p.Profile.Properties)) {
 			fmt.Fprintf(w, "%s\t%s\n", oneLine(name), oneLine(string(p.Profile.Properties[name])))
 		}
@@ -102,7 +103,7 @@ func (c *userShowCmd) Run(ctx context.Context, e *env) error {
 
 type userChatsCmd struct{ userFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userChatsCmd) Help() string { return "Example: quorate user chats ann" }
 
 type chatJSON struct {
@@ -115,7 +116,7 @@ type chatJSON struct {
 func (c *userChatsCmd) Run(ctx context.Context, e *env) error {
 	w := table(e, c.JSON, "ID\tTITLE\tUNREAD\tACTIVE\tNOTIFY\tPINNED\n")
 	err := pages(ctx, e, &c.userFlags, apiOperation{"list_chats", c.User}, pagedList[chatJSON]{map[string]any{"limit": 100}, "chats", func(c *chatJSON) {
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%t\n", oneLine(c.Conversation), oneLine(c.Title), cmp.Or(c.Unread, "0"), c.Active, word(c.Notify), c.Pinned)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%t\n", oneLine(c.Conversation), oneLine(c.Title), cmp.Or(c.Unread, "0"), c.Active, enumLabel(c.Notify), c.Pinned)
 	}})
 	if err != nil {
 		return err
@@ -125,7 +126,7 @@ func (c *userChatsCmd) Run(ctx context.Context, e *env) error {
 
 type userContactsCmd struct{ userFlags }
 
-// Help is what --help adds.
+// Help returns the extended text for --help.
 func (userContactsCmd) Help() string { return "Example: quorate user contacts ann" }
 
 // Run lists the contacts.

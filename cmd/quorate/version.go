@@ -17,10 +17,11 @@ type versionCmd struct {
 	JSON bool `name:"json" help:"Print JSON."`
 }
 
-// version is the release with the commit, as in 0.3.0+1a2b3c4d5e6f, which tells two builds of a release apart.
+// version returns the release with the commit, such as 0.3.0+1a2b3c4d5e6f. The commit distinguishes builds of one
+// release.
 func version() string { return strings.TrimSuffix(release.Version+"+"+commit(), "+") }
 
-// commit is empty for a program that was built without git.
+// commit returns the abbreviated Git commit, or "" for a build without version control information.
 func commit() string {
 	info, _ := debug.ReadBuildInfo()
 	for _, s := range cmp.Or(info, new(debug.BuildInfo)).Settings {
@@ -31,10 +32,10 @@ func commit() string {
 	return ""
 }
 
-// versionFlag is --version, wherever it stands.
+// versionFlag is the --version flag, which every command accepts.
 type versionFlag bool
 
-// BeforeReset prints the version, and ends the program.
+// BeforeReset is a kong hook that prints the version and exits.
 func (versionFlag) BeforeReset(app *kong.Kong, e *env) error {
 	defer app.Exit(exitDone)
 	return new(versionCmd).Run(e)

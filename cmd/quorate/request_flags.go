@@ -14,52 +14,52 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// callTimeout is how long a command that asks for one thing waits, unless it is
-// told otherwise.
+// callTimeout is the timeout for a single request when no --timeout flag applies.
 const callTimeout = 30 * time.Second
 
-// asking is the flags of such a command.
-type asking struct {
+// requestFlags holds the flags of a command that sends requests to a cluster with a timeout.
+type requestFlags struct {
 	connection
 	Timeout time.Duration `help:"How long to wait for a response." default:"30s"`
 }
 
-// patience is after how long a command says that it still waits.
-const patience = 3 * time.Second
+// slowReportDelay is how long a request or a transfer runs before the command reports that it is still waiting.
+const slowReportDelay = 3 * time.Second
 
-// within bounds one question, and says so when it takes long.
-func (a *asking) within(ctx context.Context, e *env) (context.Context, context.CancelFunc) {
+// withTimeout returns a context for one request, limited by --timeout. It prints a message if the context is still in
+// use after slowReportDelay.
+func (a *requestFlags) withTimeout(ctx context.Context, e *env) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithTimeout(ctx, a.Timeout)
-	said := time.AfterFunc(patience, func() { e.say("no response yet, waiting up to %v (--timeout)", a.Timeout) })
+	slowTimer := time.AfterFunc(slowReportDelay, func() { e.say("no response yet, waiting up to %v (--timeout)", a.Timeout) })
 	return ctx, func() {
-		said.Stop()
+		slowTimer.Stop()
 		cancel()
 	}
 }
 
-// dial signs in as a user, or as the app itself when none is named.
-func (a *asking) dial(ctx context.Context, e *env, user *string) (*client.Client, error) {
+// dial opens a session as user, or as the app itself if user is nil.
+func (a *requestFlags) dial(ctx context.Context, e *env, user *string) (*client.Client, error) {
 	o, err := a.signIn(ctx, e, user)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := a.within(ctx, e)
+	ctx, cancel := a.withTimeout(ctx, e)
 	defer cancel()
 	c, err := client.Dial(ctx, o)
 	if err == nil || !strings.Contains(err.Error(), auth.ErrPublicKey.Error()) {
 		return c, err
 	}
-	p, unread := a.profile()
-	if unread != nil || p.MasterKey == "" {
+	p, profileErr := a.profile()
+	if profileErr != nil || p.MasterKey == "" {
 		return nil, err
 	}
-	o.Key = p.MasterKey // the app key is public and signs no token
+	o.Key = p.MasterKey // a public app key cannot sign access tokens
 	return client.Dial(ctx, o)
 }
 
-// operate asks a node over HTTP, with the app's master key.
-func (a *asking) operate(ctx context.Context, e *env, q question, into any) error {
-	ctx, cancel := a.within(ctx, e)
+// adminRequest sends an HTTP request with the app's master key, and decodes the JSON response.
+func (a *requestFlags) adminRequest(ctx context.Context, e *env, q question, into any) error {
+	ctx, cancel := a.withTimeout(ctx, e)
 	defer cancel()
 	p, err := a.profile()
 	if err != nil {
@@ -68,14 +68,13 @@ func (a *asking) operate(ctx context.Context, e *env, q question, into any) erro
 	return p.ask(ctx, q, into)
 }
 
-// hint says what a person may do about an error; empty: nothing that they do not
-// know.
+// hint returns advice on how to fix an error, or "" if there is none.
 func hint(err error) string {
 	refused, _ := errors.AsType[*refusedError](err)
 	switch {
 	case errors.As(err, new(x509.UnknownAuthorityError)):
 		return "The servers' certificate is signed by a CA that this machine does not trust. Pass the CA certificate with --ca FILE or QUORATE_CA."
-	case errors.As(err, new(*absentError)):
+	case errors.As(err, new(*missingConversationError)):
 		return `"quorate conversation list" lists the conversations, and "quorate conversation create --as USER --members USER,…" creates one.`
 	case wire.CodeOf(err) == wire.CodeNotMember:
 		return `Only members can read a conversation, write to it or be removed from it. Name a member with --as, or add one with "quorate conversation add".`
@@ -87,7 +86,7 @@ func hint(err error) string {
 		return "A limit has held the request back. Try again later, or wait for it with a longer --timeout."
 	case wire.CodeOf(err) == wire.CodeStorageFull:
 		return `Free some space, delete data, or add a node. "quorate doctor" shows which disks are full.`
-	case errors.Is(err, syscall.ECONNREFUSED): // other nodes may run, and lack a majority
+	case errors.Is(err, syscall.ECONNREFUSED): // other nodes may be running without a quorum
 		return `A node that refuses connections is not running, and the cluster needs a quorum (two of three nodes). Start the node with "quorate serve --config FILE". If you have no cluster yet, "quorate dev" starts one on this machine.`
 	case errors.Is(err, context.DeadlineExceeded):
 		return `Is the cluster up? It needs a quorum (two of three nodes). "quorate cluster status" shows which nodes are running.`

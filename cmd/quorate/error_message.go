@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// plain is an error for people. What nodes have said stands in it without the names that
-// programs have for requests, and with the code, which scripts look for, behind it.
-func plain(err error) string {
+// userMessage formats an error for the terminal. Each wire error in it becomes "text (code)", without the internal name
+// of the request. The code is kept because scripts match on it.
+func userMessage(err error) string {
 	text := err.Error()
-	for _, e := range said(err) {
+	for _, e := range wireErrors(err) {
 		what := e.Text
 		if what == "" {
 			what = strings.ReplaceAll(e.Code.String(), "_", " ")
@@ -21,17 +21,17 @@ func plain(err error) string {
 	return text
 }
 
-// said returns all that clients and nodes have said in an error.
-func said(err error) []*wire.Error {
+// wireErrors returns all wire errors in err's tree.
+func wireErrors(err error) []*wire.Error {
 	switch e := err.(type) { //nolint:errorlint // it walks the tree itself
 	case *wire.Error:
 		return []*wire.Error{e}
 	case interface{ Unwrap() error }:
-		return said(e.Unwrap())
+		return wireErrors(e.Unwrap())
 	case interface{ Unwrap() []error }:
 		var all []*wire.Error
 		for _, one := range e.Unwrap() {
-			all = append(all, said(one)...)
+			all = append(all, wireErrors(one)...)
 		}
 		return all
 	default:

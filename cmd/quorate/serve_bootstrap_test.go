@@ -9,7 +9,7 @@ import (
 
 func TestFounderNeedsEverySeed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		f := &founder{seeds: []string{"a", "b", "c"}, asked: map[string]time.Time{}}
+		f := &bootstrapper{seeds: []string{"a", "b", "c"}, lastRequest: map[string]time.Time{}}
 		for i, step := range []struct {
 			after        time.Duration
 			from, first  string
@@ -28,7 +28,7 @@ func TestFounderNeedsEverySeed(t *testing.T) {
 			r.Node.Peer, r.Lost = step.from, step.lost
 			request, _ := json.Marshal(r)
 			f.handle(t.Context(), "", request)
-			if reason := f.obstacle(); (reason == "") != step.founds {
+			if reason := f.waitReason(); (reason == "") != step.founds {
 				t.Errorf("step %d, %+v: the obstacle is %q", i, step, reason)
 			}
 		}

@@ -24,8 +24,8 @@ func TestHint(t *testing.T) {
 		err  error
 		want string
 	}{
-		{"a stranger reads", failed("read the history of", "c1", wire.Errorf(wire.CodeNotMember, "message.history", "not a member")), "--as"},
-		{"no such conversation", failed("read the history of", "c1", wire.Errorf(wire.CodeNotFound, "message.history", "")), "conversation list"},
+		{"a stranger reads", conversationError("read the history of", "c1", wire.Errorf(wire.CodeNotMember, "message.history", "not a member")), "--as"},
+		{"no such conversation", conversationError("read the history of", "c1", wire.Errorf(wire.CodeNotFound, "message.history", "")), "conversation list"},
 		{"no passphrase", fmt.Errorf("/mnt/backups: %w", backup.ErrEncrypted), "--passphrase-file"},
 		{"another app's master key", &refusedError{notOperator: true}, "unset QUORATE_APP"},
 		{"no node", fmt.Errorf("connect: %w", syscall.ECONNREFUSED), "quorate dev"},
@@ -85,12 +85,12 @@ func TestPlain(t *testing.T) {
 		err  error
 		want string
 	}{
-		{failed("read the history of", "c1", stranger), "cannot read the history of c1: not a member (not_member)"},
-		{failed("follow", "c1", wire.Errorf(wire.CodeNotFound, "log.subscribe", "")), `there is no conversation "c1" in this app (not_found)`},
+		{conversationError("read the history of", "c1", stranger), "cannot read the history of c1: not a member (not_member)"},
+		{conversationError("follow", "c1", wire.Errorf(wire.CodeNotFound, "log.subscribe", "")), `there is no conversation "c1" in this app (not_found)`},
 		{errors.Join(fmt.Errorf("connect: %w", late), stranger), "connect: unavailable (unavailable)\nnot a member (not_member)"},
 		{syscall.ECONNREFUSED, "connection refused"},
 	} {
-		if got := plain(test.err); got != test.want {
+		if got := userMessage(test.err); got != test.want {
 			t.Errorf("%v is told as %q, want %q", test.err, got, test.want)
 		}
 	}

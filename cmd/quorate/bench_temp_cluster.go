@@ -12,9 +12,9 @@ import (
 	"github.com/quorate/quorate/node"
 )
 
-// ownFlags are of measurements that start a cluster of their own, since they
-// harm it or fill it.
-type ownFlags struct {
+// tempClusterFlags holds the flags of benchmarks that start a temporary cluster, because they kill nodes or write a lot
+// of data.
+type tempClusterFlags struct {
 	Nodes     int    `help:"Number of nodes, one process each." default:"3"`
 	Shards    int    `help:"Number of shards." default:"16"`
 	Dir       string `help:"A directory on the disk to measure. The cluster's data goes into a new subdirectory, which is removed at the end. Default: the system's temporary directory." placeholder:"DIR" type:"existingdir"`
@@ -23,18 +23,18 @@ type ownFlags struct {
 	JSON      bool   `name:"json" help:"Print one JSON object."`
 }
 
-// ownCluster is a cluster that lives as long as a measurement.
-type ownCluster struct {
+// tempCluster is a cluster that exists only for one benchmark.
+type tempCluster struct {
 	*devCluster
 
 	dir string
 }
 
-// portTries is how many ports are tried before it is given up.
+// portTries is how many random port ranges start tries before it fails.
 const portTries = 20
 
-// start starts a cluster, and waits until it serves.
-func (f *ownFlags) start(ctx context.Context, e *env) (c *ownCluster, err error) {
+// start starts a temporary cluster, and waits until it is ready.
+func (f *tempClusterFlags) start(ctx context.Context, e *env) (c *tempCluster, err error) {
 	if f.Nodes < 1 || f.Nodes > 99 || f.Shards < 1 || f.Shards > 1024 {
 		return nil, misused("%d nodes and %d shards: expected 1 to 99 nodes and 1 to 1024 shards", f.Nodes, f.Shards)
 	}
@@ -42,7 +42,7 @@ func (f *ownFlags) start(ctx context.Context, e *env) (c *ownCluster, err error)
 	if err != nil {
 		return nil, fmt.Errorf("make a directory for the cluster: %w", err)
 	}
-	c = &ownCluster{dir: dir}
+	c = &tempCluster{dir: dir}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, c.close())
@@ -59,26 +59,26 @@ func (f *ownFlags) start(ctx context.Context, e *env) (c *ownCluster, err error)
 			return nil, err
 		}
 		c.devCluster = &devCluster{cmd: cmd, e: e, layout: layout}
-		taken := c.checkPorts(ctx)
-		if taken == nil {
+		portErr := c.checkPorts(ctx)
+		if portErr == nil {
 			break
 		}
 		c.devCluster = nil
 		if f.Port != 0 || ctx.Err() != nil {
-			return nil, taken
+			return nil, portErr
 		}
 	}
 	if c.devCluster == nil {
 		return nil, errors.New("found no free ports: choose some with --port")
 	}
-	if err := c.start(c.layout.places); err != nil {
+	if err := c.start(c.layout.storageNodes); err != nil {
 		return nil, err
 	}
 	return c, c.awaitReady(ctx)
 }
 
 // close stops the cluster and removes its data.
-func (c *ownCluster) close() error {
+func (c *tempCluster) close() error {
 	if c.devCluster != nil {
 		c.stop()
 	}
@@ -88,15 +88,15 @@ func (c *ownCluster) close() error {
 	return nil
 }
 
-// target is the cluster, for a measurement.
-func (c *ownCluster) target(ctx context.Context, transport string) (bench.Target, error) {
+// target returns the cluster as a benchmark target.
+func (c *tempCluster) target(ctx context.Context, transport string) (bench.Target, error) {
 	t, err := c.layout.profile().target(ctx, transport)
 	t.ProbeDir = c.dir
 	return t, err
 }
 
-// kill ends the node that leads most shards.
-func (c *ownCluster) kill(ctx context.Context) (string, error) {
+// kill sends SIGKILL to the node that leads the most shards, and returns a description of that node.
+func (c *tempCluster) kill(ctx context.Context) (string, error) {
 	var status node.Status
 	if err := c.layout.profile().admin(ctx, http.MethodGet, "/v1/cluster/status", &status); err != nil {
 		return "", err
@@ -104,7 +104,7 @@ func (c *ownCluster) kill(ctx context.Context) (string, error) {
 	victim, most := -1, -1
 	for i, n := range c.nodes {
 		for _, s := range status.Nodes {
-			if string(s.ID) == n.place.name && s.Leads > most {
+			if string(s.ID) == n.spec.name && s.Leads > most {
 				victim, most = i, s.Leads
 			}
 		}
@@ -114,7 +114,7 @@ func (c *ownCluster) kill(ctx context.Context) (string, error) {
 	}
 	n := c.nodes[victim]
 	if err := n.cmd.Process.Kill(); err != nil {
-		return "", fmt.Errorf("kill node %s: %w", n.place.name, err)
+		return "", fmt.Errorf("kill node %s: %w", n.spec.name, err)
 	}
-	return fmt.Sprintf("%s, which led %d of %d shards", n.place.name, most, len(status.Shards)), nil
+	return fmt.Sprintf("%s, which led %d of %d shards", n.spec.name, most, len(status.Shards)), nil
 }
