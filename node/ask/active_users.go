@@ -2,7 +2,7 @@ package ask
 
 import "github.com/quorate/quorate/shard/state"
 
-// ActiveUsers asks how many of a shard's users signed in on each of the last days.
+// ActiveUsers is a query for the number of a shard's users who signed in on each recent day.
 type ActiveUsers struct {
 	// Millis is a time on the last day. The caller chooses it, so that all shards count the same days.
 	Millis int64 `json:"millis"`

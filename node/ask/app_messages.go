@@ -9,44 +9,42 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxAppTime is how long one question about an app's messages looks for them.
+// maxAppTime is the time limit for scanning an app's messages in one query.
 const maxAppTime = 2 * time.Second
 
-// AppMessages asks for messages of all conversations of the app, between two
-// places in the order of their times and, at one time, of their ids: those nearest
-// to Start. Copies of one message come together, even beyond the limit. Only the app
-// may ask.
+// AppMessages is a query for the messages of all conversations of the app. Messages are ordered by timestamp, then by
+// ID. The query returns those between Start and End, beginning at Start. Copies of one message stay on the same page,
+// even if that exceeds the limit. Only the app may send it.
 type AppMessages struct {
 	Start Place       `json:"start"`
 	End   Place       `json:"end"`
-	Newer bool        `json:"newer,omitempty"` // from Start on; else what is before it
-	From  wire.UserID `json:"from,omitempty"`  // only what this user has sent, to people and not to services
+	Newer bool        `json:"newer,omitempty"` // read forward from Start; otherwise backward
+	From  wire.UserID `json:"from,omitempty"`  // only this user's messages, excluding those sent to services
 	Limit int         `json:"limit"`
 
-	NoBroadcasts bool `json:"no_broadcasts,omitempty"` // nothing that was said to all users
+	NoBroadcasts bool `json:"no_broadcasts,omitempty"` // exclude broadcasts to all users
 }
 
-// AppMessagePage is messages in the order that was asked for. With Cut there may
-// be more in this shard than the question was answered with, after Next.
+// AppMessagePage holds messages in the requested order. If Cut is set, the shard may have more messages after Next.
 type AppMessagePage struct {
 	Messages []AppMessage           `json:"messages,omitempty"`
 	Cut      bool                   `json:"cut,omitempty"`
 	Next     state.AppMessagesPlace `json:"next,omitzero"`
 
-	// Final is from when on messages of this shard may still be on their way, in
-	// milliseconds since 1970, and Slot one of its slots: see [state.Pass].
+	// Final is the time from which this shard's messages may still be in flight, in milliseconds since 1970. Slot is
+	// one of the shard's slots. See [state.Pass].
 	Final int64     `json:"final,omitempty"`
 	Slot  wire.Slot `json:"slot,omitempty"`
 }
 
-// AppMessage is a message with where it is.
+// AppMessage is a message and its conversation.
 type AppMessage struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Preset       state.Preset        `json:"preset"`
 	Message      *state.Message      `json:"message"`
 }
 
-// Place is the message's place in the order of an app's messages.
+// Place returns the message's position in the order of an app's messages.
 func (m *AppMessage) Place() state.AppMessagesPlace {
 	return state.AppMessagesPlace{Timestamp: m.Message.Timestamp, ID: m.Message.ID}
 }
@@ -60,7 +58,7 @@ func (q *AppMessages) answer(e executor, a *Answer) error {
 	return r.read(time.Now().Add(maxAppTime))
 }
 
-// appReader answers one AppMessages.
+// appReader executes one AppMessages query.
 type appReader struct {
 	executor
 
@@ -78,7 +76,7 @@ func (r *appReader) read(until time.Time) error {
 		App: r.app, Sender: r.q.From, From: max(low.Time, 0), Upto: min(max(high.Time, 0), maxTime), NewestFirst: !r.q.Newer, Limit: min(max(r.q.Limit, 1), wire.MaxPageEntries),
 	}
 	for first := true; ; first = false {
-		if err := r.awaited(); err != nil {
+		if err := r.checkLimits(); err != nil {
 			return err
 		}
 		page, err := r.st.AppMessages(query)
@@ -104,7 +102,7 @@ func (r *appReader) read(until time.Time) error {
 	}
 }
 
-// inside tells whether a message is between two places.
+// inside reports whether a message is between two positions.
 func inside(m *state.Message, low, high Place) bool {
 	at := state.AppMessagesPlace{Timestamp: m.Timestamp, ID: m.ID}
 	after := func(p Place, sign int) bool {
@@ -120,8 +118,8 @@ func inside(m *state.Message, low, high Place) bool {
 	return after(low, 1) && after(high, -1)
 }
 
-// wants leaves out what is not asked for, and broadcasts that were taken back: they
-// say nothing.
+// wants reports whether a message passes the query's filters. Recalled broadcasts never do, because they have no
+// content.
 func (r *appReader) wants(m *state.AppMessage) bool {
 	if m.Preset == state.PresetBroadcast {
 		_, _, err := state.UnwrapBroadcast(m.Message)
@@ -130,8 +128,8 @@ func (r *appReader) wants(m *state.AppMessage) bool {
 	return r.q.From == "" || m.Preset != state.PresetSystem && m.Preset <= state.PresetTemporary
 }
 
-// take adds a message to the page, or tells that the page is full. It is so only
-// between two places.
+// take adds a message to the page, or reports that the page is full. A page never ends between two copies of one
+// message.
 func (r *appReader) take(m *state.AppMessage) (full bool) {
 	one := AppMessage{Conversation: m.Conversation, Preset: m.Preset, Message: m.Message}
 	if n := len(r.page.Messages); n > 0 {

@@ -8,20 +8,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// List names a list of users that a conversation has.
+// List names one of a conversation's user lists.
 type List string
 
 // The lists.
 const (
-	ListBlocked List = "blocked" // who is kept out
-	ListMuted   List = "muted"   // who may not speak, for ever
+	ListBlocked List = "blocked" // users who are banned from the conversation
+	ListMuted   List = "muted"   // users who are muted permanently
 )
 
-// MaxListed is how many users of a list one question returns.
+// MaxListed is the maximum number of users that one [Listed] query returns.
 const MaxListed = 1000
 
-// Listed asks for some users of a list: a page of it, or those of a few who are
-// on it. A user who asks is a member, where there are any.
+// Listed is a query for a page of a user list. If Of is set, it instead checks which of those users are on the list. If
+// the conversation stores members, a calling user must be one of them.
 type Listed struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	List         List                `json:"list"`
@@ -30,7 +30,7 @@ type Listed struct {
 	Of           []wire.UserID       `json:"of,omitempty"`
 }
 
-// UserPage is some users of a list, by id.
+// UserPage is a page of a user list, ordered by ID.
 type UserPage struct {
 	Users []wire.UserID `json:"users,omitempty"`
 	Next  int           `json:"next,omitempty"` // the Skip of the next page; 0: this was the last
@@ -53,13 +53,13 @@ func (q *Listed) answer(e executor, a *Answer) error {
 		return err
 	}
 	limit := min(max(q.Limit, 0), MaxListed)
-	place := 0
+	position := 0
 	err = q.each(e, func(user wire.UserID) bool {
-		if place++; place <= q.Skip {
+		if position++; position <= q.Skip {
 			return true
 		}
 		if len(a.Listed.Users) == limit {
-			a.Listed.Next = place - 1
+			a.Listed.Next = position - 1
 			return false
 		}
 		a.Listed.Users = append(a.Listed.Users, user)
@@ -68,7 +68,7 @@ func (q *Listed) answer(e executor, a *Answer) error {
 	return err
 }
 
-// among returns those of a few users who are on the list, in their order.
+// among returns the users of q.Of who are on the list, in the same order.
 func (q *Listed) among(e executor) ([]wire.UserID, error) {
 	if q.List == ListBlocked {
 		return e.st.IsBlocked(e.app, q.Conversation, q.Of)
@@ -85,7 +85,7 @@ func (q *Listed) among(e executor) ([]wire.UserID, error) {
 func (q *Listed) each(e executor, f func(wire.UserID) bool) error {
 	after := wire.UserID("")
 	for {
-		if err := e.awaited(); err != nil {
+		if err := e.checkLimits(); err != nil {
 			return err
 		}
 		users, last, err := q.page(e, after)
@@ -104,8 +104,7 @@ func (q *Listed) each(e executor, f func(wire.UserID) bool) error {
 	}
 }
 
-// page returns some users of the list, and the last one that was looked at if
-// there are more.
+// page returns one page of the list. If more pages follow, last is the last user scanned.
 func (q *Listed) page(e executor, after wire.UserID) (users []wire.UserID, last wire.UserID, err error) {
 	if q.List == ListBlocked {
 		page, err := e.st.Blocked(e.app, q.Conversation, after, MaxListed)
@@ -126,10 +125,10 @@ func (q *Listed) page(e executor, after wire.UserID) (users []wire.UserID, last 
 	return users, last, err
 }
 
-// Blocks asks which conversations the asker does not want to be added to.
+// Blocks is a query for the conversations that the caller has blocked, and so cannot be added to.
 type Blocks struct{}
 
-// ConversationList is some conversations.
+// ConversationList is a list of conversation IDs.
 type ConversationList struct {
 	Conversations []wire.ConversationID `json:"conversations,omitempty"`
 }

@@ -47,11 +47,11 @@ func testNoRoomForAnIndex(t *testing.T) {
 		}
 		s := objectSearch{
 			executor: executor{ctx: t.Context(), st: w.st.State, objects: x, app: "app"}, query: query,
-			q: &Objects{Class: "Many", By: document.Asker{App: true}, All: true, Limit: 1}, until: time.Now().Add(time.Minute),
+			q: &Objects{Class: "Many", By: document.Asker{App: true}, All: true, Limit: 1}, deadline: time.Now().Add(time.Minute),
 		}
 		s.found.order = &s.order
-		s.looked = maxFindLooked - 1 // one more is looked at
-		err = s.explained(s.look())
+		s.scanned = maxScanned - 1 // one more is looked at
+		err = s.withMemoryHint(s.scan())
 		if want == "" && (err != nil || s.matched != 1) || want != "" && (err == nil || !strings.Contains(err.Error(), want)) {
 			t.Errorf("with %d bytes: %d found, %v, want %q", room, s.matched, err, want)
 		}
@@ -69,7 +69,7 @@ func testSearchAwaitsItsIndex(t *testing.T) {
 	t.Cleanup(w.x.Close)
 	f := finder{
 		executor: executor{ctx: t.Context(), st: w.st.State, columns: w.x, app: "app"}, q: &Find{All: true, Limit: 1},
-		until: time.Now().Add(-time.Second), // as if it had taken so long
+		deadline: time.Now().Add(-time.Second), // as if it had taken so long
 	}
 	var err error
 	if f.query, err = where.Parse(nil); err == nil {
@@ -78,7 +78,7 @@ func testSearchAwaitsItsIndex(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := f.look(); err != nil || len(f.found) != 1 {
+	if err := f.scan(); err != nil || len(f.found) != 1 {
 		t.Errorf("%d are found, %v", len(f.found), err)
 	}
 }
@@ -91,9 +91,9 @@ func TestAppMaySearchLonger(t *testing.T) {
 		for user, want := range map[wire.UserID]wire.Code{"ann": wire.CodeLimit, "": 0} {
 			f := finder{executor: executor{ctx: t.Context(), st: w.st.State, app: "app", user: user}, q: &Find{All: true, Limit: 1}}
 			f.query, _ = where.Parse(nil)
-			f.until = time.Now().Add(findTime(user == ""))
+			f.deadline = time.Now().Add(findTime(user == ""))
 			time.Sleep(5 * time.Second) // of the bubble's clock
-			if err := f.look(); (err != nil) != (want != 0) || err != nil && wire.CodeOf(err) != want {
+			if err := f.scan(); (err != nil) != (want != 0) || err != nil && wire.CodeOf(err) != want {
 				t.Errorf("as %q: %v", user, err)
 			}
 		}

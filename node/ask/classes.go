@@ -7,16 +7,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Classes asks which classes the app has in a shard. Only the app may ask.
+// Classes is a query for the app's classes in a shard. Only the app may send it.
 type Classes struct{}
 
-// ClassList has the classes with the types of their columns, as some of their objects have them.
+// ClassList maps class names to column types. The types are inferred from a sample of each class's objects.
 type ClassList map[string]Columns
 
-// Columns has the types of a class's columns, by their names.
+// Columns maps a class's column names to their types.
 type Columns map[string]leandoc.ColumnType
 
-// maxClasses bounds an answer: anybody can make classes.
+// maxClasses bounds the size of an answer, because any client can create classes.
 const maxClasses = 10_000
 
 func (*Classes) answer(e executor, a *Answer) error {
@@ -26,7 +26,7 @@ func (*Classes) answer(e executor, a *Answer) error {
 	a.Classes = &ClassList{}
 	var failed error
 	err := e.st.Documents.Samples(e.app, func(class string, d *document.Document) bool {
-		if failed = e.awaited(); failed != nil {
+		if failed = e.checkLimits(); failed != nil {
 			return false
 		}
 		if failed = a.Classes.add(class, d); failed != nil {
@@ -40,7 +40,7 @@ func (*Classes) answer(e executor, a *Answer) error {
 	return err
 }
 
-// Merge adds what another shard has answered.
+// Merge adds the classes that another shard returned.
 func (l ClassList) Merge(other ClassList) {
 	for class, columns := range other {
 		if l[class] == nil {
@@ -67,11 +67,11 @@ func (l ClassList) add(class string, d *document.Document) error {
 	return nil
 }
 
-// Add notes a column's type. Of several, which only clients that are not LeanCloud's write, the one
-// stays whose name comes first.
+// Add records a column's type. If a column has several types, the one whose name sorts first wins. Only clients other
+// than LeanCloud's write mixed types.
 func (c Columns) Add(column string, t leandoc.ColumnType) {
-	old, there := c[column]
-	if t.Type == "" || there && (old.Type < t.Type || old.Type == t.Type && old.Class <= t.Class) {
+	old, exists := c[column]
+	if t.Type == "" || exists && (old.Type < t.Type || old.Type == t.Type && old.Class <= t.Class) {
 		return
 	}
 	c[column] = t

@@ -10,15 +10,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Holds asks whether a conversation matches a query of [where]. Only the app may
-// ask.
+// Holds is a query that checks whether a conversation matches a [where] condition. Only the app may send it.
 type Holds struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Where        json.RawMessage     `json:"where"`
 }
 
-// Held says whether it does, and of which version of the conversation that is true:
-// a command that depends on it names that one.
+// Held is the result of [Holds]. Known identifies the version of the conversation that was checked. A command that
+// depends on the result passes it as a precondition.
 type Held struct {
 	Holds bool        `json:"holds,omitempty"`
 	Known state.Known `json:"known"`

@@ -9,17 +9,16 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// BinaryContent is the content type of a message whose body is bytes and no
-// text.
+// BinaryContent is the content type of a message whose body is binary.
 const BinaryContent = "application/octet-stream"
 
-// Recalled is the type of a message that was taken back.
+// Recalled is the LeanCloud message type of a recalled message.
 const Recalled = -127
 
-// Shown returns what clients of the dialect are shown of a message: a text, or
-// bytes. A text that was sent through the native protocol is a text message of
-// theirs; what they have sent themselves they get back as it was. What is no UTF-8
-// is bytes, whatever it says: one such text would break a whole page.
+// Shown returns a message's body as LeanCloud clients receive it, and whether it is binary. Plain text sent through the
+// native protocol is wrapped as a LeanCloud text message. Bodies sent by LeanCloud clients are returned unchanged.
+// Invalid UTF-8 is treated as binary regardless of the content type, because one invalid string would break a whole
+// page.
 func Shown(m *state.Message) (body []byte, binary bool) {
 	switch {
 	case m.Recalled:
@@ -39,18 +38,18 @@ func isType(m *state.Message, want int64) bool {
 	return ok && !binary && got == want
 }
 
-// holdsType is what the row of a message of a type has somewhere: the number, which
-// JSON can write only in one way. One that was recalled says nothing, and a text of
-// the native protocol has no number.
-func holdsType(want int64) []byte {
+// typeFilter returns bytes that the stored row of every message of the given type contains: the type's number, which
+// has only one JSON spelling. It returns nil for recalled messages and for text messages. A recalled message has no
+// body, and native text has no type number.
+func typeFilter(want int64) []byte {
 	if want == Recalled || want == wire.TypeText {
 		return nil
 	}
 	return strconv.AppendInt(nil, want, 10)
 }
 
-// TypeOf returns the type that a body states: the number `_lctype` of a JSON
-// object. Any other body has none.
+// TypeOf returns the LeanCloud message type of a body, which is the number `_lctype` in a JSON object. It returns false
+// for any other body.
 func TypeOf(body []byte) (int64, bool) {
 	if len(body) == 0 || body[0] != '{' {
 		return 0, false

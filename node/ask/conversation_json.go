@@ -8,12 +8,11 @@ import (
 	"github.com/quorate/quorate/shard/state"
 )
 
-// RecalledBody is what stands for the body of a message that was taken back.
+// RecalledBody replaces the body of a recalled message.
 const RecalledBody = `{"_lctype":-127}`
 
-// Item returns the document as a client is shown it at a time, in milliseconds:
-// its columns, and those of the last message, of who asks and of what is left of
-// its time.
+// Item returns the document as a client receives it. It adds columns for the last message, the caller's subscription to
+// a service, and a temporary conversation's remaining lifetime. The time now is in milliseconds since 1970.
 func (d *Document) Item(now int64) (map[string]json.RawMessage, error) {
 	var item map[string]json.RawMessage
 	if err := json.Unmarshal(d.Columns, &item); err != nil {
@@ -61,7 +60,7 @@ func addLast(item map[string]any, m *state.Message) {
 	}
 }
 
-// Items shows documents as one JSON array.
+// Items encodes documents as one JSON array.
 func Items(documents []Document, now int64) ([]byte, error) {
 	items := make([]map[string]json.RawMessage, len(documents))
 	for i := range documents {

@@ -6,25 +6,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Kinds asks what kind some conversations are of, and where the asker stands in
-// them. Those that are not there are left out.
+// Kinds is a query for the presets of some conversations and the caller's role in each. Conversations that do not exist
+// are omitted.
 type Kinds struct {
 	Of []wire.ConversationID `json:"of"`
 }
 
-// KindList answers Kinds, in the order of the question.
+// KindList is the result of [Kinds], in the order of the query.
 type KindList struct {
 	Kinds []Kind `json:"kinds,omitempty"`
 }
 
-// Kind is what a door must know of a conversation to speak of it.
+// Kind holds the facts that a frontend needs to describe a conversation to a client.
 type Kind struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Preset       state.Preset        `json:"preset"`
 	Created      int64               `json:"created"`           // milliseconds since 1970
 	Expires      int64               `json:"expires,omitempty"` // 0: never
 	Members      uint32              `json:"members,omitempty"`
-	Role         state.Role          `json:"role,omitempty"` // the asker's; none: he is no member
+	Role         state.Role          `json:"role,omitempty"` // the caller's role; none: not a member
 	Exposure     state.Exposure      `json:"exposure,omitempty"`
 }
 

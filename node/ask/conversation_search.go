@@ -16,49 +16,47 @@ import (
 )
 
 const (
-	// MaxFound is how many matches one question returns at most.
+	// MaxFound is the maximum number of matches that one query returns.
 	MaxFound = 10_000
-	// MaxCandidates is how many conversations one question can name.
+	// MaxCandidates is the maximum number of conversations that one query can name.
 	MaxCandidates = 10_000
 
-	// maxFindLooked is how many conversations of a shard one question looks at,
-	// and maxFindTime how long, if it has no allowance.
-	maxFindLooked = 200_000
-	maxFindTime   = 2 * time.Second
-	// appFindTime is how long one of the app itself does. It has no other way to take out what is
-	// there, and a busy node is slow.
+	// maxScanned is the maximum number of rows that one search examines in a shard. maxFindTime is the time limit of a
+	// search without a work allowance.
+	maxScanned  = 200_000
+	maxFindTime = 2 * time.Second
+	// appFindTime replaces maxFindTime for the app's own searches. It is longer because the app has no other way to
+	// export its data, and a busy node is slow.
 	appFindTime = 8 * time.Second
-	// maxFindBytes is how large an answer may be.
+	// maxFindBytes is the maximum size of an answer.
 	maxFindBytes = 8 << 20
 )
 
-// Find asks for conversations that match a query of [where]: of those named, or
-// of all. Temporary conversations are found only when they are named as such. Who
-// is not in a conversation sees what its [state.Exposure] allows, and never its last
-// message or who has muted it.
+// Find is a search for conversations that match a [where] condition, either among those in Of or among all. Temporary
+// conversations are found only if Temporary is set. A non-member sees what the conversation's [state.Exposure] allows,
+// and never its last message or who has muted it.
 type Find struct {
 	Where     json.RawMessage       `json:"where,omitempty"`
 	Sort      string                `json:"sort,omitempty"`
-	Limit     int                   `json:"limit"` // of matches: the first ones in the order
+	Limit     int                   `json:"limit"` // maximum number of matches, taken from the start of the sort order
 	Of        []wire.ConversationID `json:"of,omitempty"`
-	All       bool                  `json:"all,omitempty"`       // whatever the shard has, instead of Of
-	Temporary bool                  `json:"temporary,omitempty"` // those of Of are temporary
-	Compact   bool                  `json:"compact,omitempty"`   // without the members
-	Last      bool                  `json:"last,omitempty"`      // with the last message, where the asker may see it
-	Places    bool                  `json:"places,omitempty"`    // only the columns that they are sorted by, and no more
-	Count     bool                  `json:"count,omitempty"`     // with how many match at all
-	After     json.RawMessage       `json:"after,omitempty"`     // only what comes after it in the order: see [where.Order.Edge]
-	Stranger  bool                  `json:"stranger,omitempty"`  // the app asks for somebody who is a member of none
+	All       bool                  `json:"all,omitempty"`       // search the whole shard instead of Of
+	Temporary bool                  `json:"temporary,omitempty"` // the conversations in Of are temporary
+	Compact   bool                  `json:"compact,omitempty"`   // omit the members
+	Last      bool                  `json:"last,omitempty"`      // include the last message, if the caller may see it
+	Places    bool                  `json:"places,omitempty"`    // return only the sort columns
+	Count     bool                  `json:"count,omitempty"`     // include the total number of matches
+	After     json.RawMessage       `json:"after,omitempty"`     // return only matches after this cursor: see [where.Order.Edge]
+	Stranger  bool                  `json:"stranger,omitempty"`  // the app searches on behalf of a user who is a member of no conversation
 }
 
-// Matches are conversations in the order that was asked for.
+// Matches holds the matching conversations in the requested order.
 type Matches struct {
 	Documents []Document `json:"documents,omitempty"`
 	Count     int        `json:"count,omitempty"`
 }
 
-// Document is a conversation as [leandoc] writes it, and what depends on who asks
-// and when.
+// Document is a conversation in [leandoc] format, plus the fields that depend on the caller and the current time.
 type Document struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Preset       state.Preset        `json:"preset"`
@@ -68,12 +66,12 @@ type Document struct {
 	Last         *state.Message      `json:"last,omitempty"`
 	Imported     int64               `json:"imported,omitempty"` // the updatedAt of the newest imported row; 0: created here
 
-	// Of the asker, where members are stored.
-	Joined int64 `json:"joined,omitempty"` // milliseconds since 1970; 0: he is no member
-	Quiet  bool  `json:"quiet,omitempty"`  // he gets no pushes of it
+	// The caller's membership, if the conversation stores members.
+	Joined int64 `json:"joined,omitempty"` // milliseconds since 1970; 0: not a member
+	Quiet  bool  `json:"quiet,omitempty"`  // the caller has muted push notifications
 }
 
-// Decode returns the columns, whose numbers keep their digits.
+// Decode returns the decoded columns. Numbers keep their full precision.
 func (d *Document) Decode() (map[string]any, error) {
 	decoded, err := leandoc.Decode(d.Columns)
 	if err != nil {
@@ -83,24 +81,24 @@ func (d *Document) Decode() (map[string]any, error) {
 	return document, nil
 }
 
-// finder answers one Find.
+// finder executes one Find query.
 type finder struct {
 	executor
 
-	q     *Find
-	query *where.Query
-	order where.Order
-	after *where.Place
-	want  state.Detail
-	until time.Time // when it has taken too long
-	found []candidate
-	full  bool // there was no room for an index
-	byID  bool // the query names the conversations that it can match
+	q         *Find
+	query     *where.Query
+	order     where.Order
+	after     *where.Place
+	want      state.Detail
+	deadline  time.Time // the search's deadline
+	found     []candidate
+	indexFull bool // there was not enough memory for an index
+	byID      bool // the condition restricts the search to specific IDs
 
-	looked, matched int // conversations
+	scanned, matched int // numbers of conversations
 }
 
-// candidate is a match with its place in the order.
+// candidate is a match and its position in the sort order.
 type candidate struct {
 	id    wire.ConversationID
 	place where.Place
@@ -113,11 +111,11 @@ func (q *Find) answer(e executor, a *Answer) error {
 	f := finder{executor: e, q: q}
 	e.meter.Spend(where.ParseWork(q.Where) + lookupWork*int64(len(q.Of)))
 	var err error
-	a.Find, err = f.ask()
+	a.Find, err = f.run()
 	return err
 }
 
-func (f *finder) ask() (*Matches, error) {
+func (f *finder) run() (*Matches, error) {
 	var err error
 	if f.query, err = where.Parse(f.q.Where); err == nil {
 		f.order, err = where.ParseSort(f.q.Sort, f.query)
@@ -129,10 +127,10 @@ func (f *finder) ask() (*Matches, error) {
 		return nil, &wire.Error{Code: wire.CodeInvalid, Text: err.Error(), Err: err}
 	}
 	f.byID = f.query.Plan("").ByID
-	f.until = time.Now().Add(findTime(f.user == ""))
+	f.deadline = time.Now().Add(findTime(f.user == ""))
 	for {
-		f.found, f.looked, f.matched = f.found[:0], 0, 0
-		if err := f.look(); err != nil {
+		f.found, f.scanned, f.matched = f.found[:0], 0, 0
+		if err := f.scan(); err != nil {
 			return nil, err
 		}
 		f.prune()
@@ -143,8 +141,8 @@ func (f *finder) ask() (*Matches, error) {
 		if f.q.Count {
 			m.Count = f.matched
 		}
-		// If one has ended meanwhile, the next in the order takes its place: a page that
-		// is not full is taken for the last.
+		// If a match was deleted during the search, search again so that the next match replaces it. Callers treat a
+		// short page as the last one.
 		if len(m.Documents) == len(f.found) || f.matched == len(f.found) {
 			return m, nil
 		}
@@ -162,8 +160,8 @@ func findTime(app bool) time.Duration {
 // its work is counted, so that load on the node cannot turn a valid query into a client error.
 func (e executor) timedOut(limit time.Time) bool { return e.meter == nil && time.Now().After(limit) }
 
-// look goes through the candidates and keeps those that match.
-func (f *finder) look() error {
+// scan examines the candidates and keeps those that match.
+func (f *finder) scan() error {
 	var want state.Detail
 	for column, detail := range map[string]state.Detail{leandoc.ColumnMembers: state.WithMembers, leandoc.ColumnMuted: state.WithQuiet} {
 		if f.uses(column) {
@@ -173,44 +171,44 @@ func (f *finder) look() error {
 	f.want = want
 	if !f.q.All {
 		for _, id := range f.q.Of {
-			if err := f.lookAt(id); err != nil {
+			if err := f.examineID(id); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
-	if used, err := f.lookByColumns(); used {
+	if used, err := f.scanIndex(); used {
 		return err
 	}
-	f.full = f.columns != nil && f.columns.Full(columns.Group(f.app))
+	f.indexFull = f.columns != nil && f.columns.Full(columns.Group(f.app))
 	var failed error
 	err := f.st.EachDetail(f.app, "", want, func(c state.ConversationDetail) bool {
-		failed = f.lookIn(&c)
+		failed = f.examine(&c)
 		return failed == nil
 	})
-	if wire.CodeOf(failed) == wire.CodeLimit && f.columns != nil && f.columns.Built(f.ctx, columns.Group(f.app)) { // it has begun with this search
+	if wire.CodeOf(failed) == wire.CodeLimit && f.columns != nil && f.columns.Built(f.ctx, columns.Group(f.app)) { // this search started the index build, so retry with the index
 		f.meter.Reset()
-		f.found, f.looked, f.matched, f.until = f.found[:0], 0, 0, time.Now().Add(findTime(f.user == ""))
-		if used, err := f.lookByColumns(); used {
+		f.found, f.scanned, f.matched, f.deadline = f.found[:0], 0, 0, time.Now().Add(findTime(f.user == ""))
+		if used, err := f.scanIndex(); used {
 			return err
 		}
 	}
 	return cmp.Or(failed, err)
 }
 
-// lookByColumns looks at what the index of columns names, and returns false if
-// that does not help.
-func (f *finder) lookByColumns() (used bool, failed error) {
+// scanIndex examines the candidates that the column index returns. It returns false if the index cannot serve the
+// query.
+func (f *finder) scanIndex() (used bool, failed error) {
 	if f.columns == nil {
 		return false, nil
 	}
-	matched, last := 0, int64(0) // the place of the last match that is wanted
+	matched, last := 0, int64(0) // last is the rank of the last match within the limit
 	used = f.columns.Visit(columns.Group(f.app), f.query, f.order, f.q.Limit, func(c columns.Candidate) bool {
 		if c.Ordered && matched >= f.q.Limit && c.Rank != last && !f.q.Count {
-			return false // all others come later in the order
+			return false // all remaining candidates sort later
 		}
 		was := f.matched
-		if failed = f.lookAt(wire.ConversationID(c.ID)); f.matched > was {
+		if failed = f.examineID(wire.ConversationID(c.ID)); f.matched > was {
 			if matched++; matched <= f.q.Limit {
 				last = c.Rank
 			}
@@ -220,8 +218,8 @@ func (f *finder) lookByColumns() (used bool, failed error) {
 	return used, failed
 }
 
-// lookAt looks at one conversation, if it is there.
-func (f *finder) lookAt(id wire.ConversationID) error {
+// examineID loads and examines one conversation, if it exists.
+func (f *finder) examineID(id wire.ConversationID) error {
 	c, err := f.st.ConversationDetail(f.app, id, f.want)
 	if refusal(err) != kernel.None {
 		return nil
@@ -229,16 +227,16 @@ func (f *finder) lookAt(id wire.ConversationID) error {
 	if err != nil {
 		return err
 	}
-	return f.lookIn(&c)
+	return f.examine(&c)
 }
 
-func (f *finder) lookIn(c *state.ConversationDetail) error {
-	// Each time: it may take long to hold one conversation against the query.
-	if err := f.awaited(); err != nil {
+func (f *finder) examine(c *state.ConversationDetail) error {
+	// Check for every conversation, because matching a single one can be slow.
+	if err := f.checkLimits(); err != nil {
 		return err
 	}
-	if f.looked++; f.looked > maxFindLooked || f.timedOut(f.until) {
-		if f.full {
+	if f.scanned++; f.scanned > maxScanned || f.timedOut(f.deadline) {
+		if f.indexFull {
 			return wire.Errorf(wire.CodeLimit, "", "there are more conversations than the nodes have memory to index: name ids or a member, or give the nodes more memory")
 		}
 		return wire.Errorf(wire.CodeLimit, "", "the query looks at too many conversations: name one that it is about, a member, or the value of a column")
@@ -253,7 +251,7 @@ func (f *finder) uses(column string) bool { return f.query.Uses(column) || f.ord
 func (f *finder) consider(c *state.ConversationDetail) error {
 	switch c.Policy.Preset {
 	case state.PresetThread, state.PresetBroadcast:
-		return nil // they are parts of services
+		return nil // these are internal parts of services
 	default:
 	}
 	if (c.Policy.Preset == state.PresetTemporary) != f.q.Temporary {
@@ -278,7 +276,7 @@ func (f *finder) consider(c *state.ConversationDetail) error {
 	return nil
 }
 
-// prune leaves the first matches.
+// prune sorts the matches and drops those beyond the limit.
 func (f *finder) prune() {
 	slices.SortFunc(f.found, func(a, b candidate) int { return f.order.Compare(a.place, b.place) })
 	f.found = f.found[:min(len(f.found), f.q.Limit)]
@@ -289,17 +287,17 @@ func (f *finder) documents() (*Matches, error) {
 	m := &Matches{}
 	size := 0
 	for _, match := range f.found {
-		if err := f.awaited(); err != nil {
+		if err := f.checkLimits(); err != nil {
 			return nil, err
 		}
 		d, err := f.document(match.id)
 		if refusal(err) != kernel.None {
-			continue // it has ended meanwhile
+			continue // deleted since the scan
 		}
 		if err != nil {
 			return nil, err
 		}
-		f.meter.Spend(documentedWork(&d))
+		f.meter.Spend(conversationResultWork(&d))
 		if size += len(d.Columns); size > maxFindBytes {
 			return nil, wire.Errorf(wire.CodeLimit, "", "the matches are too large: ask for fewer, or without their members")
 		}
@@ -330,7 +328,7 @@ func (f *finder) document(id wire.ConversationID) (Document, error) {
 	return f.forCaller(d, c.Policy.Members)
 }
 
-// forCaller adds the caller's membership, where members are stored, and the last message that they may read.
+// forCaller adds the caller's membership, if the conversation stores members, and the last message that they may read.
 func (f *finder) forCaller(d Document, hasMembers bool) (Document, error) {
 	id := d.Conversation
 	if f.user != "" && hasMembers {
@@ -350,7 +348,7 @@ func (f *finder) forCaller(d Document, hasMembers bool) (Document, error) {
 	return d, nil
 }
 
-// wants tells which columns of a match are told.
+// wants reports whether a column is included in the answer.
 func (f *finder) wants(column string) bool {
 	if f.q.Places {
 		return f.order.Uses(column)

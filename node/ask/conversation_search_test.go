@@ -117,8 +117,8 @@ func testFindByColumns(t *testing.T) {
 		if find.Sort == "lm" || find.Where != nil && find.Where[2] == 'm' {
 			most = 310 // most have no last message, and the index does not know of members
 		}
-		if _, err := f.ask(); err != nil || f.looked > most {
-			t.Errorf("%s by %q: it looked at %d (%v)", find.Where, find.Sort, f.looked, err)
+		if _, err := f.run(); err != nil || f.scanned > most {
+			t.Errorf("%s by %q: it looked at %d (%v)", find.Where, find.Sort, f.scanned, err)
 		}
 		find.Count = true
 		counted := w.mustAsk("ann", &Request{Find: &find}).Find.Count
@@ -148,9 +148,9 @@ func testPagesByColumns(t *testing.T) {
 	find := Find{All: true, Sort: "-updatedAt", Limit: 7}
 	for range 200/7 + 1 {
 		f := finder{executor: executor{ctx: t.Context(), st: w.st.State, columns: index, app: "app"}, q: &find}
-		page, err := f.ask()
-		if err != nil || len(page.Documents) == 0 || len(seen) > 0 && f.looked > 20 {
-			t.Fatalf("after %s: %d conversations, looked at %d: %v", find.After, len(page.Documents), f.looked, err)
+		page, err := f.run()
+		if err != nil || len(page.Documents) == 0 || len(seen) > 0 && f.scanned > 20 {
+			t.Fatalf("after %s: %d conversations, looked at %d: %v", find.After, len(page.Documents), f.scanned, err)
 		}
 		for _, d := range page.Documents {
 			seen[d.Conversation] = true

@@ -7,26 +7,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxLetters bounds the letters in one answer.
+// maxLetters bounds the dead letters returned for one sink.
 const maxLetters = 1000
 
-// Outlets asks how far those outside were told what happens in the app, and for some of
-// what was given up.
+// Outlets is a query for the delivery status of the app's event sinks, and for a page of their dead letters.
 type Outlets struct {
-	Letters      int                 `json:"letters"`                // of each outlet, at most; those that are told again are left out
-	Conversation wire.ConversationID `json:"conversation,omitempty"` // only of this one
+	Letters      int                 `json:"letters"`                // maximum dead letters per sink; those being redelivered are omitted
+	Conversation wire.ConversationID `json:"conversation,omitempty"` // only this conversation's dead letters
 
-	// After is the last letter that is known already, by [OutletList.Key].
+	// After holds the last dead letter of the previous page for each sink, keyed by [OutletList.Key].
 	After map[string]outlet.LetterID `json:"after,omitempty"`
 }
 
-// OutletList is what a shard knows of them.
+// OutletList is the status of an app's event sinks in one shard.
 type OutletList struct {
-	Shard   wire.Slot    `json:"shard"` // its first one
+	Shard   wire.Slot    `json:"shard"` // the shard's first slot
 	Outlets []OutletInfo `json:"outlets"`
 }
 
-// OutletInfo is one of them.
+// OutletInfo is the status of one event sink: its cursor, retry queue and dead letters.
 type OutletInfo struct {
 	Name    string          `json:"name"`
 	Place   outlet.Place    `json:"place"`
@@ -34,7 +33,7 @@ type OutletInfo struct {
 	Letters []outlet.Letter `json:"letters,omitempty"`
 }
 
-// Key names an outlet of a shard.
+// Key identifies a sink within a shard.
 func (l *OutletList) Key(i *OutletInfo) string { return fmt.Sprint(l.Shard, " ", i.Name) }
 
 func (q *Outlets) answer(e executor, a *Answer) error {
@@ -65,17 +64,17 @@ func (q *Outlets) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// letters returns letters of an outlet about which nobody has decided.
+// letters returns a sink's dead letters that are not marked for redelivery.
 func (q *Outlets) letters(e executor, name string, last outlet.LetterID) (open []outlet.Letter, err error) {
 	if last.Conversation == "" {
 		last.Conversation = q.Conversation
 	}
 	for len(open) < min(q.Letters, maxLetters) {
-		some, err := e.st.Outlets.Letters(e.app, name, last, maxLetters)
-		if err != nil || len(some) == 0 {
+		batch, err := e.st.Outlets.Letters(e.app, name, last, maxLetters)
+		if err != nil || len(batch) == 0 {
 			return open, err
 		}
-		for _, l := range some {
+		for _, l := range batch {
 			if last = l.LetterID; q.Conversation != "" && l.Conversation != q.Conversation {
 				return open, nil
 			}

@@ -5,7 +5,7 @@
 // unknown field is ignored, and an unknown query is refused. A query concerns one shard. A
 // caller that needs several splits its query by the shard of each root.
 //
-// What always holds:
+// Invariants:
 //
 //   - A user sees only what they may see. The empty user is the app, which sees all its data.
 //   - For each conversation, an answer is a consistent snapshot, and gives the offset of

@@ -10,7 +10,7 @@ import (
 // expiryScanTime bounds the count in one shard. After it, the answer is partial.
 const expiryScanTime = 3 * time.Second
 
-// Expiry asks what a retention, or a limit on idle conversations, would delete.
+// Expiry is a query for the data that a retention period, or a limit on idle conversations, would delete.
 type Expiry struct{ state.ExpiryQuery }
 
 func (q *Expiry) answer(e executor, a *Answer) error {

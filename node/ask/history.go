@@ -6,50 +6,48 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// History asks for messages of a conversation between two places: those nearest
-// to Start.
+// History is a query for a conversation's messages between two positions, beginning at Start.
 type History struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Start        Place               `json:"start"`
 	End          Place               `json:"end"`
-	Newer        bool                `json:"newer,omitempty"` // from Start on; else what is before it
+	Newer        bool                `json:"newer,omitempty"` // read forward from Start; otherwise backward
 	Type         *int64              `json:"type,omitempty"`  // only messages of this type, see [TypeOf]
-	Limit        int                 `json:"limit"`           // 0: none
+	Limit        int                 `json:"limit"`           // 0: return no messages
 
-	// IDs asks for these messages instead, at most [wire.MaxPageEntries]. Those that are
-	// not there are left out.
+	// IDs selects messages by ID instead of by range, at most [wire.MaxPageEntries]. Messages that do not exist are
+	// omitted.
 	IDs []wire.MessageID `json:"ids,omitempty"`
 }
 
-// Place is a place between messages: a message, or a time. The zero value is
-// open: it bounds nothing.
+// Place is a position in a conversation's history, given as a message or a time. The zero value means unbounded.
 type Place struct {
-	Message  wire.MessageID `json:"message,omitempty"` // empty: the time says it
+	Message  wire.MessageID `json:"message,omitempty"` // empty: use Time
 	Time     int64          `json:"time,omitempty"`    // milliseconds since 1970
 	Included bool           `json:"included,omitempty"`
 }
 
-// HistoryPage is messages in ascending order, whatever was asked for.
+// HistoryPage holds messages in ascending order, regardless of the query's direction.
 type HistoryPage struct {
 	Messages []Message    `json:"messages,omitempty"`
 	Preset   state.Preset `json:"preset"`
 	Last     wire.Offset  `json:"last"` // the log's last offset
 }
 
-// Message is a message and how far it came.
+// Message is a message with its delivery and read receipts.
 type Message struct {
 	*state.Message
 
-	// AckAt and ReadAt say when the other member's cursors passed the message, in
-	// milliseconds since 1970; 0: they have not, or there are more than two members.
+	// AckAt and ReadAt are the times at which the other member's delivery and read cursors passed the message, in
+	// milliseconds since 1970. They are 0 if that has not happened, or if there are more than two members.
 	AckAt  int64 `json:",omitempty"`
 	ReadAt int64 `json:",omitempty"`
 }
 
 const (
-	maxTime = 1 << 48 // milliseconds; no time is later
+	maxTime = 1 << 48 // upper bound for all timestamps, in milliseconds
 
-	// maxHistoryBytes is where a page stops, about.
+	// maxHistoryBytes is the approximate size limit of a page.
 	maxHistoryBytes = 6 << 20
 )
 
@@ -61,10 +59,10 @@ func (q *History) answer(e executor, a *Answer) error {
 	page := &HistoryPage{Preset: c.Policy.Preset}
 	a.History = page
 	if len(q.IDs) > 0 {
-		return q.named(e, page)
+		return q.readByID(e, page)
 	}
 	query := state.HistoryQuery{App: e.app, Conversation: q.Conversation, Reader: e.user, OldestFirst: q.Newer}
-	some, err := q.bounds(e, &query)
+	nonEmpty, err := q.bounds(e, &query)
 	if err != nil {
 		return err
 	}
@@ -73,7 +71,7 @@ func (q *History) answer(e executor, a *Answer) error {
 		return err
 	}
 	page.Last = access.Last
-	if !some || q.Limit <= 0 {
+	if !nonEmpty || q.Limit <= 0 {
 		return nil
 	}
 	messages, err := q.read(e, &query)
@@ -89,8 +87,8 @@ func (q *History) answer(e executor, a *Answer) error {
 	return err
 }
 
-// named reads messages by their ids.
-func (q *History) named(e executor, page *HistoryPage) error {
+// readByID reads the messages listed in q.IDs.
+func (q *History) readByID(e executor, page *HistoryPage) error {
 	if len(q.IDs) > wire.MaxPageEntries {
 		return wire.Errorf(wire.CodeLimit, "", "%d messages, want at most %d", len(q.IDs), wire.MaxPageEntries)
 	}
@@ -104,18 +102,17 @@ func (q *History) named(e executor, page *HistoryPage) error {
 	return err
 }
 
-// bounds turns the two places into what the query begins and ends with. It is
-// false if nothing can lie between them.
+// bounds converts Start and End to the range of query. It returns false if the range is empty.
 func (q *History) bounds(e executor, query *state.HistoryQuery) (bool, error) {
 	low, high := q.End, q.Start
 	if q.Newer {
 		low, high = q.Start, q.End
 	}
-	lowSeq, lowTime, err := e.place(q.Conversation, low)
+	lowSeq, lowTime, err := e.resolvePlace(q.Conversation, low)
 	if err != nil {
 		return false, err
 	}
-	highSeq, highTime, err := e.place(q.Conversation, high)
+	highSeq, highTime, err := e.resolvePlace(q.Conversation, high)
 	if err != nil {
 		return false, err
 	}
@@ -142,11 +139,10 @@ func (q *History) bounds(e executor, query *state.HistoryQuery) (bool, error) {
 	return true, nil
 }
 
-// eachMessage calls f with the messages of a query, however many pages they take,
-// until it returns false.
+// eachMessage calls f for each message of a query, across all pages, until f returns false.
 func (e executor) eachMessage(query state.HistoryQuery, f func(*state.Message) bool) error {
 	for {
-		if err := e.awaited(); err != nil {
+		if err := e.checkLimits(); err != nil {
 			return err
 		}
 		page, err := e.st.History(query)
@@ -165,10 +161,10 @@ func (e executor) eachMessage(query state.HistoryQuery, f func(*state.Message) b
 	}
 }
 
-// place resolves a place: to the sequence of its message, or to its time. A
-// message that is not there any more has its place still: its id says it. Of one that
-// was brought in, the id may say the place that it had elsewhere.
-func (e executor) place(id wire.ConversationID, p Place) (wire.Seq, int64, error) {
+// resolvePlace converts a position to a sequence number, or else to a time. A deleted message can still be resolved,
+// because its ID encodes its sequence number. The ID of an imported message may encode its position in the source
+// system instead.
+func (e executor) resolvePlace(id wire.ConversationID, p Place) (wire.Seq, int64, error) {
 	if p.Message != "" {
 		m, err := e.st.Message(e.app, id, p.Message, e.user)
 		switch {
@@ -184,20 +180,20 @@ func (e executor) place(id wire.ConversationID, p Place) (wire.Seq, int64, error
 	return 0, min(max(p.Time, 0), maxTime), nil
 }
 
-// read reads the messages in the query's direction: an empty page is the end, and
-// so it looks at as many as it must, a part at a time.
+// read reads the messages in the query's direction. Callers treat an empty page as the end, so read scans as many
+// batches as it needs to find matches.
 func (q *History) read(e executor, query *state.HistoryQuery) ([]*state.Message, error) {
 	var messages []*state.Message
 	size := 0
 	if q.Type != nil {
-		query.Holds = holdsType(*q.Type)
+		query.Holds = typeFilter(*q.Type)
 	}
 	for {
 		query.Limit = q.Limit - len(messages)
 		if q.Type != nil && query.Holds == nil { // most of a page may be of other types
 			query.Limit = wire.MaxPageEntries
 		}
-		if err := e.awaited(); err != nil {
+		if err := e.checkLimits(); err != nil {
 			return nil, err
 		}
 		page, err := e.st.History(*query)

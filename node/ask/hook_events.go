@@ -5,27 +5,27 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxCounted is how many waiting objects, and dead letters, a shard counts.
+// maxCounted caps a shard's counts of objects with pending events and of dead letters.
 const maxCounted = 100_000
 
-// HookEvents asks for the events of an app's after-hooks that wait or were given up. It needs format
-// level 10.
+// HookEvents is a query for an app's pending and dead-lettered after-hook events. It needs format level 10.
 type HookEvents struct {
-	// After has the [HookEventList.Cursor] of an earlier answer, by [HookEventList.Shard]. Then nothing is counted.
+	// After maps [HookEventList.Shard] to the [HookEventList.Cursor] of an earlier answer. If it is set, the totals are
+	// not computed.
 	After map[wire.Slot][]byte `json:"after,omitempty"`
 }
 
-// HookEventList is what a shard has of them.
+// HookEventList is one shard's result for [HookEvents].
 type HookEventList struct {
 	Shard   wire.Slot    `json:"shard"`   // its first slot
-	Waiting int          `json:"waiting"` // objects with events
+	Waiting int          `json:"waiting"` // objects with pending events
 	Dead    int          `json:"dead"`    // dead letters
 	Letters []HookLetter `json:"letters,omitempty"`
-	Cursor  []byte       `json:"cursor,omitempty"` // of the last of Letters
+	Cursor  []byte       `json:"cursor,omitempty"` // position of the last entry in Letters
 
-	Reason string `json:"reason,omitempty"` // why events wait
+	Reason string `json:"reason,omitempty"` // why the pending events are not delivered yet
 
-	// One of the objects that wait.
+	// An example of an object with pending events.
 	Class string `json:"class,omitempty"`
 	ID    string `json:"id,omitempty"`
 }

@@ -29,9 +29,9 @@ type ImportCursor struct {
 type ImportsAnswer struct {
 	State      *state.MergeState `json:"state,omitempty"`
 	SentHere   bool              `json:"sent_here,omitempty"`
-	NextSeq    wire.Seq          `json:"next_seq,omitempty"` // of SentHere
+	NextSeq    wire.Seq          `json:"next_seq,omitempty"` // result of the SentHere query
 	Ledger     *state.LedgerPage `json:"ledger,omitempty"`
-	Preview    kernel.Result     `json:"preview,omitzero"` // of Users and Block
+	Preview    kernel.Result     `json:"preview,omitzero"` // result of the Users and Block queries
 	Overridden []bool            `json:"overridden,omitempty"`
 	Erased     []wire.UserID     `json:"erased,omitempty"`
 

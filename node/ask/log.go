@@ -5,25 +5,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Log asks for entries of a log, in order. Who asks cannot start over: where he has read what
-// is lost since, he goes on behind that.
+// Log is a query for the entries of a log, in order. The caller cannot restart from the beginning. If it has read
+// entries that the shard has since lost, the page continues after the lost range.
 type Log struct {
-	Conversation wire.ConversationID `json:"conversation,omitempty"` // empty: the asker's own log
+	Conversation wire.ConversationID `json:"conversation,omitempty"` // empty: the caller's own log
 	After        wire.Offset         `json:"after"`
-	Limit        int                 `json:"limit,omitempty"` // entries looked at; 0: 100
-	Bytes        int                 `json:"bytes,omitempty"` // about what the page may take; 0: 512 KiB
+	Limit        int                 `json:"limit,omitempty"` // maximum entries to scan; 0: 100
+	Bytes        int                 `json:"bytes,omitempty"` // approximate size limit of the page; 0: 512 KiB
 }
 
-// LogPage says everything about (After, Upto] of a log that is for the asker.
+// LogPage holds all entries in (After, Upto] that are visible to the caller.
 type LogPage struct {
 	After   wire.Offset `json:"after"`
 	Upto    wire.Offset `json:"upto"`
 	Last    wire.Offset `json:"last"`  // the log's last offset
-	Floor   wire.Offset `json:"floor"` // entries up to here are not kept any more
+	Floor   wire.Offset `json:"floor"` // entries up to this offset are no longer stored
 	Encoded [][]byte    `json:"entries,omitempty"`
 }
 
-// Entries returns the page's entries; conversation is that of the question.
+// Entries decodes the page's entries. Pass the conversation that the query named.
 func (p *LogPage) Entries(conversation wire.ConversationID) ([]*state.Entry, error) {
 	entries := make([]*state.Entry, len(p.Encoded))
 	for i, b := range p.Encoded {

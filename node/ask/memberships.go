@@ -6,19 +6,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxMemberships is how many conversations of a user one question lists.
+// MaxMemberships is the maximum number of conversations that one [Memberships] query returns.
 const MaxMemberships = 1000
 
-// Memberships asks in which conversations a user is, the newest first. Only he
-// and the app may ask.
+// Memberships is a query for a user's conversations, newest first. Only that user and the app may send it.
 type Memberships struct {
 	User   wire.UserID `json:"user"`
-	Before wire.Offset `json:"before,omitempty"` // the entry of the last one of the page before; 0: none
+	Before wire.Offset `json:"before,omitempty"` // offset of the previous page's last membership; 0: first page
 	Limit  int         `json:"limit"`
 }
 
-// MembershipPage is some of them, as the user's own slot knows them: it may be
-// behind the conversations.
+// MembershipPage is a page of a user's memberships. It is read from the user's slot, which may lag behind the
+// conversations.
 type MembershipPage struct {
 	Memberships []state.Membership `json:"memberships,omitempty"`
 	More        bool               `json:"more,omitempty"`
@@ -33,25 +32,25 @@ func (q *Memberships) answer(e executor, a *Answer) error {
 	return err
 }
 
-// Members asks who is in a conversation, in the order of their ids.
+// Members is a query for a conversation's members, ordered by ID.
 type Members struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	After        wire.UserID         `json:"after,omitempty"`
 	Limit        int                 `json:"limit"`
 
-	// All asks, in place of the conversation, for members of all conversations of the shard
-	// after this one. Only the app may ask.
+	// All, if set, lists the members of all conversations in the shard, starting after the given membership.
+	// Conversation is then ignored. Only the app may use it.
 	All *state.Joined `json:"all,omitempty"`
 }
 
-// MemberPage is some of them, and of what kind the conversation is.
+// MemberPage is a page of members, with the conversation's preset.
 type MemberPage struct {
 	state.MemberPage
 
-	Count    uint32         `json:"count"` // of all members
+	Count    uint32         `json:"count"` // total number of members
 	Exposure state.Exposure `json:"exposure,omitempty"`
 
-	All []state.Joined `json:"all,omitempty"` // as many as one may ask for; fewer are the last
+	All []state.Joined `json:"all,omitempty"` // result of Members.All; a short page is the last
 }
 
 func (q *Members) answer(e executor, a *Answer) error {

@@ -7,20 +7,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxSince is how many entries of one log a question about what a user has missed
-// looks at: the newest.
+// MaxSince is the maximum number of entries per log that a query for missed events scans. The newest entries are
+// preferred.
 const MaxSince = 1000
 
-// UserSince asks, as a user, what his log tells that is younger than a time.
+// UserSince is a query for the entries that were added to the calling user's log after a given time.
 type UserSince struct {
 	Since int64 `json:"since"` // milliseconds since 1970
 }
 
-// UserEntries is his coming and going, in the log's order.
+// UserEntries lists the user's joins, departures and bans, in log order.
 type UserEntries struct {
 	Entries []UserEntry `json:"entries,omitempty"`
 	Bans    []UserBan   `json:"bans,omitempty"`
-	Missing bool        `json:"missing,omitempty"` // there were more, before these
+	Missing bool        `json:"missing,omitempty"` // older entries were omitted
 }
 
 // UserBan says that a conversation blocked or unblocked the user while they were not a member.
@@ -31,12 +31,12 @@ type UserBan struct {
 	Millis       int64               `json:"millis"`
 }
 
-// UserEntry says that the user came into a conversation, or that he has left it.
+// UserEntry records that the user joined or left a conversation.
 type UserEntry struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Offset       wire.Offset         `json:"offset"` // in the conversation's log
 	Joined       bool                `json:"joined,omitempty"`
-	Expired      bool                `json:"expired,omitempty"` // he left since it is gone
+	Expired      bool                `json:"expired,omitempty"` // the user left because the conversation no longer exists
 	By           wire.UserID         `json:"by,omitempty"`
 	Millis       int64               `json:"millis"`
 }
@@ -62,38 +62,38 @@ func (q *UserSince) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// Since asks, as a user, what was told in conversations, but for messages, that is
-// younger than a time.
+// Since is a query for the events that the calling user missed in some conversations after a given time. It does not
+// return messages.
 type Since struct {
 	Of    []SinceIn `json:"of"`
 	Since int64     `json:"since"` // milliseconds since 1970
 }
 
-// SinceIn is a conversation that the user is in, or that he has left.
+// SinceIn names a conversation that the user belongs to or has left.
 type SinceIn struct {
 	Conversation wire.ConversationID `json:"conversation"`
-	Left         wire.Offset         `json:"left,omitempty"` // of the entry of his leaving; 0: he has not
+	Left         wire.Offset         `json:"left,omitempty"` // offset of the entry that removed the user; 0: still a member
 }
 
-// EventList is what the user was told, or would have been.
+// EventList holds the events that the user received, or would have received while online.
 type EventList struct {
 	Events  []EventIn `json:"events,omitempty"`
-	Missing bool      `json:"missing,omitempty"` // there were more, before these
+	Missing bool      `json:"missing,omitempty"` // older events were omitted
 }
 
-// EventIn is an event in a conversation of a kind, or a receipt.
+// EventIn is an event or a receipt, with the preset of its conversation.
 type EventIn struct {
 	leandoc.Event
 
 	Preset  state.Preset `json:"preset"`
-	Expires int64        `json:"expires,omitempty"` // the conversation, in milliseconds since 1970; 0: never
+	Expires int64        `json:"expires,omitempty"` // the conversation's expiry, in milliseconds since 1970; 0: never
 	Receipt *Receipt     `json:"receipt,omitempty"`
 }
 
-// Receipt says that the other member has got, or read, what the asker sent.
+// Receipt reports that the other member has received or read the caller's messages.
 type Receipt struct {
-	Message wire.MessageID `json:"message"` // the last one that it is about
-	From    wire.UserID    `json:"from"`    // who has
+	Message wire.MessageID `json:"message"` // the last message that the receipt covers
+	From    wire.UserID    `json:"from"`    // the member who received or read it
 	Millis  int64          `json:"millis"`
 	Read    bool           `json:"read,omitempty"`
 }
@@ -104,7 +104,7 @@ func (q *Since) answer(e executor, a *Answer) error {
 	}
 	a.Since = &EventList{}
 	for _, in := range q.Of {
-		err := q.in(e, in, a.Since)
+		err := q.addEvents(e, in, a.Since)
 		if err != nil && refusal(err) == kernel.None {
 			return err
 		}
@@ -112,8 +112,8 @@ func (q *Since) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// in adds what happened in one conversation while the user was in it.
-func (q *Since) in(e executor, in SinceIn, list *EventList) error {
+// addEvents adds the events of one conversation from the period in which the user was a member.
+func (q *Since) addEvents(e executor, in SinceIn, list *EventList) error {
 	c, err := e.st.Conversation(e.app, in.Conversation)
 	if err != nil {
 		return err
@@ -152,8 +152,8 @@ func (q *Since) in(e executor, in SinceIn, list *EventList) error {
 	return q.receipts(e, &c, list)
 }
 
-// earlierBlock adds the block that removed the user, if it is older than the query's time. The user's own
-// log has the removal later than the conversation's, so that time can lie between the two.
+// earlierBlock adds the block that removed the user, if it is older than q.Since. The removal reaches the user's log
+// later than the conversation's log, so q.Since can fall between the two entries.
 func (q *Since) earlierBlock(e executor, c *state.Conversation, left wire.Offset, list *EventList) error {
 	if left < 2 {
 		return nil
@@ -172,12 +172,13 @@ func (q *Since) earlierBlock(e executor, c *state.Conversation, left wire.Offset
 	return nil
 }
 
-// receipts adds what the other one of two members has got and read since.
+// receipts adds the other member's delivery and read receipts after q.Since. It does nothing if there are more than two
+// members.
 func (q *Since) receipts(e executor, c *state.Conversation, list *EventList) error {
-	if c.Policy.Receipts == 0 || c.MemberCount > maxPair {
+	if c.Policy.Receipts == 0 || c.MemberCount > maxReceiptMembers {
 		return nil
 	}
-	cursors, err := e.st.Cursors(e.app, c.ID, "", maxPair)
+	cursors, err := e.st.Cursors(e.app, c.ID, "", maxReceiptMembers)
 	if err != nil {
 		return err
 	}
@@ -194,14 +195,14 @@ func (q *Since) receipts(e executor, c *state.Conversation, list *EventList) err
 			if move.seq == 0 || move.millis <= q.Since {
 				continue
 			}
-			message, err := e.asked(c.ID, move.seq)
+			message, err := e.lastReceiptRequest(c.ID, move.seq)
 			if err != nil {
 				return err
 			}
 			if message == "" {
 				continue
 			}
-			until, err := e.untilNext(c.ID, move.seq, move.millis)
+			until, err := e.capBeforeNext(c.ID, move.seq, move.millis)
 			if err != nil {
 				return err
 			}
@@ -214,9 +215,9 @@ func (q *Since) receipts(e executor, c *state.Conversation, list *EventList) err
 	return nil
 }
 
-// asked returns the user's last message up to a sequence that asked for a receipt;
-// empty: there is none.
-func (e executor) asked(id wire.ConversationID, upto wire.Seq) (found wire.MessageID, err error) {
+// lastReceiptRequest returns the user's last message that requested a receipt, at or before the sequence number upto.
+// It returns an empty ID if there is none.
+func (e executor) lastReceiptRequest(id wire.ConversationID, upto wire.Seq) (found wire.MessageID, err error) {
 	query := state.HistoryQuery{App: e.app, Conversation: id, Reader: e.user, From: upto, Limit: 100, Holds: []byte(e.user)}
 	err = e.eachMessage(query, func(m *state.Message) bool {
 		if m.From == e.user && m.Receipt {

@@ -11,51 +11,51 @@ import (
 )
 
 const (
-	// IndexWait is how long a shard holds a search with an allowance while its class is being indexed.
+	// IndexWait is how long a search with a work allowance waits for its class to be indexed.
 	IndexWait = 500 * time.Millisecond
-	// someObjects is how many objects are read at once.
-	someObjects = 256
-	// smallClass is up to how many objects of a class are always read by their ids. Going through a
-	// class also takes time for the rows of other classes.
+	// objectBatch is the number of objects read at once.
+	objectBatch = 256
+	// smallClass is the class size up to which objects are always read by ID. A full scan also spends time on the rows
+	// of other classes.
 	smallClass = 10_000
 )
 
-// indexedSearch reads the objects that an index names for a search.
+// indexedSearch reads the candidate objects that an index returns for a search.
 type indexedSearch struct {
 	*objectSearch
 
-	view *columns.View
-	most int // objects that it can read by their ids
-	read map[string]readObject
+	view     *columns.View
+	maxReads int // maximum number of objects to read by ID
+	read     map[string]readObject
 }
 
-// readObject is what a search has seen of an object.
+// readObject records the version of an object that a search read, and whether it matched.
 type readObject struct {
 	version uint64
 	matched bool
 }
 
-// lookByIndex answers the search from the index of its class. It returns [columns.ErrNoIndex] if the
-// search must go through the class, and [columns.ErrBuilding] if it must be repeated.
-func (s *objectSearch) lookByIndex() error {
+// scanIndex executes the search with the index of its class. It returns [columns.ErrNoIndex] if the search needs a full
+// scan, and [columns.ErrBuilding] if it must be retried.
+func (s *objectSearch) scanIndex() error {
 	if s.objects == nil {
 		return columns.ErrNoIndex
 	}
-	x := indexedSearch{objectSearch: s, most: maxFindLooked, read: map[string]readObject{}}
+	x := indexedSearch{objectSearch: s, maxReads: maxScanned, read: map[string]readObject{}}
 	wait := s.ctx
 	if s.allowance > 0 {
 		var cancel context.CancelFunc
 		wait, cancel = context.WithTimeout(wait, IndexWait)
 		defer cancel()
-		x.most = int(min(s.allowance/lookupWork+1, maxFindLooked))
+		x.maxReads = int(min(s.allowance/lookupWork+1, maxScanned))
 	}
 	var err error
 	x.view, err = s.objects.Open(s.ctx, &columns.Search{
 		App: s.app, Class: s.q.Class, By: &s.q.By, Query: s.query, Order: s.order, After: s.q.After,
-		Edge: s.edge, Page: s.q.Limit > 0, Meter: s.meter, Most: x.most,
+		Edge: s.edge, Page: s.q.Limit > 0, Meter: s.meter, Most: x.maxReads,
 	}, wait.Done())
-	s.until = time.Now().Add(findTime(s.q.By.App))
-	if err = cmp.Or(s.awaited(), err); err != nil || s.q.Prepare {
+	s.deadline = time.Now().Add(findTime(s.q.By.App))
+	if err = cmp.Or(s.checkLimits(), err); err != nil || s.q.Prepare {
 		return err
 	}
 	count := 0
@@ -70,39 +70,39 @@ func (s *objectSearch) lookByIndex() error {
 	if s.q.Count {
 		s.matched = count
 	}
-	return s.awaited()
+	return s.checkLimits()
 }
 
-// count reads only the objects of which the index cannot tell whether they match.
+// count counts the matches. It reads only the objects that the index alone cannot decide.
 func (x *indexedSearch) count() (int, error) {
 	sure, unsure, ok := x.view.Count()
 	if !ok || x.scanIsCheaper(len(unsure)) {
-		return 0, x.scan()
+		return 0, x.fallBackToScan()
 	}
 	err := x.readAll(unsure)
 	return sure + x.matched, err
 }
 
-// page reads candidates in their order until the others cannot be on the page. Each round asks for
-// more of them, from the beginning: the index is not locked while objects are read.
+// page reads candidates in sort order until no later one can be on the page. Each round fetches a longer prefix of the
+// candidates, starting over because the index is not locked while objects are read.
 func (x *indexedSearch) page() error {
-	for n := min(x.q.Limit, x.most); n > 0; n = min(4*n+someObjects, x.most) {
+	for n := min(x.q.Limit, x.maxReads); n > 0; n = min(4*n+objectBatch, x.maxReads) {
 		first, more, ok := x.view.First(n)
 		if !ok || x.scanIsCheaper(len(first)-len(x.read)) {
-			return x.scan()
+			return x.fallBackToScan()
 		}
 		if full, err := x.fill(first); err != nil || full || !more {
 			return err
 		}
-		if n == x.most {
-			return x.scan()
+		if n == x.maxReads {
+			return x.fallBackToScan()
 		}
 	}
 	return nil
 }
 
-// fill reads candidates until a page of them match, and tells whether so many did. An object that has
-// changed since the index placed it does not count: it may now belong behind others.
+// fill reads candidates until it has a full page of matches, and reports whether it does. An object that changed after
+// it was indexed does not count, because it may now sort later.
 func (x *indexedSearch) fill(first []columns.Match) (full bool, err error) {
 	const atLeast = 16
 	matched := 0
@@ -124,7 +124,7 @@ func (x *indexedSearch) fill(first []columns.Match) (full bool, err error) {
 	return matched >= x.q.Limit, nil
 }
 
-// readAll holds those candidates against the search that it has not read yet.
+// readAll reads and examines the candidates that have not been read yet.
 func (x *indexedSearch) readAll(candidates []columns.Match) error {
 	var ids []string
 	for i := range candidates {
@@ -132,10 +132,10 @@ func (x *indexedSearch) readAll(candidates []columns.Match) error {
 			ids = append(ids, candidates[i].ID)
 		}
 	}
-	for some := range slices.Chunk(ids, someObjects) {
-		err := x.eachOf(some, func(d *document.Document) error {
+	for batch := range slices.Chunk(ids, objectBatch) {
+		err := x.eachOf(batch, func(d *document.Document) error {
 			before := x.matched
-			err := x.lookIn(d)
+			err := x.examine(d)
 			x.read[d.ID] = readObject{version: d.Version, matched: x.matched > before}
 			return err
 		})
@@ -146,14 +146,15 @@ func (x *indexedSearch) readAll(candidates []columns.Match) error {
 	return nil
 }
 
-// scanIsCheaper tells whether going through the class costs less than reading so many objects by their ids.
+// scanIsCheaper reports whether a full scan of the class costs less than reading the given number of objects by ID.
 func (x *indexedSearch) scanIsCheaper(candidates int) bool {
 	all := int64(x.view.Objects())
 	return all > smallClass && int64(candidates)*(lookupWork+rowWork) > all*(slotWork+rowWork)
 }
 
-// scan has the search go through the class, or refuses it at once if its allowance cannot be enough.
-func (x *indexedSearch) scan() error {
+// fallBackToScan returns [columns.ErrNoIndex] to request a full scan. If the work allowance cannot cover one, it
+// refuses the search instead.
+func (x *indexedSearch) fallBackToScan() error {
 	if work := int64(x.view.Objects()) * (slotWork + rowWork); x.allowance > 0 && work > x.allowance {
 		x.meter.Spend(work)
 		return errWork()

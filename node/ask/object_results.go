@@ -9,19 +9,19 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxWholeBytes is how much the columns of an answer's objects take, if some may be cut.
-// Several shards are asked at once.
+// maxWholeBytes bounds the column data in an answer whose objects may be truncated. It is small because several shards
+// are queried at once.
 const maxWholeBytes = 1 << 20
 
-// foundObjects are the matches of a search: the first ones in the order, as far as it has gone.
+// foundObjects collects the first matches of a search in sort order.
 type foundObjects struct {
-	limit int
-	cut   bool // those behind the first ones may lose columns
-	order *where.Order
-	all   []foundObject
-	size  int  // bytes of all
-	least int  // the size when they were pruned last
-	full  bool // they are more than an answer has room for
+	limit      int
+	cut        bool // later matches may be truncated to their sort columns
+	order      *where.Order
+	all        []foundObject
+	size       int  // total bytes in all
+	prunedSize int  // size after the last prune
+	full       bool // the matches exceed the size limit of an answer
 }
 
 type foundObject struct {
@@ -33,16 +33,17 @@ type foundObject struct {
 func (f *foundObjects) add(o Object, at where.Place) {
 	one := foundObject{o, at, o.Size()}
 	f.all, f.size = append(f.all, one), f.size+one.size
-	room := maxFindBytes
+	maxBytes := maxFindBytes
 	if f.cut {
-		room = maxWholeBytes
+		maxBytes = maxWholeBytes
 	}
-	if len(f.all) >= 2*f.limit+100 || f.size > max(room, 2*f.least) {
+	if len(f.all) >= 2*f.limit+100 || f.size > max(maxBytes, 2*f.prunedSize) {
 		f.prune()
 	}
 }
 
-// prune leaves the first matches and, of what has no room, only its place in the order.
+// prune sorts the matches and drops those beyond the limit. If cut is set, matches that exceed the size budget keep
+// only their sort columns.
 func (f *foundObjects) prune() {
 	slices.SortFunc(f.all, func(a, b foundObject) int { return f.order.Compare(a.place, b.place) })
 	clear(f.all[min(len(f.all), f.limit):])
@@ -50,17 +51,17 @@ func (f *foundObjects) prune() {
 	f.size = 0
 	for i := range f.all {
 		one := &f.all[i]
-		// Half of the room is for those that come.
+		// Reserve half of the budget for matches that are found later.
 		if f.cut && !one.object.Cut && f.size+one.size > maxWholeBytes/2 && i > 0 {
 			one.object.cut(f.order)
 			one.size = one.object.Size()
 		}
 		f.size += one.size
 	}
-	f.least, f.full = f.size, f.size > maxFindBytes
+	f.prunedSize, f.full = f.size, f.size > maxFindBytes
 }
 
-// tooLarge is an error if there is more than an answer has room for.
+// tooLarge returns an error if the matches exceed the size limit of an answer.
 func (f *foundObjects) tooLarge() error {
 	if !f.full {
 		return nil
@@ -68,7 +69,7 @@ func (f *foundObjects) tooLarge() error {
 	return wire.Errorf(wire.CodeLimit, "", "the objects are too large together: ask for fewer")
 }
 
-// Size is how many bytes the columns take.
+// Size returns the size of the columns and secrets in bytes.
 func (o *Object) Size() int {
 	size := 0
 	for _, columns := range []map[string]json.RawMessage{o.Columns, o.Secrets} {
@@ -79,7 +80,7 @@ func (o *Object) Size() int {
 	return size
 }
 
-// cut leaves the columns that the object is sorted by.
+// cut removes everything but the sort columns.
 func (o *Object) cut(order *where.Order) {
 	maps.DeleteFunc(o.Columns, func(column string, _ json.RawMessage) bool { return !order.Uses(column) })
 	o.Secrets, o.Cut = nil, true

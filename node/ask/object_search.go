@@ -15,32 +15,32 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Objects asks for objects of an app's own class that somebody may read and that match
-// a query of [where]: of those named, or of all that the shard has.
+// Objects is a search in one of the app's classes, either among the objects in Of or in the whole shard. It returns the
+// objects that match a [where] condition and that By may read.
 type Objects struct {
 	Class string          `json:"class"`
 	By    document.Asker  `json:"by"`
 	Of    []string        `json:"of,omitempty"`
-	All   bool            `json:"all,omitempty"` // whatever the shard has, instead of Of
+	All   bool            `json:"all,omitempty"` // search the whole shard instead of Of
 	Where json.RawMessage `json:"where,omitempty"`
 	Sort  string          `json:"sort,omitempty"`
-	Limit int             `json:"limit"`           // of matches: the first ones in the order
-	After string          `json:"after,omitempty"` // an id: only those behind it
-	Count bool            `json:"count,omitempty"` // with how many match at all
-	Brief bool            `json:"brief,omitempty"` // only the columns that they are sorted by
-	Only  []string        `json:"only,omitempty"`  // these columns, and those that they are sorted by; none: all
-	Cut   bool            `json:"cut,omitempty"`   // what has no room in the answer may be cut: see [Object]
+	Limit int             `json:"limit"`           // maximum number of matches, taken from the start of the sort order
+	After string          `json:"after,omitempty"` // return only objects with a greater ID
+	Count bool            `json:"count,omitempty"` // include the total number of matches
+	Brief bool            `json:"brief,omitempty"` // return only the sort columns
+	Only  []string        `json:"only,omitempty"`  // return these columns and the sort columns; empty: all
+	Cut   bool            `json:"cut,omitempty"`   // allow truncating objects that do not fit in the answer: see [Object]
 
-	// Edge leaves out the objects up to a place in the order: see [where.Order.Edge]. It does not go
-	// with Count. A node of an earlier release ignores it.
+	// Edge is a cursor: objects up to this position in the sort order are omitted. See [where.Order.Edge]. It cannot be
+	// combined with Count. A node of an earlier release ignores it.
 	Edge json.RawMessage `json:"edge,omitempty"`
 
-	// Prepare asks only whether the class is still being indexed for this search. A node of an
-	// earlier release answers the search.
+	// Prepare only checks whether the class is still being indexed for this search. A node of an earlier release
+	// ignores it and runs the search.
 	Prepare bool `json:"prepare,omitempty"`
 }
 
-// ObjectPage is objects in the order that was asked for.
+// ObjectPage holds objects in the requested order.
 type ObjectPage struct {
 	Objects []Object `json:"objects,omitempty"`
 	Count   int      `json:"count,omitempty"`
@@ -50,7 +50,7 @@ type ObjectPage struct {
 	Indexing bool `json:"indexing,omitempty"`
 }
 
-// Object is an object of a class. Only the app itself is told of secrets.
+// Object is an object of a class. Secrets are returned only to the app itself.
 type Object struct {
 	ID      string                     `json:"id"`
 	Created int64                      `json:"created"` // milliseconds since 1970
@@ -58,10 +58,10 @@ type Object struct {
 	Version uint64                     `json:"version"`
 	Columns map[string]json.RawMessage `json:"columns,omitempty"`
 	Secrets map[string]json.RawMessage `json:"secrets,omitempty"`
-	Cut     bool                       `json:"cut,omitempty"` // it has only the columns that it is sorted by: ask for it again
+	Cut     bool                       `json:"cut,omitempty"` // truncated to its sort columns; fetch it again for the rest
 }
 
-// ObjectOf returns a document as those know it who ask.
+// ObjectOf converts a stored document to the object that the given caller receives.
 func ObjectOf(d *document.Document, by *document.Asker) Object {
 	o := Object{ID: d.ID, Created: d.Created, Updated: d.Updated, Version: d.Version, Columns: map[string]json.RawMessage{}}
 	for _, c := range d.Columns {
@@ -76,7 +76,7 @@ func ObjectOf(d *document.Document, by *document.Asker) Object {
 	return o
 }
 
-// Decoded returns the wanted columns as queries look at them.
+// Decoded returns the wanted columns in the decoded form that conditions are matched against.
 func (o *Object) Decoded(wanted func(column string) bool) map[string]any {
 	doc := map[string]any{leandoc.ColumnID: o.ID, "createdAt": leandoc.Time(o.Created), "updatedAt": leandoc.Time(o.Updated)}
 	for name, value := range o.Columns {
@@ -87,12 +87,12 @@ func (o *Object) Decoded(wanted func(column string) bool) map[string]any {
 	return doc
 }
 
-// Taken asks which object has claimed a value that only one of its class may have.
+// Taken is a query for the object that has claimed a unique value in its class.
 type Taken struct {
-	Value []byte `json:"value"` // its [document.Value.Root]
+	Value []byte `json:"value"` // the value's [document.Value.Root]
 }
 
-// TakenBy is the object's id; empty: none has.
+// TakenBy holds the ID of the object that has claimed the value. It is empty if the value is free.
 type TakenBy struct {
 	ID string `json:"id,omitempty"`
 }
@@ -107,19 +107,19 @@ func (q *Objects) answer(e executor, a *Answer) error {
 	if q.Limit < 0 || q.Limit > MaxFound || len(q.Of) > MaxCandidates {
 		return wire.Errorf(wire.CodeLimit, "", "%d matches of %d objects, want at most %d of %d", q.Limit, len(q.Of), MaxFound, MaxCandidates)
 	}
-	s := objectSearch{executor: e, q: q, until: time.Now().Add(findTime(q.By.App))}
+	s := objectSearch{executor: e, q: q, deadline: time.Now().Add(findTime(q.By.App))}
 	s.found = foundObjects{limit: q.Limit, cut: q.Cut, order: &s.order}
 	err := s.parse()
 	if err != nil {
 		return &wire.Error{Code: wire.CodeInvalid, Text: err.Error(), Err: err}
 	}
 	e.meter.Spend(where.ParseWork(q.Where) + leandoc.DecodeWork(q.Edge))
-	if err = s.look(); errors.Is(err, columns.ErrBuilding) {
+	if err = s.scan(); errors.Is(err, columns.ErrBuilding) {
 		a.Objects = &ObjectPage{Indexing: true}
 		return nil
 	}
 	if err != nil {
-		return s.explained(err)
+		return s.withMemoryHint(err)
 	}
 	s.found.prune()
 	if err := s.found.tooLarge(); err != nil {
@@ -142,19 +142,19 @@ func (q *Objects) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// objectSearch answers one Objects.
+// objectSearch executes one Objects query.
 type objectSearch struct {
 	executor
 
-	q     *Objects
-	query *where.Query
-	order where.Order
-	edge  *where.Place
-	until time.Time // when it has taken too long
-	found foundObjects
-	used  map[string]bool // whether the query or the order is about a column
+	q        *Objects
+	query    *where.Query
+	order    where.Order
+	edge     *where.Place
+	deadline time.Time // the search's deadline
+	found    foundObjects
+	used     map[string]bool // cached results of uses
 
-	looked, matched int
+	scanned, matched int
 }
 
 func (s *objectSearch) parse() (err error) {
@@ -170,11 +170,11 @@ func (s *objectSearch) parse() (err error) {
 	return err
 }
 
-func (s *objectSearch) look() error {
+func (s *objectSearch) scan() error {
 	if !s.q.All {
-		return s.eachOf(s.q.Of, s.lookIn)
+		return s.eachOf(s.q.Of, s.examine)
 	}
-	if err := s.lookByIndex(); !errors.Is(err, columns.ErrNoIndex) {
+	if err := s.scanIndex(); !errors.Is(err, columns.ErrNoIndex) {
 		return err
 	}
 	if s.q.Prepare {
@@ -184,14 +184,14 @@ func (s *objectSearch) look() error {
 	var failed error
 	err := s.st.Documents.Each(s.app, s.q.Class, func(d *document.Document) bool {
 		s.meter.Spend(slotWork)
-		failed = s.lookIn(d)
+		failed = s.examine(d)
 		return failed == nil
 	})
 	return cmp.Or(failed, err)
 }
 
-// explained adds to a refusal that the class has no index for lack of memory.
-func (s *objectSearch) explained(err error) error {
+// withMemoryHint extends a limit error with an explanation if the class has no index for lack of memory.
+func (s *objectSearch) withMemoryHint(err error) error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok || e.Code != wire.CodeLimit || !s.q.All || s.objects == nil || !s.objects.OutOfMemory(s.app, s.q.Class) {
 		return err
@@ -200,7 +200,7 @@ func (s *objectSearch) explained(err error) error {
 	return &wire.Error{Code: e.Code, Text: fmt.Sprintf(text, e.Text, s.q.Class), Err: e.Err}
 }
 
-// eachOf calls f with those of some objects that are there, in any order, until it fails.
+// eachOf calls f for each of the given objects that exists, in any order, until f fails.
 func (s *objectSearch) eachOf(ids []string, f func(*document.Document) error) error {
 	if !s.meter.Spend(lookupWork * int64(len(ids))) {
 		return errWork()
@@ -213,11 +213,11 @@ func (s *objectSearch) eachOf(ids []string, f func(*document.Document) error) er
 	return cmp.Or(failed, err)
 }
 
-func (s *objectSearch) lookIn(d *document.Document) error {
-	if err := s.awaited(); err != nil {
+func (s *objectSearch) examine(d *document.Document) error {
+	if err := s.checkLimits(); err != nil {
 		return err
 	}
-	if s.looked++; s.looked > maxFindLooked || s.timedOut(s.until) {
+	if s.scanned++; s.scanned > maxScanned || s.timedOut(s.deadline) {
 		return wire.Errorf(wire.CodeLimit, "", "the query looks at too many objects: name the value of a column, or a time")
 	}
 	s.consider(d)
@@ -241,7 +241,7 @@ func (s *objectSearch) consider(d *document.Document) {
 	if s.matched++; s.q.Limit == 0 {
 		return
 	}
-	wanted := *d // many objects may wait here
+	wanted := *d // copy only the wanted columns, because many matches may be buffered
 	wanted.Columns = slices.DeleteFunc(slices.Clone(d.Columns), func(c document.Column) bool { return !s.wants(c.Name) })
 	if s.q.Brief {
 		wanted.Secrets = nil
@@ -250,12 +250,12 @@ func (s *objectSearch) consider(d *document.Document) {
 	s.found.add(ObjectOf(&wanted, &s.q.By), s.order.PlaceOf(doc))
 }
 
-// visible tells whether an object is behind the cursor, and may be read.
+// visible reports whether an object is after the cursor and the caller may read it.
 func (s *objectSearch) visible(d *document.Document) bool {
 	return d.ID > s.q.After && (public(d.Column(document.ColumnACL)) || d.Allows(&s.q.By, false))
 }
 
-// builtIn returns the id of an object, and those of its times that the search is about.
+// builtIn returns an object's ID and the timestamp columns that the search uses.
 func (s *objectSearch) builtIn(d *document.Document) map[string]any {
 	doc := map[string]any{leandoc.ColumnID: d.ID}
 	if s.uses("createdAt") {
@@ -267,8 +267,8 @@ func (s *objectSearch) builtIn(d *document.Document) map[string]any {
 	return doc
 }
 
-// uses tells whether the query or the order is about a column. A query may have many conditions,
-// and an object many columns.
+// uses reports whether the condition or the sort order refers to a column. The result is cached, because a query may
+// have many conditions and an object many columns.
 func (s *objectSearch) uses(column string) bool {
 	used, known := s.used[column]
 	if !known {
@@ -282,10 +282,10 @@ func (s *objectSearch) uses(column string) bool {
 	return used
 }
 
-// maxKnownColumns bounds what [objectSearch.uses] remembers.
+// maxKnownColumns bounds the cache of [objectSearch.uses].
 const maxKnownColumns = 4096
 
-// wants tells whether a column is part of the answer.
+// wants reports whether a column is included in the answer.
 func (s *objectSearch) wants(column string) bool {
 	return s.order.Uses(column) || !s.q.Brief && (len(s.q.Only) == 0 || slices.Contains(s.q.Only, column))
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Request is one question. Exactly one field is set, beside Allowance.
+// Request is one query. Exactly one field other than Allowance is set.
 type Request struct {
 	History *History `json:"history,omitempty"`
 	Log     *Log     `json:"log,omitempty"`
@@ -57,11 +57,11 @@ type AppRequest struct {
 	ActiveUsers *ActiveUsers `json:"active_users,omitempty"`
 	Imports     *Imports     `json:"imports,omitempty"`
 
-	// Allowance is how much work a search may do: see package budget. 0: any.
+	// Allowance is the work budget of a search: see package budget. 0 means unlimited.
 	Allowance int64 `json:"allowance,omitempty"`
 }
 
-// Answer answers it: the field that corresponds.
+// Answer is the result of a [Request]. The field that corresponds to the query is set.
 type Answer struct {
 	History *HistoryPage `json:"history,omitempty"`
 	Log     *LogPage     `json:"log,omitempty"`
@@ -108,17 +108,17 @@ type AppAnswer struct {
 	Work int64 `json:"work,omitempty"`
 }
 
-// question is one field of a request.
-type question interface {
-	// answer asks the state and fills the field that corresponds. Its errors are
-	// the state's, or *wire.Error.
+// shardQuery is implemented by each query field of a Request.
+type shardQuery interface {
+	// answer reads the state and sets the corresponding field of a. It returns an error from the state, or a
+	// *wire.Error.
 	answer(e executor, a *Answer) error
 }
 
-// set returns the field that is set; nil: none is that this node knows.
-func (r *Request) set() question {
+// selected returns the query that is set, or nil if the request has none that this node supports.
+func (r *Request) selected() shardQuery {
 	for _, q := range []struct {
-		question
+		shardQuery
 		set bool
 	}{
 		{r.History, r.History != nil},
@@ -152,18 +152,18 @@ func (r *Request) set() question {
 		{r.ActiveUsers, r.ActiveUsers != nil},
 	} {
 		if q.set {
-			return q.question
+			return q.shardQuery
 		}
 	}
 	return nil
 }
 
-// Source is what questions are answered from: a shard's state, and what is known
-// of its columns. Without an index searches go through all conversations.
+// Source is the data that queries read: a shard's state and its column indexes. Without an index, searches scan all
+// conversations.
 type Source struct {
 	State   *state.State
-	Columns *columns.Index // of conversations
-	Objects *columns.Index // of apps' own classes
+	Columns *columns.Index // indexes conversations
+	Objects *columns.Index // indexes the objects of apps' classes
 
 	Hooks HookQueue // may be nil
 }
@@ -171,30 +171,29 @@ type Source struct {
 // HookQueue is a shard's queue of after-hook events. It is an interface and not
 // a func so that [Source] stays comparable.
 type HookQueue interface {
-	// Reason returns why the events of an app wait.
+	// Reason returns why an app's pending events are not delivered yet.
 	Reason(app wire.AppID) string
 }
 
-// executor answers one user's questions from one state.
+// executor holds the state, the caller and the work budget for one query.
 type executor struct {
-	ctx     context.Context //nolint:containedctx // of one question, for what goes through many rows
+	ctx     context.Context //nolint:containedctx // the query's context, checked during long scans
 	st      *state.State
-	columns *columns.Index // of conversations
+	columns *columns.Index // indexes conversations
 	objects *columns.Index
 	app     wire.AppID
 	user    wire.UserID // empty: the app
 	meter   *budget.Meter
 
-	allowance int64 // of the meter; 0: any
+	allowance int64 // the meter's limit; 0: unlimited
 	hooks     HookQueue
 }
 
-// Execute answers an encoded question from a shard, for a user of the app, or for
-// the app itself when the user is empty. The error is a *wire.Error or a
-// *state.RefusedError. What may take long ends when ctx is done.
-func Execute(ctx context.Context, from Source, app wire.AppID, user wire.UserID, question []byte) ([]byte, error) {
+// Execute runs a JSON-encoded query on a shard, on behalf of a user of the app. An empty user means the app itself. The
+// error is a *wire.Error or a *state.RefusedError. Long scans stop when ctx is done.
+func Execute(ctx context.Context, from Source, app wire.AppID, user wire.UserID, encoded []byte) ([]byte, error) {
 	var r Request
-	if err := json.Unmarshal(question, &r); err != nil {
+	if err := json.Unmarshal(encoded, &r); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a question: %v", err)
 	}
 	a, err := r.Run(ctx, from, app, user)
@@ -210,7 +209,7 @@ func Execute(ctx context.Context, from Source, app wire.AppID, user wire.UserID,
 
 // Run is [Execute] without the encoding. It does not change the request.
 func (r *Request) Run(ctx context.Context, from Source, app wire.AppID, user wire.UserID) (*Answer, error) {
-	q := r.set()
+	q := r.selected()
 	if q == nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "this node does not know the question")
 	}
@@ -218,7 +217,7 @@ func (r *Request) Run(ctx context.Context, from Source, app wire.AppID, user wir
 	e := executor{ctx: ctx, st: from.State, columns: from.Columns, objects: from.Objects, app: app, user: user, meter: budget.NewMeter(r.Allowance)}
 	e.allowance, e.hooks = r.Allowance, from.Hooks
 	if err := q.answer(e, &a); err != nil {
-		return nil, checked(err)
+		return nil, typedError(err)
 	}
 	if e.meter.Exceeded() && (a.Objects == nil || !a.Objects.Indexing) {
 		return nil, errWork()
@@ -227,8 +226,8 @@ func (r *Request) Run(ctx context.Context, from Source, app wire.AppID, user wir
 	return &a, nil
 }
 
-// awaited is an error when nobody waits for the answer any more, or a search has used its allowance.
-func (e executor) awaited() error {
+// checkLimits returns an error if the query's context is done, or if a search has used up its work allowance.
+func (e executor) checkLimits() error {
 	if e.meter.Exceeded() {
 		return errWork()
 	}
@@ -238,8 +237,8 @@ func (e executor) awaited() error {
 	return nil
 }
 
-// checked makes sure that an error is of a kind that a caller knows.
-func checked(err error) error {
+// typedError returns refusals and *wire.Error values unchanged, and wraps any other error as an internal error.
+func typedError(err error) error {
 	if _, ok := errors.AsType[*kernel.RefusedError](err); ok {
 		return err
 	}
@@ -249,8 +248,7 @@ func checked(err error) error {
 	return &wire.Error{Code: wire.CodeInternal, Text: "the shard's state cannot be read", Err: err}
 }
 
-// refusal returns why the state said no; None: it did not, and the error, if
-// there is one, is something else.
+// refusal returns the refusal in err. It returns None if err is nil or another kind of error.
 func refusal(err error) kernel.Refusal {
 	if refused, ok := errors.AsType[*kernel.RefusedError](err); ok {
 		return refused.Refusal

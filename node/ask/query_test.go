@@ -86,7 +86,7 @@ func testAPageIsFull(t *testing.T) {
 	}
 	ctx := &meddler{t.Context(), 6, func() { w.do("ann", &state.DestroyConversation{ID: "c1"}) }} // all have been looked at
 	f := finder{executor: executor{ctx: ctx, st: w.st.State, app: "app"}, q: &Find{All: true, Limit: 2, Sort: "objectId"}}
-	m, err := f.ask()
+	m, err := f.run()
 	if err != nil || len(m.Documents) != 2 || m.Documents[0].Conversation != "c0" || m.Documents[1].Conversation != "c2" {
 		t.Errorf("found %+v, %v, want c0 and c2", m, err)
 	}
@@ -104,12 +104,12 @@ func testASearchEndsOnItsWay(t *testing.T) {
 	find := &Find{All: true, Limit: 50, Where: json.RawMessage(`{"name":"tea"}`)}
 	for _, x := range []*columns.Index{nil, index, index} {
 		f := finder{executor: executor{ctx: &patience{t.Context(), 20}, st: w.st.State, columns: x, app: "app", user: "ann"}, q: find}
-		if _, err := f.ask(); wire.CodeOf(err) != wire.CodeUnavailable || f.looked != 20 {
-			t.Errorf("it has looked at %d: %v", f.looked, err)
+		if _, err := f.run(); wire.CodeOf(err) != wire.CodeUnavailable || f.scanned != 20 {
+			t.Errorf("it has looked at %d: %v", f.scanned, err)
 		}
 		f = finder{executor: executor{ctx: &patience{t.Context(), 60}, st: w.st.State, columns: x, app: "app", user: "ann"}, q: find}
-		if _, err := f.ask(); wire.CodeOf(err) != wire.CodeUnavailable || f.looked != 50 {
-			t.Errorf("with all found, it has looked at %d: %v", f.looked, err)
+		if _, err := f.run(); wire.CodeOf(err) != wire.CodeUnavailable || f.scanned != 50 {
+			t.Errorf("with all found, it has looked at %d: %v", f.scanned, err)
 		}
 		index.Await()
 	}

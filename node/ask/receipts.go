@@ -5,25 +5,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxPair is how many members a conversation has at most whose messages say how
-// far they came.
-const maxPair = 2
+// maxReceiptMembers is the size of the largest conversation whose messages carry receipts.
+const maxReceiptMembers = 2
 
-// maxCursors is how many members' cursors one answer has.
+// maxCursors is the maximum number of member cursors in one answer.
 const maxCursors = 1000
 
-// withReceipts adds to messages what the other member's cursors say of them. A
-// cursor keeps the time of its last move alone: it is that of the newest message
-// that it passed, and of an older one the latest that it can have been.
+// withReceipts adds receipt times to messages, from the other member's cursors. A cursor stores only the time of its
+// last move. That time is exact for the newest message that the cursor passed, and an upper bound for older ones.
 func (e executor) withReceipts(c *state.Conversation, messages []*state.Message) ([]Message, error) {
 	out := make([]Message, len(messages))
 	for i, m := range messages {
 		out[i].Message = m
 	}
-	if len(out) == 0 || !c.Policy.Members || c.Policy.Receipts == 0 || c.MemberCount > maxPair {
+	if len(out) == 0 || !c.Policy.Members || c.Policy.Receipts == 0 || c.MemberCount > maxReceiptMembers {
 		return out, nil
 	}
-	cursors, err := e.st.Cursors(e.app, c.ID, "", maxPair)
+	cursors, err := e.st.Cursors(e.app, c.ID, "", maxReceiptMembers)
 	if err != nil {
 		return nil, err
 	}
@@ -44,19 +42,19 @@ func (e executor) withReceipts(c *state.Conversation, messages []*state.Message)
 	return out, nil
 }
 
-// Cursors asks how far the members of a conversation have come.
+// Cursors is a query for the delivery and read cursors of a conversation's members.
 type Cursors struct {
 	Conversation wire.ConversationID `json:"conversation"`
 }
 
-// CursorList is the members' cursors: of all of them where the conversation has
-// few enough for receipts, else only the asker's own.
+// CursorList holds the cursors of all members if the conversation is small enough for receipts. Otherwise it holds only
+// the caller's.
 type CursorList struct {
 	Cursors []Cursor `json:"cursors,omitempty"`
 }
 
-// Cursor is how far a member has come. A time says that everything sent until
-// then was delivered or read; 0: nothing was.
+// Cursor holds a member's delivery and read positions. Every message sent up to AckAt was delivered, and every message
+// sent up to ReadAt was read. A time of 0 means that no message was.
 type Cursor struct {
 	User      wire.UserID `json:"user"`
 	Read      wire.Seq    `json:"read,omitempty"`
@@ -73,10 +71,10 @@ func (q *Cursors) answer(e executor, a *Answer) error {
 	list := &CursorList{}
 	for _, c := range cursors {
 		one := Cursor{User: c.User, Read: c.Read, Delivered: c.Delivered}
-		if one.ReadAt, err = e.untilNext(q.Conversation, c.Read, c.ReadStamp); err != nil {
+		if one.ReadAt, err = e.capBeforeNext(q.Conversation, c.Read, c.ReadStamp); err != nil {
 			return err
 		}
-		if one.AckAt, err = e.untilNext(q.Conversation, c.Delivered, c.DeliveredStamp); err != nil {
+		if one.AckAt, err = e.capBeforeNext(q.Conversation, c.Delivered, c.DeliveredStamp); err != nil {
 			return err
 		}
 		list.Cursors = append(list.Cursors, one)
@@ -85,9 +83,9 @@ func (q *Cursors) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// untilNext lowers the time of a cursor's move below the next message's, which
-// may have been sent before it: a client takes whatever is not younger for passed.
-func (e executor) untilNext(id wire.ConversationID, seq wire.Seq, stamp int64) (int64, error) {
+// capBeforeNext caps the time of a cursor's move to just before the timestamp of the next message. That message may
+// have been sent before the move, and clients assume that the cursor has passed every message up to the returned time.
+func (e executor) capBeforeNext(id wire.ConversationID, seq wire.Seq, stamp int64) (int64, error) {
 	if seq == 0 || stamp == 0 {
 		return 0, nil
 	}

@@ -6,25 +6,25 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxPlaces is how many places one question asks for.
+// MaxPlaces is the maximum number of positions in one [Places] query.
 const MaxPlaces = 1000
 
-// Places asks for the sequences that places stand for: what a client has read
-// or got it names by message and time.
+// Places is a query that converts positions to sequence numbers. Clients identify the messages that they have received
+// or read by message ID and time.
 type Places struct {
 	Of []PlaceIn `json:"of"`
 }
 
-// PlaceIn is a place in a conversation: its message, and whatever is older than
-// its time. Of a place without a message the time itself is in it.
+// PlaceIn is a position in a conversation. It covers Message and all messages older than Time. Without a Message, it
+// also covers the messages sent exactly at Time.
 type PlaceIn struct {
 	Conversation wire.ConversationID `json:"conversation"`
 	Message      wire.MessageID      `json:"message,omitempty"`
 	Time         int64               `json:"time,omitempty"` // milliseconds since 1970
 }
 
-// Found is the last sequence of each place, in the order of the question; 0: the
-// place is before all messages, or the asker may not read the conversation.
+// Found holds the last sequence number that each position covers, in the order of the query. It is 0 if the position
+// precedes all messages, or if the caller may not read the conversation.
 type Found struct {
 	Seqs []wire.Seq `json:"seqs"`
 }
@@ -45,19 +45,19 @@ func (q *Places) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// lastOf returns the last sequence that lies within a place.
+// lastOf returns the last sequence number that a position covers.
 func (e executor) lastOf(p PlaceIn) (wire.Seq, error) {
 	access, err := e.st.CanRead(e.app, p.Conversation, e.user)
 	if err != nil {
 		return 0, err
 	}
-	named, _, err := e.place(p.Conversation, Place{Message: p.Message})
+	named, _, err := e.resolvePlace(p.Conversation, Place{Message: p.Message})
 	if err != nil {
 		return 0, err
 	}
 	until := min(p.Time, maxTime)
 	if named > 0 {
-		until-- // messages of one millisecond are told apart by their ids
+		until-- // within one millisecond, the message ID decides
 	}
 	var timed wire.Seq
 	if until > 0 {

@@ -2,8 +2,8 @@ package ask
 
 import "github.com/quorate/quorate/wire"
 
-// Speak asks whether the asker may say something in a conversation now. Nothing is
-// answered but a refusal, if he may not.
+// Speak is a query that checks whether the caller may send to a conversation now. It has no result, and fails with a
+// refusal if they may not.
 type Speak struct {
 	Conversation wire.ConversationID `json:"conversation"`
 }

@@ -9,11 +9,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Broadcasts asks for messages to all users of the app, in the shard of
-// [state.BroadcastLog].
+// Broadcasts is a query for messages sent to all users of the app. It goes to the shard of [state.BroadcastLog].
 type Broadcasts struct {
-	Service wire.ConversationID `json:"service,omitempty"` // only those that are shown as its; empty: all
-	After   wire.Seq            `json:"after,omitempty"`   // only those after it
+	Service wire.ConversationID `json:"service,omitempty"` // only this service's broadcasts; empty: all
+	After   wire.Seq            `json:"after,omitempty"`   // only broadcasts after this sequence number
 	ValidAt int64               `json:"valid_at,omitempty"`
 	Start   Place               `json:"start"` // as in [History]
 	End     Place               `json:"end"`
@@ -22,15 +21,15 @@ type Broadcasts struct {
 	Limit   int                 `json:"limit"`
 }
 
-// BroadcastPage is broadcasts in ascending order.
+// BroadcastPage holds broadcasts in ascending order.
 type BroadcastPage struct {
 	Broadcasts []Broadcast `json:"broadcasts,omitempty"`
-	Last       wire.Offset `json:"last"`              // of the log
-	LastSeq    wire.Seq    `json:"last_seq"`          // the last message, of whatever service
-	Missing    bool        `json:"missing,omitempty"` // the app has never said anything to all of its users
+	Last       wire.Offset `json:"last"`              // the log's last offset
+	LastSeq    wire.Seq    `json:"last_seq"`          // the last broadcast of any service
+	Missing    bool        `json:"missing,omitempty"` // the app has never sent a broadcast
 }
 
-// Broadcast is a message as it is shown, and what is said beside it.
+// Broadcast is a broadcast's metadata and its message as clients receive it.
 type Broadcast struct {
 	state.Broadcast
 
@@ -51,8 +50,8 @@ func (q *Broadcasts) answer(e executor, a *Answer) error {
 	page.Last, page.LastSeq = access.Last, access.LastSeq
 	query := state.HistoryQuery{App: e.app, Conversation: state.BroadcastLog, Reader: e.user, OldestFirst: q.Newer}
 	within := History{Conversation: state.BroadcastLog, Start: q.Start, End: q.End, Newer: q.Newer}
-	some, err := within.bounds(e, &query)
-	if err != nil || !some || q.Limit <= 0 {
+	nonEmpty, err := within.bounds(e, &query)
+	if err != nil || !nonEmpty || q.Limit <= 0 {
 		return err
 	}
 	if page.Broadcasts, err = q.read(e, &query); err == nil && !q.Newer {
@@ -61,12 +60,13 @@ func (q *Broadcasts) answer(e executor, a *Answer) error {
 	return err
 }
 
-// read reads what is asked for, in the query's direction: an empty page is the end.
+// read reads the matching broadcasts in the query's direction. It scans until it has enough, because callers treat an
+// empty page as the end.
 func (q *Broadcasts) read(e executor, query *state.HistoryQuery) ([]Broadcast, error) {
 	var found []Broadcast
 	query.Limit, query.Holds = wire.MaxPageEntries, []byte(q.Service)
 	for {
-		if err := e.awaited(); err != nil {
+		if err := e.checkLimits(); err != nil {
 			return nil, err
 		}
 		page, err := e.st.History(*query)
@@ -77,7 +77,7 @@ func (q *Broadcasts) read(e executor, query *state.HistoryQuery) ([]Broadcast, e
 			if !q.Newer && m.Seq <= q.After {
 				return found, nil
 			}
-			if b, ok := q.shown(m); ok {
+			if b, ok := q.match(m); ok {
 				found = append(found, b)
 			}
 			if len(found) == q.Limit {
@@ -91,28 +91,28 @@ func (q *Broadcasts) read(e executor, query *state.HistoryQuery) ([]Broadcast, e
 	}
 }
 
-// shown returns a message as it is shown, if it is asked for.
-func (q *Broadcasts) shown(m *state.Message) (Broadcast, bool) {
-	said, shown, err := state.UnwrapBroadcast(m)
+// match unwraps a stored broadcast, and reports whether it passes the query's filters.
+func (q *Broadcasts) match(m *state.Message) (Broadcast, bool) {
+	meta, shown, err := state.UnwrapBroadcast(m)
 	switch {
-	case err != nil: // it was taken back
+	case err != nil: // the broadcast was recalled
 		return Broadcast{}, false
-	case m.Seq <= q.After, q.Service != "" && said.Service != q.Service, q.Type != nil && !isType(shown, *q.Type):
+	case m.Seq <= q.After, q.Service != "" && meta.Service != q.Service, q.Type != nil && !isType(shown, *q.Type):
 		return Broadcast{}, false
-	case q.ValidAt != 0 && said.ValidTill != 0 && said.ValidTill <= q.ValidAt:
+	case q.ValidAt != 0 && meta.ValidTill != 0 && meta.ValidTill <= q.ValidAt:
 		return Broadcast{}, false
 	default:
-		return Broadcast{said, shown}, true
+		return Broadcast{meta, shown}, true
 	}
 }
 
-// BroadcastPlaces asks the asker's own shard how far he is among the broadcasts.
+// BroadcastPlaces is a query for the caller's broadcast cursors. It goes to the caller's own shard.
 type BroadcastPlaces struct{}
 
-// BroadcastPlaceList is his places, by name.
+// BroadcastPlaceList holds a user's broadcast cursors, ordered by name.
 type BroadcastPlaceList struct {
 	Places []state.BroadcastPlace `json:"places,omitempty"`
-	Met    bool                   `json:"met,omitempty"` // his log is not empty: he was there before
+	Met    bool                   `json:"met,omitempty"` // the user's log is not empty, so the user is not new
 }
 
 func (*BroadcastPlaces) answer(e executor, a *Answer) error {
@@ -125,19 +125,18 @@ func (*BroadcastPlaces) answer(e executor, a *Answer) error {
 	return err
 }
 
-// MaxSubscribers is how many subscribers one question lists.
+// MaxSubscribers is the maximum number of subscribers that one query returns.
 const MaxSubscribers = 1000
 
-// Subscribers asks who has subscribed to a service, in the order in which they
-// did. Only the app may ask.
+// Subscribers is a query for a service's subscribers, ordered by subscription time. Only the app may send it.
 type Subscribers struct {
 	Service wire.ConversationID `json:"service"`
-	After   *Subscriber         `json:"after,omitempty"` // in the direction asked for; nil: from the end where it begins
+	After   *Subscriber         `json:"after,omitempty"` // cursor in the requested direction; nil: first page
 	Newest  bool                `json:"newest,omitempty"`
 	Limit   int                 `json:"limit"`
 }
 
-// Subscriber is a member of a service. Two of one time are ordered by their ids.
+// Subscriber is a member of a service. Subscribers with equal times are ordered by ID.
 type Subscriber struct {
 	User  wire.UserID `json:"user"`
 	Since int64       `json:"since"` // milliseconds since 1970
@@ -147,14 +146,14 @@ func compareSubscribers(a, b Subscriber) int {
 	return cmp.Or(cmp.Compare(a.Since, b.Since), cmp.Compare(a.User, b.User))
 }
 
-// SubscriberPage is some of them, and how many there are at all.
+// SubscriberPage holds a page of subscribers and their total count.
 type SubscriberPage struct {
 	Subscribers []Subscriber `json:"subscribers,omitempty"`
 	Count       uint32       `json:"count"`
 	More        bool         `json:"more,omitempty"`
 }
 
-// answer reads all members: they lie by their ids.
+// answer must read all members, because they are stored by ID and not by time.
 func (q *Subscribers) answer(e executor, a *Answer) error {
 	if e.user != "" {
 		return &kernel.RefusedError{Refusal: kernel.Forbidden}
@@ -175,7 +174,7 @@ func (q *Subscribers) answer(e executor, a *Answer) error {
 	if q.Newest {
 		order = func(a, b Subscriber) int { return compareSubscribers(b, a) }
 	}
-	found, err := q.past(e, order)
+	found, err := q.afterCursor(e, order)
 	if err != nil {
 		return err
 	}
@@ -185,11 +184,11 @@ func (q *Subscribers) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// past returns the subscribers that lie past the place asked for.
-func (q *Subscribers) past(e executor, order func(a, b Subscriber) int) ([]Subscriber, error) {
+// afterCursor returns the subscribers that sort after q.After.
+func (q *Subscribers) afterCursor(e executor, order func(a, b Subscriber) int) ([]Subscriber, error) {
 	var found []Subscriber
 	for after := wire.UserID(""); ; {
-		if err := e.awaited(); err != nil {
+		if err := e.checkLimits(); err != nil {
 			return nil, err
 		}
 		page, err := e.st.Members(e.app, q.Service, after, wire.MaxPageEntries)

@@ -2,8 +2,8 @@ package ask
 
 import "github.com/quorate/quorate/shard/state"
 
-// Sessions asks the user's own shard what outlives his sessions' sockets: who
-// holds his tags, his will and the chat room he is in.
+// Sessions is a query for the session state that outlives a user's connections: the holder of each tag, the will, and
+// the current chat room. It goes to the user's own shard.
 type Sessions struct{}
 
 func (*Sessions) answer(e executor, a *Answer) error {
@@ -12,13 +12,13 @@ func (*Sessions) answer(e executor, a *Answer) error {
 		return err
 	}
 	if held.Will != nil {
-		held.Will.Body = nil // nobody needs it
+		held.Will.Body = nil // no caller needs the body
 	}
 	a.Sessions = &held
 	return nil
 }
 
-// Holder returns the session that holds a tag; false: none does.
+// Holder returns the session that holds a tag, or false if there is none.
 func Holder(held *state.Sessions, tag string) (state.TagHolder, bool) {
 	for _, h := range held.Tags {
 		if h.Tag == tag {

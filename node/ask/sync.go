@@ -8,10 +8,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// MaxSynced is how many conversations one question is about.
+// MaxSynced is the maximum number of conversations in one [Sync] query.
 const MaxSynced = 2000
 
-// Sync asks, as a user, what happened in his conversations while he was away.
+// Sync is a query for the changes in the calling user's conversations while they were offline.
 type Sync struct {
 	Conversations []wire.ConversationID `json:"conversations"`
 	Unread        *SyncUnread           `json:"unread,omitempty"`
@@ -19,53 +19,51 @@ type Sync struct {
 	Missed        *SyncMissed           `json:"missed,omitempty"`
 }
 
-// SyncUnread asks for what is not read.
+// SyncUnread requests unread counts.
 type SyncUnread struct {
-	Since int64 `json:"since,omitempty"` // only what has changed after this time, in milliseconds since 1970; 0: whatever is not 0
-	All   bool  `json:"all,omitempty"`   // whatever is not 0, too
+	Since int64 `json:"since,omitempty"` // only counts that changed after this time, in milliseconds since 1970; 0: all nonzero counts
+	All   bool  `json:"all,omitempty"`   // include all nonzero counts even if Since is set
 }
 
-// SyncChanged asks for messages that were edited or recalled.
+// SyncChanged requests the messages that were edited or recalled.
 type SyncChanged struct {
 	Since int64 `json:"since"` // after this time, in milliseconds since 1970
 }
 
-// SyncMissed asks for messages that a device was not handed: the newest ones of
-// others.
+// SyncMissed requests the newest messages from other users that were not delivered to a device.
 type SyncMissed struct {
 	Device string `json:"device"`
-	Limit  int    `json:"limit"` // of each conversation
+	Limit  int    `json:"limit"` // per conversation
 }
 
-// Synced is one state for each conversation of the question, in its order.
+// Synced holds one state for each conversation, in the order of the query.
 type Synced struct {
 	Conversations []State `json:"conversations"`
 }
 
-// State is where a conversation stands for the asker.
+// State is a conversation's sync state for the caller.
 type State struct {
 	Conversation wire.ConversationID `json:"conversation"`
-	Refusal      kernel.Refusal      `json:"refusal,omitempty"` // he may not read it: nothing else is said
+	Refusal      kernel.Refusal      `json:"refusal,omitempty"` // the caller may not read the conversation; the fields below are unset
 	Preset       state.Preset        `json:"preset,omitempty"`
-	Offset       wire.Offset         `json:"offset,omitempty"` // everything is known up to here
+	Offset       wire.Offset         `json:"offset,omitempty"` // the state covers the log up to this offset
 	Seq          wire.Seq            `json:"seq,omitempty"`    // the last message
-	Read         wire.Seq            `json:"read,omitempty"`   // with SyncUnread: the last one that the asker has read
+	Read         wire.Seq            `json:"read,omitempty"`   // with SyncUnread: the last message that the caller has read
 
 	// With SyncUnread.
-	Told      bool           `json:"told,omitempty"` // the asker is to be told: his unread state is not 0, or has changed
+	Told      bool           `json:"told,omitempty"` // notify the caller: their unread count is nonzero, or has changed
 	Unread    uint64         `json:"unread,omitempty"`
 	Mentioned bool           `json:"mentioned,omitempty"`
-	Newest    *state.Message `json:"newest,omitempty"` // the newest message that is for him, if he is to be told
+	Newest    *state.Message `json:"newest,omitempty"` // the newest message visible to the caller, if Told is set
 
-	Changed []*state.Message `json:"changed,omitempty"` // with SyncChanged: as they are now, in the order of the changes
-	// MoreChanged says that there are others: ask again for those after the last one's
-	// time.
+	Changed []*state.Message `json:"changed,omitempty"` // with SyncChanged: current versions, in the order of the changes
+	// MoreChanged reports that more messages have changed. Repeat the query with the time of the last change.
 	MoreChanged bool             `json:"more_changed,omitempty"`
 	Missed      []*state.Message `json:"missed,omitempty"` // with SyncMissed: in the order of the log
 }
 
-// syncTries is how often a conversation is read anew that changed meanwhile. The
-// last try stands: what came in between is told twice rather than not at all.
+// syncTries is the maximum number of attempts to read a conversation that keeps changing. The last attempt is used
+// anyway, so a concurrent change may be delivered twice but is never lost.
 const syncTries = 5
 
 func (q *Sync) answer(e executor, a *Answer) error {
@@ -89,7 +87,7 @@ func (q *Sync) answer(e executor, a *Answer) error {
 	return nil
 }
 
-// state reads a conversation at one moment: again, if its log grew meanwhile.
+// state reads a consistent snapshot of a conversation. It retries if the log grew during the read.
 func (q *Sync) state(e executor, id wire.ConversationID, s *State) error {
 	for try := 1; ; try++ {
 		*s = State{}
@@ -125,26 +123,26 @@ func (q *Sync) read(e executor, id wire.ConversationID, a *state.Access, s *Stat
 	return nil
 }
 
-// read says what the asker has not read, and whether that is news to him.
+// read sets the caller's unread state, and whether they must be notified of it.
 func (q *SyncUnread) read(e executor, id wire.ConversationID, s *State) error {
 	unread, err := e.st.Unread(e.app, id, e.user)
 	if err != nil {
 		return err
 	}
 	s.Unread, s.Mentioned, s.Read = unread.Count, unread.Mentioned, unread.Read
-	if s.Told, err = q.news(e, id, s); err != nil || !s.Told {
+	if s.Told, err = q.shouldNotify(e, id, s); err != nil || !s.Told {
 		return err
 	}
 	s.Newest, err = e.st.LastMessageFor(e.app, id, e.user)
 	if refusal(err) == kernel.NotFound {
-		return nil // whatever there was, the app took it away
+		return nil // the app has deleted the messages
 	}
 	return err
 }
 
-// news tells whether what is unread has changed since the time asked about: with
-// a message, with the cursor, or with a recall.
-func (q *SyncUnread) news(e executor, id wire.ConversationID, s *State) (bool, error) {
+// shouldNotify reports whether the unread state has changed after q.Since, through a new message, a move of the read
+// cursor, or a recall. A nonzero count is enough if q.Since is 0 or q.All is set.
+func (q *SyncUnread) shouldNotify(e executor, id wire.ConversationID, s *State) (bool, error) {
 	if q.Since == 0 || q.All && s.Unread > 0 {
 		return s.Unread > 0, nil
 	}
@@ -174,15 +172,15 @@ func (q *SyncChanged) read(e executor, id wire.ConversationID, s *State) error {
 	return err
 }
 
-// read finds the newest messages of others that the device was not handed. What was
-// brought in from elsewhere is old, and only in the history: it does not count, so the
-// count says when there is nothing else to be found among it.
+// read finds the newest messages from other users that were not delivered to the device. Imported messages appear only
+// in the history and do not count as unread. The scan stops once it has found as many messages as are unread, so it
+// does not read through an imported history.
 func (q *SyncMissed) read(e executor, id wire.ConversationID, a *state.Access, s *State) error {
-	handed, err := e.st.DeviceCursor(e.app, id, e.user, q.Device)
+	delivered, err := e.st.DeviceCursor(e.app, id, e.user, q.Device)
 	if err != nil {
 		return err
 	}
-	unread, err := e.st.UnreadAfter(e.app, id, e.user, max(handed, a.AfterSeq))
+	unread, err := e.st.UnreadAfter(e.app, id, e.user, max(delivered, a.AfterSeq))
 	if err != nil {
 		return err
 	}

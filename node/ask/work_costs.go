@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// What a shard does for a search, in the units of package budget.
+// The costs of a search's steps in a shard, in the units of package budget.
 const (
 	lookupWork = 30_000 // to read a row by its id
 	rowWork    = 13_000 // to read the next row, and decode it
@@ -24,8 +24,8 @@ const (
 	AnswerWork = 15
 )
 
-// Searches tells whether the work of a request depends on a query. Only such a request is refused
-// by a budget: a write may need the others to finish.
+// Searches reports whether the request is a search, whose cost depends on its condition. Only searches are refused for
+// lack of budget, because a write may need the other queries to finish.
 func (r *Request) Searches() bool {
 	return r.Find != nil || r.Holds != nil || r.Objects != nil && (r.Objects.All || r.Objects.Cut)
 }
@@ -59,9 +59,9 @@ func conversationWork(c *state.ConversationDetail, wanted func(column string) bo
 	return work
 }
 
-// documentedWork is the work of a conversation in an answer. It is read again, and the node that
-// has asked decodes it twice and encodes it.
-func documentedWork(d *Document) int64 {
+// conversationResultWork is the cost of one conversation in an answer. The shard reads it again, and the calling node
+// decodes it twice and encodes it.
+func conversationResultWork(d *Document) int64 {
 	work := 2*lookupWork + memberWork*int64(d.MemberCount) + 3*leandoc.DecodeWork(d.Columns)
 	if d.Last != nil {
 		work += AnswerWork * int64(len(d.Last.Body))
@@ -69,8 +69,8 @@ func documentedWork(d *Document) int64 {
 	return work
 }
 
-// objectWork is the work of an object in an answer, beside that of its bytes. The node that has
-// asked decodes the columns that it sorts by.
+// objectWork is the cost of one object in an answer, excluding the cost per byte. The calling node decodes the sort
+// columns.
 func objectWork(o *Object, order *where.Order) int64 {
 	const entryWork = 3000
 	work := int64(rowWork + entryWork*len(o.Columns))
@@ -82,5 +82,6 @@ func objectWork(o *Object, order *where.Order) int64 {
 	return work
 }
 
-// public tells without decoding it that an ACL lets everybody read. Stored objects have their keys sorted.
+// public reports whether an ACL lets everyone read, without decoding it. This works because stored objects have sorted
+// keys.
 func public(acl []byte) bool { return bytes.HasPrefix(acl, []byte(`{"*":{"read":true`)) }
