@@ -8,14 +8,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// announcementsTitle is the title of the chat with the messages to all users, unless the app has named it.
+// announcementsTitle is the default title of the chat that holds the app's announcements.
 const announcementsTitle = "Announcements"
 
-// hasAnnouncements reports whether the app has sent a message to all users. Other apps' lists read nothing for it.
+// hasAnnouncements reports whether the app has ever sent an announcement to all users. If not, chat lists skip the
+// announcements chat at no cost.
 func (c Client) hasAnnouncements() bool { return c.Host.Settings(c.App).Announced }
 
-// readRows is readStoredRows with the app's announcements, which are a warm chat of every user. The
-// user's slot has a row for them only if the user has pinned, marked or filed them.
+// readRows is readStoredRows plus the announcements chat, which is a warm chat of every user. The user's slot has a row
+// for it only if the user has pinned it, marked it or put it in a folder.
 func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	if !c.hasAnnouncements() {
 		return readStoredRows(ctx, c, q)
@@ -37,12 +38,12 @@ func readRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.Chat
 	return rows, nil
 }
 
-// learnAnnouncements reports whether the app has announcements of which the watch has not known.
-func (w *chatWatch) learnAnnouncements() bool {
+// noticeAnnouncements returns true once: the first time that the watch finds that the app has announcements.
+func (w *chatWatch) noticeAnnouncements() bool {
 	return !w.announced.Load() && w.hasAnnouncements() && !w.announced.Swap(true)
 }
 
-// account returns the official account of which the chat is a part, or "".
+// account returns the official account that the chat belongs to, or "".
 func (c *chat) account() wire.ConversationID {
 	switch c.preview.Preset {
 	case state.PresetSystem:
@@ -57,8 +58,8 @@ func (c *chat) account() wire.ConversationID {
 
 func (c *chat) isWithAccount() bool { return c.preview.Preset == state.PresetThread }
 
-// addAccounts gives private chats with official accounts those accounts' names and avatars. It reads
-// as the app, because the user need not be subscribed.
+// addAccounts sets the name and avatar of each private chat with an official account to those of the account. It reads
+// as the app, because the user may not be a subscriber.
 func addAccounts(ctx context.Context, c Client, chats []*chat) error {
 	var private, accounts []*chat
 	for _, one := range chats {

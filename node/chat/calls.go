@@ -12,8 +12,11 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// callQuery asks for the user's conversations with calls, for their calls in one conversation, or
-// whether they may join one call, depending on how much of the reference is set.
+// callQuery is one of three queries, depending on which fields of CallRef are set:
+//
+//   - none: the user's conversations that have calls
+//   - Conversation: the user's ringing calls in that conversation
+//   - Conversation and ID: whether the user may join that call
 type callQuery struct {
 	state.CallRef
 
@@ -33,13 +36,13 @@ func (q *callQuery) answer(st *state.State, app wire.AppID, user wire.UserID) (a
 
 // ListCalls lists the user's incoming and outgoing calls in all conversations.
 func (c Client) ListCalls(ctx context.Context, _ *pb.Request) (*pb.Response, error) {
-	ids, err := ask[[]wire.ConversationID](ctx, c, c.User, &question{Calls: &callQuery{}})
+	ids, err := queryGeneral[[]wire.ConversationID](ctx, c, c.User, &generalRequest{Calls: &callQuery{}})
 	if err != nil {
 		return nil, err
 	}
 	found := make([][]*state.Call, len(ids))
-	_, err = each(ids, func(i int, id wire.ConversationID) (err error) { // it skips conversations that the user has left
-		found[i], err = ask[[]*state.Call](ctx, c, id, &question{Calls: &callQuery{CallRef: state.CallRef{Conversation: id}}})
+	_, err = each(ids, func(i int, id wire.ConversationID) (err error) { // each skips conversations that the user has left
+		found[i], err = queryGeneral[[]*state.Call](ctx, c, id, &generalRequest{Calls: &callQuery{CallRef: state.CallRef{Conversation: id}}})
 		return err
 	})
 	return protocol.CallList(state.NewestCalls(slices.Concat(found...))), err
@@ -47,19 +50,19 @@ func (c Client) ListCalls(ctx context.Context, _ *pb.Request) (*pb.Response, err
 
 // MayJoinCall fails unless the user may join a call's media room, and reports whether they may speak there.
 func (c Client) MayJoinCall(ctx context.Context, call state.CallRef) (speaks bool, err error) {
-	speaks, err = ask[bool](ctx, c, call.Conversation, &question{Calls: &callQuery{call, c.Host.Settings(c.App).Pairs}})
+	speaks, err = queryGeneral[bool](ctx, c, call.Conversation, &generalRequest{Calls: &callQuery{call, c.Host.Settings(c.App).Pairs}})
 	if e, ok := errors.AsType[*wire.Error](err); ok && (e.Code == wire.CodeForbidden || e.Code == wire.CodeGone) {
 		err = wire.Errorf(e.Code, "", "%s: tokens are for the caller and those who have accepted, of a call that rings or was accepted", e.Text)
 	}
 	return speaks, err
 }
 
-// blockersTimeout is how long a new call waits for its invitees' shards. One that does not answer cannot
-// ring its users either, and checks their blocks itself when it learns of the call.
+// blockersTimeout is how long a new call waits for its invitees' shards. Timing out is safe: an unresponsive shard
+// cannot ring its users either, and it checks their blocks itself when it receives the call.
 const blockersTimeout = 2 * time.Second
 
-// CallBlockers returns those invitees of a new call who block the user. Without invitees, it considers all
-// members. A direct chat has the block in its own slot, so it needs no query.
+// CallBlockers returns the invitees of a new call who have blocked the user. If invitees is empty, it checks all
+// members. A direct chat stores blocks in its own slot, so it needs no query.
 func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invitees []wire.UserID) ([]wire.UserID, error) {
 	if state.IsPair(id) {
 		return nil, nil
@@ -67,7 +70,7 @@ func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invite
 	if len(invitees) == 0 {
 		list := &pb.ListMembers{Conversation: string(id), Limit: state.MaxInvitees + 1}
 		resp, err := c.Host.Query(ctx, c.Asker, string(id), &pb.Request{Op: &pb.Request_ListMembers{ListMembers: list}})
-		if err != nil && !isRefusal(err) { // the command gives a refusal its proper form
+		if err != nil && !isRefusal(err) { // a refusal is reported later, by the command itself
 			return nil, err
 		}
 		for _, m := range resp.GetMembers().GetMembers() {
@@ -77,7 +80,7 @@ func (c Client) CallBlockers(ctx context.Context, id wire.ConversationID, invite
 	ctx, cancel := context.WithTimeout(ctx, blockersTimeout)
 	defer cancel()
 	blockers := make([]wire.UserID, len(invitees))
-	together(invitees, func(i int, user wire.UserID) error {
+	inParallel(invitees, func(i int, user wire.UserID) error {
 		invitee := Client{Host: c.Host, Asker: protocol.Caller{App: c.App, User: user}}
 		theirs, err := contacts(ctx, invitee, &state.ContactQuery{Named: []wire.UserID{c.User}})
 		if err == nil && theirs.Named[0].Blocks {

@@ -15,12 +15,13 @@ import (
 
 const (
 	defaultChats = 20
-	// perQuery is about how many conversations one query, or one command, is.
-	perQuery = 500
+	// batchSize is the approximate number of conversations in one query or command.
+	batchSize = 500
 )
 
-// enlistUnsettled enlists the chats whose rows nothing is about to settle: conversations that nobody has
-// listed so far, or whose note was lost. Until then they are read each time.
+// enlistUnsettled enlists the chats whose rows are out of date and have no update on the way. This happens if a
+// conversation has never been listed, or if its row update was lost. Until the row is current, every listing must read
+// the conversation.
 func enlistUnsettled(c Client, chats []*chat) {
 	var ids []wire.ConversationID
 	for _, one := range chats {
@@ -31,7 +32,7 @@ func enlistUnsettled(c Client, chats []*chat) {
 	enlist(c, ids)
 }
 
-// enlist has conversations update the user's rows, in the background.
+// enlist requests, in the background, that the conversations bring the user's rows up to date.
 func enlist(c Client, ids []wire.ConversationID) {
 	if len(ids) == 0 {
 		return
@@ -39,22 +40,23 @@ func enlist(c Client, ids []wire.ConversationID) {
 	c.Host.Go(func(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 		defer cancel()
-		_ = query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error { // else the next read does it
+		_ = query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error { // on failure, the next read retries
 			_, err := c.change(ctx, c.header(), &state.Enlist{Conversations: part})
 			return err
 		})
 	})
 }
 
-// listing is a page of chats, and what was read for it.
+// listing is a page of chats and the data that was read to build it.
 type listing struct {
 	rows state.ChatRows
-	read []*chat // all that have a preview, which counts in the totals in place of the row
+	read []*chat // all chats with a preview; in the totals, the preview replaces the row
 	page []*chat
 	next string
 }
 
-// choose finds a page: among the first settled chats, and all whose rows are out of date.
+// choose selects the chats of a page. The candidates are the first settled chats and all chats whose rows are out of
+// date.
 func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, error) {
 	limit := q.Limit
 	if len(q.Named) == 0 {
@@ -76,7 +78,7 @@ func choose(ctx context.Context, c Client, q *state.ChatListQuery) (*listing, er
 	return l, nil
 }
 
-// list reads a page with all that it shows.
+// list selects a page and reads everything needed to display it.
 func list(ctx context.Context, c Client, q *state.ChatListQuery, source faceSource) (*listing, error) {
 	q.Remarks = len(q.Named) == 0 && !q.Filter.Groups
 	l, err := choose(ctx, c, q)
@@ -131,10 +133,10 @@ func sortChats(chats []*chat) {
 	}
 }
 
-func (l *listing) shown() *pb.ChatPage {
+func (l *listing) toProto() *pb.ChatPage {
 	out := &pb.ChatPage{Next: l.next, Totals: totals(l.rows.Totals, slices.Values(l.read))}
 	var cut bool
-	if out.Chats, cut = showAll(l.page, &l.rows.Labels); cut {
+	if out.Chats, cut = chatsToProto(l.page, &l.rows.Labels); cut {
 		out.Next = base64.RawURLEncoding.EncodeToString([]byte(l.page[len(out.Chats)-1].position()))
 	}
 	return out
@@ -179,7 +181,7 @@ func (c Client) ListChats(ctx context.Context, req *pb.Request) (*pb.Response, e
 	if err != nil {
 		return nil, err
 	}
-	page := l.shown()
+	page := l.toProto()
 	if len(q.Named) > 0 && page.GetNext() != "" {
 		return nil, wire.Errorf(wire.CodeLimit, "", "these chats do not fit into one answer: ask for fewer")
 	}

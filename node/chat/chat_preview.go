@@ -14,13 +14,15 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// A chat is what the user's slot and the conversation's say of it together.
+// A chat combines the row from the user's slot with the preview from the conversation's slot. A row is settled if it is
+// current. Otherwise the preview has the newer state.
 type chat struct {
 	row     state.ChatRow
 	preview state.ChatPreview
-	full    bool // the preview is
+	full    bool // the preview has all fields needed for display
 
-	// Of the peer in a direct chat, with a full preview.
+	// The peer's name and avatar, and the user's remark on the peer. They are set only for a direct chat with a full
+	// preview.
 	face   versionedFace
 	remark string
 }
@@ -38,13 +40,13 @@ func (c *chat) hasPreview() bool { return c.preview.Conversation != "" }
 // gone reports whether the user is not in the conversation any more.
 func (c *chat) gone() bool { return c.preview.Refusal != kernel.None }
 
-// isExcluded reports whether a list with a filter lacks a chat that was just read.
+// isExcluded reports whether a freshly read chat must be omitted from a list with the given filter.
 func (c *chat) isExcluded(filter state.ChatFilter) bool {
 	row := c.current()
 	return c.gone() || filter.Excludes(&row)
 }
 
-// standing returns the newest position and counts. A chat never moves down.
+// standing returns the chat's latest activity time and unread counts. The activity time never decreases.
 func (c *chat) standing() state.Standing {
 	if !c.hasPreview() {
 		return c.row.Standing
@@ -71,31 +73,31 @@ func (c *chat) isUnsettled() bool { return c.row.Joined != 0 && !c.row.Settled()
 // isFollowed reports whether a watch has to subscribe to the chat's log.
 func (c *chat) isFollowed() bool { return c.isUnsettled() && !c.preview.Pushed }
 
-// isAhead reports whether a preview that was read has something that the row lacks.
+// isAhead reports whether the preview is newer than the stored row.
 func (c *chat) isAhead() bool {
 	unstored := c.preview.Dirty && c.preview.Revision() > c.row.Revision
 	return c.row.Joined != 0 && (unstored || !c.row.Settled() || c.standing() != c.row.Standing)
 }
 
-// covers reports whether the preview has all of a stored change.
+// covers reports whether the preview already includes a stored change.
 func (c *chat) covers(stored *state.ListChange) bool {
 	return c.preview.Pushed && stored.Cold == c.row.Joined && stored.Revision <= c.preview.Revision()
 }
 
-// erasedPeerTitle is for clients that do not know the flag.
+// erasedPeerTitle is the title for clients that do not support the PeerErased flag.
 const erasedPeerTitle = "Deleted user"
 
-// show translates a chat with a full preview.
-func (c *chat) show(labels *state.Labels) *pb.Chat { return c.showInto(new(shownChat), labels) }
+// toProto converts a chat with a full preview to its protocol form.
+func (c *chat) toProto(labels *state.Labels) *pb.Chat { return c.toProtoInto(new(chatBuffer), labels) }
 
-// shownChat is the memory of a translated chat.
-type shownChat struct {
+// chatBuffer is reusable memory for a converted chat.
+type chatBuffer struct {
 	chat pb.Chat
 	last pb.Message
 }
 
-// showInto is show with memory to overwrite.
-func (c *chat) showInto(s *shownChat, labels *state.Labels) *pb.Chat {
+// toProtoInto is like toProto, but overwrites s instead of allocating.
+func (c *chat) toProtoInto(s *chatBuffer, labels *state.Labels) *pb.Chat {
 	g, row, out := &c.preview, c.current(), &s.chat
 	*out = pb.Chat{
 		Conversation: string(row.Conversation), Kind: pb.Kind(g.Preset), Preset: pb.Preset(g.Template), Peer: string(g.Peer), MemberCount: g.Members,
@@ -111,7 +113,7 @@ func (c *chat) showInto(s *shownChat, labels *state.Labels) *pb.Chat {
 		out.PeerVersion = peerVersion(g.Peer, c.face.Face, c.remark)
 	}
 	if g.Avatar != nil {
-		_ = json.Unmarshal(g.Avatar, &out.Avatar) // an app may keep what it likes under that name
+		_ = json.Unmarshal(g.Avatar, &out.Avatar) // the app may store any value in this property
 	}
 	if row.Draft != "" {
 		out.Draft, out.DraftMillis = row.Draft, row.Drafted
@@ -126,8 +128,8 @@ func (c *chat) showInto(s *shownChat, labels *state.Labels) *pb.Chat {
 	return out
 }
 
-// showAll translates as many chats as fit into a frame, and tells whether it has cut others off.
-func showAll(chats []*chat, labels *state.Labels) (shown []*pb.Chat, cut bool) {
+// chatsToProto converts as many chats as fit in a frame, and reports whether it omitted any.
+func chatsToProto(chats []*chat, labels *state.Labels) (shown []*pb.Chat, cut bool) {
 	size := 0
 	for _, one := range chats {
 		if len(shown) > 0 {
@@ -136,12 +138,12 @@ func showAll(chats []*chat, labels *state.Labels) (shown []*pb.Chat, cut bool) {
 		if size > wire.MaxPageBytes/2 {
 			return shown, true
 		}
-		shown = append(shown, one.show(labels))
+		shown = append(shown, one.toProto(labels))
 	}
 	return shown, false
 }
 
-// totals corrects the stored totals by the previews of some chats.
+// totals returns the stored unread totals, adjusted for the previews of the given chats.
 func totals(stored state.Totals, chats iter.Seq[*chat]) *pb.Totals {
 	var replaced state.Totals
 	for one := range chats {

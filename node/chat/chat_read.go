@@ -9,7 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// readStoredRows reads the user's own slot, and has their list made when it is read for the first time.
+// readStoredRows reads the chat list from the user's slot. On the first read, it proposes a command that builds the
+// list.
 func readStoredRows(ctx context.Context, c Client, q *state.ChatListQuery) (state.ChatRows, error) {
 	for {
 		rows, err := queryShard(ctx, c, ListQuery, c.User, *q)
@@ -22,7 +23,7 @@ func readStoredRows(ctx context.Context, c Client, q *state.ChatListQuery) (stat
 	}
 }
 
-// readPreviews reads the chats' conversations.
+// readPreviews reads each chat's preview from its conversation's shard.
 func readPreviews(ctx context.Context, c Client, chats []*chat, full bool) error {
 	ids, byID := make([]wire.ConversationID, len(chats)), make(map[wire.ConversationID]*chat, len(chats))
 	for i, one := range chats {
@@ -41,7 +42,7 @@ func readPreviews(ctx context.Context, c Client, chats []*chat, full bool) error
 // faceSource returns users' names and avatars.
 type faceSource func(context.Context, []wire.UserID) (map[wire.UserID]versionedFace, error)
 
-// readInFull reads all that a list shows of some chats, beyond their rows.
+// readInFull reads everything beyond the rows that is needed to display the chats.
 func readInFull(ctx context.Context, c Client, rows *state.ChatRows, chats []*chat, source faceSource) error {
 	if err := readPreviews(ctx, c, chats, true); err != nil {
 		return err
@@ -101,7 +102,7 @@ func (c Client) readFaces(ctx context.Context, users []wire.UserID) (map[wire.Us
 	return faces, readPersons(ctx, c, users, func(p *state.Person) { faces[p.User] = versionedFace{p.Face, p.NextPulse} })
 }
 
-// readMessages returns a page for each of some ranges, which are of different conversations.
+// readMessages returns one page for each range. The ranges must belong to different conversations.
 func readMessages(ctx context.Context, c Client, ranges []state.LogRange, complete bool) (map[wire.ConversationID]*state.MessagePage, error) {
 	kind := MessagesQuery
 	if complete {

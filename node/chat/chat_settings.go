@@ -40,7 +40,7 @@ func changeEach(ctx context.Context, c Client, req *pb.Request, conversations []
 	if err != nil {
 		return nil, err
 	}
-	h := protocol.ForeignHeader(c.Asker, req) // else a copy that comes late undoes a later request
+	h := protocol.ForeignHeader(c.Asker, req) // the idempotency key keeps a late duplicate from undoing a newer request
 	return done(each(ids, func(_ int, id wire.ConversationID) error {
 		_, err := c.change(ctx, h, command(id))
 		return err
@@ -49,7 +49,7 @@ func changeEach(ctx context.Context, c Client, req *pb.Request, conversations []
 
 // ListLabels lists the user's chat folders and friend lists.
 func (c Client) ListLabels(ctx context.Context, _ *pb.Request) (*pb.Response, error) {
-	labels, err := ask[state.Labels](ctx, c, c.User, &question{Labels: true})
+	labels, err := queryGeneral[state.Labels](ctx, c, c.User, &generalRequest{Labels: true})
 	out := &pb.Labels{}
 	for _, l := range labels.All {
 		if l.Friends {

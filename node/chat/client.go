@@ -15,44 +15,44 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Host is what the package needs of its node.
+// Host is the interface that this package needs from its node.
 type Host interface {
 	// Change proposes a command and waits. A refusal is in the result.
 	Change(ctx context.Context, h kernel.Header, c kernel.Command) (kernel.Result, error)
-	// Question has [Execute] answer at the leader of the root's shard.
+	// Question runs [Execute] on the leader of the root's shard.
 	Question(ctx context.Context, app wire.AppID, user wire.UserID, root string, question []byte) ([]byte, error)
-	// Query answers a request that one conversation answers.
+	// Query runs a read request on the shard of one conversation.
 	Query(ctx context.Context, asker protocol.Caller, root string, req *pb.Request) (*pb.Response, error)
-	// Divide sorts conversations or users by their shards.
+	// Divide groups conversations or users by shard.
 	Divide(app wire.AppID, roots []string) [][]string
 	Follow(r tail.Request) (*tail.Subscription, error)
-	// Go runs a task, whose context ends with the node.
+	// Go runs a task in a goroutine. Its context is canceled when the node stops.
 	Go(task func(ctx context.Context))
 	Settings(app wire.AppID) door.ChatSettings
 }
 
-// Client is who asks, at a node.
+// Client is a caller together with the node that serves it.
 type Client struct {
 	Host Host
 	protocol.Asker
 }
 
-// Handler runs one request. The table in node/internal/operations says which one it is for, and
-// who may call it.
+// Handler runs one request. The table in node/internal/operations maps requests to handlers, and says who may call
+// each.
 type Handler func(Client, context.Context, *pb.Request) (*pb.Response, error)
 
 // Run runs a handler, and names the request in its error.
 func (c Client) Run(ctx context.Context, handler Handler, req *pb.Request) (*pb.Response, error) {
 	resp, err := handler(c, ctx, req)
 	if err != nil {
-		return nil, named(req.ChatName(), err)
+		return nil, withOp(req.ChatName(), err)
 	}
 	resp.Id = req.GetId()
 	return resp, nil
 }
 
-// named gives an error the name of the request that it is for.
-func named(op string, err error) error {
+// withOp sets the operation name on a copy of a *wire.Error. It returns other errors unchanged.
+func withOp(op string, err error) error {
 	e, ok := errors.AsType[*wire.Error](err)
 	if !ok {
 		return err
@@ -62,7 +62,7 @@ func named(op string, err error) error {
 	return &own
 }
 
-// header is that of a command which is harmless when it is repeated.
+// header returns a header without an idempotency key, for commands that are safe to repeat.
 func (c Client) header() kernel.Header {
 	return kernel.Header{App: c.App, Actor: c.User, Origin: c.Origin}
 }
@@ -76,38 +76,38 @@ func (c Client) change(ctx context.Context, h kernel.Header, command kernel.Comm
 	return result, err
 }
 
-// atOnce is how many shards one request asks at the same time.
-const atOnce = 8
+// maxParallel is the maximum number of concurrent shard calls for one request.
+const maxParallel = 8
 
-// together does work for each of some things, and returns their errors.
-func together[T any](all []T, work func(i int, one T) error) []error {
+// inParallel calls work for each item, at most maxParallel at a time, and returns the errors in item order.
+func inParallel[T any](all []T, work func(i int, one T) error) []error {
 	errs := make([]error, len(all))
 	if len(all) == 1 {
 		errs[0] = work(0, all[0])
 		return errs
 	}
 	var running sync.WaitGroup
-	places := make(chan struct{}, atOnce)
+	permits := make(chan struct{}, maxParallel)
 	for i, one := range all {
-		places <- struct{}{}
+		permits <- struct{}{}
 		running.Go(func() {
 			errs[i] = work(i, one)
-			<-places
+			<-permits
 		})
 	}
 	running.Wait()
 	return errs
 }
 
-// isRefusal tells whether asking again would change nothing.
+// isRefusal reports whether an error is permanent, so that a retry would not help.
 func isRefusal(err error) bool {
 	code := wire.CodeOf(err)
 	return !code.Retryable() && code != wire.CodeInternal
 }
 
-// each does work for each of some ids, and returns for which it was refused.
+// each calls work for each ID in parallel, and returns the IDs that were refused. Any other error fails the whole call.
 func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipped, _ error) {
-	for i, err := range together(ids, work) {
+	for i, err := range inParallel(ids, work) {
 		if err != nil && !isRefusal(err) {
 			return nil, err
 		} else if err != nil {
@@ -118,17 +118,17 @@ func each[S ~string](ids []S, work func(i int, id S) error) (skipped []*pb.Skipp
 }
 
 func (c Client) grouping() query.Grouping {
-	return query.Grouping{Shards: c.Host, App: c.App, Size: perQuery, Parallel: atOnce}
+	return query.Grouping{Shards: c.Host, App: c.App, Size: batchSize, Parallel: maxParallel}
 }
 
 func done(skipped []*pb.Skipped, err error) (*pb.Response, error) {
 	return &pb.Response{Result: &pb.Response_Done{Done: &pb.Done{Skipped: skipped}}}, err
 }
 
-// limitOf bounds what a client asks for.
-func limitOf(asked uint32, usual int) int {
-	if asked == 0 {
-		return usual
+// limitOf caps a client's requested page size, or returns the default if it is 0.
+func limitOf(requested uint32, fallback int) int {
+	if requested == 0 {
+		return fallback
 	}
-	return int(min(asked, protocol.MaxIDs))
+	return int(min(requested, protocol.MaxIDs))
 }

@@ -11,12 +11,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// cursor is what a client holds of a chat list or a message stream: a position in what the user's slot
-// has stored, and the chats in which the client is ahead of that. Apps store it, so its format is durable:
+// cursor is a client's resume point in a chat list or a message stream. It holds a position in the data stored in the
+// user's slot, and the chats in which the client is ahead of that position. Apps store cursors, so the format is
+// durable:
 //
 //	| kind, 1 | epoch | position | (chat, 8 | number) ... | checksum, 4 |   in base64url
 //
-// The checksum includes the app and the user. It catches mistakes, and grants nothing.
+// The checksum covers the app and the user. It detects mistakes, and is not an access check.
 type cursor struct {
 	epoch, position uint64
 	ahead           []chatPosition
@@ -27,7 +28,7 @@ type chatPosition struct {
 	number uint64 // a revision in a list, an offset in a stream
 }
 
-// chatHash stands for a conversation's id.
+// chatHash is the hash of a conversation's ID.
 type chatHash uint64
 
 func hashChat(id wire.ConversationID) chatHash { return chatHash(xxhash.Sum64String(string(id))) }

@@ -1,15 +1,16 @@
-// Package chat does the requests of the native protocol that take more than one shard: a
-// user's list of chats, people and friends. And it keeps sessions told of chats and people.
+// Package chat handles the native protocol's requests that span several shards: a user's chat list, profiles and
+// friends. It also runs the watches that push changes of chats, messages and profiles to sessions.
 //
-// It holds no truth. What always holds:
+// The package stores no authoritative state. Invariants:
 //
-//   - Whose word counts is asked: a conversation's shard for what a member sees of it, a
-//     user's for who may see their presence.
-//   - A page of chats costs what is on it, what is warm, and what has changed in the last seconds: see
+//   - Access is decided by the shard that owns the data. A conversation's shard decides what a member sees, and a
+//     user's shard decides who may see their presence.
+//   - The cost of a page depends only on the chats on it, the warm chats, and the chats that changed in the last few
+//     seconds. A warm chat is an active or very large group whose rows are not kept current. See
 //     docs/design/chat-list.md.
-//   - A watch subscribes first and reads then, so no change falls between the two. Whenever it
-//     may have missed something it reads what has changed, and sends a reset if it cannot tell what.
-//   - A message stream sends each message once, in the order of its conversation, also across a resume.
-//   - Once nothing changes any more, what a watch has sent equals a fresh read.
-//   - A watch has a goroutine only while it has something to do.
+//   - A watch subscribes before it reads, so no change is lost between the two. If it may have missed an event, it
+//     reads the changes. If it cannot determine them, it sends a reset.
+//   - A message stream sends each message once, in conversation order, even across a resume.
+//   - Once changes stop, the state that a watch has sent equals a fresh read.
+//   - A watch has a goroutine only while it has work to do.
 package chat

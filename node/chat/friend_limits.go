@@ -7,29 +7,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// How many contacts a user has. They are counted in the user's slot before the pair's decides,
-// so a few may slip past.
+// Limits on a user's contacts. They are checked in the user's slot before the change is applied in the direct chat's
+// slot, so concurrent requests can exceed them slightly.
 const (
-	maxFriends  = 3000 // with those who were asked
-	maxRequests = 1000 // that wait for the user's decision
+	maxFriends  = 3000 // including outgoing requests
+	maxRequests = 1000 // incoming requests that await the user's decision
 	maxBlocked  = 3000
 )
 
-// room refuses when a user has too many contacts of a relation, beside the other one.
-func room(ctx context.Context, c Client, user, other wire.UserID, is state.Relation) error {
-	most, what := maxFriends, "friends"
-	switch is {
+// checkContactLimit returns an error if adding other would exceed the user's limit for a relation.
+func checkContactLimit(ctx context.Context, c Client, user, other wire.UserID, relation state.Relation) error {
+	limit, what := maxFriends, "friends"
+	switch relation {
 	case state.RelationReceived:
-		most, what = maxRequests, "requests"
+		limit, what = maxRequests, "requests"
 	case state.RelationBlocked:
-		most, what = maxBlocked, "blocked users"
+		limit, what = maxBlocked, "blocked users"
 	default:
-		is |= state.RelationSent
+		relation |= state.RelationSent
 	}
 	c.User = user
-	own, err := contacts(ctx, c, &state.ContactQuery{Named: []wire.UserID{other}, Relation: is, Count: true})
-	if err == nil && own.Count >= most && own.Named[0].Relation()&is == 0 {
-		err = wire.Errorf(wire.CodeLimit, "", "%s has %d %s, which is the limit", user, most, what)
+	own, err := contacts(ctx, c, &state.ContactQuery{Named: []wire.UserID{other}, Relation: relation, Count: true})
+	if err == nil && own.Count >= limit && own.Named[0].Relation()&relation == 0 {
+		err = wire.Errorf(wire.CodeLimit, "", "%s has %d %s, which is the limit", user, limit, what)
 	}
 	return err
 }

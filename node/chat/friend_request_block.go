@@ -14,7 +14,8 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// relate changes a bond, and waits until the user's own slot knows: so they read what they have done.
+// relate changes a relationship, and waits until the change reaches the user's own slot. The user can then read their
+// own write.
 func relate(ctx context.Context, c Client, req *pb.Request, r *state.Relate) (kernel.Result, error) {
 	r.User = c.User
 	h := protocol.ForeignHeader(c.Asker, req)
@@ -43,7 +44,7 @@ func (c Client) AddFriend(ctx context.Context, req *pb.Request) (*pb.Response, e
 		return nil, err
 	}
 	other := named[0]
-	befriend, err := mayAsk(ctx, c, other, r)
+	befriend, err := checkFriendRequest(ctx, c, other, r)
 	if err != nil {
 		return nil, err
 	}
@@ -59,15 +60,16 @@ func (c Client) AddFriend(ctx context.Context, req *pb.Request) (*pb.Response, e
 		notes = append(notes, &state.ChangeLabel{User: c.User, Friends: true, Name: r.GetList(), Add: named})
 	}
 	for _, note := range notes {
-		if _, err := c.change(ctx, c.header(), note); err != nil && !isRefusal(err) { // else the other has refused already
+		if _, err := c.change(ctx, c.header(), note); err != nil && !isRefusal(err) { // a refusal means that the other user has already declined
 			return nil, err
 		}
 	}
 	return &pb.Response{Result: &pb.Response_Asked{Asked: &pb.Asked{Pending: result.More, Existed: result.Existed}}}, nil
 }
 
-// mayAsk refuses a request to be friends before anything is changed, or returns the other's setting.
-func mayAsk(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (state.Befriend, error) {
+// checkFriendRequest validates a friend request before anything is changed. It returns the other user's approval
+// setting.
+func checkFriendRequest(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (state.Befriend, error) {
 	if len(r.GetSource()) > wire.MaxIDBytes || len(r.GetRemark()) > state.MaxPersonName {
 		return 0, wire.Errorf(wire.CodeLimit, "", "want a source of at most 64 bytes, and a remark of 256")
 	}
@@ -85,7 +87,7 @@ func mayAsk(ctx context.Context, c Client, other wire.UserID, r *pb.AddFriend) (
 	if r.GetList() != "" {
 		_, err = contacts(ctx, c, &state.ContactQuery{List: r.GetList()})
 	}
-	return befriend, cmp.Or(err, room(ctx, c, c.User, other, state.RelationFriend), room(ctx, c, other, c.User, theirs))
+	return befriend, cmp.Or(err, checkContactLimit(ctx, c, c.User, other, state.RelationFriend), checkContactLimit(ctx, c, other, c.User, theirs))
 }
 
 // DecideFriend accepts or declines a friend request.
@@ -95,7 +97,7 @@ func (c Client) DecideFriend(ctx context.Context, req *pb.Request) (*pb.Response
 	deed := state.DeedRefuse
 	if err == nil && r.GetAccept() {
 		if deed = state.DeedAccept; !r.GetOneWay() {
-			err = room(ctx, c, c.User, named[0], state.RelationFriend)
+			err = checkContactLimit(ctx, c, c.User, named[0], state.RelationFriend)
 		}
 	}
 	if err == nil {
@@ -126,7 +128,7 @@ func (c Client) changeEach(ctx context.Context, req *pb.Request, named []string,
 	}
 	return done(each(users, func(_ int, other wire.UserID) error {
 		if deed == state.DeedBlock {
-			if err := room(ctx, c, c.User, other, state.RelationBlocked); err != nil {
+			if err := checkContactLimit(ctx, c, c.User, other, state.RelationBlocked); err != nil {
 				return err
 			}
 		}

@@ -16,9 +16,9 @@ import (
 
 // MarkAllRead moves the user's read cursors to the end of their unread chats, threads or topics.
 //
-// It first finds where they end, and only then records the request on the user's shard. So the
-// first attempt covers no message sent after its response, and a retry skips the conversations that have
-// had a message since the first attempt.
+// It first finds the end of each conversation, and only then records the request on the user's shard. As a result, the
+// first attempt never marks a message that is sent after its response. A retry skips the conversations that have
+// received a message since the first attempt.
 func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response, error) {
 	ends, err := unreadEnds(ctx, c, req.GetMarkAllRead())
 	if err != nil {
@@ -32,7 +32,7 @@ func (c Client) MarkAllRead(ctx context.Context, req *pb.Request) (*pb.Response,
 	return done(nil, cmp.Or(markMessagesRead(ctx, c, ends), markThreadsRead(ctx, c, ends)))
 }
 
-// unreadEnds returns the conversations in which a request has something to mark.
+// unreadEnds returns the end positions of the conversations that the request must mark as read.
 func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.UnreadEnd, _ error) {
 	nested := r.GetThreads() || r.GetTopics()
 	if r.GetChats() || !nested {
@@ -53,8 +53,8 @@ func unreadEnds(ctx context.Context, c Client, r *pb.MarkAllRead) (ends []state.
 	return append(ends, more...), err
 }
 
-// nestedEnds is unreadEnds for threads and topics. It asks every chat that has some, because the stored
-// counts may be late, and leave out what is only pushed.
+// nestedEnds is unreadEnds for threads and topics. It queries every chat that has any, because the stored counts may
+// lag, and they omit messages that only cause a push notification.
 func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead) ([]state.UnreadEnd, error) {
 	scope := filterOf(r.GetScope())
 	scope.Absent = true
@@ -69,8 +69,8 @@ func nestedEnds(ctx context.Context, c Client, r *pb.MarkAllRead) ([]state.Unrea
 	}
 	chats := slices.Sorted(maps.Keys(threaded))
 	found := make([][]state.UnreadEnd, len(chats))
-	_, err = each(chats, func(i int, id wire.ConversationID) (err error) { // it skips conversations that the user has left
-		found[i], err = ask[[]state.UnreadEnd](ctx, c, id, &question{Nested: &nestedQuery{Conversation: id}})
+	_, err = each(chats, func(i int, id wire.ConversationID) (err error) { // each skips conversations that the user has left
+		found[i], err = queryGeneral[[]state.UnreadEnd](ctx, c, id, &generalRequest{Nested: &nestedQuery{Conversation: id}})
 		return err
 	})
 	ends := slices.Concat(found...)
@@ -93,7 +93,7 @@ func markMessagesRead(ctx context.Context, c Client, ends []state.UnreadEnd) err
 		for _, id := range part {
 			moves.Moves = append(moves.Moves, state.CursorMove{Conversation: id, User: c.User, Read: upto[id]})
 		}
-		if _, err := c.change(ctx, c.header(), moves); err != nil && !isRefusal(err) { // else they have left just now
+		if _, err := c.change(ctx, c.header(), moves); err != nil && !isRefusal(err) { // a refusal means that the user has just left
 			return err
 		}
 		return nil
@@ -102,7 +102,7 @@ func markMessagesRead(ctx context.Context, c Client, ends []state.UnreadEnd) err
 
 func markThreadsRead(ctx context.Context, c Client, ends []state.UnreadEnd) error {
 	ends = slices.DeleteFunc(slices.Clone(ends), func(e state.UnreadEnd) bool { return !e.Threads })
-	return cmp.Or(together(ends, func(_ int, e state.UnreadEnd) error {
+	return cmp.Or(inParallel(ends, func(_ int, e state.UnreadEnd) error {
 		for from := wire.Seq(0); ; {
 			result, err := c.change(ctx, c.header(), &state.MarkThreadsRead{Conversation: e.Conversation, Upto: e.Seq, From: from})
 			if err != nil && !isRefusal(err) {
@@ -115,8 +115,8 @@ func markThreadsRead(ctx context.Context, c Client, ends []state.UnreadEnd) erro
 	})...)
 }
 
-// newestChats is how many chats are marked although they count nothing as unread. Messages that are not
-// counted are still pushed, and only the cursor withdraws those notifications.
+// newestChats is the number of recent chats that are marked even if their unread count is 0. Messages that do not count
+// as unread still cause push notifications, and only moving the cursor withdraws those.
 const newestChats = 100
 
 // unreadChats returns the chats that may have unread messages or notifications, each with a preview.

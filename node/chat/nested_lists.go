@@ -13,15 +13,18 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The lists of a user's threads and mentions go through their chat list, and ask one chat after another.
-// A page considers nestedCandidates chats, and asks at most nestedQueries of them.
+// A user's threads and mentions are listed by walking their chat list and querying one chat at a time. A page considers
+// up to nestedCandidates chats, and queries at most nestedQueries of them.
 const (
 	nestedCandidates = 500
 	nestedQueries    = 25
 )
 
-// nestedQuery asks about the threads and topics of chats: which of some have any, for a page of one,
-// or where its unread parts end, depending on what is set.
+// nestedQuery is one of three queries about threads and topics, depending on which fields are set:
+//
+//   - Among: which of these chats have threads or topics
+//   - Conversation and Page: a page of one chat's threads or mentions
+//   - Conversation alone: the end positions of its unread threads and topics
 type nestedQuery struct {
 	Among        []wire.ConversationID `json:",omitempty"`
 	Conversation wire.ConversationID   `json:",omitempty"`
@@ -39,7 +42,7 @@ func (q *nestedQuery) answer(st *state.State, app wire.AppID, user wire.UserID) 
 	}
 }
 
-// nestedPosition is a chat in the list, and how far a page has come in it.
+// nestedPosition is a page cursor: a chat in the list, and a position within that chat.
 type nestedPosition struct {
 	Place        []byte              `json:"p,omitempty"` // see [state.ChatRow.Place]
 	Conversation wire.ConversationID `json:"c,omitempty"` // empty: the chat is done
@@ -103,8 +106,8 @@ func readNested(ctx context.Context, c Client, q state.NestedQuery, after string
 			return page, at.encode(), nil
 		}
 		q.From = at.Within
-		part, err := ask[state.NestedPage](ctx, c, at.Conversation, &question{Nested: &nestedQuery{Conversation: at.Conversation, Page: &q}})
-		if err != nil && isRefusal(err) { // they have left
+		part, err := queryGeneral[state.NestedPage](ctx, c, at.Conversation, &generalRequest{Nested: &nestedQuery{Conversation: at.Conversation, Page: &q}})
+		if err != nil && isRefusal(err) { // the user has left the conversation
 			continue
 		} else if err != nil {
 			return page, "", err
@@ -118,7 +121,7 @@ func readNested(ctx context.Context, c Client, q state.NestedQuery, after string
 	return page, next, nil
 }
 
-// nestedChats returns the chats that may have something for a page, and the cursor that follows the last of them.
+// nestedChats returns the candidate chats for a page, and the cursor that follows the last of them.
 func nestedChats(ctx context.Context, c Client, q *state.NestedQuery, from *nestedPosition) (chats []nestedPosition, next string, _ error) {
 	filter := state.ChatFilter{Unread: q.Mentions || q.Unread, Nested: true}
 	l, err := choose(ctx, c, &state.ChatListQuery{Filter: filter, Below: from.Place, Limit: nestedCandidates})
@@ -150,7 +153,7 @@ func withThreads(ctx context.Context, c Client, chats []*chat) (map[wire.Convers
 		ids[i] = one.row.Conversation
 	}
 	return found, query.Each(ctx, c.grouping(), ids, func(ctx context.Context, part []wire.ConversationID) error {
-		some, err := ask[[]wire.ConversationID](ctx, c, part[0], &question{Nested: &nestedQuery{Among: part}})
+		some, err := queryGeneral[[]wire.ConversationID](ctx, c, part[0], &generalRequest{Nested: &nestedQuery{Among: part}})
 		mu.Lock()
 		defer mu.Unlock()
 		for _, id := range some {

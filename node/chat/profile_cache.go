@@ -10,11 +10,12 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// manyWatchers is from how many on they are notified in a task, and not under the edge's lock.
+// manyWatchers is the number of watchers from which notifications are sent in a separate task, instead of under the
+// edge's lock.
 const manyWatchers = 64
 
-// profileCache follows users' profile feeds for all of a node's watches, with one subscription for each
-// user, and keeps their names and avatars current. An entry lasts while it has a watcher. The zero value is empty.
+// profileCache keeps users' names and avatars current for all of a node's watches. It holds one subscription to each
+// user's profile feed. An entry exists while it has a watcher. The zero value is an empty cache.
 type profileCache struct {
 	recent recentPersons
 
@@ -23,16 +24,16 @@ type profileCache struct {
 	byUser map[profileKey]*profile
 }
 
-// profileWatcher is told what the cache learns. It must not block.
+// profileWatcher receives the cache's events. It must not block.
 type profileWatcher interface {
 	profileChanged(user wire.UserID, e profileEvent)
 }
 
-// profileEvent is what the cache has learned of a user. The zero value is nothing.
+// profileEvent describes a change to a cached profile. The zero value means no change.
 type profileEvent struct {
 	face    bool        // the name or the avatar may have changed
-	person  bool        // anything may have
-	granted wire.Offset // the subscription has begun, and this is the feed's next offset
+	person  bool        // any part of the profile or presence may have changed
+	granted wire.Offset // if nonzero, the subscription has started and this is the feed's next offset
 }
 
 type profileKey struct {
@@ -40,7 +41,8 @@ type profileKey struct {
 	user wire.UserID
 }
 
-// versionedFace is a name and an avatar, with the next offset of their user's profile feed; 0: unknown.
+// versionedFace is a name and an avatar, versioned by the next offset of the user's profile feed. An offset of 0 means
+// unknown.
 type versionedFace struct {
 	state.Face
 	next wire.Offset
@@ -48,9 +50,9 @@ type versionedFace struct {
 
 type profile struct {
 	face     versionedFace
-	next     wire.Offset // of the feed, as far as the subscription knows; 0: it is not granted yet
+	next     wire.Offset // the feed's next offset, as last seen; 0: the subscription is not granted yet
 	watchers []profileWatcher
-	waiting  []heldVersion // watchers who have nothing to compare with until the grant
+	waiting  []heldVersion // versions to compare once the subscription is granted
 	sub      *subscription
 }
 
@@ -72,7 +74,7 @@ func (c *profileCache) get(key profileKey) (versionedFace, bool) {
 	return versionedFace{}, false
 }
 
-// isAt reports whether a user's feed has some next offset, as far as the cache knows.
+// isAt reports whether the user's cached profile is current and has the given next offset.
 func (c *profileCache) isAt(key profileKey, next wire.Offset) bool {
 	face, current := c.get(key)
 	return current && face.next == next
@@ -94,7 +96,7 @@ func (c *profileCache) change(key profileKey, how func(*profile) profileEvent) {
 		notifyWatchers(watchers, key.user, e)
 		return
 	}
-	many, event := watchers, e // only these escape
+	many, event := watchers, e // copy, so that the variables escape to the heap only on this path
 	host.Go(func(context.Context) { notifyWatchers(many, key.user, event) })
 }
 
@@ -104,7 +106,7 @@ func notifyWatchers(watchers []profileWatcher, user wire.UserID, e profileEvent)
 	}
 }
 
-// put takes what a query has said.
+// put stores a name and avatar that a query returned, if they are newer than the cached ones.
 func (c *profileCache) put(key profileKey, face versionedFace) {
 	c.change(key, func(p *profile) (e profileEvent) {
 		if face.next > p.face.next {
@@ -114,7 +116,8 @@ func (c *profileCache) put(key profileKey, face versionedFace) {
 	})
 }
 
-// watch adds a new watcher, who may have read face. It reports whether the subscription is granted already.
+// watch adds a watcher. If the watcher has already read the user's name and avatar, it passes them as face. The result
+// reports whether the subscription is already granted.
 func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face versionedFace) (granted bool, _ error) {
 	c.mu.Lock()
 	p := c.byUser[key]
@@ -128,7 +131,7 @@ func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face v
 	p.watchers, granted = append(p.watchers, w), p.next != 0
 	var sub *subscription
 	if p.sub == nil {
-		sub = &subscription{onBatch: func(b *tail.Batch) { c.fed(key, b) }, onBehind: func(upto wire.Offset) { c.reach(key, upto) }}
+		sub = &subscription{onBatch: func(b *tail.Batch) { c.handleBatch(key, b) }, onBehind: func(upto wire.Offset) { c.setFeedEnd(key, upto) }}
 		p.sub = sub
 	}
 	newer := face.next > p.face.next
@@ -141,7 +144,7 @@ func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face v
 	}
 	app := Client{Host: host} // the subscription is shared, so it belongs to no user
 	app.App = key.app
-	_, err := app.subscribe(app.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.granted(key, at) })
+	_, err := app.subscribe(app.feed(key.user, state.FeedProfile), sub, func(at tail.Started) bool { return c.handleGrant(key, at) })
 	if err != nil {
 		c.mu.Lock()
 		p.sub, p.face = nil, versionedFace{}
@@ -151,8 +154,8 @@ func (c *profileCache) watch(host Host, key profileKey, w profileWatcher, face v
 	return false, err
 }
 
-// compareAtGrant has a watcher's version compared with the face that the subscription's grant brings.
-// It returns false if the grant has come already.
+// compareAtGrant defers comparing a watcher's version until the subscription is granted, because the grant carries the
+// name and avatar. It returns false if the grant has already arrived.
 func (c *profileCache) compareAtGrant(key profileKey, held heldVersion) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -164,13 +167,13 @@ func (c *profileCache) compareAtGrant(key profileKey, held heldVersion) bool {
 	return true
 }
 
-// granted takes the start of a subscription, and reports whether the face has to be read.
-func (c *profileCache) granted(key profileKey, at tail.Started) (missed bool) {
+// handleGrant handles the start of a subscription, and reports whether the name and avatar must be read.
+func (c *profileCache) handleGrant(key profileKey, at tail.Started) (missed bool) {
 	var waiting []heldVersion
 	var face state.Face
 	c.change(key, func(p *profile) (e profileEvent) {
 		e.granted = at.Last + 1
-		if p.next = e.granted; at.Face != nil && p.next > p.face.next { // an earlier release sends none
+		if p.next = e.granted; at.Face != nil && p.next > p.face.next { // nodes of an earlier release send no Face
 			e.face = p.face.next != 0 && p.face.Face != *at.Face
 			p.face = versionedFace{*at.Face, p.next}
 		}
@@ -186,16 +189,16 @@ func (c *profileCache) granted(key profileKey, at tail.Started) (missed bool) {
 	return missed
 }
 
-// reach records where a user's feed ends.
-func (c *profileCache) reach(key profileKey, last wire.Offset) {
+// setFeedEnd records the last offset of a user's feed.
+func (c *profileCache) setFeedEnd(key profileKey, last wire.Offset) {
 	c.change(key, func(p *profile) profileEvent {
 		p.next = last + 1
 		return profileEvent{}
 	})
 }
 
-// fed takes a batch of a user's feed. Most entries are about presence, and wake no chat list.
-func (c *profileCache) fed(key profileKey, b *tail.Batch) {
+// handleBatch handles a batch from a user's feed. Most entries change only presence, and do not wake any chat list.
+func (c *profileCache) handleBatch(key profileKey, b *tail.Batch) {
 	c.change(key, func(p *profile) profileEvent {
 		was := p.face
 		if p.face = (versionedFace{}); b != nil && len(b.Entries) > 0 {

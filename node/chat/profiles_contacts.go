@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// readPersons asks users' shards what the client may see of them, and calls take for one at a time.
+// readPersons reads users from their shards, as the client may see them. It calls take for each, never concurrently.
 func readPersons(ctx context.Context, c Client, users []wire.UserID, take func(*state.Person)) error {
 	var mu sync.Mutex
 	return query.Each(ctx, c.grouping(), users, func(ctx context.Context, part []wire.UserID) error {
@@ -29,15 +29,15 @@ func readPersons(ctx context.Context, c Client, users []wire.UserID, take func(*
 // persons returns users as the client sees them.
 func persons(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found := make(map[wire.UserID]*pb.Person, len(users))
-	return found, readPersons(ctx, c, users, func(p *state.Person) { found[p.User] = showPerson(p, c.User) })
+	return found, readPersons(ctx, c, users, func(p *state.Person) { found[p.User] = personToProto(p, c.User) })
 }
 
-// reachable is persons for a request that is addressed to one of them. It refuses an erased user, because
-// whoever gets the id next would read what was meant for them.
+// reachable is like persons, for a request that is addressed to one of the users. It refuses an erased addressee,
+// because the next owner of that ID would otherwise receive the request.
 func reachable(ctx context.Context, c Client, addressee wire.UserID, others ...wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found, erased := map[wire.UserID]*pb.Person{}, false
 	err := readPersons(ctx, c, append(others, addressee), func(p *state.Person) {
-		found[p.User], erased = showPerson(p, c.User), erased || p.Erased && p.User == addressee
+		found[p.User], erased = personToProto(p, c.User), erased || p.Erased && p.User == addressee
 	})
 	if err == nil && erased {
 		err = wire.Errorf(wire.CodeForbidden, "", "the other user was erased")
@@ -45,13 +45,13 @@ func reachable(ctx context.Context, c Client, addressee wire.UserID, others ...w
 	return found, err
 }
 
-// Visible leaves out the users whose presence is not for the client's.
+// Visible returns the users whose presence the caller may see. It modifies users in place.
 func (c Client) Visible(ctx context.Context, users []wire.UserID) ([]wire.UserID, error) {
 	found, err := persons(ctx, c, users)
 	return slices.DeleteFunc(users, func(u wire.UserID) bool { return found[u].GetPresence().GetOnline() == pb.Online_ONLINE_UNSPECIFIED }), err
 }
 
-func showPerson(p *state.Person, reader wire.UserID) *pb.Person {
+func personToProto(p *state.Person, reader wire.UserID) *pb.Person {
 	out := &pb.Person{
 		User: string(p.User), Presence: &pb.Presence{Online: pb.Online_ONLINE_SIGNED_OUT, SeenMillis: p.Seen, Status: p.Status},
 		Profile: &pb.Profile{
@@ -76,8 +76,8 @@ func contacts(ctx context.Context, c Client, q *state.ContactQuery) (state.Conta
 	return queryShard(ctx, c, ContactsQuery, c.User, *q)
 }
 
-// showContact translates a contact; nil: the two have nothing to do with each other.
-func showContact(c *state.Contact, all *state.Contacts) *pb.Contact {
+// contactToProto converts a contact. It returns nil if the two users have no relationship.
+func contactToProto(c *state.Contact, all *state.Contacts) *pb.Contact {
 	if c.Relation() == 0 && !c.Reverse {
 		return nil
 	}
@@ -93,15 +93,15 @@ func showContact(c *state.Contact, all *state.Contacts) *pb.Contact {
 	}
 }
 
-// people is persons, with what the client has to do with each.
-func people(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
+// personsWithContacts is like persons, but adds the caller's relationship with each user.
+func personsWithContacts(ctx context.Context, c Client, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found, err := persons(ctx, c, users)
 	if err != nil || c.User == "" {
 		return found, err
 	}
 	own, err := contacts(ctx, c, &state.ContactQuery{Named: users})
 	for i := range own.Named {
-		found[own.Named[i].User].Contact = showContact(&own.Named[i], &own)
+		found[own.Named[i].User].Contact = contactToProto(&own.Named[i], &own)
 	}
 	return found, err
 }
@@ -112,7 +112,7 @@ func (c Client) GetPeople(ctx context.Context, req *pb.Request) (*pb.Response, e
 	if err != nil {
 		return nil, err
 	}
-	found, err := people(ctx, c, users)
+	found, err := personsWithContacts(ctx, c, users)
 	out := &pb.PeoplePage{}
 	for _, user := range users {
 		out.People = append(out.People, found[user])
@@ -145,7 +145,7 @@ func (c Client) ListContacts(ctx context.Context, req *pb.Request) (*pb.Response
 	}
 	out := &pb.PeoplePage{}
 	for i, user := range users {
-		found[user].Contact = showContact(&own.Page[i], &own)
+		found[user].Contact = contactToProto(&own.Page[i], &own)
 		out.People = append(out.People, found[user])
 	}
 	if own.More {

@@ -9,15 +9,15 @@ import (
 )
 
 const (
-	keepPersons = 3 * time.Second
-	// maxPersonBytes bounds what a node keeps. Beyond it, the watches of people read for themselves.
+	personsTTL = 3 * time.Second
+	// maxPersonBytes bounds a node's cache. When it is full, people watches query the shards instead.
 	maxPersonBytes = 8 << 20
-	personOverhead = 256 // the bytes of a person beside their texts
+	personOverhead = 256 // bytes per person, excluding strings
 )
 
-// recentPersons keeps what new chat lists have read of their peers for a moment, because an app that shows
-// a list watches those users next. A person holds only for their reader, and until their profile feed
-// moves on. The zero value is empty.
+// recentPersons briefly caches the peer profiles that a new chat list has read, because an app usually watches those
+// users next. An entry is valid only for the user who read it, and only until the peer's profile feed advances. The
+// zero value is an empty cache.
 type recentPersons struct {
 	mu       sync.Mutex
 	byReader map[profileKey]*personsRead
@@ -26,7 +26,7 @@ type recentPersons struct {
 
 // personsRead is the result of one read. It never changes.
 type personsRead struct {
-	widest state.Audience // the app's setting at the time
+	widest state.Audience // the app's presence setting at the time of the read
 	byUser map[wire.UserID]*state.Person
 }
 
@@ -52,7 +52,7 @@ func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 	}
 	r.byReader[reader] = read
 	r.bytes += size
-	time.AfterFunc(keepPersons, func() {
+	time.AfterFunc(personsTTL, func() {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		if r.bytes -= size; r.byReader[reader] == read {
@@ -61,7 +61,7 @@ func (r *recentPersons) keep(reader profileKey, read *personsRead) {
 	})
 }
 
-// of returns what was last read for a reader, unless the app's setting has changed since.
+// of returns the profiles that a user last read, or nil if the app's presence setting has changed since.
 func (r *recentPersons) of(reader profileKey, widest state.Audience) map[wire.UserID]*state.Person {
 	r.mu.Lock()
 	defer r.mu.Unlock()

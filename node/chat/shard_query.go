@@ -11,14 +11,15 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// question is the request of a [GeneralQuery]. One of its parts is set. Released nodes rely on its JSON keys.
-type question struct {
+// generalRequest is the request of a [GeneralQuery]. Exactly one of its parts is set. Released nodes rely on its JSON
+// keys.
+type generalRequest struct {
 	Labels    bool         `json:",omitempty"`
 	Approvals bool         `json:",omitempty"`
 	Calls     *callQuery   `json:",omitempty"`
 	Nested    *nestedQuery `json:",omitempty"` // from format level 18
 
-	// From format level 17, these have kinds of their own.
+	// From format level 17, each of these has its own query kind.
 	List     *state.ChatListQuery `json:"Desk,omitempty"`
 	Contacts *state.ContactQuery  `json:",omitempty"`
 	Messages []state.LogRange     `json:",omitempty"`
@@ -27,13 +28,13 @@ type question struct {
 	PersonRequest
 }
 
-// PreviewRequest asks for the user's previews of some conversations.
+// PreviewRequest is a query for the user's previews of some conversations.
 type PreviewRequest struct {
 	Previews []wire.ConversationID `json:"Glances,omitempty"`
 	Full     bool                  `json:",omitempty"`
 }
 
-// PersonRequest asks for some users, as the user may see them.
+// PersonRequest is a query for the profiles of some users, as the caller may see them.
 type PersonRequest struct {
 	Persons []wire.UserID  `json:",omitempty"`
 	Widest  state.Audience `json:",omitempty"`
@@ -43,33 +44,33 @@ type PersonRequest struct {
 //
 //nolint:gochecknoglobals // kinds of queries
 var (
-	ListQuery     = newKind[state.ChatRows]("chat_list", query.ChatList, func(r state.ChatListQuery) question { return question{List: &r} })
-	PreviewsQuery = newKind[[]state.ChatPreview]("chat_previews", query.ChatPreviews, func(r PreviewRequest) question { return question{PreviewRequest: r} })
-	PersonsQuery  = newKind[[]state.Person]("persons", query.Persons, func(r PersonRequest) question { return question{PersonRequest: r} })
-	ContactsQuery = newKind[state.Contacts]("contacts", query.Contacts, func(r state.ContactQuery) question { return question{Contacts: &r} })
-	MessagesQuery = newKind[[]state.MessagePage]("new_messages", query.NewMessages, func(r []state.LogRange) question { return question{Messages: r} })
-	CompleteQuery = newKind[[]state.MessagePage]("complete_messages", query.CompleteMessages, func(r []state.LogRange) question { return question{Complete: r} })
+	ListQuery     = newKind[state.ChatRows]("chat_list", query.ChatList, func(r state.ChatListQuery) generalRequest { return generalRequest{List: &r} })
+	PreviewsQuery = newKind[[]state.ChatPreview]("chat_previews", query.ChatPreviews, func(r PreviewRequest) generalRequest { return generalRequest{PreviewRequest: r} })
+	PersonsQuery  = newKind[[]state.Person]("persons", query.Persons, func(r PersonRequest) generalRequest { return generalRequest{PersonRequest: r} })
+	ContactsQuery = newKind[state.Contacts]("contacts", query.Contacts, func(r state.ContactQuery) generalRequest { return generalRequest{Contacts: &r} })
+	MessagesQuery = newKind[[]state.MessagePage]("new_messages", query.NewMessages, func(r []state.LogRange) generalRequest { return generalRequest{Messages: r} })
+	CompleteQuery = newKind[[]state.MessagePage]("complete_messages", query.CompleteMessages, func(r []state.LogRange) generalRequest { return generalRequest{Complete: r} })
 )
 
 // newKind returns a kind that is sent as a [GeneralQuery] below format level 17.
-func newKind[Response, Request any](name string, number byte, general func(Request) question) *query.Kind[Request, Response] {
-	asGeneral := query.Codec[Request]{Append: func(b []byte, r Request) ([]byte, error) { return query.JSON[question]().Append(b, general(r)) }}
+func newKind[Response, Request any](name string, number byte, general func(Request) generalRequest) *query.Kind[Request, Response] {
+	asGeneral := query.Codec[Request]{Append: func(b []byte, r Request) ([]byte, error) { return query.JSON[generalRequest]().Append(b, general(r)) }}
 	return &query.Kind[Request, Response]{Name: name, Formats: []query.Format[Request, Response]{
 		{Number: query.ChatJSON, Borrowed: true, Request: asGeneral, Response: query.JSON[Response]()},
 		{Number: number, Level: query.BinaryLevel, Request: query.Binary[Request](), Response: query.Binary[Response]()},
 	}}
 }
 
-// GeneralQuery carries any question. Its response is the answer itself from a local replica, and a
-// json.RawMessage from another node.
-var GeneralQuery = &query.Kind[question, any]{Name: "chat", Formats: []query.Format[question, any]{{ //nolint:gochecknoglobals // a kind of query
-	Number: query.ChatJSON, Request: query.JSON[question](),
+// GeneralQuery can carry any of this package's queries. Its response is a typed value if a local replica answered, and
+// a json.RawMessage if another node did.
+var GeneralQuery = &query.Kind[generalRequest, any]{Name: "chat", Formats: []query.Format[generalRequest, any]{{ //nolint:gochecknoglobals // a kind of query
+	Number: query.ChatJSON, Request: query.JSON[generalRequest](),
 	Response: query.Codec[any]{Append: query.JSON[any]().Append, Decode: func(b []byte) (any, error) { return json.RawMessage(b), nil }},
 }}}
 
-// Execute answers an encoded question of a user from a shard's state.
+// Execute runs a user's JSON-encoded query against a shard's state.
 func Execute(st *state.State, app wire.AppID, user wire.UserID, encoded []byte) ([]byte, error) {
-	var q question
+	var q generalRequest
 	if err := json.Unmarshal(encoded, &q); err != nil {
 		return nil, wire.Errorf(wire.CodeInvalid, "", "decode a question: %v", err)
 	}
@@ -89,8 +90,8 @@ func (c Client) atLevel(level uint32) bool {
 // resumeLevel is the format level from which a restore invalidates the cursors of lists.
 const resumeLevel = 17
 
-// queryShard sends a query to the shard of a conversation or user. A host without typed queries gets
-// the kind's first format, which must be a question in JSON: {Number: query.ChatJSON, Borrowed: true}.
+// queryShard sends a query to the shard of a conversation or user. If the host does not support typed queries, it uses
+// the kind's first format. That format must be a generalRequest in JSON: {Number: query.ChatJSON, Borrowed: true}.
 func queryShard[Request, Response any, S ~string](ctx context.Context, c Client, kind *query.Kind[Request, Response], root S, request Request) (none Response, _ error) {
 	if host, ok := c.Host.(query.Host); ok {
 		return query.One(ctx, host.Queries(), kind, query.To(c.App, c.User, root), request)
@@ -105,8 +106,8 @@ func queryShard[Request, Response any, S ~string](ctx context.Context, c Client,
 	return kind.Formats[0].Response.Decode(encoded)
 }
 
-// ask sends a [GeneralQuery]. A must be the very type that [Source.General] returns for the question.
-func ask[A any, S ~string](ctx context.Context, c Client, root S, q *question) (answer A, _ error) {
+// queryGeneral sends a [GeneralQuery]. A must be exactly the type that [Source.General] returns for the request.
+func queryGeneral[A any, S ~string](ctx context.Context, c Client, root S, q *generalRequest) (answer A, _ error) {
 	response, err := queryShard(ctx, c, GeneralQuery, root, *q)
 	if local, ok := response.(A); ok || err != nil {
 		return local, err

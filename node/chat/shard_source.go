@@ -12,7 +12,7 @@ import (
 // Source answers this package's queries from a replica.
 type Source struct {
 	State  *state.State
-	FanOut *fanout.Shard // nil: lists have only what is stored
+	FanOut *fanout.Shard // nil: lists contain only stored data
 }
 
 // List is the handler of [ListQuery].
@@ -49,7 +49,7 @@ func (s Source) Complete(_ context.Context, h query.Header, r []state.LogRange) 
 }
 
 // General is the handler of [GeneralQuery].
-func (s Source) General(ctx context.Context, h query.Header, q question) (any, error) {
+func (s Source) General(ctx context.Context, h query.Header, q generalRequest) (any, error) {
 	switch {
 	case q.Labels:
 		return s.State.Chats.Labels(h.App, h.User)

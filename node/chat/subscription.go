@@ -9,11 +9,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// subscription follows one log for a watch. Its functions are called with a lock of the edge held.
+// subscription follows one log for a watch. Its callbacks run with a lock of the edge held.
 type subscription struct {
-	// onBatch gets nil if something may have been missed, and a batch without entries if they are withheld.
+	// onBatch receives nil if entries may have been missed, and an empty batch if the entries are withheld.
 	onBatch  func(*tail.Batch)
-	onBehind func(upto wire.Offset) // optional: precedes such a nil, if the subscription goes on after an offset
+	onBehind func(upto wire.Offset) // optional: called before onBatch(nil) if the subscription skips ahead to upto
 	onRead   func(wire.Seq)         // optional: the user's cursor in the conversation has moved
 	onUpdate func(*tail.ChatUpdate) // optional, for the feed of a chat list
 
@@ -27,7 +27,8 @@ var (
 	_ tail.MembershipSink = (*subscription)(nil)
 )
 
-// subscribe starts a subscription. When it is granted, missed says whether something may have changed before.
+// subscribe starts a subscription. When it is granted, subscribe calls missed, which reports whether a change may have
+// preceded the grant. If so, or if the subscription fails, onBatch receives nil.
 func (c Client) subscribe(r tail.Request, s *subscription, missed func(tail.Started) bool) (*subscription, error) {
 	s.host = c.Host
 	r.User, r.Sink, r.Set = c.User, s, &s.set
@@ -47,8 +48,8 @@ func (c Client) feed(user wire.UserID, which state.ChangeFeed) tail.Request {
 	return tail.Request{Log: state.LogKey{App: c.App, User: user, Pulse: which}, FromEnd: true}
 }
 
-// isOpen reports whether there is a subscription that has not ended. That of a conversation ends
-// with the membership. That of a change feed never does: it is not refused, and begins at the end.
+// isOpen reports whether s exists and has not ended. A subscription to a conversation ends with the membership. A
+// subscription to a change feed never ends, because it cannot be refused and starts at the end of the feed.
 func (s *subscription) isOpen() bool { return s != nil && !s.ended.Load() }
 
 func (s *subscription) close() {

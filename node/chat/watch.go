@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Pusher is a session.
+// Pusher is the session that a watch sends its events to.
 type Pusher interface {
-	// Push queues a frame, or returns false when there is no room and it need not always be taken.
+	// Push queues a frame. It returns false if the queue is full, unless always is set.
 	Push(frame []byte, always bool) bool
 }
 
-// Watches are those of a node's sessions. The zero value has none.
+// Watches holds the watches of a node's sessions. The zero value is empty.
 type Watches struct {
 	profiles profileCache
 
@@ -25,7 +25,7 @@ type Watches struct {
 	streams map[uint64]*messageStream
 }
 
-// Change does a session's request to watch chats, messages or people.
+// Change handles a session's request to watch chats, messages or people.
 func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) error {
 	if c.User == "" {
 		return protocol.NeedsUser(req.ChatName())
@@ -38,18 +38,18 @@ func (w *Watches) Change(c Client, session uint64, to Pusher, req *pb.Request) e
 	r := req.GetWatchChats()
 	switch had := w.chats[session]; {
 	case req.GetWatchMessages() != nil:
-		return named(req.ChatName(), w.replaceStreamLocked(c, session, to, req.GetWatchMessages()))
+		return withOp(req.ChatName(), w.replaceStreamLocked(c, session, to, req.GetWatchMessages()))
 	case r == nil:
 		if w.people[session] == nil {
 			w.people[session] = newPeopleWatch(c, to, w.steps, &w.profiles)
 		}
-		return named(req.ChatName(), w.people[session].change(req.GetWatchPeople()))
+		return withOp(req.ChatName(), w.people[session].change(req.GetWatchPeople()))
 	case r.GetStop() && had != nil:
 		had.end()
 		delete(w.chats, session)
 	case !r.GetStop():
 		if _, err := archivedOf(r.GetArchive()); err != nil {
-			return named(req.ChatName(), err)
+			return withOp(req.ChatName(), err)
 		}
 		if had == nil {
 			w.chats[session] = newChatWatch(c, to, w.steps, &w.profiles)
@@ -74,7 +74,7 @@ func (w *Watches) replaceStreamLocked(c Client, session uint64, to Pusher, r *pb
 	return nil
 }
 
-// Listed tells a session's chat watch, if it has one, of chats that the session has read by itself.
+// Listed informs a session's chat watch, if it has one, of chats that the session has fetched with a list request.
 func (w *Watches) Listed(session uint64, chats []*pb.Chat) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -101,7 +101,7 @@ func (w *Watches) SettingsChanged() {
 	}
 }
 
-// End ends the watches of a session that asks for nothing any more.
+// End stops a session's watches. The session must make no further requests.
 func (w *Watches) End(session uint64) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

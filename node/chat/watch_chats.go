@@ -19,44 +19,45 @@ import (
 const (
 	// listBurst is how many events a list sends without a pause.
 	listBurst = 5
-	// maxListPositions bounds the chats that a list's cursor names. A resumed list sends the others again.
+	// maxListPositions bounds the number of chats in a list's cursor. After a resume, the chats that did not fit are
+	// sent again.
 	maxListPositions = 100
 )
 
-// chatWatch keeps a session's chat list current. It follows the feed of the user's stored list, which also
-// brings the updates of small conversations, and the logs of the warm ones. It reads a chat only after a
-// change that came without its data.
+// chatWatch keeps a session's chat list current. It subscribes to the feed of the user's stored list, which also
+// carries the updates of small conversations. It also subscribes to the logs of warm conversations. It queries a chat
+// only if a change arrives without its data.
 type chatWatch struct {
 	worker
 	peers peerWatch
 	warm  warmChats
 
-	announced atomic.Bool // it knows that the app has announcements
+	announced atomic.Bool // the watch has seen that the app has announcements
 
 	// Guarded by the worker's lock.
 	queue   eventQueue
-	request *pb.WatchChats // nil: there is no new one
+	request *pb.WatchChats // a request not handled yet, or nil
 
-	// The steps' own.
+	// Accessed only by steps.
 	feed    *subscription
 	limit   int
 	filter  state.ChatFilter
-	sent    cursor      // that of the last event; zero: the client needs a reset
-	seen    wire.Offset // the client has all changes of the stored list up to here
+	sent    cursor      // cursor of the last event sent; zero: the client needs a reset
+	seen    wire.Offset // the client has all changes of the stored list up to this offset
 	version state.ListVersion
-	totals  state.Totals // stored, as of version, like the rows of ahead
+	totals  state.Totals // stored totals as of version; the rows in ahead have the same version
 	labels  state.Labels
 	ahead   map[wire.ConversationID]*chat // the chats whose rows are out of date
-	stale   map[wire.ConversationID]bool  // those that have to be read and sent
+	stale   map[wire.ConversationID]bool  // the chats that must be read and sent
 }
 
 func newChatWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *chatWatch {
 	w := &chatWatch{stale: map[wire.ConversationID]bool{}}
 	w.peers = peerWatch{worker: &w.worker, cache: profiles, shown: map[wire.UserID]shownPeer{}}
 	w.warm = warmChats{worker: &w.worker, following: map[wire.ConversationID]*warmChat{}}
-	w.Client, w.to, w.steps, w.step = c, to, steps, w.takeStep
-	w.interval, w.burst = gatherFor, listBurst
-	w.leave = func() {
+	w.Client, w.to, w.steps, w.step = c, to, steps, w.runStep
+	w.interval, w.burst = coalesceInterval, listBurst
+	w.cleanup = func() {
 		w.feed.close()
 		w.warm.keepOnly(nil)
 		w.peers.clear()
@@ -66,7 +67,7 @@ func newChatWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache)
 
 func (w *chatWatch) restart(r *pb.WatchChats) { w.notify(func() { w.request = r }) }
 
-// listed takes a page that the client has read.
+// listed records the peers of a page that the client has fetched.
 func (w *chatWatch) listed(chats []*pb.Chat) {
 	w.notify(func() {
 		for _, c := range chats {
@@ -75,7 +76,7 @@ func (w *chatWatch) listed(chats []*pb.Chat) {
 	})
 }
 
-func (w *chatWatch) takeStep(ctx context.Context) (err error) {
+func (w *chatWatch) runStep(ctx context.Context) (err error) {
 	if w.feed == nil {
 		w.mu.Lock()
 		resumes := w.request.GetResume() != ""
@@ -89,15 +90,15 @@ func (w *chatWatch) takeStep(ctx context.Context) (err error) {
 	if w.request = nil; request != nil {
 		w.limit = limitOf(request.GetLimit(), defaultChats)
 		w.peers.window = max(w.limit, defaultChats)
-		w.filter.Archived, _ = archivedOf(request.GetArchive()) // it was checked
+		w.filter.Archived, _ = archivedOf(request.GetArchive()) // validated by Watches.Change
 		w.sent, _ = w.decodeCursor(w.cursorKind(), request.GetResume())
 		for user, version := range request.GetPeers() {
 			w.peers.holdLocked(user, version)
 		}
 	}
 	w.mu.Unlock()
-	switch announced := w.learnAnnouncements(); {
-	case !open: // the grant starts the next step
+	switch announced := w.noticeAnnouncements(); {
+	case !open: // the subscription's grant triggers the next step
 		return nil
 	case missed, request != nil, w.failed:
 		err = w.query(ctx, func(ctx context.Context) error { return w.resume(ctx, granted) })
@@ -118,8 +119,8 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 	changed := map[wire.ConversationID]*chat{}
 	for _, e := range events {
 		if e.stored != nil {
-			w.takeStored(e.stored)
-		} else if one := w.takeUpdate(e.update); one != nil {
+			w.handleStored(e.stored)
+		} else if one := w.handleUpdate(e.update); one != nil {
 			changed[one.row.Conversation] = one
 		}
 	}
@@ -146,7 +147,7 @@ func (w *chatWatch) update(ctx context.Context, events []event) error {
 	return w.send(ctx, chats)
 }
 
-// cursorKind includes the filter, because a client with another one holds other chats.
+// cursorKind includes the archive filter, because a cursor is not valid for a list with a different filter.
 func (w *chatWatch) cursorKind() byte { return listCursor | byte(w.filter.Archived)<<4 }
 
 // addTitles adds the names and avatars that the chats' updates lack.
@@ -167,13 +168,13 @@ func (w *chatWatch) findRenamed(ctx context.Context) error {
 	return err
 }
 
-// takeUpdate returns the chat if the update is new and complete.
-func (w *chatWatch) takeUpdate(u *tail.ChatUpdate) *chat {
+// handleUpdate applies a pushed update. It returns the chat if the update is new and needs no query, and otherwise nil.
+func (w *chatWatch) handleUpdate(u *tail.ChatUpdate) *chat {
 	id, row, revision := u.Preview.Conversation, &u.Stored.Row, u.Preview.Revision()
 	switch had := w.ahead[id]; {
-	case row.Joined != u.Preview.Joined, revision <= row.Revision: // the feed reports both
+	case row.Joined != u.Preview.Joined, revision <= row.Revision: // membership changes and stored revisions arrive through the feed
 	case had != nil && revision <= had.preview.Revision():
-	case u.Stored.Version != w.version: // the row and the totals may not belong together
+	case u.Stored.Version != w.version: // the row may be inconsistent with the totals
 		w.stale[id] = true
 	default:
 		w.ahead[id] = &chat{row: *row, preview: u.Preview, full: true, remark: u.Stored.Remark}
@@ -182,8 +183,8 @@ func (w *chatWatch) takeUpdate(u *tail.ChatUpdate) *chat {
 	return nil
 }
 
-// takeStored takes a change of the stored list. Usually the client has had it as an update.
-func (w *chatWatch) takeStored(e *state.Entry) {
+// handleStored applies a change of the stored list. Usually the client has already received it as a pushed update.
+func (w *chatWatch) handleStored(e *state.Entry) {
 	if e.Offset <= w.seen {
 		return
 	}
@@ -207,7 +208,8 @@ func (w *chatWatch) takeStored(e *state.Entry) {
 	}
 }
 
-// setRow replaces a chat's row. A chat never moves down, so an older note can still move it up.
+// setRow replaces a chat's row. A chat's activity time never decreases, so even an older row can move the chat up the
+// list.
 func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
 	before := one.standing()
 	if one.row = *row; one.standing() != before {
@@ -216,7 +218,7 @@ func (w *chatWatch) setRow(one *chat, row *state.ChatRow) {
 }
 
 //nolint:gochecknoglobals // a pool
-var shownChats = sync.Pool{New: func() any { return new(shownChat) }}
+var chatBuffers = sync.Pool{New: func() any { return new(chatBuffer) }}
 
 // send sends chats that have full previews, or a reset if they do not fit into a frame.
 func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
@@ -228,20 +230,20 @@ func (w *chatWatch) send(ctx context.Context, chats []*chat) error {
 		}
 		return gone
 	})
-	if len(chats) == 1 { // as after most messages
-		s := shownChats.Get().(*shownChat)
-		defer shownChats.Put(s)
-		out.Chats = []*pb.Chat{chats[0].showInto(s, &w.labels)}
+	if len(chats) == 1 { // the common case after a message
+		s := chatBuffers.Get().(*chatBuffer)
+		defer chatBuffers.Put(s)
+		out.Chats = []*pb.Chat{chats[0].toProtoInto(s, &w.labels)}
 		return w.sendEvent(out, chats)
 	}
 	var cut bool
-	if out.Chats, cut = showAll(chats, &w.labels); cut {
+	if out.Chats, cut = chatsToProto(chats, &w.labels); cut {
 		return w.query(ctx, w.reset)
 	}
 	return w.sendEvent(out, chats)
 }
 
-// sendEvent adds the totals and the cursor to an event that was made of some chats, and pushes it.
+// sendEvent adds the totals and the cursor to an event, and pushes it. The event was built from chats.
 func (w *chatWatch) sendEvent(out *pb.ChatsChanged, chats []*chat) error {
 	at := cursor{epoch: w.version.Epoch, position: uint64(w.seen)}
 	for id, one := range w.ahead {

@@ -11,7 +11,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// reset sends the first page, with which the client starts anew.
+// reset sends the first page, which replaces the client's whole list.
 func (w *chatWatch) reset(ctx context.Context) error {
 	w.sent = cursor{}
 	l, err := list(ctx, w.Client, &state.ChatListQuery{Filter: w.filter, Limit: w.limit}, w.peers.firstFaces)
@@ -20,18 +20,18 @@ func (w *chatWatch) reset(ctx context.Context) error {
 	}
 	w.startFrom(&l.rows, l.read)
 	w.peers.clear()
-	page := l.shown()
+	page := l.toProto()
 	return w.sendEvent(&pb.ChatsChanged{Reset_: true, Chats: page.GetChats(), Next: page.GetNext()}, l.page[:len(page.GetChats())])
 }
 
-// startFrom replaces what the watch knows with the stored list, and the chats that were read after it.
+// startFrom replaces the watch's state with the stored list and the chats that were read after it.
 func (w *chatWatch) startFrom(rows *state.ChatRows, read []*chat) {
 	w.version, w.seen, w.totals, w.labels = rows.Version, rows.Version.Offset, rows.Totals, rows.Labels
 	w.ahead = map[wire.ConversationID]*chat{}
 	w.keep(read)
 }
 
-// keep takes chats that were just read.
+// keep records freshly read chats. It tracks those that are ahead of their rows, and forgets the others.
 func (w *chatWatch) keep(read []*chat) {
 	for _, one := range read {
 		if w.warm.cancel(one.row.Conversation); one.isAhead() {
@@ -42,7 +42,7 @@ func (w *chatWatch) keep(read []*chat) {
 	}
 }
 
-// resume sends what has changed since the client's last event, here or on another node.
+// resume sends the changes since the client's last event, which another node may have sent.
 func (w *chatWatch) resume(ctx context.Context, granted string) error {
 	if w.sent.position != 0 {
 		if err := w.findRenamed(ctx); err != nil {
@@ -72,8 +72,8 @@ func (w *chatWatch) resume(ctx context.Context, granted string) error {
 	return w.send(ctx, changed)
 }
 
-// changedRows returns the stored list's changes since the client's last event. If there are none, the
-// list that came with the feed's grant is enough. It may be empty.
+// changedRows returns the stored list's changes since the client's last event. The argument granted is the encoded list
+// that came with the feed's grant, or empty. If it shows that nothing has changed, no query is needed.
 func (w *chatWatch) changedRows(ctx context.Context, granted string) (state.ChatRows, error) {
 	since := state.ListVersion{Epoch: w.sent.epoch, Offset: wire.Offset(w.sent.position)}
 	if granted != "" && len(w.stale) == 0 && !w.announced.Load() {
@@ -85,7 +85,7 @@ func (w *chatWatch) changedRows(ctx context.Context, granted string) (state.Chat
 	return readRows(ctx, w.Client, &state.ChatListQuery{Since: since, Named: slices.Sorted(maps.Keys(w.stale))})
 }
 
-// missing returns the chats that the cursor's client lacks. The unstored ones have their previews.
+// missing returns the chats that a client at this cursor lacks. The chats in unstored must have previews.
 func (at *cursor) missing(rows *state.ChatRows, unstored []*chat) []*chat {
 	byID := map[wire.ConversationID]*chat{}
 	for _, one := range chatsOf(rows.Noted) {
@@ -108,7 +108,7 @@ func (at *cursor) missing(rows *state.ChatRows, unstored []*chat) []*chat {
 func (w *chatWatch) readStale(ctx context.Context, others []*chat) error {
 	named := slices.Collect(maps.Keys(w.stale))
 	for id := range w.ahead {
-		if !w.stale[id] { // its row must stay in step with the totals
+		if !w.stale[id] { // its row must stay consistent with the totals
 			named = append(named, id)
 		}
 	}
@@ -116,7 +116,7 @@ func (w *chatWatch) readStale(ctx context.Context, others []*chat) error {
 	if err != nil {
 		return err
 	}
-	read := w.takeRows(&rows)
+	read := w.applyRows(&rows)
 	if rows.Version.Epoch != w.version.Epoch || w.needsReset() {
 		return w.reset(ctx)
 	}
@@ -130,8 +130,8 @@ func (w *chatWatch) readStale(ctx context.Context, others []*chat) error {
 	return w.send(ctx, append(others, read...))
 }
 
-// takeRows updates the rows of the chats that are ahead, and returns the chats to read.
-func (w *chatWatch) takeRows(rows *state.ChatRows) (read []*chat) {
+// applyRows updates the rows of the chats that are ahead, and returns the chats to read.
+func (w *chatWatch) applyRows(rows *state.ChatRows) (read []*chat) {
 	for i := range rows.Named {
 		row := &rows.Named[i]
 		if one := w.ahead[row.Conversation]; one != nil {
@@ -142,7 +142,7 @@ func (w *chatWatch) takeRows(rows *state.ChatRows) (read []*chat) {
 		}
 	}
 	for i := range rows.Warm {
-		// The feed will report it, but the totals need it now.
+		// This chat has become warm. The feed will report that later, but the totals need it now.
 		if row := &rows.Warm[i]; w.ahead[row.Conversation] == nil && !w.stale[row.Conversation] {
 			read, w.stale[row.Conversation] = append(read, &chat{row: *row}), true
 		}

@@ -14,43 +14,42 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// pollPeersEvery is how often a list compares the peers that it does not follow.
+// pollPeersEvery is how often a list checks the peers that it does not subscribe to.
 const pollPeersEvery = 10 * time.Minute
 
-// peerWatch finds out when a direct chat that the client holds has a new title or avatar. Both come
-// from the other user's profile, so no entry in the chat's log reports them. It tracks up to
-// [wire.MaxWatched] users, and runs in the steps of a chat watch.
+// peerWatch detects when one of the client's direct chats gets a new title or avatar. Both come from the other user's
+// profile, so the chat's log does not report the change. It tracks up to [wire.MaxWatched] users, and runs within the
+// steps of a chat watch.
 //
-// It follows the profiles of the list's first page, and those that the client has read by itself. It polls
-// the others. Following every peer that has ever written would add a subscription with each new chat, for
-// as long as the session lasts.
+// It subscribes to the profiles of the peers on the list's first page and on pages that the client has fetched. It
+// polls the others. Subscribing to every peer would add one subscription per new chat, for the rest of the session.
 type peerWatch struct {
 	worker *worker
 	cache  *profileCache
 
 	// Guarded by the worker's lock.
-	held     map[wire.UserID]uint32 // the versions of peers that the client has got from elsewhere
+	held     map[wire.UserID]uint32 // peer versions that the client got from a list request or an earlier session
 	suspects map[wire.UserID]bool
 	pollDue  bool
 
-	// The steps' own.
+	// Accessed only by steps.
 	shown  map[wire.UserID]shownPeer
-	window int         // how many peers are followed by their rank
+	window int         // maximum number of peers followed by rank
 	poll   *time.Timer // nil: none is running
 }
 
-// shownPeer is what the client shows of a peer.
+// shownPeer records which version of a peer the client displays.
 type shownPeer struct {
 	version uint32
 	rank    peerRank
 }
 
-// peerRank orders the followed peers. It is when their chat was last active, in seconds since 1970.
+// peerRank decides which peers are followed. It is the chat's last activity time, in seconds since 1970.
 type peerRank uint32
 
 const (
-	rankPolled peerRank = 0              // they are not followed
-	rankAlways peerRank = math.MaxUint32 // they are followed beside the window
+	rankPolled peerRank = 0              // polled instead of followed
+	rankAlways peerRank = math.MaxUint32 // always followed, and not counted against the window
 )
 
 func rankOf(one *chat) peerRank {
@@ -73,7 +72,7 @@ func peerVersion(user wire.UserID, face state.Face, remark string) uint32 {
 
 func (p *peerWatch) key(user wire.UserID) profileKey { return profileKey{p.worker.App, user} }
 
-// holdLocked takes a peer from a page that the client has read, or from a resumed list.
+// holdLocked records a peer's version from a page that the client has fetched, or from a resume request.
 func (p *peerWatch) holdLocked(user string, version uint32) {
 	if p.held == nil {
 		p.held = map[wire.UserID]uint32{}
@@ -83,7 +82,7 @@ func (p *peerWatch) holdLocked(user string, version uint32) {
 	}
 }
 
-// suspect has a peer compared in the next step. Any goroutine may call it.
+// suspect schedules a peer for comparison in the next step. Any goroutine may call it.
 func (p *peerWatch) suspect(user wire.UserID) {
 	p.worker.notify(func() {
 		if p.suspects == nil {
@@ -100,8 +99,8 @@ func (p *peerWatch) profileChanged(user wire.UserID, e profileEvent) {
 	}
 }
 
-// firstFaces is the [faceSource] of a list's first page. It keeps what it has read for a watch of people,
-// which always includes the user.
+// firstFaces is the [faceSource] for a list's first page. It caches the profiles for a people watch that may follow. It
+// also reads the session's own user, whom a people watch always includes.
 func (p *peerWatch) firstFaces(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
 	c, faces := p.worker.Client, make(map[wire.UserID]versionedFace, len(users)+1)
 	read := &personsRead{widest: c.Host.Settings(c.App).Presence, byUser: make(map[wire.UserID]*state.Person, len(users)+1)}
@@ -114,7 +113,7 @@ func (p *peerWatch) firstFaces(ctx context.Context, users []wire.UserID) (map[wi
 	return faces, err
 }
 
-// faces returns names and avatars, and reads those that the node does not have.
+// faces returns names and avatars from the node's cache, and queries those that are missing.
 func (p *peerWatch) faces(ctx context.Context, users []wire.UserID) (map[wire.UserID]versionedFace, error) {
 	faces := make(map[wire.UserID]versionedFace, len(users))
 	var missing []wire.UserID
@@ -134,7 +133,7 @@ func (p *peerWatch) faces(ctx context.Context, users []wire.UserID) (map[wire.Us
 	})
 }
 
-// addFaces gives direct chats their peers' names and avatars. Usually the node has them all.
+// addFaces sets the peer's name and avatar on each direct chat. Usually all of them are cached.
 func (p *peerWatch) addFaces(ctx context.Context, chats []*chat) error {
 	for _, one := range chats {
 		if one.preview.Peer == "" {
@@ -149,7 +148,7 @@ func (p *peerWatch) addFaces(ctx context.Context, chats []*chat) error {
 	return nil
 }
 
-// sent takes a chat that the watch has sent.
+// sent records the peer of a chat that the watch has sent.
 func (p *peerWatch) sent(one *chat) error {
 	if user := one.preview.Peer; user != "" {
 		return p.record(user, shownPeer{peerVersion(user, one.face.Face, one.remark), rankOf(one)}, one.face)
@@ -157,7 +156,8 @@ func (p *peerWatch) sent(one *chat) error {
 	return nil
 }
 
-// record notes what the client shows of a peer, and the face that was compared with it. A rank never falls.
+// record stores the version of a peer that the client displays, and follows or polls the peer according to its rank.
+// The argument face is the profile that the version was compared with. A rank never decreases.
 func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) error {
 	was, had := p.shown[user]
 	switch {
@@ -166,7 +166,7 @@ func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) 
 		p.cache.put(p.key(user), face)
 	case !had && len(p.shown) >= wire.MaxWatched:
 		return nil
-	case !p.makeRoom(now.rank):
+	case !p.admit(now.rank):
 		p.setPolled(user, now.version)
 		return nil
 	default:
@@ -181,8 +181,9 @@ func (p *peerWatch) record(user wire.UserID, now shownPeer, face versionedFace) 
 	return nil
 }
 
-// makeRoom reports whether a peer of some rank is to be followed. If the window is full, its last one leaves.
-func (p *peerWatch) makeRoom(rank peerRank) bool {
+// admit reports whether a peer of the given rank should be followed. If the window is full and the rank is high enough,
+// it demotes the lowest-ranked peer to polling.
+func (p *peerWatch) admit(rank peerRank) bool {
 	if rank == rankPolled || rank == rankAlways || len(p.shown) < p.window {
 		return rank != rankPolled
 	}
@@ -219,7 +220,7 @@ func (p *peerWatch) renamed(ctx context.Context) (chats []wire.ConversationID, e
 		return nil, nil
 	}
 	if pollDue {
-		p.stopPolling() // comparing starts it again
+		p.stopPolling() // compare restarts the timer
 	}
 	users, err := p.followHeld(held)
 	if err == nil {
@@ -236,7 +237,7 @@ func (p *peerWatch) renamed(ctx context.Context) (chats []wire.ConversationID, e
 	return chats, err
 }
 
-// putBack has the next step repeat a comparison that has failed.
+// putBack restores the inputs of a failed comparison, so that the next step retries it.
 func (p *peerWatch) putBack(held map[wire.UserID]uint32, suspects map[wire.UserID]bool, pollDue bool) {
 	p.worker.mu.Lock()
 	defer p.worker.mu.Unlock()
@@ -250,13 +251,13 @@ func (p *peerWatch) putBack(held map[wire.UserID]uint32, suspects map[wire.UserI
 	p.pollDue = p.pollDue || pollDue
 }
 
-// followHeld follows the peers that the client has got from elsewhere, and returns the versions to compare now.
-// The others need no query, because the grant of a subscription brings the profile.
+// followHeld subscribes to the peers in held, and returns the versions that must be compared now. The others need no
+// query, because the grant of a new subscription carries the profile.
 func (p *peerWatch) followHeld(held map[wire.UserID]uint32) (map[wire.UserID]uint32, error) {
 	compareNow := map[wire.UserID]uint32{}
 	for _, user := range slices.Sorted(maps.Keys(held)) {
 		was, had := p.shown[user]
-		version := cmp.Or(was.version, held[user]) // a client keeps an event over a page
+		version := cmp.Or(was.version, held[user]) // clients prefer a version from an event to one from a page
 		if compareNow[user] = version; !had && len(p.shown) >= wire.MaxWatched {
 			continue
 		}
@@ -279,7 +280,7 @@ func (p *peerWatch) compare(ctx context.Context, versions map[wire.UserID]uint32
 	if err != nil {
 		return nil, err
 	}
-	var differ []wire.UserID // unless a remark explains it
+	var differ []wire.UserID // peers whose version differs, possibly only because of a remark
 	for _, user := range users {
 		if err := p.record(user, shownPeer{version: versions[user]}, faces[user]); err != nil {
 			return nil, err

@@ -9,16 +9,16 @@ import (
 
 const (
 	stepsPerProcessor = 8
-	// maxHold is how long a step counts against the limit. One that takes longer waits for a shard.
+	// maxHold is how long a step can hold a permit. A step that takes longer is waiting for a shard.
 	maxHold = time.Second
 )
 
-// stepLimit bounds how many watches of a node take a step at once. Without it, an overload makes their
-// queries time out, and each of them then reads its whole list again. With it, lists are late instead,
-// and what changes meanwhile is read once.
+// stepLimit bounds how many of a node's watches run a step at once. Without it, overload makes their queries time out,
+// and each watch then reads its whole list again. With it, updates are only delayed, and the changes that accumulate
+// are read once.
 type stepLimit struct {
-	// Steps that follow a failure have their own permits, so that a shard without a leader does not
-	// keep the others waiting. So do those of new watches, which come in thousands when a node has died.
+	// Retries have their own permits, so that a shard without a leader does not block other watches. New watches also
+	// have their own, because thousands arrive at once when a node fails.
 	first, retry, start chan struct{}
 }
 

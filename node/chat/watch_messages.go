@@ -16,51 +16,52 @@ import (
 )
 
 const (
-	// A stream sends a burst of events at once, and then one in each interval.
+	// A stream sends up to streamBurst events at once, and then one per streamInterval.
 	streamBurst    = 10
 	streamInterval = 20 * time.Millisecond
-	// maxStreamPositions is how many chats a cursor names before they are moved to the inbox. It can
-	// name about three times as many meanwhile, which still fits into a client's frame.
+	// maxStreamPositions is the number of per-chat positions in a cursor above which they are moved to the inbox. Until
+	// that is done, the cursor can grow to about three times as many, which still fits in a client's frame.
 	maxStreamPositions = 128
-	// maxPassed is how many inbox entries a stream remembers for updates that are older than its position.
+	// maxPassed is the number of consumed inbox entries that a stream keeps, to interpret updates that are older than
+	// its position.
 	maxPassed = 4 * maxStreamPositions
-	// cursorRefresh is after how many inbox entries without a message the client gets a newer cursor.
+	// cursorRefresh is the number of inbox entries without a message after which the client is sent a new cursor.
 	cursorRefresh = 1000
 )
 
 // messageStream sends a session the new messages of all its user's chats.
 //
-// Its position is an entry of the user's inbox, and an offset for each chat in which it is ahead of that.
-// Messages come with the updates of small conversations, and from subscriptions to the warm ones. Whenever an
-// event does not continue the position, the stream reads the inbox and the logs. For what a complete stream
-// adds, see watch_messages_complete.go.
+// Its position consists of an index in the user's inbox, plus an offset for each chat in which the stream is ahead of
+// the inbox. Messages arrive with the updates of small conversations, and from subscriptions to warm ones. If an event
+// is not contiguous with the position, the stream reads the inbox and the logs. See watch_messages_complete.go for
+// complete streams.
 type messageStream struct {
 	worker
-	number uint32     // the client's
+	number uint32     // the stream number that the client chose
 	queue  eventQueue // guarded by the worker's lock
 
 	wantsComplete bool
 
-	// The steps' own.
+	// Accessed only by steps.
 	feed     *subscription
 	epoch    uint64
-	next     uint64 // the inbox's entries before this one are covered; 0: the stream has not begun
-	sentNext uint64 // as of the last event; 0: the client waits for one
+	next     uint64 // index of the first inbox entry not covered yet; 0: the stream has not started
+	sentNext uint64 // next as of the last event sent; 0: the client awaits its first event
 	ahead    map[chatHash]state.LogRange
-	passed   []state.LogRange // the last entries before next
-	missed   bool             // chats may have grown beyond the inbox without an event that was taken
+	passed   []state.LogRange // the most recent inbox entries before next
+	missed   bool             // an event was missed, so chats may have messages beyond the inbox
 	followed map[wire.ConversationID]*followedLog
 	out      []*pb.Message // covered by the position, and not sent yet
 	gap      bool
-	complete bool // the client wants it, and the cluster's format level allows it
+	complete bool // the client requested a complete stream, and the format level allows it
 	deferred map[wire.ConversationID]deferredRead
 }
 
-// followedLog is a warm chat.
+// followedLog is a stream's subscription to a warm chat.
 type followedLog struct {
 	sub    *subscription
-	upto   wire.Offset // covered
-	behind bool        // it has to be read from there
+	upto   wire.Offset // the stream covers the log up to this offset
+	behind bool        // the log must be read from upto
 
 	// As of the last read, in a complete stream.
 	member    *state.Member
@@ -77,18 +78,18 @@ func newMessageStream(c Client, to Pusher, steps *stepLimit, r *pb.WatchMessages
 		ahead: map[chatHash]state.LogRange{}, followed: map[wire.ConversationID]*followedLog{},
 	}
 	for _, p := range at.ahead {
-		s.ahead[p.chat] = state.LogRange{Upto: wire.Offset(p.number)} // its id is learned when the chat is read
+		s.ahead[p.chat] = state.LogRange{Upto: wire.Offset(p.number)} // the conversation ID is filled in when the chat is read
 	}
-	s.Client, s.to, s.steps, s.step = c, to, steps, s.takeStep
+	s.Client, s.to, s.steps, s.step = c, to, steps, s.runStep
 	s.interval, s.burst = streamInterval, streamBurst
-	s.leave = func() {
+	s.cleanup = func() {
 		s.feed.close()
 		s.followOnly(nil)
 	}
 	return s, nil
 }
 
-func (s *messageStream) takeStep(ctx context.Context) (err error) {
+func (s *messageStream) runStep(ctx context.Context) (err error) {
 	if s.feed == nil {
 		s.feed, err = s.followList(&s.queue, false)
 		return err
@@ -97,7 +98,7 @@ func (s *messageStream) takeStep(ctx context.Context) (err error) {
 	open := s.queue.open
 	events, missed := s.queue.take()
 	s.mu.Unlock()
-	if !open { // the grant starts the next step
+	if !open { // the subscription's grant triggers the next step
 		return nil
 	}
 	if s.wantsComplete && !s.complete && s.atLevel(completeLevel) {
@@ -108,7 +109,7 @@ func (s *messageStream) takeStep(ctx context.Context) (err error) {
 		events = nil
 	}
 	for _, e := range events {
-		s.missed = !s.take(e) || s.missed
+		s.missed = !s.handle(e) || s.missed
 	}
 	if err := s.read(ctx); err != nil {
 		return err
@@ -116,7 +117,7 @@ func (s *messageStream) takeStep(ctx context.Context) (err error) {
 	return s.flush(ctx)
 }
 
-// read adds what a step's events have left open.
+// read queries the messages that a step's events did not supply.
 func (s *messageStream) read(ctx context.Context) error {
 	defer func() { s.deferred = nil }()
 	if !s.missed && len(s.deferred) > 0 {
@@ -130,26 +131,26 @@ func (s *messageStream) read(ctx context.Context) error {
 	return nil
 }
 
-// take reports whether an event needs no read.
-func (s *messageStream) take(e event) bool {
+// handle applies an event. It returns false if the stream must catch up by reading.
+func (s *messageStream) handle(e event) bool {
 	switch {
 	case e.update != nil:
-		return s.takeUpdate(e.update)
+		return s.handleUpdate(e.update)
 	case e.stored != nil:
-		return s.takeStored(e.stored)
+		return s.handleStored(e.stored)
 	default:
-		return s.takeBatch(e.batch)
+		return s.handleBatch(e.batch)
 	}
 }
 
-func (s *messageStream) takeUpdate(u *tail.ChatUpdate) bool {
+func (s *messageStream) handleUpdate(u *tail.ChatUpdate) bool {
 	id := u.Preview.Conversation
 	if u.Stored.Row.Joined != u.Preview.Joined {
-		return true // the feed reports the membership
+		return true // the feed reports the membership change
 	}
 	at, isAhead := s.ahead[hashChat(id)]
 	if isAhead && at.Upto < u.Start {
-		return false // the position is of an earlier membership, whose end the inbox has yet to report
+		return false // the position belongs to an earlier membership, whose end is not in the inbox yet
 	}
 	if !isAhead {
 		var known bool
@@ -158,18 +159,19 @@ func (s *messageStream) takeUpdate(u *tail.ChatUpdate) bool {
 		}
 	}
 	if u.Stored.Inbox == s.next {
-		s.passed = nil // later updates are hardly ever older
+		s.passed = nil // later updates rarely refer to earlier inbox entries
 	}
 	r, covered := state.LogRange{Conversation: id, After: u.After, Upto: u.Preview.Offset}, max(at.Upto, u.Start)
 	if _, waits := s.deferred[id]; waits || s.complete && !isPlain(u) {
 		return s.deferRead(r, covered, u.Preview.Joined)
 	}
-	p := &u.Preview // it has all of the member's choices of notifications
+	p := &u.Preview // the preview has all of the member's notification settings
 	member := state.Member{User: s.User, Quiet: p.Quiet, More: &state.MemberMore{Ignores: p.Ignored, Muting: p.Muting, Archived: p.Archived}}
-	return s.continues(r, covered, u.Messages, reader{&member, p.Read})
+	return s.extend(r, covered, u.Messages, reader{&member, p.Read})
 }
 
-// coveredByInbox returns how far the entries before the position cover a chat, given its row at an earlier or the same time.
+// coveredByInbox returns the offset up to which the consumed inbox entries cover a chat. It starts from the stored row,
+// which must not be newer than the stream's position, and adds the entries consumed since.
 func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.StoredChat) (upto wire.Offset, known bool) {
 	if stored.Version.Epoch != s.epoch || stored.Inbox > s.next || s.next-stored.Inbox > uint64(len(s.passed)) {
 		return 0, false
@@ -187,13 +189,13 @@ func (s *messageStream) coveredByInbox(id wire.ConversationID, stored *state.Sto
 	return upto, true
 }
 
-func (s *messageStream) takeStored(e *state.Entry) bool {
+func (s *messageStream) handleStored(e *state.Entry) bool {
 	c, f := e.List, s.followed[e.Conversation]
 	if f != nil && s.complete {
-		f.behind = true // the member's settings may be others
+		f.behind = true // the member's settings may have changed
 	}
 	switch {
-	case c == nil, c.Cold == 0, f != nil: // the warm chats may be others
+	case c == nil, c.Cold == 0, f != nil: // the set of warm chats may have changed
 		return false
 	case c.Inbox <= s.next:
 		return true
@@ -204,7 +206,7 @@ func (s *messageStream) takeStored(e *state.Entry) bool {
 	return true
 }
 
-func (s *messageStream) takeBatch(b *tail.Batch) bool {
+func (s *messageStream) handleBatch(b *tail.Batch) bool {
 	id := b.Log.Conversation
 	f := s.followed[id]
 	if f == nil {
@@ -220,7 +222,7 @@ func (s *messageStream) takeBatch(b *tail.Batch) bool {
 			messages = append(messages, e.Message)
 		}
 	}
-	if !b.Behind && s.continues(state.LogRange{Conversation: id, After: b.After, Upto: b.Upto}, f.upto, messages, reader{member: f.member}) {
+	if !b.Behind && s.extend(state.LogRange{Conversation: id, After: b.After, Upto: b.Upto}, f.upto, messages, reader{member: f.member}) {
 		return true
 	}
 	if f.behind = true; !f.sub.isOpen() {
@@ -229,8 +231,9 @@ func (s *messageStream) takeBatch(b *tail.Batch) bool {
 	return false
 }
 
-// continues adds the messages of a range to a chat that is covered up to an offset, unless some lie between.
-func (s *messageStream) continues(r state.LogRange, covered wire.Offset, messages []*state.Message, to reader) bool {
+// extend adds the messages of range r to a chat that is covered up to the given offset. It returns false if there is a
+// gap before r, or if the cursor is full.
+func (s *messageStream) extend(r state.LogRange, covered wire.Offset, messages []*state.Message, to reader) bool {
 	if covered >= r.Upto {
 		return true
 	}
@@ -265,7 +268,7 @@ func (s *messageStream) cover(id wire.ConversationID, upto wire.Offset) {
 	}
 }
 
-// pass moves the position over the inbox's next entry, whose messages were added.
+// pass advances the position past the next inbox entry. The entry's messages must already be added.
 func (s *messageStream) pass(entry state.LogRange) {
 	if chat := hashChat(entry.Conversation); entry.Upto == 0 || s.ahead[chat].Upto <= entry.Upto {
 		delete(s.ahead, chat)
@@ -274,7 +277,7 @@ func (s *messageStream) pass(entry state.LogRange) {
 	s.passed = append(s.passed[max(len(s.passed)+1-maxPassed, 0):], entry)
 }
 
-// flush sends what was added, and waits while the session's queue is full.
+// flush sends the queued messages, and waits while the session's queue is full.
 func (s *messageStream) flush(ctx context.Context) error {
 	if len(s.out) == 0 && s.sentNext != 0 && s.next < s.sentNext+cursorRefresh {
 		return nil
@@ -327,7 +330,7 @@ func (f *followedLog) caughtUp(p *state.MessagePage) {
 	f.upto, f.behind, f.member, f.hasTopics = max(f.upto, p.Upto), false, p.Member, p.HasTopics
 }
 
-// followOnly ends the subscriptions of all other chats.
+// followOnly ends the subscriptions to all chats that are not in warm.
 func (s *messageStream) followOnly(warm []state.ChatRow) {
 	keep := make(map[wire.ConversationID]bool, len(warm))
 	for i := range warm {

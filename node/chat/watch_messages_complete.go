@@ -11,28 +11,30 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A complete stream also has the messages of topics, has streamed messages where they end, and says which
-// should notify. Its positions are the same, because each of these is an entry of a chat's own log.
+// A complete stream differs from an ordinary one in three ways. It includes the messages of topics, it delivers a
+// streamed message when that message ends, and it flags the messages that should notify the user. It uses the same
+// positions, because all of these are entries in a chat's own log.
 //
-// An ordinary message still comes with its event, and needs no query. For anything else the stream defers
-// the chat, and reads all deferred chats at the end of the step.
+// An ordinary message still arrives with its event and needs no query. For any other entry, the stream defers the chat,
+// and reads all deferred chats at the end of the step.
 
 // completeLevel is the format level from which communities log the messages of their topics.
 const completeLevel = 22
 
-// deferredRead is a range that continues a chat's position.
+// deferredRead is a range to read at the end of the step. It starts at the chat's position.
 type deferredRead struct {
 	state.LogRange
-	joined wire.Offset // of the membership
+	joined wire.Offset // the offset at which the membership began
 }
 
-// reader is what an event or an earlier read says about the stream's user in a chat.
+// reader is the user's membership and read cursor in a chat, taken from an event or an earlier read.
 type reader struct {
 	member *state.Member
 	read   wire.Seq
 }
 
-// isNotified must not be asked about a reply or a streamed message, which depend on more of the state.
+// isNotified reports whether a message should notify the user. It must not be called for a reply or a streamed message,
+// which depend on more state.
 func (r reader) isNotified(m *state.Message) bool {
 	may, quiet := m.MayPushTo(r.member)
 	return may && !quiet && m.Seq > r.read
@@ -45,7 +47,7 @@ func isPlain(u *tail.ChatUpdate) bool {
 	return u.Preview.Offset-u.After == wire.Offset(len(u.Messages)) && !slices.ContainsFunc(u.Messages, isReply)
 }
 
-// needsRead reports whether a batch may stand for more than its ordinary messages.
+// needsRead reports whether the log must be read, because a batch may imply more than the ordinary messages in it.
 func (f *followedLog) needsRead(b *tail.Batch) bool {
 	if f.behind || b.Upto == 0 && f.hasTopics { // the entries that point to topics are withheld
 		return true
@@ -55,7 +57,7 @@ func (f *followedLog) needsRead(b *tail.Batch) bool {
 	})
 }
 
-// deferRead is [messageStream.continues] for a range that has to be read.
+// deferRead is like [messageStream.extend], for a range whose messages must be read first.
 func (s *messageStream) deferRead(r state.LogRange, covered, joined wire.Offset) bool {
 	d, waits := s.deferred[r.Conversation]
 	if !waits {
@@ -89,9 +91,9 @@ func (s *messageStream) readDeferred(ctx context.Context) error {
 			if f := s.followed[p.Conversation]; f != nil && !p.Pushed {
 				f.caughtUp(p)
 			} else if f != nil {
-				s.missed = true // it has become small
+				s.missed = true // the chat has become small enough to push updates
 			} else {
-				s.cover(p.Conversation, p.Upto) // where its update ends, which the inbox will reach
+				s.cover(p.Conversation, p.Upto) // the end of the pushed update, which the inbox will reach
 			}
 		}
 		if err := s.flush(ctx); err != nil {
@@ -101,8 +103,8 @@ func (s *messageStream) readDeferred(ctx context.Context) error {
 	return nil
 }
 
-// silenceBanned clears Notify of the streamed messages whose senders the app has banned, which are not pushed
-// either. Such a ban is in the sender's slot, so the conversation's shard cannot take it into account.
+// silenceBanned clears Notify on streamed messages whose senders the app has banned, because those cause no push
+// notification either. The ban is stored in the sender's slot, so the conversation's shard cannot check it.
 func (s *messageStream) silenceBanned(ctx context.Context, ranges []state.LogRange, pages map[wire.ConversationID]*state.MessagePage) error {
 	bans, ok := s.Host.(capability.BanChecker)
 	if !ok {

@@ -14,7 +14,7 @@ const (
 	logEnd wire.Offset = math.MaxUint64
 	// logsAtOnce is how many logs a stream reads before it sends their messages.
 	logsAtOnce = 64
-	// eventBytes is the size from which a stream that catches up sends an event.
+	// eventBytes is the size at which a stream sends an event while it is catching up.
 	eventBytes = 64 << 10
 )
 
@@ -38,7 +38,7 @@ func (s *messageStream) catchUp(ctx context.Context) error {
 		case s.missed:
 			err = s.begin(ctx, &rows)
 		default:
-			s.missed = true // a new beginning needs all rows
+			s.missed = true // restarting needs all rows
 		}
 		if done || err != nil {
 			return err
@@ -46,7 +46,7 @@ func (s *messageStream) catchUp(ctx context.Context) error {
 	}
 }
 
-// advance reads on from a position that is in the inbox, and reports whether the stream has caught up.
+// advance reads forward from a position within the inbox, and reports whether the stream has caught up.
 func (s *messageStream) advance(ctx context.Context, rows *state.ChatRows) (done bool, _ error) {
 	if err := s.readInbox(ctx, rows.Inbox.Entries); err != nil || s.next != rows.Inbox.End {
 		return false, err
@@ -57,7 +57,8 @@ func (s *messageStream) advance(ctx context.Context, rows *state.ChatRows) (done
 	return s.readUnstored(ctx, rows)
 }
 
-// movable returns the positions of a long cursor that the inbox can take.
+// movable returns the per-chat positions that can be moved to the inbox. It returns nil if the cursor is short, or if
+// too few can be moved.
 func (s *messageStream) movable() (chats []state.LogRange) {
 	for _, r := range s.ahead {
 		if r.Conversation != "" {
@@ -70,9 +71,9 @@ func (s *messageStream) movable() (chats []state.LogRange) {
 	return chats
 }
 
-// shortenCursor has the inbox cover the chats in which the stream is ahead, if they are many.
+// shortenCursor moves per-chat positions to the inbox, if the cursor has too many.
 func (s *messageStream) shortenCursor(ctx context.Context) error {
-	for part := range slices.Chunk(s.movable(), perQuery) {
+	for part := range slices.Chunk(s.movable(), batchSize) {
 		if _, err := s.change(ctx, s.header(), &state.AdvanceInbox{User: s.User, Chats: part}); err != nil {
 			return err
 		}
@@ -80,7 +81,8 @@ func (s *messageStream) shortenCursor(ctx context.Context) error {
 	return nil
 }
 
-// begin sets the position to the present. If that takes too long a cursor, it has to be called again.
+// begin sets the position to the present. If the cursor would be too long, the stream stays unstarted and begin must be
+// called again.
 func (s *messageStream) begin(ctx context.Context, rows *state.ChatRows) error {
 	s.gap, s.next, s.sentNext, s.passed = s.gap || s.next != 0, 0, 0, nil
 	s.followOnly(nil)
@@ -132,8 +134,8 @@ func (s *messageStream) readInbox(ctx context.Context, entries []state.LogRange)
 	return nil
 }
 
-// readUnstored adds what the inbox does not cover, and follows the warm chats. The rows are as of the
-// stream's position. It stops early when the cursor has to be shortened.
+// readUnstored adds the messages that the inbox does not cover, and subscribes to the warm chats. The rows must match
+// the stream's position. It stops early if the cursor must be shortened.
 func (s *messageStream) readUnstored(ctx context.Context, rows *state.ChatRows) (done bool, _ error) {
 	s.followOnly(rows.Warm)
 	var ranges []state.LogRange
@@ -181,8 +183,8 @@ func (s *messageStream) followWarm(ends []*state.MessagePage, rows map[wire.Conv
 	return nil
 }
 
-// readLogs adds the messages of some ranges, and returns the last page of each. It skips the chats that the
-// user has left, and those with another membership than their row has, if one is given.
+// readLogs adds the messages of some ranges, and returns the last page of each. It skips chats that the user has left.
+// It also skips a chat whose entry in rows belongs to a different membership.
 func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, rows map[wire.ConversationID]*state.ChatRow) (ends []*state.MessagePage, _ error) {
 	for size := 0; len(ranges) > 0; {
 		pages, err := readMessages(ctx, s.Client, ranges, s.complete)
@@ -216,8 +218,9 @@ func (s *messageStream) readLogs(ctx context.Context, ranges []state.LogRange, r
 	return ends, nil
 }
 
-// addPage adds the messages after an offset. In a small chat the position stops at the last of them. No inbox
-// entry need ever reach what follows, such as another member's private entry, and the chat would stay in the cursor.
+// addPage adds the messages after an offset. In a small chat, the position stops at the last message. The inbox may
+// never cover later entries, such as another member's private entry, so going further would keep the chat in the cursor
+// forever.
 func (s *messageStream) addPage(after wire.Offset, p *state.MessagePage) {
 	var upto wire.Offset
 	for _, m := range p.Messages {

@@ -15,39 +15,41 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// peopleWatch follows users' profile feeds. It sends only what has changed for its user, so that it does not
-// reveal hidden presence.
+// peopleWatch follows users' profile feeds. It sends an event only if the data visible to its user has changed, so that
+// events do not reveal hidden presence.
 //
-// It reads a new user at once, and again if the grant of their feed shows another offset than the read did.
+// It reads a newly watched user immediately. It reads them again if the subscription starts at a different feed offset
+// than that read saw.
 type peopleWatch struct {
 	worker
 	profiles *profileCache
 
 	// Guarded by the worker's lock.
-	asked   map[wire.UserID]bool
-	friends bool
-	report  bool                 // the client wants to hear of everybody who is dropped
-	widest  state.Audience       // the app's setting, as last seen
-	reread  bool                 // it has changed
-	changed bool                 // who is watched may have
-	stale   map[wire.UserID]bool // true: is to be told, changed or not
+	requested map[wire.UserID]bool
+	friends   bool
+	report    bool                 // the client wants an event for every user who is no longer watched
+	widest    state.Audience       // the app's presence setting, as last seen
+	reread    bool                 // widest has changed, so all users must be read again
+	changed   bool                 // the set of watched users may have changed
+	stale     map[wire.UserID]bool // users to read; true: send them even if unchanged
 
-	// The steps' own.
+	// Accessed only by steps.
 	watched map[wire.UserID]*watched
-	dropped map[wire.UserID]bool // the client has yet to hear that; true: because a friendship ended
+	dropped map[wire.UserID]bool // unwatched users not yet reported to the client; true: a friendship ended
 }
 
 type watched struct {
-	watch *peopleWatch
-	told  uint64 // a hash of what was
-	named bool   // else they are watched as a friend
+	watch    *peopleWatch
+	sentHash uint64 // hash of the last data sent
+	named    bool   // requested by ID; otherwise watched as a friend
 
-	// The next offsets of their feed, as of the last read and of the grant. Guarded by the worker's lock.
+	// The feed's next offset as seen by the last read and by the subscription's grant. Guarded by the worker's lock.
 	wasRead       bool
-	read, granted wire.Offset // granted is 0 before the grant, and once the two were compared
+	read, granted wire.Offset // granted is 0 before the grant, and again after the two are compared
 }
 
-// profileChanged implements [profileWatcher]. The grant of the user's own feed also has their friends listed again.
+// profileChanged implements [profileWatcher]. When the subscription to the session's own user is granted, their friends
+// are also listed again.
 func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	switch {
 	case e.person, e.granted != 0 && user == one.watch.User:
@@ -57,7 +59,7 @@ func (one *watched) profileChanged(user wire.UserID, e profileEvent) {
 	}
 }
 
-// compare records one of the offsets, and has the user read again if both are known and differ.
+// compare records one of the two offsets. If both are known and differ, it marks the user stale.
 func (one *watched) compare(user wire.UserID, record func()) {
 	one.watch.mu.Lock()
 	record()
@@ -72,12 +74,12 @@ func (one *watched) compare(user wire.UserID, record func()) {
 }
 
 func newPeopleWatch(c Client, to Pusher, steps *stepLimit, profiles *profileCache) *peopleWatch {
-	w := &peopleWatch{profiles: profiles, asked: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
+	w := &peopleWatch{profiles: profiles, requested: map[wire.UserID]bool{}, stale: map[wire.UserID]bool{}, watched: map[wire.UserID]*watched{}}
 	w.Client, w.to, w.steps = c, to, steps
-	w.step = w.takeStep
-	w.interval, w.burst = gatherFor, 2 // a grant may add a step
+	w.step = w.runStep
+	w.interval, w.burst = coalesceInterval, 2 // a grant may add a step
 	w.dropped, w.widest = map[wire.UserID]bool{}, c.Host.Settings(c.App).Presence
-	w.leave = func() { w.keep(nil, false) }
+	w.cleanup = func() { w.keep(nil, false) }
 	return w
 }
 
@@ -88,17 +90,17 @@ func (w *peopleWatch) change(r *pb.WatchPeople) (err error) {
 		}
 	}
 	w.notify(func() {
-		asked := maps.Clone(w.asked)
+		requested := maps.Clone(w.requested)
 		if r.GetClear() {
-			clear(asked)
+			clear(requested)
 		}
 		for _, user := range r.GetRemove() {
-			delete(asked, wire.UserID(user))
+			delete(requested, wire.UserID(user))
 		}
 		for _, user := range r.GetAdd() {
-			asked[wire.UserID(user)] = true
+			requested[wire.UserID(user)] = true
 		}
-		if len(asked) > wire.MaxWatched {
+		if len(requested) > wire.MaxWatched {
 			err = wire.Errorf(wire.CodeLimit, "", "a session watches up to %d users beside its friends", wire.MaxWatched)
 			return
 		}
@@ -106,7 +108,7 @@ func (w *peopleWatch) change(r *pb.WatchPeople) (err error) {
 			w.stale[wire.UserID(user)] = true
 		}
 		w.report = w.report || r.GetReportUnwatched()
-		if w.asked, w.changed = asked, true; r.Friends != nil {
+		if w.requested, w.changed = requested, true; r.Friends != nil {
 			w.friends = r.GetFriends()
 		}
 	})
@@ -123,7 +125,7 @@ func addStale(stale map[wire.UserID]bool, user wire.UserID) {
 	}
 }
 
-// checkAudience has everybody read again if the app has changed who sees presence.
+// checkAudience schedules a read of all watched users if the app's presence setting has changed.
 func (w *peopleWatch) checkAudience() {
 	now := w.Host.Settings(w.App).Presence
 	w.mu.Lock()
@@ -134,10 +136,10 @@ func (w *peopleWatch) checkAudience() {
 	}
 }
 
-func (w *peopleWatch) takeStep(ctx context.Context) error {
-	w.counted = true // even without a query, it may go through all who are watched
+func (w *peopleWatch) runStep(ctx context.Context) error {
+	w.counted = true // even without a query, the step may iterate over all watched users
 	w.mu.Lock()
-	asked, friends, report, changed, stale := w.asked, w.friends, w.report, w.changed, w.stale
+	requested, friends, report, changed, stale := w.requested, w.friends, w.report, w.changed, w.stale
 	if w.reread {
 		for user := range w.watched {
 			stale[user] = w.stale[user]
@@ -147,13 +149,13 @@ func (w *peopleWatch) takeStep(ctx context.Context) error {
 	w.mu.Unlock()
 	var err error
 	if _, own := stale[w.User]; changed || own && friends { // the user's own feed reports each change of a contact
-		err = w.arrange(ctx, maps.Clone(asked), friends, stale)
+		err = w.reconcile(ctx, maps.Clone(requested), friends, stale)
 	}
 	if err == nil && len(w.dropped) > 0 {
-		err = w.query(ctx, func(ctx context.Context) error { return w.tellDropped(ctx, report) })
+		err = w.query(ctx, func(ctx context.Context) error { return w.sendDropped(ctx, report) })
 	}
 	if err == nil {
-		err = w.tellOf(ctx, stale)
+		err = w.sendChanged(ctx, stale)
 	}
 	if err != nil {
 		w.mu.Lock()
@@ -166,8 +168,9 @@ func (w *peopleWatch) takeStep(ctx context.Context) error {
 	return err
 }
 
-// arrange follows those who are wanted: with true, by name. It adds the new ones to stale.
-func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, friends bool, stale map[wire.UserID]bool) error {
+// reconcile makes the watched set equal to wanted, plus the user's friends if friends is set. A true value in wanted
+// means that the user was requested by ID. It adds newly watched users to stale.
+func (w *peopleWatch) reconcile(ctx context.Context, wanted map[wire.UserID]bool, friends bool, stale map[wire.UserID]bool) error {
 	if err := w.follow(w.User, stale); err != nil { // first, so that no change of the contacts is missed
 		return err
 	}
@@ -197,7 +200,8 @@ func (w *peopleWatch) arrange(ctx context.Context, wanted map[wire.UserID]bool, 
 	return nil
 }
 
-// follow adds a user, unless they are watched. The session's own user is read once their feed is granted.
+// follow starts watching a user, unless they are already watched. The session's own user is read only after the
+// subscription is granted.
 func (w *peopleWatch) follow(user wire.UserID, stale map[wire.UserID]bool) error {
 	if w.watched[user] != nil {
 		return nil
@@ -213,7 +217,7 @@ func (w *peopleWatch) follow(user wire.UserID, stale map[wire.UserID]bool) error
 	return nil
 }
 
-// keep drops those who are not wanted.
+// keep stops watching the users who are not in wanted.
 func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	for user, one := range w.watched {
 		if _, ok := wanted[user]; !ok {
@@ -224,9 +228,9 @@ func (w *peopleWatch) keep(wanted map[wire.UserID]bool, friends bool) {
 	}
 }
 
-// tellDropped sends the last event about former friends and, with all, about everybody else who was
-// dropped. A former friend's has their profile, because older clients store it like any other.
-func (w *peopleWatch) tellDropped(ctx context.Context, all bool) error {
+// sendDropped sends a final event for each former friend. If all is set, it does so for every dropped user. A former
+// friend's event includes their profile, because older clients store it like any other event.
+func (w *peopleWatch) sendDropped(ctx context.Context, all bool) error {
 	maps.DeleteFunc(w.dropped, func(_ wire.UserID, wasFriend bool) bool { return !wasFriend && !all })
 	for part := range slices.Chunk(slices.Sorted(maps.Keys(w.dropped)), protocol.MaxIDs) {
 		found, err := persons(ctx, w.Client, slices.DeleteFunc(slices.Clone(part), func(user wire.UserID) bool { return !w.dropped[user] }))
@@ -247,8 +251,9 @@ func (w *peopleWatch) tellDropped(ctx context.Context, all bool) error {
 	return nil
 }
 
-// tellOf reads users, and tells of those who are otherwise than it has told.
-func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) error {
+// sendChanged reads the stale users, and sends those whose data differs from the last event or whose value in stale is
+// true.
+func (w *peopleWatch) sendChanged(ctx context.Context, stale map[wire.UserID]bool) error {
 	users := slices.DeleteFunc(slices.Sorted(maps.Keys(stale)), func(user wire.UserID) bool { return w.watched[user] == nil })
 	for part := range slices.Chunk(users, protocol.MaxIDs) {
 		found, err := w.read(ctx, part)
@@ -258,7 +263,7 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 		out := &pb.Events{}
 		hashes := make([]uint64, len(part))
 		for i, user := range part {
-			if hashes[i] = hashOf(found[user]); stale[user] || hashes[i] != w.watched[user].told {
+			if hashes[i] = hashOf(found[user]); stale[user] || hashes[i] != w.watched[user].sentHash {
 				out.People = append(out.People, found[user])
 			}
 		}
@@ -268,20 +273,20 @@ func (w *peopleWatch) tellOf(ctx context.Context, stale map[wire.UserID]bool) er
 			}
 		}
 		for i, user := range part {
-			w.watched[user].told = hashes[i]
+			w.watched[user].sentHash = hashes[i]
 			delete(stale, user)
 		}
 	}
 	return nil
 }
 
-// read returns watched users. A new one needs no query if the chat list has just read them, and their feed
-// is not known to have moved since.
+// read returns the profiles of watched users. A newly watched user needs no query if the chat list has just read them,
+// and the cache shows that their feed has not advanced since.
 func (w *peopleWatch) read(ctx context.Context, users []wire.UserID) (map[wire.UserID]*pb.Person, error) {
 	found := make(map[wire.UserID]*pb.Person, len(users))
 	take := func(p *state.Person) {
 		one := w.watched[p.User]
-		found[p.User] = showPerson(p, w.User)
+		found[p.User] = personToProto(p, w.User)
 		one.compare(p.User, func() { one.wasRead, one.read = true, p.NextPulse })
 	}
 	var missing []wire.UserID
@@ -300,6 +305,6 @@ func (w *peopleWatch) read(ctx context.Context, users []wire.UserID) (map[wire.U
 }
 
 func hashOf(p *pb.Person) uint64 {
-	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(p) // what has no form cannot be pushed either
+	b, _ := proto.MarshalOptions{Deterministic: true}.Marshal(p) // a value that fails to encode cannot be pushed either
 	return xxhash.Sum64(b)
 }

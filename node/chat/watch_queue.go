@@ -8,22 +8,22 @@ import (
 // event is input for a watch. One of its fields is set.
 type event struct {
 	update *tail.ChatUpdate
-	stored *state.Entry // of the chat list's feed
-	batch  *tail.Batch  // of a conversation's log
+	stored *state.Entry // an entry of the chat list's feed
+	batch  *tail.Batch  // entries of a conversation's log
 }
 
-// eventOverhead is about the memory of an event beside its messages.
+// eventOverhead is the approximate size of an event in bytes, excluding its messages.
 const eventOverhead = 512
 
 // eventQueue holds a watch's events in the order of their arrival. The worker's lock guards it.
 type eventQueue struct {
 	events []event
 	bytes  int
-	missed bool // some were lost or dropped
+	missed bool // events were lost or dropped
 	open   bool // the subscription to the feed is granted
 
-	used bool   // an event has come at some time
-	list string // what the grant has brought, while nothing else has come; see [tail.Started]
+	used bool   // at least one event has ever been added
+	list string // the list that came with the grant, cleared by any later event; see [tail.Started]
 }
 
 func (q *eventQueue) add(e event, size int) {

@@ -9,28 +9,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// warmChats follows the logs of the chats that push no updates, for a chat watch. A message is added to
-// its chat here, so that one to 10,000 members is not 10,000 queries. So is a read cursor that reaches the
-// last message. After any other entry, of whatever kind, the chat is read again.
+// warmChats follows, for a chat watch, the logs of the chats that push no updates. It applies a new message to the
+// preview locally, so that a message to 10,000 members does not cause 10,000 queries. It does the same for a read
+// cursor that reaches the last message. After any other entry, the chat is read again.
 type warmChats struct {
 	worker *worker
 
 	// Guarded by the worker's lock.
 	changes map[wire.ConversationID]*logChanges
-	bytes   int // of their messages
+	bytes   int // total size of the messages in changes
 
-	following map[wire.ConversationID]*warmChat // the steps' own
+	following map[wire.ConversationID]*warmChat // accessed only by steps
 }
 
 type warmChat struct {
 	sub *subscription
-	due *time.Timer // a read that waits, see [warmChats.postpone]
+	due *time.Timer // timer of a postponed read: see [warmChats.postpone]
 }
 
-// logChanges is what has become known of a chat since the last step.
+// logChanges accumulates a chat's changes since the last step.
 type logChanges struct {
-	stale    bool // it has to be read
-	outdated bool // it has to be read, but that can wait
+	stale    bool // the chat must be read now
+	outdated bool // the chat must be read, but that can be postponed
 	messages []*state.Message
 	read     wire.Seq // the user's read cursor; 0: it has not moved
 }
@@ -47,7 +47,7 @@ func (c *warmChats) change(id wire.ConversationID, how func(*logChanges)) {
 	})
 }
 
-func (c *warmChats) takeBatch(id wire.ConversationID, b *tail.Batch) {
+func (c *warmChats) handleBatch(id wire.ConversationID, b *tail.Batch) {
 	c.change(id, func(n *logChanges) {
 		if n.stale = n.stale || b == nil; n.stale {
 			return
@@ -56,7 +56,7 @@ func (c *warmChats) takeBatch(id wire.ConversationID, b *tail.Batch) {
 		for _, e := range b.Entries {
 			switch {
 			case e.IsNewMessage() && c.bytes < maxQueueBytes:
-				if m := e.Message; m.Is(state.TraitThreadReply) { // only the state knows whether the user follows its thread
+				if m := e.Message; m.Is(state.TraitThreadReply) { // only the shard can check whether the user follows the thread
 					n.outdated, n.stale = true, n.stale || m.From == c.worker.User || slices.Contains(m.Mentions, c.worker.User)
 				}
 				n.messages, c.bytes = append(n.messages, e.Message), c.bytes+e.FrameSize()
@@ -69,7 +69,8 @@ func (c *warmChats) takeBatch(id wire.ConversationID, b *tail.Batch) {
 	})
 }
 
-// advance applies the changes to the chats, and enters each as changed, or as stale if it has to be read.
+// advance applies the accumulated changes to the chats. It adds each affected chat to changed, or to stale if it must
+// be read.
 func (c *warmChats) advance(chats, changed map[wire.ConversationID]*chat, stale map[wire.ConversationID]bool) {
 	c.worker.mu.Lock()
 	changes := c.changes
@@ -100,7 +101,8 @@ func (n *logChanges) applyTo(p *state.ChatPreview, user wire.UserID) (ok bool) {
 	return ok
 }
 
-// follow subscribes to the logs of the warm ones among the chats, each from where it was read, and to no others.
+// follow subscribes to the log of each warm chat, starting at the offset of its preview. It ends all other
+// subscriptions.
 func (c *warmChats) follow(chats map[wire.ConversationID]*chat) error {
 	c.keepOnly(chats)
 	for id, one := range chats {
@@ -109,7 +111,7 @@ func (c *warmChats) follow(chats map[wire.ConversationID]*chat) error {
 		}
 		read := one.preview.Read
 		sub, err := c.worker.subscribe(tail.Request{Log: state.LogKey{App: c.worker.App, Conversation: id}, After: one.preview.Offset}, &subscription{
-			onBatch: func(b *tail.Batch) { c.takeBatch(id, b) },
+			onBatch: func(b *tail.Batch) { c.handleBatch(id, b) },
 			onRead:  func(seq wire.Seq) { c.change(id, func(n *logChanges) { n.read = max(n.read, seq) }) },
 		}, func(at tail.Started) bool { return at.Read > read })
 		if err != nil {
@@ -130,14 +132,14 @@ func (c *warmChats) keepOnly(chats map[wire.ConversationID]*chat) {
 	}
 }
 
-// The members of a conversation spread the reads that can wait over delayPerMember for each of
-// them, up to maxDelay. So joins and reactions in a large group cost about 200 reads a second.
+// Postponed reads are spread over a window of delayPerMember times the number of members, up to maxDelay. So joins and
+// reactions in a large group cost about 200 reads a second.
 const (
 	delayPerMember = 10 * time.Millisecond
 	maxDelay       = time.Minute
 )
 
-// urgent reports whether a chat is read at once after an entry. This decides only when it is read.
+// urgent reports whether an entry makes the chat be read immediately. Other entries cause a postponed read.
 func urgent(e *state.Entry) bool {
 	switch e.Kind {
 	case state.EntryMessage, state.EntryEdited, state.EntryRecalled, state.EntryDisappeared, state.EntryRewritten, state.EntryUpdated, state.EntryPolicy:
@@ -153,12 +155,12 @@ func (c *warmChats) postpone(one *chat) bool {
 	if one.preview.Preset == state.PresetBroadcast { // all users follow it
 		window = maxDelay
 	}
-	if window <= gatherFor {
+	if window <= coalesceInterval {
 		return false
 	}
 	if id := one.row.Conversation; !c.isOutdated(id) {
 		share := time.Duration(wire.SlotOf(c.worker.App, string(c.worker.User))) + 1 // a hash of the user
-		c.following[id].due = time.AfterFunc(window*share/(1<<16), func() { c.takeBatch(id, nil) })
+		c.following[id].due = time.AfterFunc(window*share/(1<<16), func() { c.handleBatch(id, nil) })
 	}
 	return true
 }

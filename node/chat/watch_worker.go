@@ -13,40 +13,43 @@ import (
 )
 
 const (
-	// gatherFor is the usual interval between the events of a busy watch. What changes meanwhile is sent once.
-	gatherFor = 200 * time.Millisecond
-	// retryAfter is how long a watch waits when a shard has not answered, or its client does not read.
+	// coalesceInterval is the usual interval between the events of a busy watch. Changes within it are merged into one
+	// event.
+	coalesceInterval = 200 * time.Millisecond
+	// retryAfter is how long a watch waits after a query fails or the session's queue is full.
 	retryAfter  = time.Second
 	stepTimeout = 30 * time.Second
-	// maxQueueBytes bounds the events that wait for a step. Beyond it, the watch reads what it has missed.
+	// maxQueueBytes bounds the events queued for a step. Beyond it, the watch drops them and queries the changes
+	// instead.
 	maxQueueBytes = 256 << 10
 )
 
-// worker takes the steps of one watch, one after another. Its lock also guards the watch's input.
+// worker runs the steps of one watch, one at a time. A step handles the input that has arrived since the previous step.
+// Fields that only steps access need no lock. The worker's lock also guards the watch's input.
 type worker struct {
 	Client
-	to    Pusher
-	steps *stepLimit
-	step  func(ctx context.Context) error // is taken again if it fails
-	leave func()                          // follows the last one
+	to      Pusher
+	steps   *stepLimit
+	step    func(ctx context.Context) error // retried if it fails
+	cleanup func()                          // cleans up after the last step
 
 	// The rate limit for steps that query or push.
 	interval time.Duration
 	burst    int
 
-	// The steps' own.
-	failed   bool      // the previous one has
-	pushed   bool      // one has sent an event
-	counted  bool      // this one counts against the rate limit
-	paidAt   time.Time // when those so far would end, at one for each interval
-	release  func()    // this step's permit; nil: it has made no query
-	deadline time.Time // of its queries
+	// Accessed only by steps.
+	failed   bool      // the previous step failed
+	pushed   bool      // some step has sent an event
+	counted  bool      // the current step counts against the rate limit
+	paidAt   time.Time // when the counted steps would end if each took one interval
+	release  func()    // releases the current step's permit; nil: it has made no query
+	deadline time.Time // deadline for the current step's queries
 
 	mu                    sync.Mutex
 	running, again, ended bool
 }
 
-// notify changes the watch's input, and has it take a step.
+// notify calls change under the lock to update the watch's input, and schedules a step.
 func (w *worker) notify(change func()) {
 	w.mu.Lock()
 	change()
@@ -70,10 +73,10 @@ func (w *worker) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		w.mu.Lock()
 		again, ended := w.again || w.failed, w.ended
-		w.running, w.again = again || ended, false // after its end none starts any more
+		w.running, w.again = again || ended, false // running stays set after the end, so that no new goroutine starts
 		w.mu.Unlock()
 		if ended {
-			w.leave()
+			w.cleanup()
 		}
 		if ended || !again {
 			return
@@ -82,7 +85,7 @@ func (w *worker) run(ctx context.Context) {
 			w.release()
 		}
 		if pause := w.nextPause(); pause > 0 {
-			_ = clock.Sleep(ctx, pause) // the loop ends with the node
+			_ = clock.Sleep(ctx, pause) // if the node stops, the loop condition exits
 		}
 		w.release, w.counted = nil, false
 	}
@@ -108,7 +111,7 @@ func (w *worker) query(ctx context.Context, read func(context.Context) error) er
 		w.release = w.steps.acquire(ctx, w)
 		w.counted, w.deadline = true, time.Now().Add(stepTimeout)
 	}
-	if w.hasEnded() { // under overload, its client may have left while it waited
+	if w.hasEnded() { // under overload, the client may have left during the wait for a permit
 		return errEnded
 	}
 	ctx, cancel := context.WithDeadline(ctx, w.deadline)
