@@ -11,14 +11,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// patienceAfter is how long a hook has whose answer nobody waits for.
-const patienceAfter = 15 * time.Second
+// asyncTimeout is the timeout of a hook whose response no request waits for.
+const asyncTimeout = 15 * time.Second
 
-// After tells an app's LeanEngine what has happened in conversations. It is a
-// [telling.Outlet]: what the engine was not there for, it is told later.
+// After delivers conversation events to an app's LeanEngine. It is an event sink ([telling.Outlet]), so events are
+// retried while the engine is down.
 type After struct{ *Engine }
 
-// After returns it; false: the engine has no hook that wants to know.
+// After returns the engine's event sink, or false if the engine has no hook for these events.
 func (e *Engine) After() (After, bool) {
 	return After{e}, e != nil && slices.ContainsFunc([]string{"_messageSent", "_conversationStarted", "_conversationAdded", "_conversationRemoved"}, e.has)
 }
@@ -29,27 +29,27 @@ func (After) Name() string { return "leanengine" }
 // Tell implements [telling.Outlet].
 func (a After) Tell(ctx context.Context, _ wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	for i, e := range entries {
-		hook, told, err := a.about(ctx, id, e)
+		hook, payload, err := a.hookFor(ctx, id, e)
 		if err != nil {
 			return i, err
 		}
 		if hook == "" || !a.has(hook) {
 			continue
 		}
-		if err := a.notify(ctx, hook, told); err != nil {
+		if err := a.notify(ctx, hook, payload); err != nil {
 			return i, err
 		}
 	}
 	return len(entries), nil
 }
 
-// notify calls a hook whose answer does not matter: a function that has failed was called.
-func (e *Engine) notify(ctx context.Context, hook string, told any) error {
-	err := e.take(ctx, lane{hook: hook}, func() error {
-		ctx, cancel := context.WithTimeout(ctx, patienceAfter)
+// notify calls a hook and ignores its result. If the hook ran and failed, the call still counts as delivered.
+func (e *Engine) notify(ctx context.Context, hook string, payload any) error {
+	err := e.withPermit(ctx, poolKey{hook: hook}, func() error {
+		ctx, cancel := context.WithTimeout(ctx, asyncTimeout)
 		defer cancel()
 		var ignored any
-		return e.try(ctx, hook, told, &ignored)
+		return e.try(ctx, hook, payload, &ignored)
 	})
 	if errors.Is(err, errFunction) {
 		return nil
@@ -57,7 +57,7 @@ func (e *Engine) notify(ctx context.Context, hook string, told any) error {
 	return err
 }
 
-// sent is what _messageSent is told.
+// sent is the payload of _messageSent.
 type sent struct {
 	message
 
@@ -65,21 +65,21 @@ type sent struct {
 	Offline []wire.UserID `json:"offlinePeers"`
 }
 
-// about returns which hook an entry is for, and what it is told; empty: none.
-func (a After) about(ctx context.Context, id wire.ConversationID, e *state.Entry) (hook string, told any, err error) {
+// hookFor returns the hook and the payload for a log entry. The hook is empty if the entry has none.
+func (a After) hookFor(ctx context.Context, id wire.ConversationID, e *state.Entry) (hook string, payload any, err error) {
 	if _, thread := state.ServiceOf(id); thread && !e.CompletesMessage() {
-		return "", nil, nil // apps know the service alone
+		return "", nil, nil // a service's per-user threads are hidden from apps
 	}
 	switch e.Kind {
 	case state.EntryMessage, state.EntryEdited:
 		if !e.CompletesMessage() || !a.has("_messageSent") {
 			return "", nil, nil
 		}
-		told, err := a.sent(ctx, id, e.Message)
+		payload, err := a.sent(ctx, id, e.Message)
 		if errors.As(err, new(*kernel.RefusedError)) {
-			return "", nil, nil // the conversation is not there any more
+			return "", nil, nil // the conversation no longer exists
 		}
-		return "_messageSent", told, err
+		return "_messageSent", payload, err
 	case state.EntryCreated:
 		return "_conversationStarted", conversation{ID: id, By: e.Actor}, nil
 	case state.EntryMembersAdded:
@@ -115,6 +115,6 @@ func (a After) sent(ctx context.Context, id wire.ConversationID, m *state.Messag
 		id, system = service, true
 	}
 	s.message = message{From: m.From, Conversation: id, ID: m.ID, Timestamp: m.Timestamp, System: system, Transient: new(false), Receipt: &m.Receipt}
-	s.show(m)
+	s.setContent(m)
 	return s, nil
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// hookOf returns the hook that is asked before something is done; empty: none is. Whoever
-// leaves a conversation asks nobody.
+// hookOf returns the hook to call before an action, or "" if there is none. No hook is called when a user leaves a
+// conversation.
 func hookOf(a *gate.Act) string {
 	switch a.Kind {
 	case gate.Send:
@@ -44,24 +44,24 @@ func (e *Engine) Pass(ctx context.Context, a *gate.Act) *gate.Refusal {
 	if a.By == "" || !e.has(hook) {
 		return nil
 	}
-	ask := e.ofConversation
+	check := e.checkConversation
 	switch a.Kind {
 	case gate.Send, gate.Edit, gate.Recall:
-		ask = e.ofMessage
+		check = e.checkMessage
 	case gate.SignIn:
-		ask = e.ofLogin
+		check = e.checkLogin
 	default:
 	}
 	ctx, cancel := context.WithTimeout(ctx, e.settings.Hooks.Patience)
 	defer cancel()
-	refusal, err := ask(ctx, hook, a)
+	refusal, err := check(ctx, hook, a)
 	if err != nil && e.settings.Hooks.Down == door.HookDownRefuse {
 		return &gate.Refusal{Detail: "hook failed", Later: true}
 	}
 	return refusal
 }
 
-// Asks tells whether the engine has hooks that are asked before something is done.
+// Asks reports whether the engine has any hook that is called before an action.
 func (e *Engine) Asks() bool {
 	return slices.ContainsFunc([]string{
 		"_messageReceived", "_messageUpdate", "_conversationStart", "_conversationAdd", "_conversationRemove", "_conversationUpdate", "_rtmClientSign",

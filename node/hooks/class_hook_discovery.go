@@ -18,25 +18,25 @@ import (
 const (
 	// discoveryTimeout is how long an engine has to list its hooks.
 	discoveryTimeout = 2 * time.Second
-	// listMillis is how long a list is used before the engine is asked again, and retryMillis how long
-	// a failure is, if there is no list.
+	// listMillis is how long a list of hooks is cached. retryMillis is how long a failure is cached if there is no list
+	// to fall back on.
 	listMillis, retryMillis = 5000, 500
-	// keylessMillis is listMillis for an app without a hook key, whose list only serves a warning.
+	// keylessMillis replaces listMillis for an app without a hook key. Its list is used only to log a warning.
 	keylessMillis = 10 * 60 * 1000
 )
 
 // ListStore keeps the last list of an engine's hooks, for nodes that start while the engine is down.
 type ListStore interface {
-	// Load returns the list; false: none is stored.
+	// Load returns the stored list, or false if there is none.
 	Load(ctx context.Context) ([]string, bool, error)
-	// Save replaces it.
+	// Save replaces the stored list.
 	Save(ctx context.Context, names []string) error
 }
 
-// hookList is what is known of an engine's hooks.
+// hookList is a cached list of an engine's hooks.
 type hookList struct {
 	names []string // sorted
-	err   error    // why there are none to go by
+	err   error    // set if no usable list is available
 	until int64
 	saved bool
 }
@@ -45,35 +45,35 @@ type hookList struct {
 type discovery struct {
 	store      ListStore
 	list       atomic.Pointer[hookList]
-	refreshing chan struct{} // full while the engine is asked
+	refreshing chan struct{} // a lock, held while the list is being fetched
 }
 
-// hooks returns the list. The caller that finds it outdated renews it. Others go on with the old one
+// hooks returns the list of hooks. The first caller that finds it expired refreshes it. Other callers use the old list
 // meanwhile, and wait only if there is none.
 func (c *Classes) hooks(ctx context.Context) ([]string, error) {
-	list := c.known.list.Load()
+	list := c.discovery.list.Load()
 	if list != nil && c.host.Millis() < list.until {
 		return list.names, list.err
 	}
-	if list != nil && list.err == nil && len(c.known.refreshing) > 0 {
+	if list != nil && list.err == nil && len(c.discovery.refreshing) > 0 {
 		return list.names, nil
 	}
 	select {
-	case c.known.refreshing <- struct{}{}:
-		defer func() { <-c.known.refreshing }()
+	case c.discovery.refreshing <- struct{}{}:
+		defer func() { <-c.discovery.refreshing }()
 	case <-ctx.Done():
 		return nil, fmt.Errorf("wait for the list of hooks: %w", ctx.Err())
 	}
-	if c.known.list.Load() == list {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*discoveryTimeout) // others wait for it too
+	if c.discovery.list.Load() == list {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*discoveryTimeout) // ignore cancellation, because other callers share the result
 		defer cancel()
-		c.known.list.Store(c.renew(ctx, list))
+		c.discovery.list.Store(c.renew(ctx, list))
 	}
-	list = c.known.list.Load()
+	list = c.discovery.list.Load()
 	return list.names, list.err
 }
 
-// renew returns the engine's list or, if it does not answer, the last one that any node has seen.
+// renew fetches the engine's list. If that fails, it returns the last list that any node has seen.
 func (c *Classes) renew(ctx context.Context, old *hookList) *hookList {
 	names, err := c.discover(ctx)
 	switch {
@@ -83,10 +83,10 @@ func (c *Classes) renew(ctx context.Context, old *hookList) *hookList {
 		}
 		return &hookList{until: c.host.Millis() + keylessMillis}
 	case err == nil:
-		return c.found(ctx, old, names)
+		return c.accept(ctx, old, names)
 	}
 	list := &hookList{until: c.host.Millis() + listMillis}
-	stored, ok, failed := c.known.store.Load(ctx)
+	stored, ok, failed := c.discovery.store.Load(ctx)
 	switch {
 	case ok:
 		list.names = stored
@@ -94,7 +94,7 @@ func (c *Classes) renew(ctx context.Context, old *hookList) *hookList {
 		list.names = old.names
 	case failed == nil && errors.Is(err, errNoList):
 		c.logger.Warn("no class hooks are called until the app's server (leancloud.upstream) lists some", "error", err)
-		return c.found(ctx, old, nil)
+		return c.accept(ctx, old, nil)
 	default:
 		list.err, list.until = err, c.host.Millis()+retryMillis
 	}
@@ -104,8 +104,8 @@ func (c *Classes) renew(ctx context.Context, old *hookList) *hookList {
 	return list
 }
 
-// found takes a list that the engine has just given.
-func (c *Classes) found(ctx context.Context, old *hookList, names []string) *hookList {
+// accept logs and stores a list that the engine has just returned.
+func (c *Classes) accept(ctx context.Context, old *hookList, names []string) *hookList {
 	c.unlisted.Store(false)
 	same := old != nil && old.err == nil && slices.Equal(old.names, names)
 	if !same {
@@ -114,16 +114,16 @@ func (c *Classes) found(ctx context.Context, old *hookList, names []string) *hoo
 			c.logger.Warn("an app's LeanEngine has hooks that are never called", "hooks", never)
 		}
 	}
-	return &hookList{names: names, saved: same && old.saved || c.known.store.Save(ctx, names) == nil, until: c.host.Millis() + listMillis}
+	return &hookList{names: names, saved: same && old.saved || c.discovery.store.Save(ctx, names) == nil, until: c.host.Millis() + listMillis}
 }
 
-// errNoList is the answer of a server that does not know the request for the list, such as one written by
-// hand for messaging hooks. A proxy in front of an engine that is being deployed may answer the same, so it
-// never replaces a list.
+// errNoList means that the server does not implement the list request, for example a hand-written server for messaging
+// hooks. A proxy may respond the same way while the engine is being deployed, so this error never replaces an existing
+// list.
 var errNoList = errors.New("it has no list of functions")
 
-// discover asks the engine for its hooks. That needs a master key, of which the engine may still have
-// an older one.
+// discover fetches the engine's list of hooks. The request needs a master key. It tries each of the app's keys, because
+// the engine may still have an older one.
 func (c *Classes) discover(ctx context.Context) (names []string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, discoveryTimeout)
 	defer cancel()
@@ -132,7 +132,7 @@ func (c *Classes) discover(ctx context.Context) (names []string, err error) {
 	for _, key := range auth.KeysOf(&c.app).MasterKeys() {
 		header := c.header()
 		header.Set("X-LC-Sign", leansign.Keys{MasterKey: key}.Proof(leansign.Master, c.host.Millis()))
-		if status, text, err = c.asker.Get(ctx, c.url("_ops/metadatas"), header); status != http.StatusUnauthorized {
+		if status, text, err = c.client.Get(ctx, c.url("_ops/metadatas"), header); status != http.StatusUnauthorized {
 			break
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// The class and account hooks. The names of those that run after a write are stored with its event.
+// The class and account hooks. The names of after-hooks are stored in their events.
 const (
 	BeforeSave    = "beforeSave"
 	AfterSave     = "afterSave"
@@ -19,7 +19,7 @@ const (
 	VerifiedEmail = "onVerified/email"
 )
 
-// listedAs has how an engine's list of functions begins the name of each hook.
+// listedAs maps each hook to the prefix of its name in an engine's list of functions.
 //
 //nolint:gochecknoglobals // a table
 var listedAs = map[string]string{
@@ -56,7 +56,7 @@ func hasHooks(class string) bool {
 	return !strings.HasPrefix(class, "_") || slices.Contains([]string{"_User", "_Role", "_File"}, class)
 }
 
-// isCalled reports whether a name in an engine's list is of a hook that can be called.
+// isCalled reports whether a name in an engine's list refers to a hook that the cluster can call.
 func isCalled(name string) bool {
 	for _, prefix := range listedAs {
 		if class, ok := strings.CutPrefix(name, prefix); ok {

@@ -22,13 +22,13 @@ import (
 )
 
 const (
-	// BeforeTimeout is how long a class hook has while a request waits. The request has 10 seconds in all.
+	// BeforeTimeout is the timeout of a class hook that a request waits for. The whole request has 10 seconds.
 	BeforeTimeout = 8 * time.Second
-	// afterTimeout is longer than the 15 seconds after which the Node.js SDK answers for its function.
+	// afterTimeout exceeds the Node.js SDK's own function timeout of 15 seconds.
 	afterTimeout = 20 * time.Second
-	// maxObjectAnswer has room for an object of 1 MiB of which an engine escapes all that is not ASCII.
-	maxObjectAnswer = 4 << 20
-	// codeTimedOut is how that SDK says that a function has not ended.
+	// maxObjectResponse fits an object of 1 MiB, even if the engine escapes every non-ASCII character.
+	maxObjectResponse = 4 << 20
+	// codeTimedOut is the Node.js SDK's error code for a function that timed out.
 	codeTimedOut = 124
 )
 
@@ -37,12 +37,12 @@ const (
 type Classes struct {
 	*Engine
 
-	known    discovery
-	unlisted atomic.Bool // the last request for the list has failed
-	signed   atomic.Bool // the engine's SDK checks a signature in the object, not the hook key
+	discovery discovery
+	unlisted  atomic.Bool // the last request for the list has failed
+	signed    atomic.Bool // the engine's SDK checks a signature in the object, not the hook key
 }
 
-// ClassOptions are what [Classes] needs beside the app.
+// ClassOptions holds the dependencies of [Classes].
 type ClassOptions struct {
 	Host   Host
 	Lists  ListStore
@@ -50,17 +50,17 @@ type ClassOptions struct {
 	Logger *slog.Logger
 }
 
-// NewClasses returns the class hooks of an app; nil: it has no engine, or has turned them off.
+// NewClasses returns the class hooks of an app, or nil if the app has no engine or has turned class hooks off.
 func NewClasses(app cluster.App, s door.Settings, o ClassOptions) *Classes {
 	if s.REST.Upstream == "" || s.Hooks.Classes == door.ClassHooksOff {
 		return nil
 	}
 	return &Classes{
 		Engine: &Engine{
-			app: app, settings: s, host: o.Host, asker: outbound.NewAsker(o.Dialer, maxObjectAnswer, atOnce/4),
-			permits: keyedsem.New[lane](atOnce), logger: o.Logger.With("app", app.ID),
+			app: app, settings: s, host: o.Host, client: outbound.NewAsker(o.Dialer, maxObjectResponse, maxParallel/4),
+			permits: keyedsem.New[poolKey](maxParallel), logger: o.Logger.With("app", app.ID),
 		},
-		known: discovery{store: o.Lists, refreshing: make(chan struct{}, 1)},
+		discovery: discovery{store: o.Lists, refreshing: make(chan struct{}, 1)},
 	}
 }
 
@@ -72,19 +72,20 @@ type RefusedError struct {
 	status, code int
 }
 
-// isFromGateway reports whether the answer looks like that of a gateway which has not passed the call on.
+// isFromGateway reports whether the response appears to come from a gateway that did not forward the call.
 func (e *RefusedError) isFromGateway() bool {
 	return e.code == e.status && (e.status == http.StatusTooManyRequests || e.status >= http.StatusBadGateway && e.status <= http.StatusGatewayTimeout)
 }
 
-// isMissingHook reports whether it looks like that of an instance which lacks a hook that others list.
+// isMissingHook reports whether the response appears to come from an engine instance that lacks a hook which other
+// instances list.
 func (e *RefusedError) isMissingHook() bool {
 	return (e.status == http.StatusNotFound || e.status == http.StatusNotAcceptable) && strings.Contains(e.Detail, " hook")
 }
 
 func (e *RefusedError) Error() string { return fmt.Sprintf("%s has refused: %s", e.Hook, e.Detail) }
 
-// UnavailableError says that a hook has given no answer, or that it is not known whether there is one.
+// UnavailableError reports that a hook did not respond, or that the list of hooks could not be fetched.
 type UnavailableError struct {
 	Hook Hook
 	Err  error // may name the engine's address, so it is not for clients
@@ -95,7 +96,7 @@ func (e *UnavailableError) Error() string { return fmt.Sprintf("call %s: %v", e.
 // Unwrap returns the cause.
 func (e *UnavailableError) Unwrap() error { return e.Err }
 
-// ErrUndefined says that the engine has had a hook, and has confirmed that it is gone.
+// ErrUndefined reports that the engine has confirmed that a previously listed hook no longer exists.
 var ErrUndefined = errors.New("the engine does not define this hook any more")
 
 // Has reports whether the engine defines a hook. Its error is an [UnavailableError].
@@ -111,61 +112,61 @@ func (c *Classes) Has(ctx context.Context, h Hook) (bool, error) {
 	return found, nil
 }
 
-// Call is what a hook gets.
+// Call is the input of a hook.
 type Call struct {
 	Hook     Hook            `json:"-"`
 	Object   map[string]any  `json:"object,omitzero"`
 	User     map[string]any  `json:"user,omitempty"`
 	AuthData json.RawMessage `json:"authData,omitempty"`
-	Address  string          `json:"-"` // of the client
-	Nested   bool            `json:"-"` // the request is the engine's own
+	Address  string          `json:"-"` // the client's address
+	Nested   bool            `json:"-"` // the request came from the engine itself
 }
 
-// Before calls a hook for which a request waits, and returns the JSON object that it has answered
-// with. Its errors are a [RefusedError], an [UnavailableError] and [ErrUndefined].
+// Before calls a hook that a request waits for, and returns the JSON object in its response. Its error is a
+// [RefusedError], an [UnavailableError] or [ErrUndefined].
 func (c *Classes) Before(ctx context.Context, call *Call) (map[string]json.RawMessage, error) {
 	ctx, cancel := context.WithTimeout(ctx, BeforeTimeout)
 	defer cancel()
-	answer, err := c.run(ctx, &lane{hook: call.Hook.String(), nested: call.Nested}, call)
+	answer, err := c.run(ctx, &poolKey{hook: call.Hook.String(), nested: call.Nested}, call)
 	if err != nil && !errors.Is(err, ErrUndefined) && !errors.As(err, new(*RefusedError)) {
 		err = &UnavailableError{call.Hook, err}
 	}
 	return answer, err
 }
 
-// After calls a hook whose answer does not matter: one that has thrown an error was called. If the
-// error is a [telling.ErrRefused], the engine is up and the fault lies with this call.
+// After calls a hook and ignores its result. A hook that throws an error still counts as called. If the error wraps
+// [telling.ErrRefused], the engine is up and the failure is specific to this call.
 func (c *Classes) After(ctx context.Context, call *Call) error {
 	bounded, cancel := context.WithTimeout(ctx, afterTimeout)
 	defer cancel()
 	sent := false
-	err := c.take(bounded, lane{hook: call.Hook.String()}, func() error {
+	err := c.withPermit(bounded, poolKey{hook: call.Hook.String()}, func() error {
 		sent = true
 		ctx, cancel := context.WithTimeout(ctx, afterTimeout)
 		defer cancel()
 		_, err := c.run(ctx, nil, call)
 		return err
 	})
-	// Where the hook may not have run, it is better called twice than never.
+	// If the hook may not have run, return an error so that it is retried. Calling it twice is better than never.
 	switch refused, ok := errors.AsType[*RefusedError](err); {
 	case ok && refused.isMissingHook():
 		return fmt.Errorf("%w: %.200s", telling.ErrRefused, refused.Detail)
 	case ok && !refused.isFromGateway():
 		return nil
-	case errors.Is(err, ErrUndefined), errors.Is(err, errTooLarge), sent && errors.Is(err, context.DeadlineExceeded) && c.answers(ctx):
+	case errors.Is(err, ErrUndefined), errors.Is(err, errTooLarge), sent && errors.Is(err, context.DeadlineExceeded) && c.isResponding(ctx):
 		return fmt.Errorf("%w: %w", telling.ErrRefused, err)
 	default:
 		return err
 	}
 }
 
-func (c *Classes) answers(ctx context.Context) bool {
+func (c *Classes) isResponding(ctx context.Context) bool {
 	_, err := c.discover(ctx)
 	return err == nil
 }
 
-// run calls a hook, with a permit of a lane if one is given, and logs when the engine stops answering and when it answers again.
-func (c *Classes) run(ctx context.Context, in *lane, call *Call) (answer map[string]json.RawMessage, err error) {
+// run calls a hook, holding a permit from the pool if one is given. It logs when the engine goes down or recovers.
+func (c *Classes) run(ctx context.Context, pool *poolKey, call *Call) (answer map[string]json.RawMessage, err error) {
 	exchange := func() error {
 		signed := c.signed.Load()
 		answer, err = c.exchange(ctx, call, signed)
@@ -176,26 +177,27 @@ func (c *Classes) run(ctx context.Context, in *lane, call *Call) (answer map[str
 		}
 		return err
 	}
-	if in == nil {
+	if pool == nil {
 		err = exchange()
 	} else {
-		err = c.take(ctx, *in, exchange)
+		err = c.withPermit(ctx, *pool, exchange)
 	}
 	if errors.As(err, new(*RefusedError)) || errors.Is(err, ErrUndefined) {
-		c.note(call.Hook.String(), nil)
+		c.recordHealth(call.Hook.String(), nil)
 	} else if !errors.Is(err, context.Canceled) {
-		c.note(call.Hook.String(), err)
+		c.recordHealth(call.Hook.String(), err)
 	}
 	return answer, err
 }
 
-// Answers of an engine that has not run the hook.
+// Errors for responses that show that the engine did not run the hook.
 var (
 	errUnauthorized = errors.New("it does not accept the app's keys, or the hook key (leancloud.hooks.secret)")
 	errTooLarge     = errors.New("it has answered with status 413: the object is too large for it")
 )
 
-// exchange is one HTTP request. Signed adds the signature that SDKs from before the hook key check.
+// exchange makes one HTTP request. If signed is set, it adds the signature that older SDKs check instead of the hook
+// key.
 func (c *Classes) exchange(ctx context.Context, call *Call, signed bool) (map[string]json.RawMessage, error) {
 	sent := *call
 	if field, subject := call.Hook.mark(); signed && call.Object != nil {
@@ -210,7 +212,7 @@ func (c *Classes) exchange(ctx context.Context, call *Call, signed bool) (map[st
 	if call.Address != "" {
 		header.Set("X-Real-IP", call.Address)
 	}
-	status, text, err := c.asker.Post(ctx, c.url(call.Hook.String()), header, body)
+	status, text, err := c.client.Post(ctx, c.url(call.Hook.String()), header, body)
 	if err != nil {
 		return nil, err
 	}
@@ -227,14 +229,14 @@ func (c *Classes) exchange(ctx context.Context, call *Call, signed bool) (map[st
 	return nil, failureOf(call.Hook, status, answer)
 }
 
-// gone reports whether the engine lists its hooks without this one.
+// gone reports whether the engine's current list omits the hook.
 func (c *Classes) gone(ctx context.Context, h Hook) bool {
 	names, err := c.discover(ctx)
 	return err == nil && !slices.Contains(names, h.listed())
 }
 
-// failureOf tells the error that a hook has thrown, with any status that it likes, from the errors of
-// its SDK and of proxies.
+// failureOf converts a failed response to an error. It distinguishes an error thrown by the hook, which can have any
+// status, from the errors of the SDK and of proxies.
 func failureOf(h Hook, status int, answer map[string]json.RawMessage) error {
 	var code int
 	_ = json.Unmarshal(answer["code"], &code) // a hook may throw anything

@@ -7,9 +7,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxNotices is how many sessions of an app this node may have yet to tell of. Those beyond
-// are not told of: an engine that is down so long has missed more than that.
-const maxNotices = 10_000
+// maxPendingSessionEvents bounds an app's undelivered online and offline events on this node. Further events are
+// dropped, since an engine that is down for that long has already missed others.
+const maxPendingSessionEvents = 10_000
 
 // Why a session has ended.
 const (
@@ -18,8 +18,8 @@ const (
 	closedByTag    = 3
 )
 
-// client is what the hooks about clients are told. Receivers can put what comes out of order
-// right: it says which session it is about, and when that was.
+// client is the payload of _clientOnline and _clientOffline. It includes the session and a timestamp, so that receivers
+// can reorder events that arrive out of order.
 type client struct {
 	ID        wire.UserID `json:"peerId"`
 	Address   string      `json:"sourceIP,omitempty"`
@@ -30,37 +30,37 @@ type client struct {
 	Timestamp int64       `json:"timestamp"`
 }
 
-// ClientOnline tells the engine that a session has begun. It waits for nothing; run runs a task
-// in a goroutine.
+// ClientOnline notifies the engine that a session has started. It does not block: run must start its argument in a
+// goroutine.
 func (e *Engine) ClientOnline(s door.Session, run func(func(context.Context))) {
-	e.ofClient("_clientOnline", s, client{}, run)
+	e.notifySession("_clientOnline", s, client{}, run)
 }
 
-// ClientOffline tells it that one has ended. Clean says that the client wished it.
+// ClientOffline notifies the engine that a session has ended. Clean means that the client logged out.
 func (e *Engine) ClientOffline(s door.Session, clean bool, run func(func(context.Context))) {
-	told := client{CloseCode: closedByLoss, CloseText: "connection lost"}
+	payload := client{CloseCode: closedByLoss, CloseText: "connection lost"}
 	switch {
 	case s.Replaced:
-		told = client{CloseCode: closedByTag, CloseText: "another session has the tag"}
+		payload = client{CloseCode: closedByTag, CloseText: "another session has the tag"}
 	case clean:
-		told = client{CloseCode: closedByClient, CloseText: "logged out"}
+		payload = client{CloseCode: closedByClient, CloseText: "logged out"}
 	}
-	e.ofClient("_clientOffline", s, told, run)
+	e.notifySession("_clientOffline", s, payload, run)
 }
 
-func (e *Engine) ofClient(hook string, s door.Session, told client, run func(func(context.Context))) {
+func (e *Engine) notifySession(hook string, s door.Session, payload client, run func(func(context.Context))) {
 	if e == nil || !e.has(hook) || s.User == "" {
 		return
 	}
-	if e.notices.Add(1) > maxNotices {
-		e.notices.Add(-1)
+	if e.pending.Add(1) > maxPendingSessionEvents {
+		e.pending.Add(-1)
 		return
 	}
-	told.ID, told.Address, told.Tag, told.Session, told.Timestamp = s.User, s.Address, s.Tag, s.Name, e.host.Millis()
+	payload.ID, payload.Address, payload.Tag, payload.Session, payload.Timestamp = s.User, s.Address, s.Tag, s.Name, e.host.Millis()
 	run(func(ctx context.Context) {
-		defer e.notices.Add(-1)
-		ctx, cancel := context.WithTimeout(ctx, patienceAfter)
+		defer e.pending.Add(-1)
+		ctx, cancel := context.WithTimeout(ctx, asyncTimeout)
 		defer cancel()
-		_ = e.notify(ctx, hook, told) // once: who is there now is asked for over REST
+		_ = e.notify(ctx, hook, payload) // no retry: the app can query who is online over REST
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// conversation is what a hook is told of one.
+// conversation is the payload of the conversation hooks.
 type conversation struct {
 	By         wire.UserID         `json:"initBy"`
 	ID         wire.ConversationID `json:"convId,omitempty"`
@@ -18,43 +18,43 @@ type conversation struct {
 	Mute       *bool               `json:"mute,omitempty"`
 }
 
-// ofConversation asks about a new conversation, or about the change of one.
-func (e *Engine) ofConversation(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
-	told := conversation{By: a.By, ID: a.Conversation, Members: a.Users, Mute: a.Quiet}
+// checkConversation calls the hook for creating or changing a conversation.
+func (e *Engine) checkConversation(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
+	payload := conversation{By: a.By, ID: a.Conversation, Members: a.Users, Mute: a.Quiet}
 	if a.Kind == gate.Start {
-		told.ID, told.Members = "", together(a.By, a.Users)
+		payload.ID, payload.Members = "", initialMembers(a.By, a.Users)
 	}
 	if json.Valid(a.Attributes) {
-		told.Attributes = a.Attributes
+		payload.Attributes = a.Attributes
 	}
-	var said struct {
+	var reply struct {
 		Reject     bool            `json:"reject"`
 		Code       int32           `json:"code"`
 		Detail     string          `json:"detail"`
 		Attributes json.RawMessage `json:"attr"`
 		Mute       *bool           `json:"mute"`
 	}
-	if err := e.call(ctx, hook, told, &said); err != nil && !said.Reject { // a refusal stands, whatever else is wrong with it
+	if err := e.call(ctx, hook, payload, &reply); err != nil && !reply.Reject { // a rejection counts even if the rest of the response is invalid
 		return nil, err
 	}
-	if said.Reject {
-		return &gate.Refusal{Code: said.Code, Detail: said.Detail}, nil
+	if reply.Reject {
+		return &gate.Refusal{Code: reply.Code, Detail: reply.Detail}, nil
 	}
 	if a.Kind != gate.Update {
 		return nil, nil
 	}
-	// What is of the other kind than was asked for is ignored.
-	if a.Quiet != nil && said.Mute != nil {
-		a.Quiet = said.Mute
+	// The hook can override only what the request changes: either the mute setting or the attributes.
+	if a.Quiet != nil && reply.Mute != nil {
+		a.Quiet = reply.Mute
 	}
-	if a.Quiet == nil && bytes.HasPrefix(said.Attributes, []byte("{")) {
-		a.Attributes = said.Attributes
+	if a.Quiet == nil && bytes.HasPrefix(reply.Attributes, []byte("{")) {
+		a.Attributes = reply.Attributes
 	}
 	return nil, nil
 }
 
-// together are the first members of a conversation, with who makes it.
-func together(by wire.UserID, users []wire.UserID) []wire.UserID {
+// initialMembers returns the members of a new conversation, with its creator first.
+func initialMembers(by wire.UserID, users []wire.UserID) []wire.UserID {
 	all := []wire.UserID{by}
 	for _, u := range users {
 		if u != by {
@@ -64,20 +64,20 @@ func together(by wire.UserID, users []wire.UserID) []wire.UserID {
 	return all
 }
 
-// ofLogin asks whether the user of an account may be given a signature for a login. Engines
-// answer true or false, or an object that has it.
-func (e *Engine) ofLogin(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
+// checkLogin calls the hook that decides whether an account's user may get a login signature. Engines return either a
+// boolean or an object with a boolean result.
+func (e *Engine) checkLogin(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
 	var plain json.RawMessage
 	if err := e.call(ctx, hook, json.RawMessage(a.Attributes), &plain); err != nil {
 		return nil, err
 	}
-	said := struct {
+	reply := struct {
 		Result bool   `json:"result"`
 		Error  string `json:"error"`
 	}{Result: true}
-	_ = json.Unmarshal(plain, &said) // what is no object leaves it as it is
-	if said.Result && string(plain) != "false" {
+	_ = json.Unmarshal(plain, &reply) // a value that is not an object leaves the default
+	if reply.Result && string(plain) != "false" {
 		return nil, nil
 	}
-	return &gate.Refusal{Detail: said.Error}, nil
+	return &gate.Refusal{Detail: reply.Error}, nil
 }

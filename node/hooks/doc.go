@@ -1,9 +1,10 @@
-// Package hooks asks an app's own server before something is done, and does what it says.
+// Package hooks calls an app's own server (its LeanEngine) before and after actions, and applies the server's
+// decisions.
 //
-// What always holds: a server that hangs, answers nonsense, too much or with a redirection
-// costs the time that its app has given it, and nothing else; then the app's setting says
-// whether the request is let through or refused. What the app does itself is not asked about.
+// [Engine] calls the messaging hooks. A server that hangs, redirects, or sends an invalid or oversized response delays
+// a request by at most the app's hook timeout. The app's settings then decide whether the request is allowed or
+// refused. The app's own requests skip these checks.
 //
-// That is [Engine], for messaging. [Classes] calls the hooks of objects and accounts. Those apply to the
-// app's own requests too, and one that cannot be asked always refuses the request.
+// [Classes] calls the hooks of objects and accounts. These also apply to the app's own requests, and a request is
+// always refused if its hook cannot be called.
 package hooks

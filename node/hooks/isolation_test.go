@@ -12,20 +12,20 @@ import (
 
 func TestHangingHookDelaysNoOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		e := &Engine{permits: keyedsem.New[lane](atOnce)}
-		hangs := lane{hook: "_clientOnline"}
-		for range 2 * atOnce {
-			go func() { _ = e.take(t.Context(), hangs, func() error { <-t.Context().Done(); return nil }) }()
+		e := &Engine{permits: keyedsem.New[poolKey](maxParallel)}
+		hangs := poolKey{hook: "_clientOnline"}
+		for range 2 * maxParallel {
+			go func() { _ = e.withPermit(t.Context(), hangs, func() error { <-t.Context().Done(); return nil }) }()
 		}
 		synctest.Wait()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		for _, other := range []lane{{hook: hookAway}, {hook: hangs.hook, nested: true}} {
-			if err := e.take(ctx, other, func() error { return nil }); err != nil {
+		for _, other := range []poolKey{{hook: hookOffline}, {hook: hangs.hook, nested: true}} {
+			if err := e.withPermit(ctx, other, func() error { return nil }); err != nil {
 				t.Errorf("%+v: %v", other, err)
 			}
 		}
-		if err := e.take(ctx, hangs, func() error { return nil }); !errors.Is(err, context.DeadlineExceeded) {
+		if err := e.withPermit(ctx, hangs, func() error { return nil }); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("one more call of the hook that hangs: %v", err)
 		}
 	})

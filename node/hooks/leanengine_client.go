@@ -22,11 +22,11 @@ import (
 )
 
 const (
-	maxAnswer = 128 << 10 // a message of the largest size, as JSON
-	atOnce    = 128       // calls of one hook of an app that this node makes at the same time
+	maxResponse = 128 << 10 // fits the largest message, encoded as JSON
+	maxParallel = 128       // maximum concurrent calls per app and hook on this node
 )
 
-// Host is the node.
+// Host is the interface that this package needs from its node.
 type Host interface {
 	Ask(ctx context.Context, app wire.AppID, user wire.UserID, root string, r *ask.Request) (*ask.Answer, error)
 	Millis() int64
@@ -36,63 +36,62 @@ type Host interface {
 // errFunction says that a hook was called, and has failed.
 var errFunction = errors.New("the hook has failed")
 
-// Engine is an app's LeanEngine. It is a [gate.Gate].
+// Engine is the client for an app's LeanEngine. It is an interceptor ([gate.Gate]).
 type Engine struct {
 	app      cluster.App
 	settings door.Settings
-	names    []string // of the hooks that it has
+	names    []string // the hooks that the engine defines
 	host     Host
-	asker    *outbound.Asker
-	permits  *keyedsem.Semaphore[lane]
-	down     atomic.Bool  // the last call has failed
-	notices  atomic.Int64 // of sessions, that are on their way
-	hung     hanging      // of the hook about who is away
+	client   *outbound.Asker
+	permits  *keyedsem.Semaphore[poolKey]
+	down     atomic.Bool    // the last call has failed
+	pending  atomic.Int64   // undelivered online and offline events
+	breaker  circuitBreaker // circuit breaker for _receiversOffline
 	logger   *slog.Logger
 }
 
-// NewEngine returns the LeanEngine of an app; nil: it has none with hooks.
+// NewEngine returns the client for an app's LeanEngine, or nil if the app has no engine with hooks.
 func NewEngine(host Host, app cluster.App, s door.Settings, dialer *outbound.Dialer, logger *slog.Logger) *Engine {
 	if s.REST.Upstream == "" || s.Hooks.Names == "" {
 		return nil
 	}
 	return &Engine{
 		app: app, settings: s, names: strings.Fields(s.Hooks.Names), host: host,
-		asker: outbound.NewAsker(dialer, maxAnswer, atOnce/4), permits: keyedsem.New[lane](atOnce), logger: logger.With("app", app.ID),
+		client: outbound.NewAsker(dialer, maxResponse, maxParallel/4), permits: keyedsem.New[poolKey](maxParallel), logger: logger.With("app", app.ID),
 	}
 }
 
 func (e *Engine) has(hook string) bool { return slices.Contains(e.names, hook) }
 
-// call calls a hook for which somebody waits. What it returns is decoded into the result, if it is
-// anything.
+// call calls a hook that a request waits for. It decodes the hook's return value, if any, into result.
 func (e *Engine) call(ctx context.Context, hook string, params, result any) error {
-	return e.take(ctx, lane{hook: hook}, func() error { return e.try(ctx, hook, params, result) })
+	return e.withPermit(ctx, poolKey{hook: hook}, func() error { return e.try(ctx, hook, params, result) })
 }
 
-// lane is what calls share their permits with. Each hook has its own, so one that hangs delays no other.
-type lane struct {
+// poolKey identifies a pool of permits. Each hook has its own pool, so a hook that hangs does not delay the others.
+type poolKey struct {
 	hook   string
-	nested bool // the engine's own request has caused the call, and an outer call waits for it
+	nested bool // the engine's own request caused the call, and an outer call is waiting for it
 }
 
-// take does something with a permit.
-func (e *Engine) take(ctx context.Context, in lane, do func() error) error {
-	if err := e.permits.Acquire(ctx, in); err != nil {
-		return fmt.Errorf("%d hooks are waited for: %w", atOnce, err)
+// withPermit runs do while holding a permit from the pool.
+func (e *Engine) withPermit(ctx context.Context, pool poolKey, do func() error) error {
+	if err := e.permits.Acquire(ctx, pool); err != nil {
+		return fmt.Errorf("%d hooks are waited for: %w", maxParallel, err)
 	}
-	defer e.permits.Release(in)
+	defer e.permits.Release(pool)
 	return do()
 }
 
-// try calls a hook, and says in the log when the engine stops answering, and answers again.
+// try calls a hook, and logs when the engine goes down or recovers.
 func (e *Engine) try(ctx context.Context, hook string, params, result any) error {
 	err := e.post(ctx, hook, params, result)
-	e.note(hook, err)
+	e.recordHealth(hook, err)
 	return err
 }
 
-// note logs a change between failed and answered calls.
-func (e *Engine) note(hook string, err error) {
+// recordHealth records the outcome of a call, and logs when the engine goes down or recovers.
+func (e *Engine) recordHealth(hook string, err error) {
 	if was := e.down.Swap(err != nil); err != nil && !was {
 		e.logger.Warn("an app's LeanEngine does not answer its hooks", "hook", hook, "error", err)
 	} else if err == nil && was {
@@ -107,7 +106,7 @@ func (e *Engine) post(ctx context.Context, hook string, params, result any) erro
 	if err != nil {
 		return fmt.Errorf("write what a hook is told: %w", err)
 	}
-	status, text, err := e.asker.Post(ctx, e.url(hook), e.header(), body)
+	status, text, err := e.client.Post(ctx, e.url(hook), e.header(), body)
 	if err != nil {
 		return err
 	}
@@ -127,7 +126,7 @@ func (e *Engine) post(ctx context.Context, hook string, params, result any) erro
 	return nil
 }
 
-// notCalled are the answers of an engine, or of what stands before it, that has not called the hook.
+// notCalled lists the HTTP statuses with which an engine or its proxy responds without having run the hook.
 //
 //nolint:gochecknoglobals // a table
 var notCalled = []int{
@@ -135,7 +134,7 @@ var notCalled = []int{
 	http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout,
 }
 
-// header shows the engine who calls, as its SDKs check it.
+// header returns the authentication headers that the engine's SDKs check.
 func (e *Engine) header() http.Header {
 	keys := auth.KeysOf(&e.app)
 	h := http.Header{}

@@ -263,7 +263,7 @@ func TestLM091_AwayHangs(t *testing.T) {
 	for range 20 {
 		e.Away()(t.Context(), "tea", &state.Message{From: "tom"}, []wire.UserID{"jerry"})
 	}
-	if n := calls.Load(); n > mostHung {
+	if n := calls.Load(); n > maxTimeouts {
 		t.Errorf("it was waited for %d times", n)
 	}
 }

@@ -15,10 +15,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// byHook is the reason of a change whose hook has said none: above 0, as of all hooks.
-const byHook = 1
+// defaultChangeCode is the code of a message change if the hook supplies none. Changes by hooks always have a positive
+// code.
+const defaultChangeCode = 1
 
-// message is what a hook is told of one.
+// message is the payload of the message hooks.
 type message struct {
 	From         wire.UserID         `json:"fromPeer"`
 	Conversation wire.ConversationID `json:"convId"`
@@ -29,24 +30,24 @@ type message struct {
 	System       bool                `json:"system"`
 	Address      string              `json:"sourceIP,omitempty"`
 
-	// Of _messageReceived.
+	// Set for _messageReceived.
 	Transient *bool `json:"transient,omitempty"`
 	Receipt   *bool `json:"receipt,omitempty"`
 
-	// Of _messageUpdate.
+	// Set for _messageUpdate.
 	ID     wire.MessageID `json:"msgId,omitempty"`
 	Recall *bool          `json:"recall,omitempty"`
 }
 
-// show takes the content of a message.
-func (m *message) show(of *state.Message) {
+// setContent copies a message's body into the payload. A binary body is encoded as base64.
+func (m *message) setContent(of *state.Message) {
 	body, binary := ask.Shown(of)
 	if m.Binary, m.Content = binary, string(body); binary {
 		m.Content = base64.StdEncoding.EncodeToString(body)
 	}
 }
 
-// verdict is what a hook about a message may answer. What is absent stays as it is.
+// verdict is the response of a message hook. Absent fields leave the message unchanged.
 type verdict struct {
 	Drop    bool           `json:"drop"`
 	Code    int32          `json:"code"`
@@ -56,37 +57,37 @@ type verdict struct {
 	To      *[]wire.UserID `json:"toPeers,omitzero"`
 }
 
-// ofMessage asks about a message, or about the change of one.
-func (e *Engine) ofMessage(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
-	told, err := e.told(ctx, a)
+// checkMessage calls the hook for sending, editing or recalling a message.
+func (e *Engine) checkMessage(ctx context.Context, hook string, a *gate.Act) (*gate.Refusal, error) {
+	payload, err := e.messagePayload(ctx, a)
 	if errors.As(err, new(*kernel.RefusedError)) {
-		return nil, nil // so is the message, with its reason
+		return nil, nil // the command itself will be refused, with the proper reason
 	}
-	var said verdict
+	var reply verdict
 	if err == nil {
-		err = e.call(ctx, hook, told, &said)
+		err = e.call(ctx, hook, payload, &reply)
 	}
 	switch {
-	case err != nil && !said.Drop: // a refusal stands, whatever else is wrong with it
+	case err != nil && !reply.Drop: // a rejection counts even if the rest of the response is invalid
 		return nil, err
-	case said.Drop:
-		return &gate.Refusal{Code: said.Code, Detail: said.Detail}, nil
+	case reply.Drop:
+		return &gate.Refusal{Code: reply.Code, Detail: reply.Detail}, nil
 	default:
-		return nil, e.apply(a, told, &said)
+		return nil, e.apply(a, payload, &reply)
 	}
 }
 
-// told is what a hook is told of a message.
-func (e *Engine) told(ctx context.Context, a *gate.Act) (*message, error) {
+// messagePayload builds the payload of a message hook.
+func (e *Engine) messagePayload(ctx context.Context, a *gate.Act) (*message, error) {
 	m := &message{From: a.Message.From, Conversation: a.Conversation, Address: a.Address, Timestamp: e.host.Millis()}
 	var err error
 	if m.To, m.System, err = e.receivers(ctx, a.Conversation, a.By); err != nil {
 		return nil, err
 	}
 	if len(a.Message.Targets) > 0 {
-		m.To = a.Message.Targets // what a hook answers can only make them fewer
+		m.To = a.Message.Targets // the hook can only narrow this list
 	}
-	m.show(&state.Message{Body: a.Message.Body, ContentType: a.Message.ContentType})
+	m.setContent(&state.Message{Body: a.Message.Body, ContentType: a.Message.ContentType})
 	if a.Kind == gate.Send {
 		m.Transient, m.Receipt = &a.Message.Transient, &a.Message.Receipt
 	} else {
@@ -95,8 +96,8 @@ func (e *Engine) told(ctx context.Context, a *gate.Act) (*message, error) {
 	return m, nil
 }
 
-// receivers are the members of a conversation but for the sender, at most 1,000 of them. The
-// subscribers of a service are nobody's business.
+// receivers returns up to 1,000 members of a conversation, excluding the sender. It never reveals the subscribers of a
+// service.
 func (e *Engine) receivers(ctx context.Context, id wire.ConversationID, from wire.UserID) (to []wire.UserID, system bool, err error) {
 	answer, err := e.host.Ask(ctx, e.app.ID, from, string(id), &ask.Request{Members: &ask.Members{Conversation: id, Limit: wire.MaxPageEntries}})
 	if err != nil {
@@ -114,55 +115,55 @@ func (e *Engine) receivers(ctx context.Context, id wire.ConversationID, from wir
 	return to, false, nil
 }
 
-// apply does with a message what a hook has said.
-func (e *Engine) apply(a *gate.Act, told *message, said *verdict) error {
-	if said.Content != nil && a.Kind != gate.Recall {
-		body, binary := []byte(*said.Content), told.Binary
-		if said.Binary != nil {
-			binary = *said.Binary
+// apply changes a message according to the hook's verdict.
+func (e *Engine) apply(a *gate.Act, payload *message, reply *verdict) error {
+	if reply.Content != nil && a.Kind != gate.Recall {
+		body, binary := []byte(*reply.Content), payload.Binary
+		if reply.Binary != nil {
+			binary = *reply.Binary
 		}
 		contentType := ""
 		if binary {
 			var err error
-			if body, err = base64.StdEncoding.DecodeString(*said.Content); err != nil {
+			if body, err = base64.StdEncoding.DecodeString(*reply.Content); err != nil {
 				return fmt.Errorf("the content is no base64: %w", err)
 			}
 			contentType = ask.BinaryContent
 		}
-		most := e.settings.Limit.MessageBytes
-		if a.Message.Stream != nil { // the hook saw a typed message, and a stream is plain text
-			body, contentType, most = []byte(wire.ReadableText("", body)), a.Message.ContentType, a.Message.MaxBodyBytes()
+		limit := e.settings.Limit.MessageBytes
+		if a.Message.Stream != nil { // the hook saw a typed message, but a stream is plain text
+			body, contentType, limit = []byte(wire.ReadableText("", body)), a.Message.ContentType, a.Message.MaxBodyBytes()
 		}
-		if len(body) > most || !binary && !utf8.Valid(body) {
-			return fmt.Errorf("the content has %d bytes, want at most %d", len(body), most)
+		if len(body) > limit || !binary && !utf8.Valid(body) {
+			return fmt.Errorf("the content has %d bytes, want at most %d", len(body), limit)
 		}
-		if *said.Content != told.Content || binary != told.Binary {
-			a.Replace(body, gate.Change{Code: max(said.Code, byHook), Reason: said.Detail})
+		if *reply.Content != payload.Content || binary != payload.Binary {
+			a.Replace(body, gate.Change{Code: max(reply.Code, defaultChangeCode), Reason: reply.Detail})
 			a.Message.ContentType = contentType
 		}
 	}
-	if said.To == nil || a.Kind != gate.Send || a.Message.Transient {
+	if reply.To == nil || a.Kind != gate.Send || a.Message.Transient {
 		return nil
 	}
-	return narrow(a, told, *said.To)
+	return narrow(a, payload, *reply.To)
 }
 
-// narrow has only some of the members receive a message.
-func narrow(a *gate.Act, told *message, to []wire.UserID) error {
-	var some []wire.UserID
-	for _, user := range told.To {
+// narrow restricts a message to the recipients that the hook has listed.
+func narrow(a *gate.Act, payload *message, to []wire.UserID) error {
+	var kept []wire.UserID
+	for _, user := range payload.To {
 		if slices.Contains(to, user) {
-			some = append(some, user)
+			kept = append(kept, user)
 		}
 	}
 	switch {
-	case len(some) == len(told.To):
+	case len(kept) == len(payload.To):
 		return nil
-	case len(some) > wire.MaxTargets:
-		return fmt.Errorf("toPeers has %d members, want all or at most %d", len(some), wire.MaxTargets)
-	case len(some) == 0:
-		some = []wire.UserID{a.By}
+	case len(kept) > wire.MaxTargets:
+		return fmt.Errorf("toPeers has %d members, want all or at most %d", len(kept), wire.MaxTargets)
+	case len(kept) == 0:
+		kept = []wire.UserID{a.By}
 	}
-	a.Message.Targets = some
+	a.Message.Targets = kept
 	return nil
 }

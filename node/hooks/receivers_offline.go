@@ -12,70 +12,70 @@ import (
 )
 
 const (
-	hookAway = "_receiversOffline"
+	hookOffline = "_receiversOffline"
 
-	// After so many calls in a row that ran out of time, pushes go without the hook for a while, in
-	// milliseconds. Else each message of a conversation would wait for the time of all before it.
-	mostHung, hungRest = 3, 30_000
+	// After maxTimeouts consecutive timeouts, push notifications skip the hook for cooldownMillis. Otherwise each
+	// message in a conversation would wait for the timeouts of all earlier ones.
+	maxTimeouts, cooldownMillis = 3, 30_000
 )
 
-// hanging is what is known of a hook that does not answer in time.
-type hanging struct {
-	times atomic.Int32 // in a row
-	until atomic.Int64 // it is not called before
+// circuitBreaker suspends calls to a hook that keeps timing out.
+type circuitBreaker struct {
+	timeouts atomic.Int32 // consecutive timeouts
+	until    atomic.Int64 // the hook is skipped until this time, in milliseconds since 1970
 }
 
-// Waking is what an app wants to be pushed of a message. The zero value changes nothing.
+// Waking holds an app's overrides for a message's push notifications. The zero value changes nothing.
 type Waking struct {
 	Skip    bool            `json:"skip"`
-	Only    *[]wire.UserID  `json:"offlinePeers"` // nil: all who are away
-	Content json.RawMessage `json:"pushMessage"`  // push data, in place of all others
-	Force   bool            `json:"force"`        // also to those who have muted the conversation
+	Only    *[]wire.UserID  `json:"offlinePeers"` // the users to notify; nil: all offline recipients
+	Content json.RawMessage `json:"pushMessage"`  // push payload that replaces any other
+	Force   bool            `json:"force"`        // also notify users who have muted the conversation
 }
 
-// Away asks an app about a message for which some users are away.
+// Away gets an app's push overrides for a message with offline recipients.
 type Away func(ctx context.Context, conversation string, m *state.Message, users []wire.UserID) Waking
 
-// Away returns what calls the hook for that; nil: the engine has none.
+// Away returns a function that calls the _receiversOffline hook, or nil if the engine has no such hook.
 func (e *Engine) Away() Away {
-	if e == nil || !e.has(hookAway) {
+	if e == nil || !e.has(hookOffline) {
 		return nil
 	}
-	return e.away
+	return e.callOfflineHook
 }
 
-// away changes nothing if the hook fails: the message is stored, so there is nothing to refuse.
-func (e *Engine) away(ctx context.Context, conversation string, m *state.Message, users []wire.UserID) Waking {
-	told := struct {
+// callOfflineHook returns no overrides if the hook fails. The message is already stored, so it cannot be refused.
+func (e *Engine) callOfflineHook(ctx context.Context, conversation string, m *state.Message, users []wire.UserID) Waking {
+	payload := struct {
 		message
 
 		Offline    []wire.UserID `json:"offlinePeers"`
 		Mentioned  []wire.UserID `json:"mentionOfflinePeers"`
 		MentionAll bool          `json:"mentionAll"`
 	}{message{From: m.From, Conversation: wire.ConversationID(conversation), ID: m.ID, Timestamp: m.Timestamp}, users, []wire.UserID{}, m.MentionAll}
-	told.show(m)
+	payload.setContent(m)
 	for _, u := range m.Mentions {
 		if !m.MentionAll && slices.Contains(users, u) {
-			told.Mentioned = append(told.Mentioned, u)
+			payload.Mentioned = append(payload.Mentioned, u)
 		}
 	}
-	var said Waking
-	err := e.take(ctx, lane{hook: hookAway}, func() error {
-		if e.host.Millis() < e.hung.until.Load() {
+	var reply Waking
+	err := e.withPermit(ctx, poolKey{hook: hookOffline}, func() error {
+		if e.host.Millis() < e.breaker.until.Load() {
 			return context.DeadlineExceeded
 		}
 		ctx, cancel := context.WithTimeout(ctx, e.settings.Hooks.Patience)
 		defer cancel()
-		err := e.try(ctx, hookAway, told, &said)
+		err := e.try(ctx, hookOffline, payload, &reply)
 		if !errors.Is(ctx.Err(), context.DeadlineExceeded) {
-			e.hung.times.Store(0)
-		} else if e.hung.times.Add(1) >= mostHung {
-			e.hung.until.Store(e.host.Millis() + hungRest)
+			e.breaker.timeouts.Store(0)
+		} else if e.breaker.timeouts.Add(1) >= maxTimeouts {
+			e.breaker.until.Store(e.host.Millis() + cooldownMillis)
 		}
 		return err
 	})
 	if err != nil {
 		return Waking{}
 	}
-	return said
+	return reply
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Services tells an app's server what users say to its service conversations, in the form that
-// LeanMessage has for it. It is a [telling.Outlet].
+// Services posts the messages that users send to service conversations to the app's server, in LeanMessage's format. It
+// is an event sink ([telling.Outlet]).
 type Services struct{ Server *events.Webhook }
 
 var _ telling.Sieve = Services{}
@@ -30,7 +30,7 @@ func (Services) Sift(_ context.Context, ids []wire.ConversationID, _ int64) map[
 	return threads
 }
 
-// Tell implements [telling.Outlet]. Each request has one message, so that a repetition has the same id.
+// Tell implements [telling.Outlet]. Each request carries one message, so that a retry has the same ID.
 func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.ConversationID, entries []*state.Entry) (int, error) {
 	service, _ := state.ServiceOf(id)
 	for i, e := range entries {
@@ -38,11 +38,11 @@ func (s Services) Tell(ctx context.Context, app wire.AppID, id wire.Conversation
 		if !e.CompletesMessage() || m.Recalled || m.Deleted {
 			continue
 		}
-		if own, _ := state.ThreadOf(service, m.From); own != id { // such as the service's answer
+		if own, _ := state.ThreadOf(service, m.From); own != id { // not sent by the thread's user, such as the service's reply
 			continue
 		}
 		var shown message
-		shown.show(m)
+		shown.setContent(m)
 		body, err := json.Marshal([]any{map[string]any{
 			"conv":  map[string]any{"__type": "Pointer", "className": "_Conversation", leandoc.ColumnID: service},
 			"msgId": m.ID, "from": m.From, "fromIp": "", "bin": shown.Binary, "data": shown.Content,

@@ -12,12 +12,12 @@ import (
 	"github.com/quorate/quorate/node/auth"
 )
 
-// markMillis is how far the time in a signed mark may be from now.
+// markMillis is the maximum difference between a signed mark's timestamp and the current time.
 const markMillis = 60 * 60 * 1000
 
-// Marks are what SDKs add to a write so that it does not call hooks.
+// Marks are the fields that SDKs add to a write to skip hooks.
 type Marks struct {
-	Ignore []string `json:"__ignore_hooks"` // names of hooks; it needs the hook key or the master key
+	Ignore []string `json:"__ignore_hooks"` // hooks to skip; requires the hook key or the master key
 	Before string   `json:"__before"`       // older SDKs: a signature by the master key
 	After  string   `json:"__after"`
 }
@@ -25,9 +25,9 @@ type Marks struct {
 // HasKey reports whether the app has a hook key, without which no hook is called.
 func (c *Classes) HasKey() bool { return c.settings.Hooks.Key != "" }
 
-// IsKey reports whether a request has shown the app's hook key.
-func (c *Classes) IsKey(shown string) bool {
-	return shown != "" && subtle.ConstantTimeCompare([]byte(shown), []byte(c.settings.Hooks.Key)) == 1
+// IsKey reports whether the key in a request is the app's hook key.
+func (c *Classes) IsKey(key string) bool {
+	return key != "" && subtle.ConstantTimeCompare([]byte(key), []byte(c.settings.Hooks.Key)) == 1
 }
 
 // Skips reports whether the marks of a request turn a hook off. Trusted says that the request has
@@ -48,7 +48,7 @@ func (c *Classes) Skips(m *Marks, trusted bool, h Hook) bool {
 	})
 }
 
-// mark returns the field in which older SDKs have the signature of a hook, and what it signs.
+// mark returns the field in which older SDKs put a hook's signature, and the string that is signed.
 func (h Hook) mark() (field, subject string) {
 	switch {
 	case strings.HasPrefix(h.Name, "before"):
