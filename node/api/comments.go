@@ -14,8 +14,8 @@ var (
 	identifier = regexp.MustCompile(`"[a-z_.]+"|\b\w+_\w+\b|\b[A-Z][A-Za-z]+\b`)
 )
 
-// comments returns the comment above each type of a protobuf schema, and under "Type.name" the
-// one above or behind each field and enum value.
+// comments extracts the comments of a protobuf schema. A type's comment is keyed by the type's name. The leading or
+// trailing comment of a field or enum value is keyed by "Type.name".
 func comments(source string) map[string]string {
 	all := map[string]string{}
 	var name string

@@ -12,17 +12,18 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 )
 
-// blame says which field of a body is wrong, and what it wants; empty: none is wrong by itself.
-// The decoder's own words are of a body that was converted, not of the one that was sent.
-func blame(path string, body json.RawMessage, m protoreflect.MessageDescriptor) string {
+// explainInvalid names the invalid field of a body and the expected type. It returns "" if no single field is at fault.
+// The decoder's own error would be misleading, because it describes the converted body and not the one that the client
+// sent.
+func explainInvalid(path string, body json.RawMessage, m protoreflect.MessageDescriptor) string {
 	var all map[string]json.RawMessage
 	if json.Unmarshal(body, &all) != nil {
 		return strings.TrimSuffix(path, ".") + " wants an object"
 	}
-	return blameFields(path, all, m)
+	return explainFields(path, all, m)
 }
 
-func blameFields(path string, all jsonObject, m protoreflect.MessageDescriptor) string {
+func explainFields(path string, all jsonObject, m protoreflect.MessageDescriptor) string {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		if name == textField && takesText(m) {
 			continue
@@ -31,14 +32,14 @@ func blameFields(path string, all jsonObject, m protoreflect.MessageDescriptor) 
 		if f == nil {
 			return fmt.Sprintf("there is no field %q", path+name)
 		}
-		if why := blameField(path+name, all[name], f); why != "" {
+		if why := explainField(path+name, all[name], f); why != "" {
 			return why
 		}
 	}
 	return ""
 }
 
-func blameField(path string, value json.RawMessage, f protoreflect.FieldDescriptor) string {
+func explainField(path string, value json.RawMessage, f protoreflect.FieldDescriptor) string {
 	values := []json.RawMessage{value}
 	switch {
 	case f.IsList() && json.Unmarshal(value, &values) != nil:
@@ -49,17 +50,17 @@ func blameField(path string, value json.RawMessage, f protoreflect.FieldDescript
 		}
 	case f.Message() != nil:
 		for _, one := range values {
-			if why := blame(path+".", one, f.Message()); why != "" {
+			if why := explainInvalid(path+".", one, f.Message()); why != "" {
 				return why
 			}
 		}
 	case protojson.Unmarshal(fmt.Appendf(nil, `{"%s":%s}`, f.Name(), value), dynamicpb.NewMessage(f.ContainingMessage())) != nil:
-		return path + " wants " + wanted(f)
+		return path + " wants " + expectedType(f)
 	}
 	return ""
 }
 
-func wanted(f protoreflect.FieldDescriptor) string {
+func expectedType(f protoreflect.FieldDescriptor) string {
 	switch f.Kind() {
 	case protoreflect.EnumKind:
 		var names []string

@@ -1,4 +1,4 @@
-// Package api gives the requests of the native protocol a form in HTTP and JSON, for an app's
-// own servers: its operations, their JSON, the OpenAPI document and the reference page. Fields and
-// descriptions come from wire/quorate.proto, so they cannot differ from the protocol. It runs no request.
+// Package api maps the native protocol's requests to HTTP and JSON, for an app's own servers. It defines the
+// operations, their JSON encoding, the OpenAPI document and the reference page. Fields and descriptions come from
+// wire/quorate.proto, so they always match the protocol. It does not execute requests.
 package api

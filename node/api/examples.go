@@ -33,7 +33,7 @@ func decodeExamples[T any](text []byte) (value T) {
 	return value
 }
 
-// illustrate gives an example to a schema and to those inside it, unless they have one with content.
+// illustrate sets the example of a schema and of its nested schemas, unless they already have a nonempty one.
 func (s *schema) illustrate(value json.RawMessage) {
 	if len(s.Example) <= len("{}") {
 		s.Example = value

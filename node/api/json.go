@@ -18,25 +18,25 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// The JSON is that of protobuf, but for properties: their values are JSON already, and stand as they are.
-// The server API also adds the fields "text" and "as_user".
+// The encoding is protobuf's JSON mapping, except that property values are embedded as JSON instead of base64. The
+// server API also adds the fields "text" and "as_user".
 
 // MaxBodyBytes bounds a request's JSON.
 const MaxBodyBytes = 256 << 10
 
-// holdsJSON tells whether a field is a map of properties.
+// holdsJSON reports whether a field is a map of properties.
 func holdsJSON(f protoreflect.FieldDescriptor) bool {
 	return f.IsMap() && f.MapValue().Kind() == protoreflect.BytesKind
 }
 
-// EmptyListsParameter is the query parameter that asks for [Operation.EncodeWithEmptyLists].
+// EmptyListsParameter is the query parameter that selects [Operation.EncodeWithEmptyLists].
 const EmptyListsParameter = "empty_lists"
 
 // userField names the user to act as, like the header X-Quorate-User, but needs no percent-encoding.
 const userField = "as_user"
 
-// Decode reads the operation's request; no body is an empty one. The error is a *wire.Error.
-// It refuses "as_user", which must not get lost: see [Operation.DecodeAs].
+// Decode decodes the operation's request. An empty body is an empty request. The error is a *wire.Error. Decode refuses
+// "as_user" instead of silently dropping it: see [Operation.DecodeAs].
 func (o Operation) Decode(body []byte) (*pb.Request, error) {
 	req, user, err := o.DecodeAs(body)
 	if user != "" {
@@ -45,7 +45,8 @@ func (o Operation) Decode(body []byte) (*pb.Request, error) {
 	return req, err
 }
 
-// DecodeAs is [Operation.Decode] for a body that may name the user to act as. That user is empty if it names none.
+// DecodeAs is like [Operation.Decode], but also returns the user in "as_user". The user is empty if the field is
+// absent.
 func (o Operation) DecodeAs(body []byte) (*pb.Request, wire.UserID, error) {
 	if body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\xef\xbb\xbf"))); len(body) == 0 {
 		body = []byte("{}")
@@ -70,7 +71,7 @@ func (o Operation) DecodeAs(body []byte) (*pb.Request, wire.UserID, error) {
 		err = protojson.Unmarshal(converted, req.ProtoReflect().Mutable(o.request).Message().Interface())
 	}
 	if err != nil {
-		return nil, "", o.malformed(cmp.Or(blameFields("", fields, o.request.Message()), err.Error()))
+		return nil, "", o.malformed(cmp.Or(explainFields("", fields, o.request.Message()), err.Error()))
 	}
 	return req, user, nil
 }
@@ -79,8 +80,8 @@ func (o Operation) malformed(why string) error {
 	return wire.Errorf(wire.CodeInvalid, o.Name, "the body is no JSON object of this operation, see /v1/openapi.json: %s", why)
 }
 
-// takeUser removes the user to act as from a request. It refuses null and an empty id: a back end
-// that passes on a missing user must not get the app's rights for it.
+// takeUser removes "as_user" from a request and returns its value. It refuses null and an empty ID, so that a back end
+// that passes a missing user by mistake does not act with the app's rights.
 func takeUser(fields jsonObject) (wire.UserID, error) {
 	value, named := fields[userField]
 	if !named {
@@ -106,7 +107,7 @@ func fieldOf(m protoreflect.MessageDescriptor, name string) protoreflect.FieldDe
 	return cmp.Or(m.Fields().ByName(protoreflect.Name(name)), m.Fields().ByJSONName(name))
 }
 
-// Encode writes the operation's answer. It leaves out empty lists and maps.
+// Encode encodes the operation's response. It omits empty lists and maps.
 func (o Operation) Encode(resp *pb.Response) ([]byte, error) { return o.encode(resp, addText) }
 
 // EncodeWithEmptyLists is [Operation.Encode], but includes empty lists and maps.
@@ -118,11 +119,11 @@ func (o Operation) EncodeWithEmptyLists(resp *pb.Response) ([]byte, error) {
 }
 
 func (o Operation) encode(resp *pb.Response, visit visitor) ([]byte, error) {
-	body, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(resp.ProtoReflect().Get(o.answer).Message().Interface())
+	body, err := protojson.MarshalOptions{UseProtoNames: true}.Marshal(resp.ProtoReflect().Get(o.response).Message().Interface())
 	if err != nil {
 		return nil, err
 	}
-	return conversion{unwrap, visit}.object(body, o.answer.Message())
+	return conversion{unwrap, visit}.object(body, o.response.Message())
 }
 
 func addEmptyLists(m protoreflect.MessageDescriptor, fields jsonObject) {
@@ -149,7 +150,7 @@ type converter func(json.RawMessage) (json.RawMessage, error)
 // jsonObject is a JSON object whose values are not decoded.
 type jsonObject = map[string]json.RawMessage
 
-// visitor may change the fields of an object, after those inside it were converted.
+// visitor may change the fields of an object. It runs after the nested objects have been converted.
 type visitor func(protoreflect.MessageDescriptor, jsonObject) error
 
 // conversion converts between the JSON of the server API and that of protobuf.
@@ -172,7 +173,7 @@ func (c conversion) fields(all jsonObject, m protoreflect.MessageDescriptor) (_ 
 			return nil, err
 		}
 	}
-	if all != nil { // otherwise it is null
+	if all != nil { // a nil map is JSON null
 		if err := c.visit(m, all); err != nil {
 			return nil, err
 		}
@@ -226,7 +227,7 @@ func eachElement(array json.RawMessage, f converter) (json.RawMessage, error) {
 	return marshal(all)
 }
 
-// marshal leaves <, > and & as they are.
+// marshal is like json.Marshal, but does not escape <, > and &.
 func marshal(v any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

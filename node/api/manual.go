@@ -20,7 +20,7 @@ const (
 	failureSchema = "Failure"
 	// scheduledSchema is a SendMessage inside a ScheduleMessage, where its conversation is not required.
 	scheduledSchema = "MessageToSchedule"
-	announcedSchema = "MessageToAnnounce" // the same inside an Announce
+	announcedSchema = "MessageToAnnounce" // a SendMessage inside an Announce
 )
 
 // manual is the content of the OpenAPI document and of the reference page. Its texts are Markdown
@@ -33,7 +33,7 @@ type manual struct {
 
 	enums    map[string]*enum
 	comments map[string]string
-	names    map[string]string // of the operations, by their request messages
+	names    map[string]string // operation names, keyed by request message name
 }
 
 // chapter is a section with its operations.
@@ -73,8 +73,8 @@ type enum struct {
 type field struct {
 	Name, Description string
 	Values            []string                     // of an enum, each with its meaning
-	Schema            *schema                      // of its value or its items, if those are objects
-	descriptor        protoreflect.FieldDescriptor // nil: the protocol does not have it
+	Schema            *schema                      // schema of the value or its items, if they are objects
+	descriptor        protoreflect.FieldDescriptor // nil: the field is not in the protobuf schema
 	shape             object                       // its JSON Schema, if it has no descriptor; nil: a string
 }
 
@@ -89,7 +89,7 @@ func newManual() *manual {
 	}
 	for _, op := range operations.All() {
 		if e := endpoints[op.Name]; e != nil {
-			e.callers, e.Request, e.Response = op.Callers, m.schemaOf(e.request), m.schemaOf(e.answer)
+			e.callers, e.Request, e.Response = op.Callers, m.schemaOf(e.request), m.schemaOf(e.response)
 		}
 	}
 	for _, s := range sections {
@@ -131,7 +131,8 @@ func schemaName(f protoreflect.FieldDescriptor) string {
 	return string(f.Message().Name())
 }
 
-// schemaOf returns the schema of a field that holds a message, and adds it and those inside it.
+// schemaOf returns the schema of a field that holds a message. It adds that schema and its nested schemas to the
+// manual.
 func (m *manual) schemaOf(holder protoreflect.FieldDescriptor) *schema {
 	name, message := schemaName(holder), holder.Message()
 	if s := m.Schemas[name]; s != nil {
@@ -178,7 +179,7 @@ func (m *manual) enumOf(d protoreflect.EnumDescriptor) *enum {
 		e.Names = append(e.Names, string(name))
 		if meaning := m.describe(d.Name() + "." + name); meaning != "" {
 			e.Values = append(e.Values, fmt.Sprintf("`%s`: %s", name, meaning))
-		} else if i > 0 { // the first stands for an absent field
+		} else if i > 0 { // the zero value means that the field is absent
 			e.Values = append(e.Values, fmt.Sprintf("`%s`", name))
 		}
 	}
@@ -206,7 +207,7 @@ func failure() *schema {
 // Requires reports whether a field must be present.
 func (s *schema) Requires(name string) bool { return slices.Contains(s.required, name) }
 
-// Caller says as whom the operation can run.
+// Caller describes whether the operation runs as the app, as a user, or as either.
 func (e *endpoint) Caller() string {
 	switch e.callers {
 	case operations.UsersOnly:

@@ -66,8 +66,8 @@ func setText(message jsonObject, value json.RawMessage) (err error) {
 	return err
 }
 
-// isBase64 reports whether an encoder can have written a value. Decoders also accept most words,
-// such as "Shipped", because they ignore the unused bits of the last character.
+// isBase64 reports whether a value is canonical base64. A lenient decoder would also accept most plain words, such as
+// "Shipped", because it ignores the unused bits of the last character.
 func isBase64(value json.RawMessage) bool {
 	text, ok := stringOf(value)
 	encoding := base64.RawStdEncoding
@@ -78,8 +78,8 @@ func isBase64(value json.RawMessage) bool {
 	return ok && err == nil
 }
 
-// isBlank reports whether a request only says where a message goes. With any other field, such as
-// custom, streaming or an empty body, a message without text may be meant.
+// isBlank reports whether a request has only a conversation and a message ID. If it has any other field, such as
+// custom, streaming or an empty body, the lack of text may be intentional.
 func isBlank(m protoreflect.MessageDescriptor, message jsonObject) bool {
 	for name, value := range message {
 		isAddress := name == "conversation" || name == "id"

@@ -38,7 +38,7 @@ func Document() []byte {
 			webhooks[name] = object{"post": w.openAPI(name)}
 		}
 	}
-	b, _ := json.MarshalIndent(object{ // it has nothing that cannot be encoded
+	b, _ := json.MarshalIndent(object{ // these values always encode
 		"openapi": "3.1.0", "tags": tags, "paths": paths, "webhooks": webhooks, "components": components(schemas),
 		"info": object{
 			"title": "Quorate server API", "version": "1", "description": strings.Join(m.Introduction, "\n\n"),

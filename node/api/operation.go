@@ -11,13 +11,13 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// Operation is a request that can be asked without a session.
+// Operation is a request that needs no session.
 type Operation struct {
-	Name            string // as the protocol has it: "send_message"
-	request, answer protoreflect.FieldDescriptor
+	Name              string // the protocol's name for it, such as "send_message"
+	request, response protoreflect.FieldDescriptor
 }
 
-// Path is where it is posted.
+// Path returns the operation's URL path.
 func (o Operation) Path() string { return "/v1/" + o.Name }
 
 // Operations returns the requests that need no session, in the order of the schema.
@@ -32,7 +32,7 @@ func Operations() (all []Operation) {
 	return all
 }
 
-// Status returns the status of HTTP for the code of an error.
+// Status returns the HTTP status for an error code.
 func Status(code wire.Code) int {
 	switch code {
 	case wire.CodeInvalid, wire.CodeLimit:

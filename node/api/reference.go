@@ -51,7 +51,8 @@ func (x example) Curl() (string, error) {
 	return strings.Join(append(lines, "-d '"+strings.ReplaceAll(body, "'", `'\''`)+"'"), " \\\n  "), err
 }
 
-// Type names the field's JSON type, up to the name of its schema if it has one.
+// Type returns the field's JSON type. If the field has a schema, it returns only the text that precedes the schema's
+// name, such as "array of ".
 func (f field) Type() string {
 	switch d := f.descriptor; {
 	case d == nil:

@@ -6,11 +6,11 @@ type section struct {
 	entries           []entry
 }
 
-// entry is what the documentation says about an operation beyond the schema's comments.
+// entry holds an operation's documentation that does not come from the schema's comments.
 type entry struct {
 	name, summary string
-	// required lists, between spaces, the fields without which the server refuses every such request.
-	// web/test/server-api.test.ts checks that against a server.
+	// required is a space-separated list of the fields that the server always requires. web/test/server-api.test.ts
+	// checks it against a server.
 	required string
 }
 

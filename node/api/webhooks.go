@@ -18,7 +18,7 @@ import (
 type webhook struct {
 	webhookdoc.Webhook
 
-	Request, Reply *schema // Reply is nil if only the status counts
+	Request, Reply *schema // Reply is nil if the response body is ignored
 }
 
 func (m *manual) addWebhooks(examples jsonObject) {
@@ -61,7 +61,7 @@ func (m *manual) structSchema(o webhookdoc.Object) *schema {
 		}
 		name, options, _ := strings.Cut(member.Tag.Get("json"), ",")
 		f := field{Name: name, Description: sentence(member.Tag.Get("help"), nil), shape: goShape(member.Type, member.Tag)}
-		if inner := member.Tag.Get("schema"); inner != "" { // of a pointer or a slice
+		if inner := member.Tag.Get("schema"); inner != "" { // the field is a pointer to a struct, or a slice of structs
 			f.Schema = m.structSchema(webhookdoc.Object{Schema: inner, Description: f.Description, Type: member.Type.Elem()})
 		}
 		if !strings.Contains(options, "omitempty") {
@@ -106,7 +106,7 @@ func (w *webhook) openAPI(name string) object {
 	}
 	return object{
 		"operationId": "on_" + strings.ReplaceAll(name, ".", "_"), "tags": []string{w.Title}, "summary": w.Types[name], "description": w.Description,
-		"security":    []object{}, // it is signed instead
+		"security":    []object{}, // webhook requests carry a signature instead
 		"parameters":  []object{ref("parameters", "webhookId"), ref("parameters", "webhookTimestamp"), ref("parameters", "webhookSignature")},
 		"requestBody": object{"required": true, "content": object{"application/json": object{"schema": ref("schemas", w.Request.Name)}}},
 		"responses":   object{"2XX": accepted},

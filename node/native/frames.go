@@ -10,13 +10,13 @@ import (
 // EncodeBatch encodes the frame that delivers a batch of a log's entries.
 func EncodeBatch(b *tail.Batch) ([]byte, error) { return protocol.EncodeBatch(b) }
 
-// EncodeCursor encodes the frame that says where a member's cursors are.
+// EncodeCursor encodes the frame that reports a member's cursors.
 func EncodeCursor(c tail.Cursor) ([]byte, error) { return protocol.EncodeCursor(c) }
 
 // EncodeEvents encodes a frame of events.
 func EncodeEvents(e *pb.Events) ([]byte, error) { return protocol.EncodeEvents(e) }
 
-// EncodeTally encodes the frame that tells a sender how many members have read a message.
+// EncodeTally encodes the frame that reports to a sender how many members have read a message.
 func EncodeTally(t state.Tally) ([]byte, error) { return protocol.EncodeReceipt(t) }
 
 // EncodeTransient encodes the frame of a transient message.

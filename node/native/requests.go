@@ -12,7 +12,7 @@ import (
 	"github.com/quorate/quorate/wire/pb"
 )
 
-// MaxNamed is how many conversations, messages or users most requests can name.
+// MaxNamed is the maximum number of conversations, messages or users in most requests.
 const MaxNamed = protocol.MaxIDs
 
 type (
@@ -22,10 +22,10 @@ type (
 	Change = protocol.Change
 )
 
-// CheckWill checks the message that a client leaves to be sent if its session is lost.
+// CheckWill validates a will: the message that is sent if the client's session is lost.
 func CheckWill(w *pb.Will) error { return protocol.CheckWill(w) }
 
-// Elsewhere returns the header of a command that changes something else than the caller's own rows.
+// Elsewhere returns the header for a command that changes rows other than the caller's own.
 func Elsewhere(a Asker, req *pb.Request) kernel.Header { return protocol.ForeignHeader(a, req) }
 
 // Encode encodes a command, and refuses one that replicas could not decode.
@@ -33,10 +33,10 @@ func Encode(op, root string, h kernel.Header, c kernel.Command) (Change, error) 
 	return protocol.Encode(op, root, h, c)
 }
 
-// ForUsers is the error for an app that makes a request which only a user can make.
+// ForUsers returns the error for a request that the app made but that only a user can make.
 func ForUsers(op string) error { return protocol.NeedsUser(op) }
 
-// IDs checks from one to [MaxNamed] ids.
+// IDs validates a list of 1 to [MaxNamed] IDs.
 func IDs[S ~string](what string, texts []string) ([]S, error) {
 	return protocol.CheckIDs[S](what, texts)
 }
@@ -54,44 +54,44 @@ func RefusedByGate(op string, r *gate.Refusal) *wire.Error {
 // StoredType returns a content type as it is stored.
 func StoredType(contentType string) string { return protocol.StoredType(contentType) }
 
-// Translate converts a request into a command, which fit completes before it is encoded.
-// It returns false for a request that is not one command.
+// Translate converts a request into a command. It calls fit to complete the command before encoding it. It returns
+// false if the request does not map to a single command.
 func Translate(a Asker, req *pb.Request, fit func(kernel.Command)) (change Change, ok bool, err error) {
 	return operations.Translate(a, req, fit)
 }
 
-// Asks checks a query. It returns the conversation or user whose shard answers, and the offset
-// that a replica must have reached; 0 is a linearizable read.
+// Asks validates and routes a query. It returns the conversation or user whose shard serves the query, and the offset
+// that a replica must have reached. An offset of 0 requires a linearizable read.
 func Asks(a Asker, req *pb.Request) (root string, atLeast wire.Offset, err error) {
 	return operations.Route(a, req)
 }
 
-// Execute answers an encoded query from a shard's state with an encoded frame. Enough is false if
+// Execute runs an encoded query against a shard's state, and returns an encoded frame. The result enough is false if
 // the state has not reached atLeast.
 func Execute(st *state.State, app wire.AppID, user wire.UserID, request []byte, atLeast wire.Offset) (frame []byte, enough bool, err error) {
 	return operations.Execute(st, app, user, request, atLeast)
 }
 
-// Prepare turns the elements of a message that is sent or edited into its body.
-func Prepare(req *pb.Request) error { return rowOf(req).Normalize(req) }
+// Prepare converts the elements of a new or edited message into its body.
+func Prepare(req *pb.Request) error { return operationOf(req).Normalize(req) }
 
-// Act describes a request for an app's interceptors, or returns nil if they do not see it.
-func Act(a Asker, req *pb.Request) *gate.Act { return rowOf(req).Act(a, req) }
+// Act describes a request for an app's interceptors. It returns nil if the request is not intercepted.
+func Act(a Asker, req *pb.Request) *gate.Act { return operationOf(req).Act(a, req) }
 
 // Answer converts the result of a request's command into its response.
 func Answer(op string, req *pb.Request, r kernel.Result) *pb.Response {
-	return rowOf(req).ResponseTo(op, req, r)
+	return operationOf(req).ResponseTo(op, req, r)
 }
 
-// Passed copies what interceptors have changed in a message into its request.
-func Passed(a *gate.Act, req *pb.Request) { rowOf(req).Rewrite(a, req) }
+// Passed copies the interceptors' changes to a message back into its request.
+func Passed(a *gate.Act, req *pb.Request) { operationOf(req).Rewrite(a, req) }
 
-// rowOf returns the operation of a request, or an empty one.
-func rowOf(req *pb.Request) *operations.Operation {
+// operationOf returns the operation of a request, or an empty operation if there is none.
+func operationOf(req *pb.Request) *operations.Operation {
 	return cmp.Or(operations.Of(req), &operations.Operation{})
 }
 
-// Preset converts a kind of conversation.
+// Preset converts a protocol conversation kind to its preset.
 func Preset(op string, kind pb.Kind) (state.Preset, error) {
 	k := protocol.Checker{Op: op}
 	preset := operations.Preset(&k, kind)
