@@ -8,39 +8,38 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A shard can go on without entries that were acknowledged: when an operator has
-// accepted their loss. Somebody may have read them, and comes back with a position
-// behind them. If new entries got the same offsets, he would pass over them in
-// silence. So all logs of the shard skip more offsets than can be lost, and whoever has
-// a position among those is told to start over; who was behind the loss just reads on.
+// An operator can accept the loss of acknowledged entries, so that a shard continues without them. A client may already
+// have read those entries, and reconnects with a cursor past them. If new entries reused the same offsets, that client
+// would silently miss them. So every log of the shard skips more offsets than can have been lost. A client whose cursor
+// is inside this gap must start over. A client whose cursor is before the gap reads on as usual.
 //
-// A LeanMessage session cannot be told to start over, and continues after the gap. Each log's head
-// records the gap, so it travels into snapshots and to other shards. An epoch beside every offset would
-// also work, but old clients and apps that have stored an offset would not have one.
+// A LeanMessage session has no way to start over, so it continues after the gap. Each log's head records the gap, so
+// snapshots and moves to other shards keep it. Storing an epoch with every offset would also work, but old clients and
+// apps that have stored an offset would have no epoch.
 
-// lostOffsets is how many offsets a log skips after an accepted loss: more than a log
-// grows by while a replica is away.
+// lostOffsets is how many offsets a log skips after an accepted loss. It is more than a log can grow while a replica is
+// offline.
 const lostOffsets = 1 << 32
 
-// SkipOffsets has all logs under some slots go on behind offsets that nobody gets any
-// more, those that do not exist yet, too.
+// SkipOffsets makes every log in a range of slots skip some offsets, which are then never assigned. It also applies to
+// logs that are created later.
 type SkipOffsets struct {
 	Slots wire.SlotRange
-	By    wire.Offset // how many
+	By    wire.Offset // how many offsets to skip
 }
 
-// skippedAtOnce is how many slots one entry is about, so that large shards do not change
-// all their heads in one batch.
+// slotsPerSkip is how many slots one Raft entry covers, so that a large shard does not rewrite all its heads in one
+// batch.
 const skippedAtOnce = 256
 
-// AfterLoss returns the entries that a shard must apply before all others when it goes on
-// without what only lost replicas had.
+// AfterLoss returns the Raft entries that a shard must apply first when it continues without the data of its lost
+// replicas.
 func AfterLoss(slots wire.SlotRange) [][]byte {
 	var entries [][]byte
 	for first := int(slots.First); first <= int(slots.Last); first += skippedAtOnce {
 		last := min(first+skippedAtOnce-1, int(slots.Last))
 		c := &SkipOffsets{Slots: wire.SlotRange{First: wire.Slot(first), Last: wire.Slot(last)}, By: lostOffsets}
-		// The time is that of the entry before.
+		// With a timestamp of 0, the entry inherits the time of the previous one.
 		entries = append(entries, kernel.AppendEntry(nil, 0, [][]byte{kernel.EncodeCommand(nil, kernel.Header{}, c)}))
 	}
 	return entries
@@ -70,7 +69,7 @@ func (c *SkipOffsets) apply(t *txn, _ *kernel.Header) kernel.Result {
 	case !t.Owns(c.Slots.Last):
 		return kernel.Refuse(kernel.Moved, "a slot is another shard's")
 	}
-	filled := t.Filled(c.Slots) // most have nothing, and looking into each takes long
+	filled := t.Filled(c.Slots) // most slots are empty, and scanning each one is slow
 	for slot := int(c.Slots.First); slot <= int(c.Slots.Last); slot++ {
 		if len(filled) > 0 && filled[0] == wire.Slot(slot) {
 			filled = filled[1:]
@@ -82,17 +81,17 @@ func (c *SkipOffsets) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// skipOffsets has the logs under one slot skip offsets.
+// skipOffsets makes all logs in one slot skip offsets.
 func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 	t.Put(kernel.AppendTable(nil, slot, tableBegin), appendBegin(nil, beginOf(t, slot)+by))
 	for _, row := range t.rowsUnder(slot, tableHead) {
 		if c := t.conversations.Get(row.key); c != nil {
 			c.head.skip(by)
-			c.Write(t.Txn) // at once, as below: the chain knows the order of writes
+			c.Write(t.Txn) // immediately, like uncached heads: the hash chain depends on the order of writes
 			t.markAfterLoss(row.key, &c.head)
 			continue
 		}
-		h, err := decodeHead(row.value) // not into the cache: there may be very many
+		h, err := decodeHead(row.value) // bypasses the cache, because a slot can have very many heads
 		if err != nil {
 			t.Fail(err)
 			return
@@ -114,7 +113,7 @@ func (t *txn) skipOffsets(slot wire.Slot, by wire.Offset) {
 
 type row struct{ key, value []byte }
 
-// rowsUnder returns what a table has under a slot.
+// rowsInSlot returns copies of a table's rows in one slot.
 func (t *txn) rowsUnder(slot wire.Slot, table byte) (rows []row) {
 	lo := kernel.AppendTable(nil, slot, table)
 	t.Scan(lo, kernel.PrefixEnd(lo), func(key, value []byte) bool {
@@ -124,7 +123,7 @@ func (t *txn) rowsUnder(slot wire.Slot, table byte) (rows []row) {
 	return rows
 }
 
-// beginOf returns the offset behind which new logs begin under a slot.
+// startOffsetOf returns the offset after which new logs in a slot start.
 func beginOf(r kernel.Reader, slot wire.Slot) wire.Offset {
 	var k keyBuffer
 	b := getRow(r, kernel.AppendTable(k[:0], slot, tableBegin))
@@ -138,8 +137,7 @@ func beginOf(r kernel.Reader, slot wire.Slot) wire.Offset {
 	return begin
 }
 
-// appendBegin appends the row of a slot whose new logs begin behind an offset:
-// | version, 1 | offset |.
+// appendStartOffset appends the row that stores a slot's start offset: | version, 1 | offset |.
 func appendBegin(b []byte, o wire.Offset) []byte { return bin.AppendUvarint(append(b, 1), uint64(o)) }
 
 func decodeBegin(b []byte) (wire.Offset, error) {
@@ -148,14 +146,14 @@ func decodeBegin(b []byte) (wire.Offset, error) {
 	return begin, kernel.CloseRow(in, "begin of new logs")
 }
 
-// skipped is offsets that no entry of a log has: those in (after, upto].
+// skippedRange is a range of offsets, (after, upto], that no entry of a log has.
 type skipped struct{ after, upto wire.Offset }
 
-// gaps is what a log has skipped since its floor, in order. Its methods take offsets that
-// are somebody's position by right: 0, an entry's, or the last one skipped.
+// gaps lists the ranges that a log has skipped since its retention floor, in order. Its methods, except skipLost, need
+// valid cursors: 0, the offset of an entry, or the last offset of a gap.
 type gaps []skipped
 
-// skip makes the log go on behind the next offsets.
+// skip records a gap that starts after *last and has the length by. It advances *last to the end of the gap.
 func (g *gaps) skip(last *wire.Offset, by wire.Offset) {
 	if by == 0 {
 		return
@@ -164,8 +162,8 @@ func (g *gaps) skip(last *wire.Offset, by wire.Offset) {
 	*last += by
 }
 
-// behind returns where to go on from a position: there or, of who has read what is lost,
-// behind the gap.
+// skipLost returns the end of the gap if the cursor at is inside one, which means that its reader has seen lost
+// entries. Otherwise it returns at.
 func (g gaps) behind(at wire.Offset) wire.Offset {
 	for _, s := range g {
 		if s.after < at && at < s.upto {
@@ -186,8 +184,8 @@ func (g gaps) entries(after, upto wire.Offset) wire.Offset {
 	return n
 }
 
-// ahead returns the position that is so many entries ahead, if the log has them, and
-// behind the gap that may follow.
+// advance returns the cursor that is the given number of entries past after. If a gap starts there, it returns the end
+// of the gap. It does not check that the log is that long.
 func (g gaps) ahead(after, entries wire.Offset) wire.Offset {
 	upto := after + entries
 	for _, s := range g {
@@ -198,7 +196,7 @@ func (g gaps) ahead(after, entries wire.Offset) wire.Offset {
 	return upto
 }
 
-// next returns the offset of the first entry after a position.
+// next returns the offset of the first entry after a cursor.
 func (g gaps) next(after wire.Offset) wire.Offset {
 	for _, s := range g {
 		if s.after == after {
@@ -208,7 +206,7 @@ func (g gaps) next(after wire.Offset) wire.Offset {
 	return after + 1
 }
 
-// since returns the gaps that are not below a floor.
+// since returns the gaps that end above a retention floor.
 func (g gaps) since(floor wire.Offset) gaps {
 	for len(g) > 0 && g[0].upto <= floor {
 		g = g[1:]
@@ -216,10 +214,10 @@ func (g gaps) since(floor wire.Offset) gaps {
 	return g
 }
 
-// maxGaps is more losses than anybody accepts.
+// maxGaps bounds the decoded list. No real cluster accepts this many losses.
 const maxGaps = 1 << 16
 
-// appendGaps appends | count | after | how many | after | how many | ...
+// appendGaps appends | count | after | length | after | length | ...
 func appendGaps(b []byte, g gaps) []byte {
 	b = bin.AppendUvarint(b, uint64(len(g)))
 	for _, s := range g {
@@ -231,7 +229,7 @@ func appendGaps(b []byte, g gaps) []byte {
 func readGaps(in *bin.Reader) gaps {
 	n := in.Count(maxGaps)
 	if n == 0 {
-		return nil // nobody writes that, and it means the same
+		return nil // a log without gaps always has a nil list
 	}
 	g := make(gaps, n)
 	for i := range g {

@@ -11,11 +11,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DeleteApp deletes all rows of the header's app in some slots. A slot is emptied at once, because
-// its rows refer to each other: a timer must never find half a conversation.
+// DeleteApp deletes all rows of the header's app in some slots. Each slot is emptied by a single command, because its
+// rows refer to each other: a timer must never find half a conversation.
 type DeleteApp struct {
 	Slots []wire.Slot
-	// UnlessData refuses the command with [kernel.Forbidden] if one of the rows [IsData].
+	// UnlessData refuses the command with [kernel.Forbidden] if [IsData] is true for any of the rows.
 	UnlessData bool
 }
 
@@ -88,7 +88,7 @@ func (t *txn) hasData(slot wire.Slot, app wire.AppID) (found bool) {
 	return found
 }
 
-// reportDeleted reports the conversations or objects in a table, so that the indexes drop them.
+// reportDeleted reports the conversations or objects in a table to the Applied hook, so that the indexes drop them.
 func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
 	if t.told == nil {
 		return
@@ -107,9 +107,9 @@ func (t *txn) reportDeleted(slot wire.Slot, table byte, app wire.AppID) {
 	})
 }
 
-// IsData reports whether a row of an app is more than a trace of a sign-in or of event delivery.
-// Clients reconnect to a rebuilt cluster before it is restored, so an app with only such traces
-// counts as empty. [DeleteApp] depends on the answer, so changing it needs a format level.
+// IsData reports whether a row holds real data of an app, and not just bookkeeping of sign-ins or event delivery.
+// Clients reconnect to a rebuilt cluster before it is restored, so an app with only such bookkeeping counts as empty.
+// [DeleteApp] depends on the result, so changing it needs a new format level.
 func IsData(key, value []byte) bool {
 	o, _ := OwnerOf(key)
 	if o.Timer || o.Pass() == 0 {

@@ -9,21 +9,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// sentMessage is a message on its way into the state, with the entry by which
-// the hook is told of it: one piece of memory for both.
+// sentMessage holds a new message and the log entry that reports it to the [Options.Applied] hook, so that both share
+// one allocation.
 type sentMessage struct {
 	message Message
 	entry   Entry
 }
 
-// tell returns the entry. The message must not change after that.
+// toEntry builds and returns the message's log entry. The message must not change afterwards.
 func (s *sentMessage) tell() *Entry {
 	s.entry = messageEntry(&s.message)
 	return &s.entry
 }
 
-// report is what the hook is told of one entry, in memory that serves a later entry
-// afterwards. Else it would be a fifth of all that a busy node allocates.
+// report collects the changes of one Raft entry for the [Options.Applied] hook. Reports are pooled, because they would
+// otherwise make up a fifth of a busy node's allocations.
 type report struct {
 	Applied
 
@@ -31,16 +31,16 @@ type report struct {
 	more  []MessageMore
 	noted []listEntry
 
-	deliver kernel.DeliverOutbox // is here for its memory, which an idle replica should not keep
+	deliver kernel.DeliverOutbox // a decode buffer; pooled with the report, so that an idle replica frees it
 }
 
-// listEntry is an entry of a chat list's feed, with its change.
+// listEntry is an entry of a chat list's change feed, together with the change that it points to.
 type listEntry struct {
 	entry  Entry
 	change ListChange
 }
 
-// newListEntry returns nil if there is no hook.
+// newListEntry adds a chat list entry to the report and returns it. It returns nil if there is no hook.
 func (t *txn) newListEntry(id wire.ConversationID, change ListChange) *Entry {
 	if t.told == nil {
 		return nil
@@ -48,13 +48,13 @@ func (t *txn) newListEntry(id wire.ConversationID, change ListChange) *Entry {
 	if len(t.told.noted) == 0 {
 		t.told.noted = slices.Grow(t.told.noted, len(t.told.deliver.Rows))
 	}
-	t.told.noted = append(t.told.noted, listEntry{change: change}) // earlier ones stay where they are if this moves
+	t.told.noted = append(t.told.noted, listEntry{change: change}) // earlier pointers stay valid if this reallocates
 	e := &t.told.noted[len(t.told.noted)-1]
 	e.entry.Conversation, e.entry.List = id, &e.change
 	return &e.entry
 }
 
-// newReport takes one out of a pool, which an idle replica leaves to the collector.
+// newReport takes a report from the pool. The garbage collector empties the pool of an idle replica.
 func newReport(pool *sync.Pool, index uint64, stamp int64) *report {
 	r, ok := pool.Get().(*report)
 	if !ok {
@@ -64,7 +64,7 @@ func newReport(pool *sync.Pool, index uint64, stamp int64) *report {
 	return r
 }
 
-// release ends the report and the messages in it.
+// release returns the report to the pool. The report and its messages must not be used afterwards.
 func (r *report) release(pool *sync.Pool) {
 	clear(r.sent)
 	clear(r.more)
@@ -76,12 +76,12 @@ func (r *report) release(pool *sync.Pool) {
 	pool.Put(r)
 }
 
-// newMessage returns an empty message to send. Only if the hook is told of it, it
-// outlives the command.
+// newMessage returns an empty message to send. With a hook, the message is valid until the report is released. Without
+// one, it is valid only until the next call.
 func (t *txn) newMessage() *Message {
 	switch {
 	case t.told != nil:
-		t.told.sent = append(t.told.sent, sentMessage{}) // earlier ones stay where they are if this moves
+		t.told.sent = append(t.told.sent, sentMessage{}) // earlier pointers stay valid if this reallocates
 		t.sent = &t.told.sent[len(t.told.sent)-1]
 	case t.sent == nil:
 		t.sent = new(sentMessage)
@@ -91,53 +91,52 @@ func (t *txn) newMessage() *Message {
 	return &t.sent.message
 }
 
-// newMessageMore returns the empty optional part of a message to send, which lives as long as that.
+// newMessageMore returns an empty [MessageMore] for a new message. It is valid for as long as the message is.
 func (t *txn) newMessageMore() *MessageMore {
 	if t.told == nil {
 		return new(MessageMore)
 	}
-	t.told.more = append(t.told.more, MessageMore{}) // earlier ones stay where they are if this moves
+	t.told.more = append(t.told.more, MessageMore{}) // earlier pointers stay valid if this reallocates
 	return &t.told.more[len(t.told.more)-1]
 }
 
-// Applied is what one entry of the raft log changed that edges and sweepers
-// want to know. It and what it points to must not be changed. The lists Appended and Dirty, and
-// entries of the kind [EntryMessage] or with a [ListChange], are valid only until the hook returns.
+// Applied lists the changes of one Raft entry that edges and sweepers need. The hook must not modify it or anything
+// that it points to. The slices Appended and Dirty, entries of the kind [EntryMessage], and entries with a [ListChange]
+// are valid only until the hook returns.
 type Applied struct {
 	Index    uint64
 	Stamp    int64
 	Appended []Appended
-	Changed  []LogKey // conversations of which more than messages and cursors is another now; a key may come twice
+	Changed  []LogKey // conversations with changes other than new messages and cursors; may have duplicates
 	Cursors  []CursorMoved
 	Tallies  []Tally
 	Revoked  []Revocation
 	Pieces   []Piece
-	Dirty    []DirtyChat // a conversation may come twice
+	Dirty    []DirtyChat // may have duplicates
 
-	Documents []document.Key // that are others now, or gone; one may come twice
-	Events    []document.Key // that have got an event for an after-hook
-	Hurried   []wire.AppID   // whose events are to be retried at once
+	Documents []document.Key // documents that were changed or deleted; may have duplicates
+	Events    []document.Key // documents with a newly queued event for an after-hook
+	Hurried   []wire.AppID   // apps whose queued hook events must be retried immediately
 
 	Outlets      []OutletMoved
-	PeopleEvents []Appended // without entries; the conversation is a peopleevent.LogID
+	PeopleEvents []Appended // Entry is nil, and the conversation is a peopleevent.LogID
 
 	Outbox bool // rows were added to the outbox
 	Timers bool // timers were set
 
-	Transients []Transient // to be pushed and forgotten
+	Transients []Transient // messages to deliver without storing them
 }
 
-// OutletMoved says that an outlet of an app was told something, or is to be: see package
-// outlet.
+// OutletMoved reports that an app's event sink has advanced its cursor, or has new work: see package outlet.
 type OutletMoved struct {
 	App  wire.AppID
 	Name string
-	Upto uint64 // how far; 0: the place is where it was
+	Upto uint64 // the new cursor; 0: it has not moved
 
-	Decided bool // an operator has decided about letters, and wants nothing to wait any longer
+	Decided bool // an operator has decided on dead letters, so pending retries should run now
 }
 
-// Transient is a message that is told to who is there and never stored: a will.
+// Transient is a message that is delivered to connected sessions and never stored, such as a will.
 type Transient struct {
 	Log     LogKey
 	Message *Message
@@ -146,14 +145,14 @@ type Transient struct {
 // Appended is one entry that was added to a log.
 type Appended struct {
 	Log    LogKey
-	After  wire.Offset // the log's last offset before
-	Offset wire.Offset // and now
-	Seq    wire.Seq    // of a conversation: the sequence reached
+	After  wire.Offset // the log's last offset before this entry
+	Offset wire.Offset // the log's last offset now
+	Seq    wire.Seq    // for a conversation: its last sequence number
 	Entry  *Entry
 	Origin kernel.Origin
 }
 
-// CursorMoved is where one member's cursors in a conversation are now.
+// CursorMoved has the new positions of one member's cursors in a conversation.
 type CursorMoved struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -163,16 +162,16 @@ type CursorMoved struct {
 	ReadStamp    int64
 
 	DeliveredStamp int64
-	Receipts       bool    // the other members may know; else only the user himself
-	Receipt        []Asked // messages that the cursors passed with this move and whose senders want to know
+	Receipts       bool    // other members may see the cursors; otherwise only the user may
+	Receipt        []Asked // messages that this move has passed and whose senders requested a receipt
 	Origin         kernel.Origin
 }
 
-// Asked is a message whose sender asked to be told when it is delivered or read.
+// Asked is a message whose sender requested a delivery or read receipt.
 type Asked struct {
 	ID        wire.MessageID
 	Seq       wire.Seq
 	From      wire.UserID
 	Timestamp int64
-	Read      bool // the read cursor has passed it; else the delivered one
+	Read      bool // true for a read receipt, false for a delivery receipt
 }

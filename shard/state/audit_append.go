@@ -8,21 +8,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The retention of the audit log. It is no setting, so that no key can shorten it. Apply depends on
-// these numbers, so changing one needs a format level.
+// The limits of the audit log. They are not configurable, so that no API key can shorten the retention. Apply depends
+// on these numbers, so changing one needs a new format level.
 const (
 	auditRetentionMillis = 400 * 24 * 60 * 60 * 1000
-	maxAuditEntries      = 200_000 // of each class
+	maxAuditEntries      = 200_000 // per class
 	maxAuditEntryBytes   = 2048
-	auditTrimBatch       = 1000 // of each class in one command; no command adds more
+	auditTrimBatch       = 1000 // deletions per class and command; no command adds more entries than this
 )
 
-// AppendAudit adds entries to the audit log, and drops those past its retention. Of an entry that
-// exists, it only raises the counters, so it is harmless to repeat. An entry without an action is
-// only such an update.
+// AppendAudit adds entries to the audit log, and drops those past its retention. If an entry already exists, the
+// command only raises its counters, so it is idempotent. An entry without an action only updates an existing one.
 type AppendAudit struct {
 	Entries  []AuditEntry
-	FromEdge bool // it has a kind that edge nodes may propose
+	FromEdge bool // selects the command kind that edge nodes may propose
 	// Trusted bounds the expiry of old entries, like [kernel.Sweep.Trusted]. It needs format level 16.
 	Trusted int64 `json:",omitempty"`
 }
@@ -85,10 +84,10 @@ func (c *AppendAudit) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// auditHead is the row that counts a class: | version, 1 | entries | oldest |.
+// auditHead is the row that counts the entries of a class: | version, 1 | entries | oldest |.
 type auditHead struct {
 	entries uint64
-	oldest  int64 // no entry is older; scans start here, behind the tombstones of dropped entries
+	oldest  int64 // no entry is older; scans start here, to skip the tombstones of dropped entries
 }
 
 func readAuditHead(r kernel.Reader, class AuditClass) (h auditHead) {

@@ -17,10 +17,11 @@ const AuditSlot wire.Slot = 0
 // request cannot push out the entries of another.
 type AuditClass uint8
 
-// The classes. Their numbers are stored. Edge nodes write only those from AuditCommandLine on.
+// The classes, by who made the request. Their numbers are stored. Edge nodes may write only AuditCommandLine and the
+// classes after it.
 const (
 	AuditOperatorChanges AuditClass = iota // by full operator keys, and the operator app's master key on the admin API
-	AuditOperatorReads                     // by the same keys, and all requests of read-only keys
+	AuditOperatorReads                     // reads by the same keys, and all requests by read-only keys
 	AuditAppAdmin                          // by other master keys on the admin API, and by moderators' keys
 	AuditCommandLine                       // by the command line's sessions with a master key, and changes of class permissions
 	AuditBackEnd                           // by master keys on all other APIs
@@ -31,8 +32,8 @@ const (
 
 // AuditID identifies and orders entries.
 type AuditID struct {
-	Time   int64  // of the first request, in Unix milliseconds
-	Serial uint64 // each run of a node counts on from a random number
+	Time   int64  // when the first request began, in Unix milliseconds
+	Serial uint64 // a counter that starts at a random number each time a node starts
 }
 
 // Compare orders ids from old to new.
@@ -40,7 +41,7 @@ func (id AuditID) Compare(other AuditID) int {
 	return cmp.Or(cmp.Compare(id.Time, other.Time), cmp.Compare(id.Serial, other.Serial))
 }
 
-// AuditRequest says who asked for what. Only an erasure changes it once it is stored.
+// AuditRequest identifies the caller and the operation. Once it is stored, only an erasure changes it.
 type AuditRequest struct {
 	Actor, ActorKind, KeyID string
 	App                     wire.AppID
@@ -53,12 +54,12 @@ type AuditRequest struct {
 // AuditOutcome counts the requests of an entry. Its numbers only grow.
 type AuditOutcome struct {
 	Count               uint64 // requests that have begun
-	OK, Refused, Failed uint64 // those that have ended
-	Last                int64  // when the last one began, in Unix milliseconds
-	Status              string // of the first one that was refused or failed
+	OK, Refused, Failed uint64 // requests that have ended
+	Last                int64  // when the last request began, in Unix milliseconds
+	Status              string // the status of the first request that was refused or failed
 }
 
-// AuditEntry records one request, or several that are alike.
+// AuditEntry records one request, or several similar ones.
 type AuditEntry struct {
 	Class AuditClass
 	ID    AuditID
@@ -73,7 +74,7 @@ func (o *AuditOutcome) merge(newer *AuditOutcome) {
 	}
 }
 
-// Append appends the form that an entry has in commands, rows and files.
+// Append appends the entry's encoding, which commands, rows and files all use.
 func (e *AuditEntry) Append(b []byte) []byte {
 	b = bin.AppendBool(append(b, 1, byte(e.Class)), e.Read)
 	for _, n := range []uint64{uint64(e.ID.Time), e.ID.Serial, e.Count, e.OK, e.Refused, e.Failed, uint64(e.Last)} {
@@ -108,8 +109,9 @@ func decodeAuditEntry(r kernel.Reader, value []byte) AuditEntry {
 	return e
 }
 
-// auditHeadKey is also the prefix of a class's entries. Where other keys have the length of an app's
-// id, it has one that is too long for the key, so [OwnerOf] assigns these rows to no app.
+// auditHeadKey returns the key of a class's head, which is also the prefix of its entries. Other keys have the length
+// of an app's id after the table byte. This one has 0xff there, which is longer than the key, so [OwnerOf] assigns
+// these rows to no app.
 func auditHeadKey(class AuditClass) []byte {
 	return append(kernel.AppendTable(nil, AuditSlot, tableAudit), 0xff, byte(class))
 }

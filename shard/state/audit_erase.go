@@ -12,10 +12,11 @@ import (
 // PseudonymizeAudit replaces an erased user's id in the targets of some entries of the header's app.
 type PseudonymizeAudit struct {
 	User    string       // as it is written in targets
-	Entries []AuditEntry // only their classes and ids count
+	Entries []AuditEntry // only their classes and ids are used
 }
 
-// AuditPseudonym returns what stands for an erased user. Whoever knows the id can still find the entries.
+// AuditPseudonym returns the pseudonym of an erased user. It is a hash, so anyone who knows the id can still find the
+// entries.
 func AuditPseudonym(user string) string {
 	sum := sha256.Sum256([]byte(user))
 	return "erased:" + hex.EncodeToString(sum[:8])
@@ -51,7 +52,8 @@ func (c *PseudonymizeAudit) apply(t *txn, h *kernel.Header) kernel.Result { //no
 	return kernel.Result{}
 }
 
-// replace leaves other names alone, and pseudonyms too. Otherwise erasing a made-up user could hide any value.
+// replace pseudonymizes the user's id in the "user" and "as" pairs of a target. It skips other pairs and existing
+// pseudonyms, because otherwise erasing a made-up user could hide any value.
 func (c *PseudonymizeAudit) replace(target string) string {
 	pairs := strings.Split(target, " ")
 	for i, pair := range pairs {

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A call is one row of its conversation. Each step appends an entry without content to the
-// conversation's log, and notifies the users concerned (call_notify.go). When nobody rings any
-// more, the call leaves a message (call_record.go), and its row stays for callKeptMillis.
+// A call is one row of its conversation. Each step of a call appends an entry without content to the conversation's
+// log, and notifies the affected users (call_notify.go). When the call has stopped ringing for all invitees, it adds a
+// message to the conversation, the call record (call_record.go). Its row then stays for callKeptMillis.
 
 // Limits of calls.
 const (
@@ -24,12 +24,13 @@ const (
 	// MaxCallTimeoutMillis is how long a call can ring.
 	MaxCallTimeoutMillis = dayMillis
 
-	maxRinging          = 100 // calls in one conversation
-	maxRingingPerCaller = 10  // of those
+	maxRinging          = 100 // ringing calls in one conversation
+	maxRingingPerCaller = 10  // ringing calls of one caller in one conversation
 	callKeptMillis      = dayMillis
 )
 
-// CallState is the state of one invitee. It changes once. Its numbers are durable, and equal to those of the protocol.
+// CallState is the state of one invitee. It changes only once, from ringing to a final state. Its numbers are durable,
+// and equal to those of the protocol.
 type CallState uint8
 
 // The states.
@@ -55,26 +56,26 @@ const (
 // IsCallStep reports whether entries of the kind are steps of a call.
 func (k EntryKind) IsCallStep() bool { return k >= EntryCallStarted && k <= EntryCallTimedOut }
 
-// CallStep returns the id of a step's call, and the state that the entry's Users now have.
+// CallStep returns the id of the call that the entry belongs to, and the new state of the entry's Users.
 func (e *Entry) CallStep() (id string, now CallState) {
 	return string(e.Changed), CallRinging + CallState(e.Kind-EntryCallStarted)
 }
 
-// OnlyForActor reports whether the entry is a step of a call that a block has dropped.
+// OnlyForActor reports whether the entry is a step of a call that was silently dropped because of a block.
 func (e *Entry) OnlyForActor() bool { return e.Kind.IsCallStep() && e.Expired }
 
 // Invitee is a user who was invited to a call.
 type Invitee struct {
 	User  wire.UserID
 	State CallState
-	Data  string // of their answer, or of the caller's cancellation
+	Data  string // the data of their answer, or of the caller's cancellation
 
-	// Blocked says that they block the caller, who is not to know. The call seems to ring, and is hidden
-	// from them. It needs format level 18.
+	// Blocked is set if the invitee blocks the caller. The call is hidden from the invitee. To the caller it seems to
+	// ring, so that the block stays private. It needs format level 18.
 	Blocked bool `json:",omitempty"`
 }
 
-// inviteeBlocked is added to the durable form of a state.
+// inviteeBlocked is the bit that encodes [Invitee.Blocked] in the stored state.
 const inviteeBlocked CallState = 0x40
 
 func (i *Invitee) fields(f *form) {
@@ -91,11 +92,11 @@ func (i *Invitee) fields(f *form) {
 	}
 }
 
-// CallOptions are what the caller chooses.
+// CallOptions are the options that the caller sets.
 type CallOptions struct {
 	Data       string
 	Video      bool
-	OnlineOnly bool // it is not pushed, not listed, and leaves no message
+	OnlineOnly bool // the call is not pushed, not listed, and leaves no call record
 	NoPush     bool
 	Push       []byte // overrides of the push notification
 }
@@ -109,10 +110,10 @@ type Call struct {
 
 	Caller            wire.UserID
 	Invitees          []Invitee
-	Offset            wire.Offset // of its first entry
+	Offset            wire.Offset // the offset of its first log entry
 	Started, Deadline int64       // milliseconds since 1970
-	Dropped           bool        // the invitee blocks the caller, who is not to know: only the caller sees it
-	Face              Face        `json:",omitzero"` // of the caller, until the record has it; from format level 18
+	Dropped           bool        // the invitee blocks the caller, so only the caller sees the call
+	Face              Face        `json:",omitzero"` // the caller's name and avatar, kept for the call record; from format level 18
 }
 
 func (c *Call) isExtended() bool { return c.Face != Face{} }
@@ -188,7 +189,7 @@ func ringingCalls(r kernel.Reader, s kernel.Scope) (calls []*Call) {
 	return calls
 }
 
-// callStep gives some invitees a new state.
+// callStep is a state change of some invitees.
 type callStep struct {
 	actor wire.UserID
 	users []wire.UserID
@@ -198,7 +199,8 @@ type callStep struct {
 	noRecord bool // the caller is banned from the app
 }
 
-// advance applies a step that was checked, stores the call, and reports the step.
+// advance applies a step that has already been validated. It logs the step, stores the call, notifies the users, and
+// returns the offset of the log entry.
 func (c *Call) advance(t *txn, conv *conversation, step callStep) wire.Offset {
 	for i := range c.Invitees {
 		if one := &c.Invitees[i]; one.State == CallRinging && slices.Contains(step.users, one.User) {
@@ -220,7 +222,7 @@ func (c *Call) advance(t *txn, conv *conversation, step callStep) wire.Offset {
 	return offset
 }
 
-// finish moves a call that has stopped ringing to its other key, and leaves its record.
+// finish moves a call that has stopped ringing to the key for finished calls, and optionally writes the call record.
 func (c *Call) finish(t *txn, conv *conversation, record bool) {
 	ringing, finished := callKey(conv.scope, true, c.ID), callKey(conv.scope, false, c.ID)
 	t.Delete(ringing)
@@ -238,7 +240,7 @@ func (c *Call) finish(t *txn, conv *conversation, record bool) {
 	}
 }
 
-// sweepCall times out a call that rings, and deletes one that has finished. A refusal keeps the timer.
+// sweepCall times out a ringing call, or deletes a finished one. A refusal keeps the timer.
 func sweepCall(t *txn, key []byte) kernel.Refusal {
 	var call Call
 	s, _, err := kernel.SplitKey(key)

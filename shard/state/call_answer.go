@@ -6,13 +6,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// AnswerCall accepts or rejects the actor's invitation, or cancels all that still ring. The first
-// answer stands, and a later one is a Conflict.
+// AnswerCall accepts or rejects the actor's invitation, or cancels all invitations that are still ringing. The first
+// answer wins, and a later one is refused with Conflict.
 type AnswerCall struct {
 	CallRef
 
 	State CallState // CallAccepted, CallRejected or CallCancelled
-	Data  string    // it is left out if the actor may not speak
+	Data  string    // dropped if the actor may not send messages
 	Rules PairRules
 }
 
@@ -65,7 +65,8 @@ func (c *AnswerCall) find(t *txn, conv *conversation) (*Call, kernel.Result) {
 	return call, kernel.Result{}
 }
 
-// invitees returns those whose state the command changes. It checks the deadline itself, because timers run late.
+// invitees returns the invitees whose state the command changes. It checks the deadline itself, because timers can run
+// late.
 func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result) {
 	switch actor, cancels := t.Header.Actor, c.State == CallCancelled; {
 	case cancels && actor != "" && actor != call.Caller:
@@ -81,8 +82,8 @@ func (c *AnswerCall) invitees(t *txn, call *Call) ([]wire.UserID, kernel.Result)
 	}
 }
 
-// blocked refuses a user who may not write to the other member of a direct chat. A dropped call
-// reaches nobody, so its caller goes on as if there were no block.
+// blocked refuses a user who may not write to the other member of a direct chat. A dropped call reaches nobody, so its
+// caller is treated as if there were no block.
 func (c *Call) blocked(r kernel.Reader, s kernel.Scope, user wire.UserID, rules PairRules) kernel.Refusal {
 	refusal, silent := estranged(r, s, user, rules)
 	if silent && c.Dropped {

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// userIDs returns the user ids in a call, which may be nil.
+// userIDs returns pointers to the user ids in a call. The call may be nil.
 func (c *Call) userIDs() []*wire.UserID {
 	if c == nil {
 		return nil

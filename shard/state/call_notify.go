@@ -8,24 +8,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Devices do not follow all conversations, so calls reach them through their user's log. An outbox
-// row replaces the undelivered one of its conversation and user, and therefore takes over its call ids.
+// Devices do not subscribe to all conversations, so calls reach them through their user's log. A new outbox row
+// replaces any undelivered row for the same conversation and user, so it must also carry that row's call ids.
 
-// maxUndeliveredCalls is how many ids in one outbox row stop new calls. Those that ring may still be added.
+// maxUndeliveredCalls is the number of call ids in one outbox row at which new calls are refused. The ids of calls that
+// are already ringing can still be added.
 const maxUndeliveredCalls = 100
 
-// notified returns who is notified when the state of some invitees changes.
+// notified returns the users to notify when the state of some invitees changes.
 func (c *Call) notified(invitees []wire.UserID) []wire.UserID {
 	return slices.DeleteFunc(append([]wire.UserID{c.Caller}, invitees...), func(u wire.UserID) bool { return u == Erased || c.hiddenFrom(u) })
 }
 
-// notify tells users that the call has changed, and whether a call still rings for them in the conversation.
+// notify queues an outbox row for each user. The row reports that the call has changed, and whether any call in the
+// conversation is still ringing for that user.
 func (c *Call) notify(t *txn, conv *conversation, users []wire.UserID) {
 	var ringing []*Call
 	if conv.head.flags&headGone == 0 {
 		ringing = ringingCalls(t, conv.scope)
 	}
-	current := t.AtLevel(notificationsLevel) // blocks and bans must then find calls that are not listed, too
+	current := t.AtLevel(notificationsLevel) // from this level, blocks and bans must also find unlisted calls
 	for _, user := range users {
 		ids := undeliveredCalls(t, conv, user)
 		if !slices.Contains(ids, c.ID) {
@@ -51,7 +53,7 @@ type userCalls struct{ Expires int64 }
 
 func (u *userCalls) fields(f *form) { f.of(&u.Expires) }
 
-// takeCalls applies an [OutboxCalls] row in the user's slot.
+// applyCalls applies an [OutboxCalls] row in the user's slot.
 func takeCalls(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false
@@ -67,10 +69,10 @@ func takeCalls(t *txn, o *kernel.OutboxRow) bool {
 		t.Put(key, encodeRow(&row))
 		t.SetTimer(row.Expires, timerUserCalls, key)
 	}
-	if o.By != "" && loadContact(t, u.scope, o.By).Blocks { // the block came after the caller's node had looked
+	if o.By != "" && loadContact(t, u.scope, o.By).Blocks { // the block was added after the caller's node had checked for it
 		noteCallStop(t, u.scope, o.Conversation, o.By)
 	}
-	if o.On && u.head.bannedAt(t.Stamp) && t.AtLevel(notificationsLevel) { // the ban has overtaken this row
+	if o.On && u.head.bannedAt(t.Stamp) && t.AtLevel(notificationsLevel) { // the ban arrived before this row
 		noteCallStop(t, u.scope, o.Conversation, "")
 	}
 	for id := range strings.FieldsSeq(string(o.Body)) {

@@ -10,8 +10,8 @@ import (
 // MissedCallText is the text of the record of a call that nobody answered.
 const MissedCallText = "[missed call]"
 
-// record leaves a message of the caller for a call that has stopped ringing. Its text is for clients
-// that do not know calls.
+// record writes the call record: a message from the caller about a call that has stopped ringing. Its text is a
+// fallback for clients that do not support calls.
 func (c *Call) record(t *txn, conv *conversation, face Face) {
 	if c.OnlineOnly || c.Caller == Erased || conv.maySend(t, c.Caller) != kernel.None {
 		return
@@ -19,7 +19,7 @@ func (c *Call) record(t *txn, conv *conversation, face Face) {
 	summary, caller := *c, t.member(conv.scope, c.Caller)
 	summary.Invitees = slices.Clone(c.Invitees)
 	for i := range summary.Invitees {
-		summary.Invitees[i].Data = "" // so that it is no larger than other messages
+		summary.Invitees[i].Data = "" // keeps the record within the size of other messages
 	}
 	m := t.newMessage()
 	m.From, m.Body, m.ContentType = c.Caller, []byte(MissedCallText), PlainContent
@@ -42,8 +42,8 @@ func (c *Call) record(t *txn, conv *conversation, face Face) {
 
 func (c *Call) wasAnswered() bool { return c.has(CallAccepted) || c.has(CallRejected) }
 
-// address decides whom a record notifies: the invitees who have timed out or were cancelled. Below format
-// level 18 it is all members if nobody answered, and otherwise none.
+// setNotified sets who is notified of a call record: the invitees whose invitation timed out or was cancelled. Below
+// format level 18, all members are notified if nobody answered, and otherwise none.
 func (c *Call) address(t *txn, conv *conversation, m *Message) {
 	missed := slices.Concat(c.Users(CallTimedOut), c.Users(CallCancelled))
 	switch current := t.AtLevel(notificationsLevel); {
@@ -55,10 +55,11 @@ func (c *Call) address(t *txn, conv *conversation, m *Message) {
 	}
 }
 
-// maxJoinLook is how many log entries the end of a call reads to find out whether someone has joined.
+// maxJoinScan bounds the log entries that are read at the end of a call to check whether someone has joined.
 const maxJoinLook = 1000
 
-// predatesMembers reports whether members may have joined who can read the record, but not the call.
+// predatesMembers reports whether members may have joined since the call began, who could read its record but not the
+// call itself.
 func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	if conv.info.Policy.Past {
 		return false
@@ -76,7 +77,7 @@ func (c *Call) predatesMembers(t *txn, conv *conversation) (joined bool) {
 	return joined
 }
 
-// refuseRecordEdit refuses a user's edit of a call's record, whose text readers take as the cluster's.
+// refuseRecordEdit refuses a user's edit of a call record, because readers trust that the cluster wrote its text.
 func (m *Message) refuseRecordEdit(t *txn) kernel.Result {
 	if m.Is(TraitCall) && t.Header.Actor != "" && t.AtLevel(notificationsLevel) {
 		return kernel.Refuse(kernel.Forbidden, "the record of a call cannot be edited")
@@ -84,7 +85,7 @@ func (m *Message) refuseRecordEdit(t *txn) kernel.Result {
 	return kernel.Result{}
 }
 
-// callField is the part of the durable form that only records of calls have.
+// callField encodes or decodes the fields that only call records have.
 func (m *MessageMore) callField(f *form) {
 	if m.Traits&TraitCall != 0 {
 		maybe(f, &m.Call)
@@ -94,7 +95,7 @@ func (m *MessageMore) callField(f *form) {
 	}
 }
 
-// stripCall removes the call of a record that is recalled or deleted, and the call's own row.
+// stripCall removes the call from a record that is being recalled or deleted, and deletes the call's own row.
 func (m *MessageMore) stripCall(t *txn, s kernel.Scope) {
 	if m.Call != nil {
 		t.Delete(callKey(s, false, m.Call.ID))
@@ -102,7 +103,7 @@ func (m *MessageMore) stripCall(t *txn, s kernel.Scope) {
 	}
 }
 
-// recordSize is about what a record's call, which may be nil, adds to a frame.
+// recordSize estimates how many bytes a record's call adds to a frame. The call may be nil.
 func (c *Call) recordSize() int {
 	if c == nil {
 		return 0

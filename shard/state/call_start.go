@@ -15,13 +15,13 @@ type StartCall struct {
 	CallOptions
 
 	Conversation  wire.ConversationID
-	Users         []wire.UserID // none: all other members
+	Users         []wire.UserID // empty: all other members
 	TimeoutMillis int64
 	Rules         PairRules
 
 	// These need format level 18.
-	Face     Face          `json:",omitzero"`  // of the caller
-	Blockers []wire.UserID `json:",omitempty"` // invitees who block the caller, as the node has read it
+	Face     Face          `json:",omitzero"`  // the caller's name and avatar
+	Blockers []wire.UserID `json:",omitempty"` // invitees who blocked the caller when the node checked
 }
 
 func (*StartCall) Kind() kernel.Kind         { return kindStartCall }
@@ -91,7 +91,7 @@ func (c *StartCall) check(t *txn, conv *conversation) kernel.Result {
 func (c *StartCall) invitees(t *txn, conv *conversation) ([]wire.UserID, kernel.Result) {
 	users := slices.Clone(distinct(c.Users))
 	if len(users) == 0 {
-		users = conv.someMembers(t, MaxInvitees+2) // with the caller, one too many
+		users = conv.someMembers(t, MaxInvitees+2) // the caller, the limit, and one more to detect an excess
 	}
 	switch users = slices.DeleteFunc(users, func(u wire.UserID) bool { return u == t.Header.Actor }); {
 	case len(users) == 0:
@@ -107,7 +107,8 @@ func (c *StartCall) invitees(t *txn, conv *conversation) ([]wire.UserID, kernel.
 	return users, kernel.Result{}
 }
 
-// checkRoomForCall refuses one more call of the actor if too many ring, or if the users cannot be notified now.
+// checkCallLimits refuses a new call by the actor if too many calls are ringing, or if the users cannot be notified
+// now.
 func checkRoomForCall(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
 	ringing, own := ringingCalls(t, conv.scope), 0
 	for _, call := range ringing {
@@ -125,8 +126,8 @@ func checkRoomForCall(t *txn, conv *conversation, users []wire.UserID) kernel.Re
 	return kernel.Result{}
 }
 
-// newCallID returns a UUID of version 8, because CallKit names calls by UUIDs. It is unique across
-// apps, so it can also name a room on a media server that they share.
+// newCallID returns a version 8 UUID, because CallKit identifies calls by UUID. It is unique across apps, so it can
+// also name a room on a media server that several apps share.
 func newCallID(conv *conversation, stamp int64) string {
 	sum := sha256.Sum256(bin.AppendVarint(conv.scope.Number(nil, tableCall, uint64(conv.head.offset)), stamp))
 	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80

@@ -7,17 +7,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// From format level 18, calls stop ringing when something comes between their users: a block, a ban, the
-// caller's removal, or the end of the conversation. Blocks and bans from the app are known in the user's
-// slot, which also knows where they have calls. It sends an [OutboxCallStop] to those conversations.
+// From format level 18, a block, a ban, the caller's removal or the deletion of the conversation stops a ringing call.
+// Blocks and bans from the app are stored in the user's slot, which also lists the conversations where the user has
+// calls. That slot sends an [OutboxCallStop] to each of those conversations.
 
-// maxStoppedCallers is how many blocked callers one undelivered outbox row names: the newest.
+// maxStoppedCallers bounds the blocked callers in one undelivered outbox row. The newest are kept.
 const maxStoppedCallers = 100
 
 // callStop is the body of an [OutboxCallStop].
 type callStop struct {
 	Banned  bool          // the user is banned from the app
-	Blocked []wire.UserID // by the user
+	Blocked []wire.UserID // callers whom the user has blocked
 }
 
 func (s *callStop) fields(f *form) {
@@ -25,8 +25,8 @@ func (s *callStop) fields(f *form) {
 	several(f, &s.Blocked)
 }
 
-// stopCallsOf has a user's ringing calls from someone whom they now block stopped. Without one, the
-// user is banned from the app, and their own calls stop.
+// stopCallsOf stops the calls that are ringing for a user from a caller whom they have just blocked. An empty blocked
+// means that the user was banned from the app, and stops the user's own calls.
 func stopCallsOf(t *txn, user kernel.Scope, blocked wire.UserID) {
 	if !t.AtLevel(notificationsLevel) {
 		return
@@ -51,7 +51,7 @@ func noteCallStop(t *txn, user kernel.Scope, id wire.ConversationID, blocked wir
 	t.Note(&kernel.OutboxRow{OutboxRef: ref, OutboxNote: kernel.OutboxNote{At: t.Stamp, Body: encodeRow(&stop)}})
 }
 
-// takeCallStop applies an [OutboxCallStop] in the conversation's slot. It is harmless to repeat.
+// applyCallStop applies an [OutboxCallStop] in the conversation's slot. It is idempotent.
 func takeCallStop(t *txn, o *kernel.OutboxRow) bool {
 	var stop callStop
 	conv := t.conversation(conversationScope(o.App, o.Conversation))
@@ -68,7 +68,7 @@ func takeCallStop(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// block hides the call from an invitee for whom it rings.
+// block hides the call from an invitee, if it is still ringing for them.
 func (c *Call) block(t *txn, conv *conversation, user wire.UserID) {
 	at := slices.IndexFunc(c.Invitees, func(i Invitee) bool { return i.User == user && i.State == CallRinging && !i.Blocked })
 	if at >= 0 {
@@ -83,7 +83,8 @@ func (c *Call) isBlockedBy(user wire.UserID) bool {
 	return c != nil && slices.ContainsFunc(c.Invitees, func(i Invitee) bool { return i.Blocked && i.User == user })
 }
 
-// blockedAmong returns a bit for each of some invitees who blocks the caller. A step keeps them in [Entry.Until].
+// blockedAmong returns a bit mask in which bit i is set if users[i] blocks the caller. A step's log entry stores the
+// mask in [Entry.Until].
 func (c *Call) blockedAmong(users []wire.UserID) (bits int64) {
 	for i, user := range users {
 		if c.isBlockedBy(user) {
@@ -121,7 +122,7 @@ func (c roster) cancelCallsOf(users []wire.UserID) {
 	}
 }
 
-// endCalls tells those in the ringing calls of a conversation that was just destroyed.
+// endCalls notifies the users in the ringing calls of a conversation that was just destroyed.
 func (c *conversation) endCalls(t *txn) {
 	if t.AtLevel(notificationsLevel) {
 		for _, call := range ringingCalls(t, c.scope) {

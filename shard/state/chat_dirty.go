@@ -9,8 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// DirtyMark says that the members' rows may lack a change of a small conversation. It is stored with the
-// change, and the leader clears it when it has updated those rows. So a new leader can finish that work.
+// DirtyMark records that a small conversation has a change that its members' chat list rows may not have yet. It is
+// stored atomically with the change, and the leader clears it after updating those rows. So a new leader can finish the
+// work.
 type DirtyMark struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -26,11 +27,11 @@ type dirtyRow struct{ Nonce uint64 }
 
 func (r *dirtyRow) fields(f *form) { f.of(&r.Nonce) }
 
-// DirtyChat is a mark, and what is known of the change.
+// DirtyChat is a dirty mark with the known details of the change.
 type DirtyChat struct {
 	DirtyMark
-	Users []wire.UserID // whom it concerns; none: all members
-	// Where the log ended before the change. An offset of 0 is unknown.
+	Users []wire.UserID // the affected members; empty: all
+	// The end of the log before the change. An offset of 0 means unknown.
 	After    wire.Offset
 	AfterSeq wire.Seq
 }
@@ -40,7 +41,7 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 	if c.head.flags&headGone != 0 {
 		return
 	}
-	if c.head.flags&headWarm != 0 { // it has shrunk, or was warm at the upgrade
+	if c.head.flags&headWarm != 0 { // it has shrunk, or was warm when the cluster reached level 17
 		c.head.flags &^= headWarm | headWarming
 		c.countChange()
 		users = nil
@@ -57,11 +58,12 @@ func (c listing) markDirty(after wire.Offset, afterSeq wire.Seq, users []wire.Us
 }
 
 func (t *txn) markNonce() uint64 {
-	const timeBits = 16 // indexes repeat after a split or a restore
+	const timeBits = 16 // Raft indexes repeat after a split or a restore, so the time is mixed in
 	return t.Index<<timeBits | t.Monotonic()%(1<<timeBits)
 }
 
-// markAfterLoss marks a conversation whose members may have had updates for entries that are lost.
+// markAfterLoss marks a conversation dirty after an accepted loss, because its members may have received updates for
+// the lost entries.
 func (t *txn) markAfterLoss(headKey []byte, h *head) {
 	if s, _, err := kernel.SplitKey(headKey); err == nil && h.isPushed() && h.flags&headGone == 0 {
 		t.Put(s.Key(nil, tableDirty), encodeRow(&dirtyRow{t.markNonce()}))
@@ -107,7 +109,7 @@ func (c *ClearDirty) apply(t *txn, _ *kernel.Header) (result kernel.Result) {
 	return result
 }
 
-// DirtyMarks returns a page of the shard's marks. The first page is at nil, and nil follows the last.
+// DirtyMarks returns a page of the shard's marks. Pass a nil from for the first page. After the last page, next is nil.
 func (s Chats) DirtyMarks(from []byte, limit int) (marks []DirtyMark, next []byte, _ error) {
 	v, err := s.View()
 	if err != nil {

@@ -9,15 +9,18 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// What a user keeps in tableLists.
+// The kinds of a user's rows in tableLists, each with the rest of its key and its value.
+//
+// A chat is settled if the user's own row has its current position and unread counts. Otherwise it is warm, and a
+// reader must query the conversation for them: see chat_list_update.go.
 const (
-	listHead    byte = 1 // -                                          totals of the settled chats
+	listHead    byte = 1 // - the [chatList]
 	listChat    byte = 2 // | conversation |                           a [ChatRow]
-	listOrder   byte = 3 // | class, 1 | active, 8 | conversation |    settled chats, the first one last
-	listWarm    byte = 4 // | conversation |                           chats that are not settled, and not in the head
-	listLabels  byte = 5 // -                                          folders and lists of friends
-	listApplied byte = 6 // | conversation |                           requests to join wait for the user's decision
-	listRead    byte = 7 // -                                          until when they have seen requests
+	listOrder   byte = 3 // | class, 1 | active, 8 | conversation | index of the settled chats, in reverse list order
+	listWarm    byte = 4 // | conversation | warm chats that do not fit in the head
+	listLabels  byte = 5 // - folders and friend lists
+	listApplied byte = 6 // | conversation | marks join requests that wait for the user's decision
+	listRead    byte = 7 // - when the user last viewed their requests
 	listContact byte = 8 // | user |                                   a [Contact]
 	listInbox   byte = 9 // | number, 8 |                              a [LogRange] with new entries: user_inbox.go
 )
@@ -35,20 +38,21 @@ func appendSeq(b []byte, seq wire.Seq) []byte {
 	return binary.BigEndian.AppendUint64(slices.Clip(b), uint64(seq))
 }
 
-// ChatRow is what a user's slot knows of one of their conversations, and what they keep about it.
+// ChatRow is the row that a user's slot keeps for one of their conversations. It has a copy of the chat's state, which
+// [chatNote] updates, and the user's own settings.
 type ChatRow struct {
-	Conversation wire.ConversationID // in the key
-	Joined       wire.Offset         `json:",omitempty"` // of the membership; 0: they are no member
-	Version      uint64              `json:"-"`          // of the last note
-	Cold         wire.Offset         `json:",omitempty"` // of which membership that note has told the standing; 0: it has not
+	Conversation wire.ConversationID // stored in the key
+	Joined       wire.Offset         `json:",omitempty"` // the offset at which the user joined; 0: not a member
+	Version      uint64              `json:"-"`          // the outbox version of the last note
+	Cold         wire.Offset         `json:",omitempty"` // the Joined for which Standing is current; 0: the chat is warm
 	Standing
 	ChatSettings
 
 	// From format level 17.
-	Revision uint64      `json:",omitempty"` // of the last note, see [ChatPreview.Revision]
-	Offset   wire.Offset `json:",omitempty"` // of the conversation's log: the inbox covers it up to here
-	Noted    uint64      `json:"-"`          // the list's change that stored the last note
-	Edited   uint64      `json:"-"`          // and its last other change of this chat
+	Revision uint64      `json:",omitempty"` // the revision of the last note: see [ChatPreview.Revision]
+	Offset   wire.Offset `json:",omitempty"` // the inbox covers the conversation's log up to this offset
+	Noted    uint64      `json:"-"`          // the number of the list change that stored the last note
+	Edited   uint64      `json:"-"`          // the number of the last other list change to this chat
 }
 
 func (c *ChatRow) isExtended() bool { return c.Revision|uint64(c.Offset)|c.Noted|c.Edited != 0 }
@@ -64,7 +68,7 @@ func (c *ChatRow) fields(f *form) {
 	}
 }
 
-// Settled tells whether the standing holds; else the conversation has to be asked.
+// Settled reports whether the row's Standing is current. If it is not, a reader must query the conversation.
 func (c *ChatRow) Settled() bool { return c.Joined != 0 && c.Cold == c.Joined }
 
 func (c *ChatRow) warm() bool { return c.Joined != 0 && !c.Settled() }
@@ -72,7 +76,7 @@ func (c *ChatRow) warm() bool { return c.Joined != 0 && !c.Settled() }
 // IsAbsent reports whether the list leaves the chat out: it has neither a message nor a draft to show.
 func (c *ChatRow) IsAbsent() bool { return c.Absent && !c.Drafting }
 
-// Place returns the chat's place in the list: the higher text comes first.
+// Place returns the chat's sort key. The list is in descending order of these keys.
 func (c *ChatRow) Place() string {
 	return string(c.appendPlace(make([]byte, 0, placeHead+wire.MaxIDBytes)))
 }
@@ -87,11 +91,11 @@ func (c *ChatRow) appendPlace(b []byte) []byte {
 	return append(binary.BigEndian.AppendUint64(append(b, class), uint64(max(c.Active, c.Drafted))), c.Conversation...)
 }
 
-// placeHead is how much of a place stands before the conversation.
+// sortKeyPrefixBytes is the length of a sort key before the conversation id.
 const placeHead = 9
 
-// stray tells whether the user keeps something about a conversation that they are not in, as
-// far as their slot knows. That is allowed: the news of a joining may be on its way.
+// isStray reports whether the user has settings for a conversation in which their slot has no membership. That is
+// allowed, because the outbox row that reports the membership may still be in flight.
 func (c *ChatRow) stray() bool {
 	return c.Joined == 0 && (c.Pinned || c.Marks != 0 || c.Drafted != 0 || len(c.Labels) > 0)
 }
@@ -99,7 +103,7 @@ func (c *ChatRow) stray() bool {
 // Totals count the unread messages of chats.
 type Totals struct {
 	Unread uint64
-	Loud   uint64 // without those of quiet chats
+	Loud   uint64 // excludes chats with muted notifications
 
 	Threads uint64 `json:",omitempty"` // as in [NestedUnread]
 	Topics  uint64 `json:",omitempty"`
@@ -118,24 +122,24 @@ func (t *Totals) Add(s Standing) {
 	}
 }
 
-// chatList is the head of a user's chat list. Only those have one who have looked at it, or whom a listed
-// conversation has told something.
+// chatList is the head row of a user's chat list. It is created lazily: when the user first opens the list, or when a
+// conversation first sends them a [chatNote].
 type chatList struct {
 	scope kernel.Scope
 
 	Changes uint64      // the number of the last change in [FeedChats]
-	Totals  Totals      // of the settled chats
-	Before  wire.Offset // memberships that the user log told before this entry have no chats yet; 0: all have
+	Totals  Totals      // counts only the settled chats
+	Before  wire.Offset // memberships before this offset of the user's log have no chat row yet; 0: all have one
 	Strays  uint32
 
-	// The chats that are not settled. The first few stand here, in order: a scan for their rows
-	// would pass those of all that were warm lately, which are deleted and not compacted yet.
+	// Warm lists the first maxWarmInHead chats that are not settled, sorted by id. They are stored in the head because
+	// a scan for separate rows would also pass the uncompacted tombstones of all recently warm chats.
 	Warm    []wire.ConversationID
-	Spilled uint32 // so many more have rows
+	Spilled uint32 // the number of further warm chats, which have listWarm rows
 
 	// From format level 17.
 	Epoch   uint64 // differs after an erasure or a restore, which invalidates clients' cursors
-	Tracked uint64 // the rows show all changes after this one; 0: none
+	Tracked uint64 // the rows record all changes after this one; 0: they record none
 	Inbox   uint64 // the number of the inbox's next entry; 0: the user has no inbox
 }
 
@@ -165,7 +169,7 @@ func (d *chatList) load(r kernel.Reader) bool {
 	return chatListPool.load(r, appendListKey(k[:0], d.scope, listHead, ""), d)
 }
 
-// openChatList returns a user's list, which is made if there is none. The caller closes it.
+// openChatList loads a user's list, or creates it. The caller must close it.
 func openChatList(t *txn, s kernel.Scope) *chatList {
 	d, ok := loadChatList(t, s)
 	if !ok {
@@ -177,7 +181,7 @@ func openChatList(t *txn, s kernel.Scope) *chatList {
 	return d
 }
 
-// track reports whether rows record their changes, which begins at format level 17.
+// track starts recording change numbers in the rows, from format level 17. It reports whether they are recorded.
 func (d *chatList) track(t *txn) bool {
 	if d.Tracked == 0 && t.AtLevel(fanOutLevel) {
 		d.Tracked = nextChange(t, d.Changes) - 1
@@ -200,10 +204,10 @@ func (d *chatList) close(t *txn, changed ...wire.ConversationID) {
 	chatListPool.store(t, appendListKey(k[:0], d.scope, listHead, ""), d)
 }
 
-// filledAtOnce is how many memberships get their chats in one command.
+// fillBatchSize bounds the chat rows that one call of fill creates.
 const filledAtOnce = 1000
 
-// fill gives memberships from before the list their chats.
+// fill creates chat rows for the next batch of memberships that predate the list, newest first.
 func (d *chatList) fill(t *txn) {
 	var ids []wire.ConversationID
 	prefix, upto := d.scope.Key(nil, tableMembershipOrder), d.Before
@@ -232,7 +236,7 @@ func loadChat(r kernel.Reader, s kernel.Scope, id wire.ConversationID) ChatRow {
 	return c
 }
 
-// change changes a chat, and with it its place and the totals.
+// change applies update to a chat's row, and keeps the order index and the totals consistent with it.
 func (d *chatList) change(t *txn, id wire.ConversationID, how func(*ChatRow)) {
 	c := loadChat(t, d.scope, id)
 	d.changeLoaded(t, &c, how)
@@ -260,7 +264,7 @@ func (d *chatList) replace(t *txn, old, c *ChatRow) {
 		}
 	}
 	if key := appendListKey(k[:0], d.scope, listChat, id); c.Joined == 0 && c.Version == 0 && c.Revision == 0 && !c.stray() {
-		t.Delete(key) // else ids that a client makes up would fill the disk
+		t.Delete(key) // otherwise ids that a client makes up would fill the disk
 	} else {
 		chatPool.store(t, key, c)
 	}
@@ -293,7 +297,8 @@ func (d *chatList) warm(r kernel.Reader) []wire.ConversationID {
 	return ids
 }
 
-// count counts a chat in or out, and appends its key in the order to b; nil: it has none.
+// count adds a chat to the list's counters, or subtracts it if add is false. It appends the chat's key in the order
+// index to b. It returns nil for a chat that is not settled, which has no such key.
 func (d *chatList) count(b []byte, c *ChatRow, in bool) []byte {
 	step := uint64(1)
 	if !in {
@@ -309,7 +314,7 @@ func (d *chatList) count(b []byte, c *ChatRow, in bool) []byte {
 	return nil
 }
 
-// joinedAt tells the user's list, if they have one, of a membership; 0: it has ended.
+// setChatMembership records a membership in the user's list, if they have a list. A joined of 0 ends the membership.
 func joinedAt(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset) {
 	d, ok := loadChatList(t, s)
 	if !ok {
@@ -327,7 +332,8 @@ func joinedAt(t *txn, s kernel.Scope, id wire.ConversationID, joined wire.Offset
 	d.close(t, id)
 }
 
-// OpenChats makes a user's list of chats. Result.More says that it is not whole yet: ask again.
+// OpenChats creates a user's chat list. If Result.More is set, the list is still incomplete, and the caller must repeat
+// the command.
 type OpenChats struct{ User wire.UserID }
 
 func (*OpenChats) Kind() kernel.Kind         { return kindOpenChats }

@@ -7,10 +7,10 @@ import (
 
 // chatNote is the body of a row of the kind [OutboxChat]. It updates a member's [ChatRow].
 type chatNote struct {
-	Joined wire.Offset // of which of the user's memberships it is
+	Joined wire.Offset // identifies the membership by the offset at which it began
 	Standing
 
-	// From format level 17. The revision then orders the notes, instead of the row's version.
+	// From format level 17. The revision then orders the notes, instead of the outbox row's version.
 	Revision uint64
 	Offset   wire.Offset
 }
@@ -25,23 +25,23 @@ func (n *chatNote) fields(f *form) {
 	}
 }
 
-// ListChange is what a note has changed in a user's stored list. A watch that has had the
-// [ChatUpdate] needs nothing else.
+// ListChange is the change that a note has made to a user's stored list. A watch that has already received the
+// [ChatUpdate] needs no further query.
 type ListChange struct {
 	Standing
-	Cold     wire.Offset // as in [ChatRow], like the next two
+	Cold     wire.Offset // as in [ChatRow], like Revision and Offset
 	Revision uint64
 	Offset   wire.Offset
 	Totals   Totals
 	Inbox    uint64 // the number of the inbox's next entry
-	Added    bool   // the one before it is of this note
+	Added    bool   // this note has added the inbox's last entry
 }
 
 func (c *ListChange) fields(f *form) {
 	f.of(&c.Standing, &c.Cold, &c.Revision, &c.Offset, &c.Totals.Unread, &c.Totals.Loud, &c.Inbox, &c.Added)
 }
 
-// takeChat stores a note, unless the row has a newer one.
+// applyChatNote stores a note in the user's chat row, unless the row has a newer one.
 func takeChat(t *txn, o *kernel.OutboxRow) bool {
 	var n chatNote
 	s := userScope(o.App, o.User)
@@ -54,7 +54,7 @@ func takeChat(t *txn, o *kernel.OutboxRow) bool {
 	return n.takeVersion(t, s, o)
 }
 
-// takeVersion stores a note from before format level 17.
+// applyByVersion stores a note from before format level 17, which is ordered by its outbox version.
 func (n *chatNote) takeVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	if had := loadChat(t, s, o.Conversation); o.Version <= had.Version || had.Revision != 0 {
 		return false
@@ -71,8 +71,9 @@ func (n *chatNote) takeVersion(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool
 func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) bool {
 	d := &chatList{scope: s}
 	if !d.load(t) {
-		// A note that was never in an outbox may follow the erasure of its user or app. If it has only
-		// overtaken the membership, the chat counts as warm, and its first reader asks for another note.
+		// A note with version 0 has bypassed the outbox, so it may arrive after its user or app was erased, and must
+		// not create a list then. If it has merely arrived before the membership, dropping it is safe: the chat counts
+		// as warm, and its first reader requests another note.
 		if o.Version == 0 && t.Get(s.Name(nil, tableMembership, string(o.Conversation))) == nil {
 			return false
 		}
@@ -96,7 +97,7 @@ func (n *chatNote) takeRevision(t *txn, s kernel.Scope, o *kernel.OutboxRow) boo
 
 func (n *chatNote) copyTo(t *txn, c *ChatRow, cold bool) {
 	if c.Active > t.Stamp && t.AtLevel(kernel.RewindLevel) {
-		c.Active = 0 // a chat moves down only from a position that a wrong clock gave it
+		c.Active = 0 // a chat moves down only if a wrong clock dated it in the future
 	}
 	if c.Cold = 0; cold {
 		n.Active = max(n.Active, c.Active)

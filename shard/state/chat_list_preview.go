@@ -8,14 +8,14 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Standing is what decides a chat's place in a member's list, and the totals.
+// Standing is a member's state of a chat: the values that determine its position in their list, and the unread totals.
 type Standing struct {
-	Active int64  `json:",omitempty"` // milliseconds since 1970: of the last message for them, or their joining
+	Active int64  `json:",omitempty"` // time of the last message they can see, or of their joining; Unix milliseconds
 	Unread uint64 `json:",omitempty"`
 	Quiet  bool   `json:",omitempty"`
-	Absent bool   `json:",omitempty"` // it was deleted, and no message has come since
+	Absent bool   `json:",omitempty"` // the member deleted the chat, and no message has arrived since
 
-	Archived bool `json:",omitempty"` // it is not in the totals
+	Archived bool `json:",omitempty"` // the chat is left out of the totals
 
 	Nested NestedUnread `json:",omitzero"`
 }
@@ -27,8 +27,8 @@ func (s *Standing) fields(f *form) {
 	}
 }
 
-// activeLook is at how many messages for others a member's standing looks. One of theirs that
-// lies deeper is counted and shown, but has not moved the chat up.
+// activityScanLimit bounds the messages that are scanned for the newest one that a member can see. If all of them are
+// for other members, an older message is still counted and shown, but does not move the chat up.
 const activeLook = 256
 
 func standingOf(r kernel.Reader, c *conversation, m *Member) Standing {
@@ -49,15 +49,15 @@ func standingAfter(r kernel.Reader, c *conversation, m *Member, read wire.Seq) S
 
 // listedSearch is a search for the last message of a member's chat.
 type listedSearch struct {
-	limit  int               // of the messages that it looks at
-	shown  bool              // it skips those that have disappeared
-	hidden map[wire.Seq]bool // and these
+	limit  int               // how many more messages to examine
+	shown  bool              // skip messages that have disappeared
+	hidden map[wire.Seq]bool // also skip these messages
 
 	user  wire.UserID
 	found *Message
 }
 
-// visit looks at the next older message, and reports whether the search goes on.
+// visit examines the next older message, and reports whether the search should continue.
 func (s *listedSearch) visit(one *Message) bool {
 	listed := one.asRecalled().visibleTo(s.user) && !one.Is(TraitUnlisted) // a chat keeps its position when messages disappear
 	if listed && (!s.shown || !one.Deleted) && !s.hidden[one.Seq] {
@@ -67,7 +67,7 @@ func (s *listedSearch) visit(one *Message) bool {
 	return s.found == nil && s.limit > 0
 }
 
-// lastListed returns the newest message after one that a search finds, or nil.
+// lastListed returns the newest message above the sequence number after that matches the search, or nil.
 func lastListed(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s listedSearch) *Message {
 	last := c.head.seq
 	if more := m.more(); more.Ignores {
@@ -77,11 +77,11 @@ func lastListed(r kernel.Reader, c *conversation, m *Member, after wire.Seq, s l
 		return nil
 	}
 	s.user = m.User
-	// Nearly always the newest is enough, and a point read costs a fraction of a scan.
+	// The newest message nearly always matches, and a point read is much cheaper than a scan.
 	if newest := loadMessage(r, c.scope, last); newest != nil && !s.visit(newest) || after+1 == last {
 		return s.found
 	}
-	rest := s // only this copy escapes
+	rest := s // only this copy escapes to the heap
 	scanMessagesBack(r, c, SeqRange{after + 1, last - 1}, rest.visit)
 	return rest.found
 }
@@ -103,10 +103,10 @@ type Mention struct {
 	Named, All bool
 }
 
-// maxMentions is how many of them a preview has.
+// maxMentions bounds the mentions in a preview.
 const maxMentions = 20
 
-// MentionOf returns how a message mentions a user; false: it does not.
+// MentionOf returns how a message mentions a user, and whether it does.
 func MentionOf(m *Message, user wire.UserID) (Mention, bool) {
 	return Mention{m.Seq, slices.Contains(m.Mentions, user), m.MentionAll}, inConversation(m, user).mentioned
 }
@@ -116,27 +116,27 @@ func inConversation(m *Message, user wire.UserID) verdict {
 	return onArrival(m, user, ThreadCursor{Following: !m.Is(TraitThreadReply)})
 }
 
-// ChatPreview is a conversation as one member's list shows it.
+// ChatPreview is a conversation as one member's chat list shows it.
 type ChatPreview struct {
 	Conversation wire.ConversationID
-	Refusal      kernel.Refusal `json:",omitempty"` // they may not read it: nothing else is said
+	Refusal      kernel.Refusal `json:",omitempty"` // set if the user may not read it; the fields below are then empty
 	Standing
-	Offset wire.Offset // it knows the log up to here
-	Seq    wire.Seq    `json:",omitempty"` // of the last message, for whomever
-	Sent   int64       `json:",omitempty"` // and its time
+	Offset wire.Offset // the preview covers the log up to this offset
+	Seq    wire.Seq    `json:",omitempty"` // the last message, even if the user cannot see it
+	Sent   int64       `json:",omitempty"` // the time of that message
 	Read   wire.Seq    `json:",omitempty"`
-	Warm   bool        `json:",omitempty"` // else their own slot ought to know its standing
+	Warm   bool        `json:",omitempty"` // if false, the user's slot should have the current Standing
 
 	Changes uint64      `json:",omitempty"` // see [ChatPreview.Revision]
-	Joined  wire.Offset `json:",omitempty"` // of the membership
+	Joined  wire.Offset `json:",omitempty"` // the offset at which the user joined
 	Pushed  bool        `json:",omitempty"` // its changes reach the member as [ChatUpdate]s
 	Dirty   bool        `json:",omitempty"` // some member's slot has yet to store a change
 
-	// Only if it was asked for in full.
+	// The remaining fields are set only in a full preview.
 	Preset   Preset      `json:",omitempty"`
 	Template Template    `json:",omitempty"`
 	Name     string      `json:",omitempty"`
-	Avatar   []byte      `json:",omitempty"` // the property, in JSON
+	Avatar   []byte      `json:",omitempty"` // the "avatar" property, in JSON
 	Peer     wire.UserID `json:",omitempty"`
 	Members  uint32      `json:",omitempty"`
 	Ignored  bool        `json:",omitempty"`
@@ -149,7 +149,7 @@ type ChatPreview struct {
 // every change raises one of them. So a send or a read mark needs no counter of its own.
 func (g *ChatPreview) Revision() uint64 { return g.Changes + uint64(g.Offset) + uint64(g.Read) }
 
-// previewOf returns a preview that is not full.
+// previewOf returns a preview without the fields of a full one.
 func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
 	read := readOf(r, c, m)
 	return ChatPreview{
@@ -158,15 +158,15 @@ func previewOf(r kernel.Reader, c *conversation, m *Member) ChatPreview {
 	}
 }
 
-// messageCache is a reader for which [loadMessage] keeps the last few messages, which nobody may change.
-// A preview reads the same ones several times, and so do the previews of all members.
+// messageCache is a reader in which [loadMessage] caches the last few messages. Callers must not modify them. One
+// preview reads the same messages several times, and so do the previews of different members.
 type messageCache struct {
 	kernel.Reader
 	scope  kernel.Scope
 	recent [4]*Message
 	next   int
 
-	community *conversation // whose topics were read last
+	community *conversation // the community whose topics are cached
 	topics    []*conversation
 }
 
@@ -184,8 +184,8 @@ func (c *messageCache) load(s kernel.Scope, seq wire.Seq) *Message {
 	return c.recent[c.next]
 }
 
-// Add brings a full preview up to the next message for its member, as the state would. It leaves the
-// counts of threads, which depend on what the member follows.
+// Add updates a full preview with the member's next message, with the same result as a new query. It does not update
+// the counts of threads, which depend on the threads that the member follows.
 func (g *ChatPreview) Add(m *Message, user wire.UserID) {
 	g.Offset, g.Seq, g.Sent = m.Offset, m.Seq, m.Arrived()
 	if g.Ignored {
@@ -204,8 +204,9 @@ func (g *ChatPreview) Add(m *Message, user wire.UserID) {
 	}
 }
 
-// MarkRead brings a full preview up to its member's read cursor, as the state would. It reports whether
-// it could: that takes a cursor that has not advanced, or is at a last message that the member sees.
+// MarkRead updates a full preview with the member's read cursor, with the same result as a new query. It reports
+// whether that was possible. It is possible if the cursor has not advanced, or if it is at the last message and the
+// member can see that message.
 func (g *ChatPreview) MarkRead(read wire.Seq) bool {
 	if read > g.Read && read == g.Seq && g.Last != nil && g.Last.Seq == read {
 		g.Read, g.Unread, g.Mentions = read, 0, nil
@@ -213,7 +214,7 @@ func (g *ChatPreview) MarkRead(read wire.Seq) bool {
 	return read <= g.Read
 }
 
-// Previews returns how conversations of the shard stand for a user, in their order.
+// Previews returns a user's previews of conversations in this shard, in the order of ids.
 func (s Chats) Previews(app wire.AppID, user wire.UserID, ids []wire.ConversationID, full bool) ([]ChatPreview, error) {
 	v, err := s.View()
 	if err != nil {
@@ -235,10 +236,10 @@ func (s Chats) Previews(app wire.AppID, user wire.UserID, ids []wire.Conversatio
 	return all, v.Close()
 }
 
-// lastLook is among how many of its newest messages a chat's last one is sought.
+// lastMessageScanLimit bounds the messages that are scanned for the last one that a preview can show.
 const lastLook = 2 * maxHidden
 
-// maxAvatarProperty bounds what of that property is an address.
+// maxAvatarProperty bounds the "avatar" property that a preview includes, in bytes. A larger value is not a URL.
 const maxAvatarProperty = 2 * maxAvatarBytes
 
 func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
@@ -260,7 +261,7 @@ func (g *ChatPreview) fill(v kernel.Reader, c *conversation, m *Member) {
 	}
 }
 
-// unreadMentions returns the first messages after one that mention a user.
+// unreadMentions returns the first maxMentions messages above the sequence number after that mention a user.
 func unreadMentions(r kernel.Reader, c *conversation, user wire.UserID, after wire.Seq, hidden map[wire.Seq]bool) (found []Mention) {
 	var named, all keyBuffer
 	for _, prefix := range [...][]byte{kernel.AppendShort(c.scope.Key(named[:0], tableMention), user), c.scope.Key(all[:0], tableMentionAll)} {

@@ -8,15 +8,16 @@ import (
 // A topic has no row in chat lists. Its changes count as changes of its community, whose preview reads
 // the topics.
 const (
-	// topicActivityMillis is how often a community that pushes no updates reports changes of its topics.
+	// topicActivityMillis is the minimum interval at which a community that is too large to push updates reports
+	// changes of its topics.
 	topicActivityMillis = 1000
-	// maxColdReads bounds the work of a conversation that can become cold: its members times its topics,
-	// and its members' listed threads.
+	// maxColdReads bounds the reads that it takes to make a conversation cold: its members times its topics, plus its
+	// members' listed threads.
 	maxColdReads = 2000
 )
 
-// updateCommunity follows a change of a topic for some members, or with none for all. It does nothing in
-// other conversations.
+// updateCommunity propagates a change of a topic to its community. The change affects the given members, or all members
+// if users is empty. It does nothing for a conversation that is not a topic.
 func (c listing) updateCommunity(users []wire.UserID) {
 	if !c.isTopic() {
 		return
@@ -42,7 +43,8 @@ func (c listing) updateCommunity(users []wire.UserID) {
 	}
 }
 
-// invalidateNested follows a change of the members' unread threads or topics that has no entry in this log.
+// invalidateNested handles a change of the members' unread threads or topics that has no entry in this conversation's
+// log.
 func (c listing) invalidateNested() {
 	if c.head.isSmall() {
 		c.invalidate()
@@ -59,7 +61,8 @@ func (c listing) sweepTopicsLater() {
 	}
 }
 
-// sweepTopics logs that a community's topics have changed. That warms it, and has watches read it again.
+// sweepTopics logs that a community's topics have changed. The entry makes the community warm, and makes watches read
+// it again.
 func sweepTopics(t *txn, headKey []byte) kernel.Refusal {
 	switch c := t.conversationAt(headKey); {
 	case c == nil: // a restore may write the timer before the head

@@ -7,26 +7,30 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// How members' chat lists follow a conversation, although a send writes none of their rows. See
-// docs/design/chat-list.md.
+// This file keeps members' chat lists up to date, although a send writes none of their rows. See
+// docs/design/chat-list.md. A conversation that updates chat lists is called listed.
 //
 // A small conversation writes a dirty mark, and its leader pushes the change: see chat_dirty.go.
 //
-// A larger one is cold or warm, and so is every one below format level 17. While it is cold, the
-// members' slots know its position and unread counts. The first message warms it: a timer notifies the
-// members that their rows are out of date. After an idle time, another timer sends them the new state.
-// That time grows with the members, so no conversation causes more than about 20 rows a second.
+// A larger conversation is either cold or warm. Below format level 17, so is every listed conversation.
+//
+//   - Cold: the members' rows have its current position and unread counts, so their chats are settled.
+//   - Warm: those rows are out of date, so readers must query the conversation.
+//
+// The first message makes a cold conversation warm, and a timer notifies the members' slots. Once the conversation has
+// been idle for a while, another timer sends them the new state and makes it cold again. The idle time grows with the
+// number of members, so no conversation causes more than about 20 rows a second.
 const (
 	fanOutLevel = 17
 
 	// MaxPushedMembers is the size up to which a conversation pushes its changes to each member.
 	MaxPushedMembers = 32
 
-	maxColdMembers   = 500 // a larger conversation stays warm: a user has few of them
+	maxColdMembers   = 500 // a larger conversation stays warm; each user has few such conversations
 	coolMillis       = 10_000
 	coolMemberMillis = 100
-	largeMillis      = 60 * 60 * 1000 // until a large one looks whether it still is
-	atOnce           = 1              // is due whatever a leader's clock says
+	largeMillis      = 60 * 60 * 1000 // how often a large conversation checks whether it can become cold
+	atOnce           = 1              // a timer deadline that has passed on every leader's clock
 )
 
 // listing updates the members' chat lists while a command changes their conversation.
@@ -34,7 +38,7 @@ type listing roster
 
 func (h *head) isCold() bool { return h.flags&(headListed|headWarm) == headListed }
 
-// isSmall reports whether the next change is pushed.
+// isSmall reports whether the conversation pushes its next change to each member.
 func (h *head) isSmall() bool {
 	return h.listChanges != 0 && h.flags&headListed != 0 && h.members <= MaxPushedMembers
 }
@@ -43,8 +47,8 @@ func (h *head) isPushed() bool { return h.isSmall() && h.isCold() }
 
 func (c listing) quietMillis() int64 { return coolMillis + coolMemberMillis*int64(c.head.members) }
 
-// migrate switches a listed conversation to the rules of level 17, for the entries after an offset. They
-// then apply whatever the level of a later Raft entry is.
+// migrate switches a listed conversation to the rules of format level 17, for the log entries after since. The switch
+// is permanent, even if a later Raft entry has a lower level.
 func (c listing) migrate(since wire.Offset) {
 	if c.head.listChanges == 0 && c.head.flags&headListed != 0 && c.t.AtLevel(fanOutLevel) {
 		c.head.listChanges, c.head.listedSince = 1, since
@@ -52,7 +56,7 @@ func (c listing) migrate(since wire.Offset) {
 	}
 }
 
-// countChange raises the revisions for a change that may have no log entry.
+// countChange raises the members' revisions, for a change that may have no log entry.
 func (c listing) countChange() {
 	if c.migrate(c.head.offset); c.head.listChanges != 0 {
 		c.head.listChanges++
@@ -60,7 +64,7 @@ func (c listing) countChange() {
 	}
 }
 
-// begin lists a conversation of which its members' slots know nothing yet.
+// begin makes a conversation listed. Its members' slots do not have its state yet.
 func (c listing) begin(coolsAt int64) {
 	c.head.flags |= headListed
 	if c.migrate(0); c.head.isSmall() {
@@ -76,13 +80,13 @@ func (c listing) warm(sweepAt int64) {
 	c.t.SetTimer(sweepAt, timerListing, c.scope.Key(nil, tableHead))
 }
 
-// appended follows a log entry that all members may see. seq is the last message before it.
+// onAppend handles a log entry that all members may see. seq is the last message before that entry.
 func (c listing) appended(seq wire.Seq) {
 	c.migrate(c.head.offset - 1)
 	c.updateAll(c.head.offset-1, seq)
 }
 
-// invalidate follows any other change for all members.
+// invalidate handles a change for all members that onAppend does not cover.
 func (c listing) invalidate() {
 	c.countChange()
 	c.updateAll(c.head.offset, c.head.seq)
@@ -100,8 +104,9 @@ func (c listing) updateAll(after wire.Offset, afterSeq wire.Seq) {
 	}
 }
 
-// changesLists reports whether an entry concerns all members' lists. From format level 11 every entry does,
-// so that no list can miss a change. The exceptions update the members that they concern themselves.
+// changesLists reports whether an entry affects the lists of all members. From format level 11 nearly every entry does,
+// so that no list can miss a change. The exceptions are private entries and a deletion, whose commands update the
+// affected members themselves.
 func changesLists(t *txn, kind EntryKind) bool {
 	if t.AtLevel(11) {
 		return !kind.IsPrivate() && kind != EntryDestroyed
@@ -109,7 +114,7 @@ func changesLists(t *txn, kind EntryKind) bool {
 	return kind == EntryEdited || kind == EntryRecalled || kind == EntryUpdated || kind == EntryPolicy
 }
 
-// read follows a move of a member's read cursor.
+// onRead handles a move of a member's read cursor.
 func (c listing) read(user wire.UserID) {
 	if c.migrate(c.head.offset); c.head.isSmall() {
 		c.markDirty(c.head.offset, c.head.seq, []wire.UserID{user})
@@ -146,7 +151,7 @@ func (c listing) updateMembers(users ...wire.UserID) {
 	}
 }
 
-// added follows the entry that added members. Until their rows are updated, they count the chat as warm.
+// onMembersAdded runs after the log entry that added members. The chat is warm for them until their rows are updated.
 func (c listing) added(users []wire.UserID) {
 	switch outgrown := c.head.listChanges != 0; {
 	case c.head.isSmall(), !c.head.isCold():
@@ -172,7 +177,7 @@ func (c *conversation) allMembers(r kernel.Reader) []wire.UserID {
 	return c.someMembers(r, int(c.head.members))
 }
 
-// sweepListing tells the members that a conversation is warm, or cold again; a timer named its head.
+// sweepListing handles the timer that notifies the members' slots that a conversation has become warm, or cold again.
 func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	c := listing{t.conversationAt(headKey), t}
 	if c.live(t.Stamp) != kernel.None || c.head.flags&headWarm == 0 {
@@ -207,8 +212,8 @@ func sweepListing(t *txn, headKey []byte) kernel.Refusal {
 	return kernel.None
 }
 
-// Enlist has conversations of one shard tell their members' lists from now on. Those that
-// do, and are cold, tell the actor again.
+// Enlist makes conversations of one shard update their members' chat lists from now on. A conversation that already
+// does so, and is cold, sends its state to the actor's slot again.
 type Enlist struct{ Conversations []wire.ConversationID }
 
 func (*Enlist) Kind() kernel.Kind        { return kindEnlist }

@@ -9,14 +9,14 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// PeerValue is a part of a chat update between nodes, from format level 17.
+// PeerValue is a part of a chat update that nodes send to each other, from format level 17.
 type PeerValue interface {
 	*ChatUpdate | *StoredChat
 	formed
 	nestable
 }
 
-// The second version has the counts of threads and topics, and is used only for a value with some.
+// Version 2 adds the unread counts of threads and topics. It is used only if one of them is not zero.
 const peerVersion, nestedPeerVersion = 1, 2
 
 // AppendPeerValue appends | version, 1 | fields |.
@@ -31,7 +31,7 @@ func AppendPeerValue[T PeerValue](b []byte, v T) []byte {
 	return f.out
 }
 
-// DecodePeerValue reads what AppendPeerValue wrote. The result shares nothing with b.
+// DecodePeerValue decodes the output of AppendPeerValue. The result shares no memory with b.
 func DecodePeerValue[T PeerValue](b []byte, v T) error {
 	f := newRowForm()
 	defer f.release()
@@ -67,7 +67,7 @@ func (u *ChatUpdate) fields(f *form) {
 	if below(f, &count, maxUpdateMessages+1); f.in != nil && f.in.Err() == nil && count > 0 {
 		u.Messages = make([]*Message, count)
 	}
-	var newest *Message // it is usually the preview's too, and is then sent once
+	var newest *Message // usually also the preview's last message, which is then sent only once
 	for i := range u.Messages {
 		f.message(p.Conversation, &u.Messages[i])
 		newest = u.Messages[i]
@@ -82,7 +82,7 @@ func (u *ChatUpdate) fields(f *form) {
 	}
 }
 
-// message is | sequence | truncated, 1 | length, 4 | row |.
+// message encodes or decodes | sequence | truncated, 1 | length, 4 | row |.
 func (f *form) message(id wire.ConversationID, m **Message) {
 	if f.in == nil {
 		f.of(&(*m).Seq, &(*m).Truncated)

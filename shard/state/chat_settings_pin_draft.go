@@ -11,22 +11,23 @@ type ChatSettings struct {
 	Pinned  bool     `json:",omitempty"`
 	Marks   uint64   `json:",omitempty"`
 	Draft   string   `json:",omitempty"`
-	Drafted int64    `json:",omitempty"` // milliseconds since 1970: when one was set last
-	Labels  []uint32 `json:",omitempty"` // also of folders that are gone
+	Drafted int64    `json:",omitempty"` // when a draft was last set, in Unix milliseconds
+	Labels  []uint32 `json:",omitempty"` // folder ids; may include deleted folders
 
-	// Drafting keeps a chat without messages in the list. A draft from before format level 22 does not, because
-	// the chat's stored position must follow from its row.
+	// Drafting keeps a chat without messages in the list. It is a separate flag because a draft from before format
+	// level 22 must not have that effect: the chat's stored sort key must be computable from its row.
 	Drafting bool `json:",omitempty"`
 }
 
 const (
+	// maxStrays bounds the chats for which a user has settings but no membership: see [ChatRow.isStray].
 	maxStrays  = 1000
 	markUnread = 2
-	// reservedMarks are the bits that are neither given a meaning yet nor the app's.
+	// reservedMarks are the bits that have no meaning yet and are not available to the app.
 	reservedMarks = 1<<32 - 1<<4
 )
 
-// SetChats changes what a user keeps about chats.
+// SetChats changes a user's settings for some chats.
 type SetChats struct {
 	User          wire.UserID
 	Conversations []wire.ConversationID
@@ -82,7 +83,8 @@ func (c *ResetChat) apply(t *txn, h *kernel.Header) kernel.Result {
 	return (&SetChats{Conversations: []wire.ConversationID{c.Conversation}, Pinned: SwitchOff, Unmark: markUnread, Draft: new("")}).apply(t, h)
 }
 
-// changeChats changes settings of chats of the command's user. Those that cannot be changed are in Result.Users.
+// changeChats applies update to some chats of the command's user. Result.Users lists the ids of the chats that it
+// refused.
 func changeChats(t *txn, ids []wire.ConversationID, how func(*ChatRow)) (result kernel.Result) {
 	d := openChatList(t, t.Scope)
 	for _, id := range ids {

@@ -13,7 +13,7 @@ func ofConversation(id wire.ConversationID) kernel.Subject {
 	return kernel.Subject{Root: string(id), Answers: conversationAnswers()}
 }
 
-// ofUser is the subject of a command that changes what is a user's own.
+// ofUser is the subject of a command that changes a user's own rows.
 func ofUser(id wire.UserID) kernel.Subject {
 	return kernel.Subject{Root: string(id), Answers: userAnswers(), Owner: id}
 }
@@ -26,14 +26,13 @@ func userAnswers() kernel.Answers {
 	return kernel.Answers{Native: tableUserToken, Random: tableUserRandomToken}
 }
 
-// DecodeCommand reads what [kernel.EncodeCommand] wrote. Bodies share b, ids do not.
+// DecodeCommand decodes the output of [kernel.EncodeCommand]. Message bodies alias b, and ids are copied.
 func DecodeCommand(b []byte) (kernel.Header, kernel.Command, error) {
 	return kernel.DecodeCommand(b, newCommand)
 }
 
-// CheckCommand returns the error that DecodeCommand would return, and for a send
-// allocates nothing. What has not passed it must not be proposed: a command that
-// cannot be decoded stops every replica.
+// CheckCommand returns the error that DecodeCommand would return. For a send it does not allocate. Every command must
+// pass this check before it is proposed, because a command that cannot be decoded stops every replica.
 func CheckCommand(b []byte) error {
 	in := *bin.NewReader(b)
 	kind := kernel.OpenCommand(&in)
@@ -52,7 +51,7 @@ func CheckCommand(b []byte) error {
 	return nil
 }
 
-// commandChecker decodes commands that are thrown away, into memory that it uses again.
+// commandChecker decodes commands only to validate them, so it reuses its memory.
 type commandChecker struct {
 	decoder *kernel.Decoder
 	deliver kernel.DeliverOutbox

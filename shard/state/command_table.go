@@ -6,10 +6,10 @@ import (
 	"github.com/quorate/quorate/shard/outlet"
 )
 
-// The kinds of this package's commands. Packages kernel, document and outlet number theirs in the
-// same space, so pick a new number from [commandTable]. 0 is no kind. 41, 49 and 53 are reserved.
+// The kinds of this package's commands. Packages kernel, document and outlet use the same number space, so check
+// [commandTable] when you pick a new number. 0 is invalid. 41, 49 and 53 are reserved.
 const (
-	// Of conversations.
+	// Conversations.
 	kindCreateConversation  kernel.Kind = 1
 	kindUpdateConversation  kernel.Kind = 2
 	kindDestroyConversation kernel.Kind = 3
@@ -32,7 +32,7 @@ const (
 	kindImportUsers         kernel.Kind = 21
 	kindRetain              kernel.Kind = 22
 
-	// Of users.
+	// Users.
 	kindMoveCursors       kernel.Kind = 32
 	kindMarkDelivered     kernel.Kind = 212
 	kindBlockConversation kernel.Kind = 33
@@ -49,7 +49,7 @@ const (
 	kindSignInDevice      kernel.Kind = 98
 	kindSignOutDevice     kernel.Kind = 99
 
-	// Of polls, scheduled messages and disappearing messages.
+	// Polls, scheduled messages and disappearing messages.
 	kindVote            kernel.Kind = 134
 	kindClosePoll       kernel.Kind = 135
 	kindSchedule        kernel.Kind = 136
@@ -57,13 +57,13 @@ const (
 	kindSendScheduled   kernel.Kind = 138
 	kindSetDisappearing kernel.Kind = 139
 
-	// Of slots.
+	// Whole slots.
 	kindSkipOffsets kernel.Kind = 54
 	kindRestore     kernel.Kind = 56
 	kindErase       kernel.Kind = 57
 	kindDeleteApp   kernel.Kind = 100
 
-	// Of groups, message metadata, chat lists and people.
+	// Groups, message metadata, chat lists and people.
 	kindSetPolicy    kernel.Kind = 76
 	kindApply        kernel.Kind = 77
 	kindDecide       kernel.Kind = 78
@@ -91,7 +91,7 @@ const (
 	kindMovePresence kernel.Kind = 96
 	kindSetFriend    kernel.Kind = 97
 
-	// Of invite links and invitations.
+	// Invite links and invitations.
 	kindCreateInviteLink  kernel.Kind = 200
 	kindRevokeInviteLink  kernel.Kind = 201
 	kindJoinByLink        kernel.Kind = 202
@@ -99,21 +99,21 @@ const (
 	kindAnswerInvitation  kernel.Kind = 204
 	kindRevokeInvitations kernel.Kind = 205
 
-	// Of calls.
+	// Calls.
 	kindStartCall  kernel.Kind = 120
 	kindAnswerCall kernel.Kind = 121
 
-	// Of threads and topics.
+	// Threads and topics.
 	kindMoveThreadCursor kernel.Kind = 110
 	kindCreateTopic      kernel.Kind = 111
 	kindDeleteTopics     kernel.Kind = 112
 	kindMarkThreadsRead  kernel.Kind = 113
 
-	// Of forwards.
+	// Forwarded messages.
 	kindBeginCopy kernel.Kind = 144
 	kindAddMerged kernel.Kind = 145
 
-	// Of files.
+	// Files and rooms.
 	kindBeginUpload  kernel.Kind = 101
 	kindAddFilePart  kernel.Kind = 102
 	kindFinishUpload kernel.Kind = 103
@@ -124,24 +124,24 @@ const (
 	kindSetAttributes  kernel.Kind = 127
 	kindChangeCounters kernel.Kind = 128
 
-	// Of streaming messages.
+	// Streaming messages.
 	kindAppendMessage kernel.Kind = 105
 	kindStopMessage   kernel.Kind = 106
 
-	// Of merging imports.
+	// Merging imports.
 	kindCreateImported    kernel.Kind = 154
 	kindMergeConversation kernel.Kind = 155
 	kindMergeUsers        kernel.Kind = 156
 	kindMergeBlock        kernel.Kind = 157
 
-	// Of undoing imports.
+	// Undoing imports.
 	kindRetractConversation kernel.Kind = 170
 	kindUndoImport          kernel.Kind = 171
 
-	// Of search.
+	// Search.
 	kindStoreSearchFilters kernel.Kind = 158
 
-	// Of the audit log.
+	// The audit log.
 	kindAppendAudit       kernel.Kind = 150
 	kindAppendEdgeAudit   kernel.Kind = 151
 	kindPseudonymizeAudit kernel.Kind = 152
@@ -344,8 +344,8 @@ func newCommand(k kernel.Kind) kernel.Command {
 	return nil
 }
 
-// LevelOf returns the format level that every node must read before a command of this kind is
-// proposed: an older replica stops at a kind that it does not know. It returns 0 for an unknown kind.
+// LevelOf returns the format level that every node must support before a command of this kind is proposed, because an
+// older replica stops at an unknown kind. It returns 0 for an unknown kind.
 //
 // The level covers the kind only. An optional field that was added later, such as
 // [SendMessage.More], needs the level that added it.

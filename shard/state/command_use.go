@@ -15,8 +15,8 @@ const (
 	byNodes commandUse = 0
 	// byClients marks commands that client requests cause, which edge nodes may propose.
 	byClients commandUse = 1
-	// onFullDisk marks commands that may use a full disk's reserve: deletions, what it takes to
-	// sign in and read, what stops a reader, and what finishes work that has been accepted.
+	// onFullDisk marks commands that may use the reserve of a full disk: deletions, commands needed to sign in and
+	// read, commands that revoke access, and commands that finish work that was already accepted.
 	onFullDisk commandUse = 2
 )
 
@@ -32,6 +32,6 @@ func IsMaintenance(encoded []byte) bool {
 		return false
 	}
 	h, c, err := DecodeCommand(encoded)
-	// A pass changes nothing, and reads use it to advance a shard's clock.
+	// A [kernel.Pass] is allowed: it is a no-op that reads use to advance a shard's clock.
 	return err != nil || !bytes.Equal(encoded, kernel.EncodeCommand(nil, h, kernel.Pass(kernel.CommandSlot(h, c))))
 }

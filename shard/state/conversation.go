@@ -8,93 +8,92 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// conversation is a conversation's two rows, decoded: the head, which every
-// send changes, and the info, which seldom changes and may be large. In apply
-// it is cached and changed in place.
+// conversation holds a conversation's two decoded rows. The head changes with every send. The info rarely changes and
+// may be large. Apply caches this struct and changes it in place. Queries decode their own copy.
 type conversation struct {
 	scope kernel.Scope
 	head  head
 	info  Info
 
-	touched uint64 // index of the last entry that changed the head: it is in the txn's dirty list
-	marked  uint64 // index of the last entry that wrote the dirty mark
+	touched uint64 // the Raft index at which the head was last added to the txn's dirty list
+	marked  uint64 // the Raft index at which the dirty mark was last written
 
-	given     uint64 // the round of [givenIDs] that has all of this conversation; 0: none has
-	manyGiven bool   // they are too many to be read
+	given     uint64 // the generation of [importedIDFilter] that has all its imported ids; 0: none
+	manyGiven bool   // it has too many imported ids to load into the filter
 
-	journalEnd journalEnd // if listed, that of the last sender: their next send need not read the journal
+	journalEnd journalEnd // cached for the last sender, so that their next send need not read the journal
 }
 
-// head is what a send changes of a conversation, and what is left of it when it
-// is gone: the tombstone, kept for ever.
+// head is the row with a conversation's counters, which every send changes. After a deletion it stays forever as the
+// tombstone.
 type head struct {
 	flags     byte
-	seq       wire.Seq    // last message's
-	offset    wire.Offset // last entry's
-	timestamp int64       // last message's; 0: there was none
-	count     uint64      // C: counted messages so far; also kept in each message
+	seq       wire.Seq    // the last message
+	offset    wire.Offset // the last log entry
+	timestamp int64       // the time of the last message; 0: there was none
+	count     uint64      // running total of messages that count as unread; each message stores it too
 	members   uint32
 
 	// The retention floor: everything up to here was trimmed.
 	floorOffset wire.Offset
 	floorSeq    wire.Seq
-	floorCount  uint64 // C at floorSeq
+	floorCount  uint64 // count at floorSeq
 
 	gone int64 // when it was destroyed or expired; 0: it was not
 
-	// Of the second version, which is that of a head in which one of them is set.
-	asked    wire.Seq // last message that asked for a receipt
-	bans     uint32   // users who are kept out
+	// Added in version 2, which is written only if one of them is set.
+	asked    wire.Seq // the last message that requested a receipt
+	bans     uint32   // banned users
 	managers uint32
-	mutes    uint32 // members muted for ever or, where no members are stored, users muted at all
+	mutes    uint32 // permanently muted members; if no members are stored, all muted users
 
-	gaps gaps // of the third version, which is that of a head with some
+	gaps gaps // added in version 3, which is written only if there are gaps
 
-	// Of the fourth version, from format level 17: see chat_list_update.go.
-	listChanges uint64      // changes for chat lists that have no log entry; 0: the older rules still apply
+	// Added in version 4, from format level 17: see chat_list_update.go.
+	listChanges uint64      // counts chat list changes that have no log entry; 0: the older rules still apply
 	listedSince wire.Offset // the last offset under the older rules
 
-	journal journal // of the fifth version, which is that of a head with one
+	journal journal // added in version 5, which is written only if there is a journal
 
-	nested byte // of the sixth version, from format level 18
+	nested byte // added in version 6, from format level 18
 }
 
-// skip makes the log go on behind the next offsets.
+// skip adds a gap of the given length at the end of the log.
 func (h *head) skip(by wire.Offset) { h.gaps.skip(&h.offset, by) }
 
 const (
-	headMuted   = 1 << iota // nobody below a manager may speak
-	headGone                // destroyed: the tombstone
-	headExpired             // by its time
-	headRoles               // roles were given
-	headRetains             // it has a retention of its own, which that of its app leaves alone
-	headListed              // it tells its members' lists of chats: chat_list_update.go
-	headWarm                // their slots do not know its standing
-	headWarming             // and have yet to be told so
+	headMuted   = 1 << iota // only managers and owners may send
+	headGone                // it was destroyed, and the head is its tombstone
+	headExpired             // it was destroyed because it expired or was idle
+	headRoles               // roles have been assigned
+	headRetains             // it has its own retention, which overrides the app's
+	headListed              // it updates its members' chat lists: see chat_list_update.go
+	headWarm                // the members' chat list rows are out of date
+	headWarming             // the members' slots have not yet been notified of headWarm
 )
 
 // The bits of head.nested. Without them, a preview reads nothing about threads and topics.
 const (
 	headHasThreads    = 1 << iota // it has had a reply at level 18 or a backfill, and keeps tableUnreadThread
-	headHasTopics                 // one of its topics has changed at level 18, or a backfill has found messages in one
-	headTopicsChanged             // and a timer is about to report another change
+	headHasTopics                 // a topic has changed at level 18, or a backfill has found messages in one
+	headTopicsChanged             // a timer is set to report another change of its topics
 )
 
-// Info is what is known of a conversation beside its counts.
+// Info is a conversation's metadata: everything except its counters.
 type Info struct {
 	Policy     Policy
 	Name       string
 	Creator    wire.UserID
 	Created    int64 // milliseconds since 1970
-	Updated    int64 // last change of info, members, roles, mutes or blocks; grows with each
-	Patched    int64 // last edit or recall of a message; grows with each, and with Updated
+	Updated    int64 // last change of info, members, roles, mutes or blocks; strictly increasing
+	Patched    int64 // last edit or recall of a message; shares one increasing clock with Updated
 	Expires    int64 // 0: never
 	Unique     bool
 	Properties []Property // sorted by name
 
-	// Of a conversation that was brought in from elsewhere, in milliseconds since 1970.
-	Brought int64 `json:",omitempty"` // when it had changed there last; 0: it was made here
-	Heard   int64 `json:",omitempty"` // its last message there, which may be gone
+	// These are set for an imported conversation, in milliseconds since 1970.
+	Brought int64 `json:",omitempty"` // when it last changed in the source; 0: it was not imported
+	Heard   int64 `json:",omitempty"` // the time of its last message in the source, which may no longer exist
 
 	Grace RetentionGrace `json:",omitzero"`
 }
@@ -121,15 +120,16 @@ const (
 //
 //	| version, 1 | flags, 1 | seq | offset | timestamp | count | members | floor offset | floor seq | floor count | gone |
 //
-// in the second version also
+// Version 2 adds
 //
-//	| asked | bans | mutes | managers |
+//	| last receipt seq | bans | mutes | managers |
 //
-// in the third one the gaps, and in the fourth
+// Version 3 adds the gaps, and version 4 adds
 //
 //	| list changes | listed since |
 //
-// The fifth ends with the [journal]. The sixth has before it | nested, 1 | whether there is one, 1 |.
+// Version 5 ends with the [journal]. Version 6 inserts | nested, 1 | has journal, 1 | before the journal, and omits an
+// empty journal.
 func appendHead(b []byte, h *head) []byte {
 	version := h.version()
 	b = append(b, version, h.flags)
@@ -163,7 +163,7 @@ func appendHead(b []byte, h *head) []byte {
 	return bin.AppendString(b, []byte(h.journal))
 }
 
-// version returns the oldest version that has room for the head.
+// version returns the oldest version that can represent the head.
 func (h *head) version() byte {
 	switch {
 	case h.nested != 0:
@@ -216,12 +216,12 @@ func decodeHead(b []byte) (head, error) {
 //
 //	| version, 1 | policy | name | creator | created | updated | patched | expires | unique, 1 | properties: count | name | value | ...
 //
-// The first version has a shorter policy, and no patched. It is that of an info of
-// which it says everything. The third, of what was brought in, has after all else
+// Version 1 has a shorter policy and no patched. It is written whenever it can represent the info. Version 3, for
+// imported conversations, appends
 //
 //	| brought | heard |
 //
-// and the fourth behind that the policy's charter. The fifth adds the interval of slow mode. The sixth is
+// Version 4 then appends the extended policy ([Charter]), and version 5 the interval of slow mode. Version 6 is
 //
 //	| version, 6 | previous retention | until | an info of an earlier version |
 func appendInfo(b []byte, c *Info) []byte {
@@ -309,7 +309,7 @@ func appendProperties(b []byte, ps []Property) []byte {
 	return b
 }
 
-// readProperties copies the values: they outlive the input.
+// readProperties copies the values, because they outlive the input.
 func readProperties(in *bin.Reader) []Property {
 	n := in.Count(maxProperties)
 	if n == 0 {
@@ -322,12 +322,12 @@ func readProperties(in *bin.Reader) []Property {
 	return ps
 }
 
-// loadConversation reads a conversation, gone or not; nil when there was none.
+// loadConversation reads a conversation, even a destroyed one. It returns nil if the conversation never existed.
 func loadConversation(r kernel.Reader, s kernel.Scope) *conversation {
 	return loadConversationInto(nil, r, s)
 }
 
-// loadConversationInto is loadConversation with memory to overwrite, which may be nil.
+// loadConversationInto is like loadConversation, but reuses c unless c is nil.
 func loadConversationInto(c *conversation, r kernel.Reader, s kernel.Scope) *conversation {
 	var k keyBuffer
 	b := getRow(r, s.Key(k[:0], tableHead))
@@ -353,11 +353,11 @@ func loadConversationInto(c *conversation, r kernel.Reader, s kernel.Scope) *con
 	return c
 }
 
-// conversation returns a conversation to read and change; nil when there was
-// none. It may be gone: see live.
+// conversation returns the cached conversation, which the caller may change, or nil if it never existed. It may have
+// been destroyed: check with [conversation.live].
 func (t *txn) conversation(s kernel.Scope) *conversation {
 	if s.Root == "" {
-		return nil // its rows would lie in a slot that the command is not for
+		return nil // its rows would be in a slot that the command was not routed to
 	}
 	t.KeyBuf = s.Key(t.KeyBuf[:0], tableHead)
 	if c := t.conversations.Get(t.KeyBuf); c != nil {
@@ -370,15 +370,15 @@ func (t *txn) conversation(s kernel.Scope) *conversation {
 	return c
 }
 
-// begin begins a conversation that was not there.
+// addConversation adds a new conversation to the cache, and starts its log at the slot's start offset.
 func (t *txn) begin(c *conversation) {
 	c.head.skip(beginOf(t, c.scope.Slot))
-	c.given = t.given.round // there is none
+	c.given = t.given.round // it has no imported ids yet, so the filter is complete
 	t.conversations.Put(c.scope.Key(nil, tableHead), c)
 }
 
-// live refuses a conversation that is not there, or not any more. A row past
-// its time is gone, though only a sweep removes it.
+// live returns a refusal unless the conversation exists and has not been destroyed. c may be nil. An expired
+// conversation counts as destroyed, even before a sweep removes it.
 func (c *conversation) live(now int64) kernel.Refusal {
 	switch {
 	case c == nil:
@@ -394,7 +394,7 @@ func (c *conversation) id() wire.ConversationID { return wire.ConversationID(c.s
 
 func (c *conversation) log() LogKey { return LogKey{App: c.scope.App, Conversation: c.id()} }
 
-// touch has the head written when the entry ends.
+// touch marks the head dirty, so that it is written at the end of the Raft entry.
 func (c *conversation) touch(t *txn) {
 	if c.touched != t.Index {
 		c.touched = t.Index
@@ -409,7 +409,7 @@ func (c *conversation) Write(t *kernel.Txn) {
 	t.Put(t.KeyBuf, t.ValBuf)
 }
 
-// writeInfo writes the info at once.
+// writeInfo writes the info row immediately.
 func (c *conversation) writeInfo(t *txn) {
 	t.KeyBuf = c.scope.Key(t.KeyBuf[:0], tableInfo)
 	t.ValBuf = appendInfo(t.ValBuf[:0], &c.info)
@@ -423,21 +423,20 @@ func (c *conversation) tellChanged(t *txn) {
 	}
 }
 
-// next is the time of the next change or patch, after all that were before. So
-// who knows the time up to which he has seen the entries that are not messages
-// knows which ones he has not.
+// nextChangeTime returns the time for the next change or message edit, which is later than all earlier ones. So a
+// client can use the time of the last non-message entry that it has seen as a cursor.
 func (c *Info) next(stamp int64) int64 { return max(stamp, c.Updated+1, c.Patched+1) }
 
-// update gives the conversation the time of a change, and writes the info. A
-// command does it once, before its entries.
+// update advances Info.Updated, writes the info, and returns the new time. A command calls it once, before it appends
+// its log entries.
 func (c *conversation) update(t *txn) int64 {
 	c.info.Updated = c.info.next(t.Stamp)
 	c.writeInfo(t)
 	return c.info.Updated
 }
 
-// append adds an entry that is not a message to the conversation's log, with the
-// next offset, the actor and, if it has none, the time of the last change.
+// append adds a non-message entry to the conversation's log. It sets the entry's offset and actor. An entry without a
+// time gets Info.Updated.
 func (c *conversation) append(t *txn, e *Entry) wire.Offset { return c.appendAs(t, t.Header.Actor, e) }
 
 func (c *conversation) appendAs(t *txn, actor wire.UserID, e *Entry) wire.Offset {

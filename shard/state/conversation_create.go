@@ -8,14 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// CreateConversation makes a conversation of a preset. The creator, if it is a
-// user, becomes its owner where members are stored. An id is used once: a
-// conversation that is gone stays gone.
+// CreateConversation creates a conversation from a preset. If the creator is a user and the conversation stores
+// members, the creator becomes its owner. Ids are never reused, even after a deletion.
 //
-// With Unique, an existing conversation of exactly these members is the answer
-// (Result.Existed); one whose members have changed is refused with Exists, and
-// the caller goes on to the next candidate. It is made with all of the members
-// or, when one of them blocks it, refused with Blocked.
+// With Unique, if the id belongs to a conversation with exactly these members, the command returns that one
+// (Result.Existed). If its members have changed, the command is refused with Exists, and the caller tries the next
+// candidate. A unique conversation needs all of its members, so the command is refused with Blocked if one of them
+// blocks it.
 type CreateConversation struct {
 	ID         wire.ConversationID
 	Preset     Preset
@@ -23,11 +22,11 @@ type CreateConversation struct {
 	Name       string
 	Members    []wire.UserID // at most 500
 	Properties []Property
-	TTLMillis  int64 // temporary: 0 is a day; at most 30 days
+	TTLMillis  int64 // for a temporary conversation; 0 means a day; at most 30 days
 
 	Rules       Rules
-	MemberLimit uint32 // 0: the preset's
-	Invited     bool   // nobody joins by himself, whatever the preset says
+	MemberLimit uint32 // 0: the preset's limit
+	Invited     bool   // users cannot join by themselves, whatever the preset allows
 
 	More *Founding
 }
@@ -45,14 +44,14 @@ func (c *CreateConversation) Append(b []byte) []byte {
 	b = appendProperties(b, c.Properties)
 	b = bin.AppendUvarint(b, uint64(c.TTLMillis))
 	if c.Rules == RulesPreset && c.MemberLimit == 0 && !c.Invited && c.More == nil {
-		return b // as before there were rules
+		return b // the original encoding, without rules
 	}
 	b = bin.AppendUvarint(append(b, byte(c.Rules)), uint64(c.MemberLimit))
 	if c.More != nil {
 		return appendForm(bin.AppendBool(b, c.Invited), c.More)
 	}
 	if !c.Invited {
-		return b // as before anybody could be kept from joining
+		return b // the older encoding, without Invited
 	}
 	return bin.AppendBool(b, c.Invited)
 }
@@ -110,7 +109,7 @@ func (c *CreateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	return c.make(t, conv, users)
 }
 
-// policy returns the new conversation's, but for the limits that bound gives it.
+// policy returns the new conversation's policy, without the limits that applyLimits sets.
 func (c *CreateConversation) policy(actor wire.UserID) (Policy, kernel.Result) {
 	policy, ok := NewPolicy(c.Preset)
 	if c.ID == "" {
@@ -128,19 +127,19 @@ func (c *CreateConversation) policy(actor wire.UserID) (Policy, kernel.Result) {
 	return policy, kernel.Result{}
 }
 
-// closed tells whether nobody joins by himself. Who the members of a unique
-// conversation are is what it is; but under rules of other dialects it is open.
+// closed reports whether users cannot join by themselves. A unique conversation is defined by its members, so it is
+// closed, except under the rules of another protocol.
 func (c *CreateConversation) closed() bool {
 	return c.Invited || c.Unique && c.Rules == RulesPreset
 }
 
-// existing answers a create of an id that is taken.
+// existing returns the result for an id that is already taken.
 func (c *CreateConversation) existing(t *txn, old *conversation, users []wire.UserID) kernel.Result {
 	if r := old.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "the id was used before")
 	}
-	// One whose maker has left is not theirs: its name, and what was said in it
-	// before, came from somebody who is not one of them.
+	// A conversation whose creator has left does not match, because its name and earlier messages came from someone
+	// outside this set of users.
 	if !c.Unique || !old.info.Unique || !hasExactly(t, old, users) || old.info.Creator != "" && !slices.Contains(users, old.info.Creator) {
 		return kernel.Refuse(kernel.Exists, "there is a conversation with this id")
 	}
@@ -173,10 +172,10 @@ func (c *CreateConversation) check(h *kernel.Header, policy *Policy, users []wir
 	return checkInfo(c.Name, c.Properties)
 }
 
-// maxMemberLimit bounds how many members a conversation may be made for.
+// maxMemberLimit bounds the member limit of a conversation.
 const maxMemberLimit = 1_000_000
 
-// bound gives the policy the limits that the command chose.
+// applyLimits validates the command's member limit and TTL, and sets them in the policy.
 func (c *CreateConversation) bound(policy *Policy) kernel.Result {
 	switch {
 	case c.MemberLimit > maxMemberLimit:
@@ -195,7 +194,7 @@ func (c *CreateConversation) bound(policy *Policy) kernel.Result {
 	return kernel.Result{}
 }
 
-// make writes the new conversation.
+// create writes the new conversation.
 func (c *CreateConversation) make(t *txn, conv *conversation, users []wire.UserID) kernel.Result {
 	t.begin(conv)
 	if ttl := conv.info.Policy.TTLMillis; ttl != 0 {
@@ -216,7 +215,7 @@ func (c *CreateConversation) make(t *txn, conv *conversation, users []wire.UserI
 	return result
 }
 
-// hasExactly tells whether the conversation's members are these users.
+// hasExactly reports whether the conversation's members are exactly these users.
 func hasExactly(t *txn, c *conversation, users []wire.UserID) bool {
 	if int(c.head.members) != len(users) {
 		return false
@@ -229,7 +228,7 @@ func hasExactly(t *txn, c *conversation, users []wire.UserID) bool {
 	return true
 }
 
-// distinct returns the ids without repetitions, in their order.
+// distinct returns the ids without duplicates, in their original order.
 func distinct[S ~string](ids []S) []S {
 	if len(ids) < 2 {
 		return ids

@@ -9,17 +9,16 @@ import (
 )
 
 const (
-	// defaultTTLMillis and maxTTLMillis bound the life of a temporary conversation.
+	// defaultTTLMillis and maxTTLMillis are the default and maximum lifetime of a temporary conversation.
 	defaultTTLMillis = dayMillis
 	maxTTLMillis     = 30 * dayMillis
 )
 
-// DestroyConversation ends a conversation. Its id is never used again: of its
-// rows the tombstone stays. The members are told through the outbox, some
-// hundred at a time.
+// DestroyConversation deletes a conversation. Its head stays as a tombstone, so that its id is not reused. The members
+// are notified through the outbox, in batches of removeBatchSize.
 type DestroyConversation struct {
 	ID wire.ConversationID
-	If Known // else it is refused
+	If Known // the precondition
 }
 
 func (*DestroyConversation) Kind() kernel.Kind { return kindDestroyConversation }
@@ -29,7 +28,7 @@ func (c *DestroyConversation) Subject() kernel.Subject { return ofConversation(c
 func (c *DestroyConversation) Append(b []byte) []byte {
 	b = bin.AppendString(b, c.ID)
 	if c.If == (Known{}) {
-		return b // as before there were conditions
+		return b // the original encoding, without a precondition
 	}
 	return c.If.append(b)
 }
@@ -63,11 +62,10 @@ func (c *DestroyConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.ID, Offset: offset, Timestamp: stamp}
 }
 
-// removedAtOnce is how many members a destroyed conversation lets go in one
-// command.
+// removeBatchSize is how many members one command removes from a destroyed conversation.
 const removedAtOnce = wire.MaxMembersAdded
 
-// destroy makes the head a tombstone and removes the rest, or a first slice.
+// destroy turns the head into a tombstone and removes the first batch of members: see [conversation.remove].
 func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusal) {
 	var users []wire.UserID
 	if !c.isTopic() { // its members stay in the community
@@ -81,9 +79,9 @@ func (c *conversation) destroy(t *txn, expired bool) (wire.Offset, kernel.Refusa
 	return offset, kernel.None
 }
 
-// markGone ends the conversation for every reader and writer, and returns the offset of that entry.
+// markGone closes the conversation to all readers and writers, and returns the offset of its [EntryDestroyed].
 func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
-	c.flushJournal(t) // the tombstone names nobody, and retries still find their responses
+	c.flushJournal(t) // so that the tombstone has no user ids, and retries still find their responses
 	c.head.flags |= headGone
 	if expired {
 		c.head.flags |= headExpired
@@ -97,8 +95,8 @@ func (c *conversation) markGone(t *txn, expired bool) wire.Offset {
 	return offset
 }
 
-// remove lets go of some members of a conversation that is gone; after the last
-// one it removes all rows but the tombstone. If there are more it sets a timer.
+// remove removes a batch of members from a destroyed conversation. If members remain, it sets a timer for the next
+// batch. Otherwise it deletes all rows except the tombstone.
 func (c *conversation) remove(t *txn, users []wire.UserID) {
 	for _, u := range users {
 		roster{c, t}.forgetMember(u)
@@ -108,8 +106,8 @@ func (c *conversation) remove(t *txn, users []wire.UserID) {
 	}
 	c.touch(t)
 	if c.head.members > 0 {
-		// Not the time of the timer that this may be about: the sweep deletes
-		// that one.
+		// The new timer needs a later deadline than the one that may be running now, because the sweep deletes that
+		// one.
 		t.SetTimer(t.Stamp+1, timerRemove, c.scope.Key(nil, tableHead))
 		return
 	}
@@ -121,10 +119,11 @@ func (c *conversation) remove(t *txn, users []wire.UserID) {
 	c.head.floorOffset, c.head.floorSeq, c.head.gaps = c.head.offset, c.head.seq, nil
 }
 
-// leftoversLevel is the format level from which outdated retention timers and empty bonds are deleted.
+// leftoversLevel is the format level from which outdated retention timers and empty relationship rows are deleted.
 const leftoversLevel = 22
 
-// deleteEmptyBond deletes the bond of a destroyed direct chat, if it only names the two members.
+// deleteEmptyRelationship deletes the relationship row of a destroyed direct chat, if it has nothing but the two user
+// ids.
 func (c *conversation) deleteEmptyBond(t *txn) {
 	if !t.AtLevel(leftoversLevel) || !IsPair(c.id()) {
 		return
@@ -149,7 +148,7 @@ func (c *conversation) deleteTables(t *txn) {
 		switch how := rowTable[table].conversation.action; {
 		case how == deleteAsRange, how == deleteIfImported && c.info.Brought != 0:
 			t.DeleteRange(prefix, kernel.PrefixEnd(prefix))
-		case byte(table) == tableMerged && c.hasHolds(t): // they go with their files
+		case byte(table) == tableMerged && c.hasHolds(t): // these rows are deleted with their files
 		case how == deleteIfPresent:
 			deleteAll(t, prefix)
 		case how == deleteLast:
@@ -161,7 +160,7 @@ func (c *conversation) deleteTables(t *txn) {
 	}
 }
 
-// someMembers returns the first members by id.
+// someMembers returns up to limit members, in the order of their ids.
 func (c *conversation) someMembers(r kernel.Reader, limit int) []wire.UserID {
 	var users []wire.UserID
 	prefix := memberScope(c.scope).Key(nil, tableMember)
@@ -172,8 +171,7 @@ func (c *conversation) someMembers(r kernel.Reader, limit int) []wire.UserID {
 	return users
 }
 
-// sweepExpired ends a conversation whose time is over; a timer named its head.
-// A refusal keeps the timer.
+// sweepExpired handles the timer that destroys an expired conversation. A refusal keeps the timer.
 func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 	c := t.conversationAt(headKey)
 	if c == nil || c.head.flags&headGone != 0 || c.info.Expires == 0 || t.TrustedTime() < c.info.Expires {
@@ -183,8 +181,8 @@ func sweepExpired(t *txn, headKey []byte) kernel.Refusal {
 	return r
 }
 
-// sweepRemoved lets go of the next members of a conversation that is gone; a
-// timer named its head. A refusal keeps the timer.
+// sweepRemoved handles the timer that removes the next batch of members from a destroyed conversation. For a retracted
+// or revived one, it notifies the next batch instead. A refusal keeps the timer.
 func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	if kernel.KeyTable(headKey) == tableUndo {
 		return sweepAnnouncement(t, headKey)
@@ -201,7 +199,7 @@ func sweepRemoved(t *txn, headKey []byte) kernel.Refusal {
 	return kernel.None
 }
 
-// conversationAt returns the conversation that a head's key is of, or nil.
+// conversationAt returns the conversation whose head has this key, or nil.
 func (t *txn) conversationAt(headKey []byte) *conversation {
 	s, rest, err := kernel.SplitKey(headKey)
 	if err != nil || len(rest) > 0 || kernel.KeyTable(headKey) != tableHead {

@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EndIdle ends a conversation in which nothing has happened for long: no message,
-// and no change. Only the app may, and only of conversations and rooms. Where
-// something has happened since, it does nothing, and says Existed.
+// EndIdle destroys a conversation that has had no message and no change since Before. Only the app may propose it, and
+// only for basic conversations and rooms. If there has been activity since then, it does nothing and sets
+// Result.Existed.
 type EndIdle struct {
 	ID     wire.ConversationID
-	Before int64 // milliseconds since 1970: whatever came last came before
+	Before int64 // the last activity must be earlier than this, in milliseconds since 1970
 }
 
 func (*EndIdle) Kind() kernel.Kind { return kindEndIdle }
@@ -51,12 +51,11 @@ func (c *conversation) idleBefore(r kernel.Reader, before int64) bool {
 	return c.info.LastActive(c.head.timestamp) < before && !IsPair(c.id()) && !c.isTopic() && len(c.topicRows(r)) == 0
 }
 
-// EndsIdle tells whether conversations of the preset can end because nothing
-// happens in them. Temporary ones end anyway.
+// EndsIdle reports whether conversations of this preset can be destroyed for being idle. Temporary ones expire anyway.
 func (p Preset) EndsIdle() bool { return p == PresetBasic || p == PresetRoom }
 
-// LastActive is when something happened last, in milliseconds since 1970: the last
-// message, of which the caller knows, or a change.
+// LastActive returns the time of the last message or change, in milliseconds since 1970. The caller passes the time of
+// the last message.
 func (c *Info) LastActive(lastMessage int64) int64 {
 	return max(lastMessage, c.Created, c.Updated, c.Patched, c.Heard)
 }

@@ -6,16 +6,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Known is what a conversation was like when somebody decided to change it. A
-// command with it is refused with Conflict if the conversation is not so any more:
-// then he has to look again. The zero value is whatever it is like.
+// Known is a precondition for optimistic concurrency: the version of a conversation that the caller has read. If the
+// conversation has changed since, the command is refused with Conflict, and the caller must read it again. The zero
+// value matches any version.
 type Known struct {
-	Updated int64       // [Info.Updated]: its name, properties and members are the same; 0: any
-	Offset  wire.Offset // of the last entry: nothing was said either; 0: any
+	Updated int64       // must equal [Info.Updated], which covers the name, properties and members; 0: any
+	Offset  wire.Offset // must equal the log's last offset, which also covers messages; 0: any
 }
 
-// KnownOf is what a conversation is like. With messages it is another one after
-// each message, too.
+// KnownOf returns the precondition that a conversation is unchanged. With messages, a new message also counts as a
+// change.
 func KnownOf(c *Conversation, messages bool) Known {
 	k := Known{Updated: c.Updated}
 	if messages {

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Founding is what a new conversation has beside its preset.
+// Founding holds the optional settings of a new conversation, beyond its preset.
 type Founding struct {
-	Template Template // none: the preset's policy
+	Template Template // 0: use the preset's policy
 	Change   PolicyChange
-	Owner    wire.UserID // of the app: who owns it
+	Owner    wire.UserID // the owner, if the app creates the conversation
 	Managers []wire.UserID
 
 	// Defaults are the app's changes to the template, which Change overrides. They need format level 22.
@@ -35,7 +35,7 @@ func (n *Founding) fields(f *form) {
 	}
 }
 
-// policy returns the policy of the new conversation instead of the preset's, or refuses.
+// policy returns the new conversation's policy, which replaces the preset's policy p, or a refusal.
 func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Template != 0 {
 		p = n.Template.policy()
@@ -55,7 +55,7 @@ func (n *Founding) policy(c *CreateConversation, p Policy, actor wire.UserID) (P
 	return p, r
 }
 
-// changed applies the defaults with the app's rights, and then the creator's change with theirs.
+// applyChanges applies Defaults with the app's permissions, and then Change with the creator's.
 func (n *Founding) changed(p Policy, actor wire.UserID) (Policy, kernel.Result) {
 	if n.Defaults != nil {
 		var r kernel.Result
@@ -77,7 +77,7 @@ func (t Template) CheckDefaults(c *PolicyChange) error {
 	return nil
 }
 
-// members returns who is to be in it from the start.
+// members returns the initial members: the owner, the managers and the others.
 func (n *Founding) members(p *Policy, others []wire.UserID) []wire.UserID {
 	if n.Owner != "" && p.Members {
 		return slices.Concat([]wire.UserID{n.Owner}, n.Managers, others)
@@ -85,7 +85,7 @@ func (n *Founding) members(p *Policy, others []wire.UserID) []wire.UserID {
 	return slices.Concat(n.Managers, others)
 }
 
-// creator returns who owns a new conversation; empty: nobody.
+// creator returns the owner of the new conversation, or "" if it has none.
 func (c *CreateConversation) creator(actor wire.UserID) wire.UserID {
 	if c.More != nil && actor == "" {
 		return c.More.Owner
@@ -93,7 +93,7 @@ func (c *CreateConversation) creator(actor wire.UserID) wire.UserID {
 	return actor
 }
 
-// rank returns what a user is in a new conversation.
+// initialRole returns a user's role in the new conversation, and counts a manager in its head.
 func (c *CreateConversation) rank(conv *conversation, user wire.UserID) Role {
 	switch {
 	case user == conv.info.Creator:
@@ -106,7 +106,7 @@ func (c *CreateConversation) rank(conv *conversation, user wire.UserID) Role {
 	}
 }
 
-// begin begins what a conversation with a charter has from the start.
+// setUp initializes the directory entry, the retention flag and the chat list updates of a new conversation.
 func (n *Founding) begin(t *txn, conv *conversation) {
 	conv.updateDirectory(t, false)
 	if n.Change.RetentionMillis != nil || n.Defaults != nil && n.Defaults.RetentionMillis != nil || n.Template == TemplateLive {

@@ -11,22 +11,21 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ResolveUnique asks the entry of a member set which conversation is the one
-// with exactly these members. Without a candidate it makes an id. Drop names
-// candidates that the asker found gone or with other members.
+// ResolveUnique looks up the candidates for the conversation that has exactly these members. If there is no candidate,
+// it generates an id. Drop lists earlier candidates that the caller found to be deleted or to have other members.
 //
-// Result.Conversations are to be tried in order: created by id, each answers
-// that it exists with these members, or does not any more.
+// The caller tries Result.Conversations in order, with [CreateConversation]. That command creates the conversation,
+// confirms that it has these members, or is refused.
 type ResolveUnique struct {
 	Preset  Preset
 	Members []wire.UserID
 	Drop    []wire.ConversationID // at most four
-	Salt    uint64                // random: nobody who knows the members can tell the id
+	Salt    uint64                // random, so that the id cannot be guessed from the members
 }
 
 func (*ResolveUnique) Kind() kernel.Kind { return kindResolveUnique }
 
-// Subject is the member set: its key is a root like an id.
+// Subject routes the command by the key of the member set, as if that were a conversation id.
 func (c *ResolveUnique) Subject() kernel.Subject {
 	key := uniqueKeyOf(c.Preset, c.Members)
 	return ofConversation(wire.ConversationID(key[:]))
@@ -71,8 +70,8 @@ func (c *ResolveUnique) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// conversation makes the id of the set's next conversation. All who create it
-// at once get it from here, so they agree before it exists.
+// conversation generates the id of the member set's next conversation. Concurrent creators all get the id from the
+// set's row, so they agree on it before the conversation exists.
 func (k UniqueKey) conversation(stamp int64, generation, salt uint64) wire.ConversationID {
 	var d xxhash.Digest
 	d.Reset()
@@ -83,7 +82,7 @@ func (k UniqueKey) conversation(stamp int64, generation, salt uint64) wire.Conve
 	return wire.NewConversationID(stamp/1000, d.Sum64())
 }
 
-// uniqueRowKey is the key of a set's entry:
+// uniqueRowKey returns the key of a member set's row:
 //
 //	| slot, 2 | table, 1 | n, 1 | app, n | 32, 1 | SHA-256, 32 |
 func uniqueRowKey(app wire.AppID, key UniqueKey) []byte {
@@ -102,8 +101,8 @@ func loadUnique(r kernel.Reader, app wire.AppID, key UniqueKey) uniqueRow {
 	return row
 }
 
-// takeOffer takes that a conversation has these members now. Whether it still
-// has them is for the conversation to say when somebody asks.
+// applyOffer applies an [OutboxOffer], which adds a conversation to a member set's candidates. The members may change
+// again, so the conversation itself checks them when the candidate is tried.
 func takeOffer(t *txn, o *kernel.OutboxRow) bool {
 	if len(o.User) != len(UniqueKey{}) {
 		return false
@@ -117,10 +116,9 @@ func takeOffer(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// offerMembers tells the entry of the conversation's new member set, after a
-// change of members, that the conversation may be the one. It is a hint: where
-// too much waits for that slot, and for sets that nobody can ask for, it is
-// left out.
+// offerMembers runs after a unique conversation's members have changed, and offers it as a candidate for the new member
+// set. The offer is only a hint. It is skipped if the outbox for that slot is full, or if the set is empty or too large
+// for [ResolveUnique].
 func offerMembers(t *txn, c *conversation) {
 	if !c.info.Unique || c.head.members == 0 || c.head.members > wire.MaxMembersAdded {
 		return
@@ -137,8 +135,8 @@ func offerMembers(t *txn, c *conversation) {
 	}
 }
 
-// UniqueLookup returns the conversations that may have exactly these members,
-// oldest first, as [ResolveUnique] without a change.
+// UniqueLookup returns the conversations that may have exactly these members, oldest first. It is the read-only form of
+// [ResolveUnique].
 func (s *Queries) UniqueLookup(app wire.AppID, preset Preset, members []wire.UserID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {

@@ -10,20 +10,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxCandidates is how many conversations the entry of one member set keeps.
+// maxCandidates bounds the conversations in the row of one member set.
 const maxCandidates = 4
 
-// A uniqueRow is the entry of one member set: which conversations may be the
-// one that has exactly these members, oldest first. It only proposes: each
-// conversation's own members decide.
+// A uniqueRow lists the conversations that may have exactly the members of one set, oldest first. It is only a hint:
+// each conversation's own member rows are authoritative.
 //
 //	| version 1 | generation | n | n x ( id | created ) |
 type uniqueRow struct {
-	Generation uint64 // ids this entry has made
+	Generation uint64 // how many ids this row has generated
 	Candidates []Candidate
 }
 
-// A Candidate is a conversation that may have exactly the members asked for.
+// A Candidate is a conversation that may have exactly the requested members.
 type Candidate struct {
 	Conversation wire.ConversationID
 	Created      int64 // milliseconds; candidates are tried oldest first
@@ -62,8 +61,7 @@ func readCandidates(r *bin.Reader) []Candidate {
 	return cs
 }
 
-// offer adds a conversation, in order of age. It never puts another one out,
-// and tells whether anything changed.
+// offer inserts a candidate in order of age, and reports whether the row changed. It never evicts another candidate.
 func (u *uniqueRow) offer(c Candidate) bool {
 	if len(u.Candidates) >= maxCandidates || u.has(c.Conversation) {
 		return false
@@ -79,20 +77,18 @@ func (u *uniqueRow) has(id wire.ConversationID) bool {
 	return slices.ContainsFunc(u.Candidates, func(c Candidate) bool { return c.Conversation == id })
 }
 
-// drop removes those of the conversations that are there.
+// drop removes the given candidates, and reports whether the row changed.
 func (u *uniqueRow) drop(ids []wire.ConversationID) bool {
 	before := len(u.Candidates)
 	u.Candidates = slices.DeleteFunc(u.Candidates, func(c Candidate) bool { return slices.Contains(ids, c.Conversation) })
 	return len(u.Candidates) != before
 }
 
-// A UniqueKey names a member set of a kind of conversation: the SHA-256 of the
-// preset and of the sorted members, each with its length, so that no two sets
-// share a key.
+// A UniqueKey identifies a member set for one preset. It is the SHA-256 of the preset and the sorted members. Each
+// member's id is prefixed with its length, so that no two sets share a key.
 type UniqueKey [sha256.Size]byte
 
-// uniqueKeyOf makes the key of a set. The order and repetition of the users do
-// not matter.
+// uniqueKeyOf returns the key of a member set. The order of the users and duplicates do not matter.
 func uniqueKeyOf(preset Preset, users []wire.UserID) UniqueKey {
 	set := slices.Clone(users)
 	slices.Sort(set)

@@ -9,40 +9,40 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Switch is a change of something that is on or off.
+// Switch is an optional change of a boolean setting.
 type Switch uint8
 
-// The switches. The zero value leaves things as they are.
+// The switches. The zero value keeps the setting.
 const (
 	SwitchKeep Switch = 0
 	SwitchOn   Switch = 1
 	SwitchOff  Switch = 2
 )
 
-// of returns what becomes of something that is on or off.
+// of returns the new value of a setting whose current value is on.
 func (s Switch) of(on bool) bool { return s == SwitchOn || on && s == SwitchKeep }
 
 // UpdateConversation changes a conversation's name, properties or mute.
 type UpdateConversation struct {
 	ID      wire.ConversationID
-	SetName bool // Name is the new one
+	SetName bool // replace the name with Name
 	Name    string
 	Set     []Property
 	Unset   []string
-	Muted   Switch // on: nobody below a manager may speak
+	Muted   Switch // on: only managers and owners may send
 
-	Changes []Change // done in their order, after Set and Unset
-	Sent    []byte   // the change in the words of who asked, for those who are told; at most 16 KiB
+	Changes []Change // applied in order, after Set and Unset
+	Sent    []byte   // the change as the client sent it, passed on to other clients; at most 16 KiB
 
-	If    Known      // else it is refused
-	Users UserChange // done with the rest, or nothing is; only the app may
+	If    Known      // the precondition
+	Users UserChange // applied atomically with the rest; only the app may set it
 }
 
 // A Change is one operation on a conversation's name or properties.
 type Change struct {
-	Path  string // "name", a property, or a place in one whose value is an object: "property.key.key"
+	Path  string // "name", a property, or a path into a property that is an object: "property.key.key"
 	Op    ChangeOp
-	Value []byte // JSON; of Add, AddUnique and Remove an array of elements; of Delete none
+	Value []byte // JSON; an array of elements for Add, AddUnique and Remove; empty for Delete
 }
 
 // ChangeOp is what a Change does.
@@ -64,7 +64,7 @@ const (
 const (
 	maxChanges    = 100
 	maxChangePath = 512      // bytes
-	maxSentBytes  = 16 << 10 // of a change in the words of who asked
+	maxSentBytes  = 16 << 10 // bounds [UpdateConversation.Sent]
 )
 
 func (*UpdateConversation) Kind() kernel.Kind { return kindUpdateConversation }
@@ -83,7 +83,7 @@ func (c *UpdateConversation) Append(b []byte) []byte {
 	b = append(b, byte(c.Muted))
 	more := c.If != (Known{}) || !c.Users.none()
 	if len(c.Changes) == 0 && len(c.Sent) == 0 && !more {
-		return b // as before there were operations
+		return b // the original encoding, without Changes and Sent
 	}
 	b = bin.AppendUvarint(b, uint64(len(c.Changes)))
 	for _, one := range c.Changes {
@@ -92,7 +92,7 @@ func (c *UpdateConversation) Append(b []byte) []byte {
 	}
 	b = bin.AppendString(b, c.Sent)
 	if !more {
-		return b // as before there were conditions
+		return b // the older encoding, without If and Users
 	}
 	b = c.If.append(b)
 	for _, users := range c.Users.lists() {
@@ -147,7 +147,7 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	if err != nil {
 		return kernel.Refuse(kernel.Invalid, err.Error())
 	}
-	result, r := c.Users.apply(t, h, conv) // the last thing that can refuse
+	result, r := c.Users.apply(t, h, conv) // the last step that can refuse
 	if r.Refusal != kernel.None {
 		return r
 	}
@@ -172,7 +172,8 @@ func (c *UpdateConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// removed returns the properties that the log entry shows as null. If there is Sent, it names them.
+// removed returns the properties that the log entry shows as null. It returns none if Sent is set, because Sent already
+// names them.
 func (c *UpdateConversation) removed(t *txn) []string {
 	if !t.AtLevel(11) || len(c.Sent) > 0 {
 		return nil
@@ -180,12 +181,12 @@ func (c *UpdateConversation) removed(t *txn) []string {
 	return c.Unset
 }
 
-// changes tells whether the update is of more than the mute.
+// changesInfo reports whether the update changes the name or the properties.
 func (c *UpdateConversation) changes() bool {
 	return c.SetName || len(c.Set)+len(c.Unset)+len(c.Changes) > 0
 }
 
-// allowed refuses an actor who may not do what the update asks for.
+// allowed refuses an actor who lacks a permission that the update needs.
 func (c *UpdateConversation) allowed(t *txn, conv *conversation, actor wire.UserID) kernel.Result {
 	if c.Muted > SwitchOff {
 		return kernel.Refuse(kernel.Invalid, "no such switch")

@@ -10,20 +10,19 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// An edit is a conversation's name and properties while an update changes them.
+// An edit is a working copy of a conversation's name and properties during an update.
 type edit struct {
 	name       string
 	properties []Property
-	docs       map[string]any // decoded values of properties; of one that is not there, absent
-	touched    [][]string     // what was changed, as keys from the property's name on
-	named      bool           // the name was
+	docs       map[string]any // decoded values of the changed properties; absent{} for a deleted one
+	touched    [][]string     // the changed paths, each split into the property's name and its keys
+	named      bool           // the name was set
 }
 
-// absent stands for the value of a property that is not there.
+// absent is the value of a deleted property in edit.docs.
 type absent struct{}
 
-// namePath is the path of the name. A property of this name cannot be reached by
-// operations.
+// namePath is the path of the conversation's name. So a [Change] cannot address a property called "name".
 const namePath = "name"
 
 var (
@@ -35,7 +34,7 @@ func newEdit(info *Info) *edit {
 	return &edit{name: info.Name, properties: info.Properties, docs: map[string]any{}}
 }
 
-// all does everything that an update asks for, or refuses.
+// applyAll applies all changes of an update, or returns a refusal.
 func (e *edit) all(c *UpdateConversation) kernel.Result {
 	values := 0
 	for i := range c.Changes {
@@ -64,7 +63,7 @@ func (e *edit) all(c *UpdateConversation) kernel.Result {
 	return checkInfo(e.name, e.properties)
 }
 
-// do does one operation.
+// applyOne applies one operation.
 func (e *edit) do(c *Change) error {
 	keys := strings.Split(c.Path, ".")
 	if len(c.Path) > maxChangePath || slices.Contains(keys, "") {
@@ -108,7 +107,7 @@ func (e *edit) rename(op ChangeOp, value any) error {
 	return nil
 }
 
-// doc returns a property's value as it is by now.
+// doc returns a property's current value, including the operations applied so far.
 func (e *edit) doc(name string) (value any, present bool, err error) {
 	if v, ok := e.docs[name]; ok {
 		_, gone := v.(absent)
@@ -122,7 +121,7 @@ func (e *edit) doc(name string) (value any, present bool, err error) {
 	return value, err == nil, err
 }
 
-// encode writes the values that operations have changed back.
+// encode writes the values that operations have changed back to e.properties.
 func (e *edit) encode() error {
 	var set []Property
 	var unset []string
@@ -143,9 +142,8 @@ func (e *edit) encode() error {
 	return nil
 }
 
-// changed is the JSON object that tells what was touched: what is there now, at
-// its place. What was deleted is absent, and so is what is no JSON, except that
-// the removed properties are null.
+// changed returns a JSON object that has the current value of each changed path. It omits deleted values and values
+// that are not JSON, except that the properties in removed appear as null.
 func (e *edit) changed(removed []string) ([]byte, error) {
 	told := map[string]any{}
 	for _, name := range removed {
@@ -165,7 +163,7 @@ func (e *edit) changed(removed []string) ([]byte, error) {
 		if !ok {
 			continue
 		}
-		// Nothing is in the way: whatever was told before is as it is now, too.
+		// Overlapping paths cannot conflict, because all values come from the final state.
 		if _, _, err := jsonop.Apply(told, true, keys, ChangeSet, v); err != nil {
 			return nil, err
 		}
@@ -173,7 +171,7 @@ func (e *edit) changed(removed []string) ([]byte, error) {
 	return jsonop.Encode(told)
 }
 
-// checkInfo refuses a name or properties beyond their limits.
+// checkInfo refuses a name or properties that exceed their limits.
 func checkInfo(name string, properties []Property) kernel.Result {
 	total := 0
 	for _, p := range properties {
@@ -192,11 +190,11 @@ func checkInfo(name string, properties []Property) kernel.Result {
 	}
 }
 
-// sortedProperties sorts by name; of two with one name the last counts.
+// sortedProperties returns a copy sorted by name. If two properties have the same name, the last one wins.
 func sortedProperties(ps []Property) []Property { return changedProperties(nil, ps, nil) }
 
-// changedProperties returns new properties: the old ones with some set and some
-// unset. It changes none of its arguments and keeps nothing of set.
+// changedProperties returns a copy of old with set and unset applied. It does not modify its arguments, and it copies
+// the values in set.
 func changedProperties(old, set []Property, unset []string) []Property {
 	ps := slices.Clone(old)
 	for _, p := range set {

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MoveDeviceCursor says how far one device of a member has been handed the
-// conversation. It never goes back, and is gone with the membership.
+// MoveDeviceCursor records the last message that was delivered to one device of a member. The cursor never moves back,
+// and is deleted with the membership.
 type MoveDeviceCursor struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
@@ -35,8 +35,7 @@ func (c *MoveDeviceCursor) Decode(in *bin.Reader) {
 	c.Delivered = wire.Seq(in.Uvarint())
 }
 
-// maxDevices is how many devices' cursors of a member are kept: another one takes
-// the place of the one that was moved the longest time ago.
+// maxDevices bounds a member's device cursors. A further one replaces the least recently moved.
 const maxDevices = 16
 
 func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -67,8 +66,7 @@ func (c *MoveDeviceCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Seq: delivered, Timestamp: t.Stamp, Count: 1}
 }
 
-// makeRoom removes the cursor that was moved the longest time ago if a member has
-// as many as are kept.
+// evictDeviceCursor deletes a member's least recently moved device cursor if they already have maxDevices.
 func makeRoom(t *txn, s kernel.Scope, user wire.UserID) {
 	n := 0
 	var oldest []byte
@@ -90,7 +88,7 @@ func makeRoom(t *txn, s kernel.Scope, user wire.UserID) {
 	}
 }
 
-// forgetDevices removes the cursors of a member's devices.
+// deleteDeviceCursors deletes all device cursors of a member.
 func forgetDevices(t *txn, s kernel.Scope, user wire.UserID) {
 	prefix := deviceCursorKey(s, user, "")
 	for _, key := range keysOf(t, prefix, kernel.PrefixEnd(prefix), maxDevices) {
@@ -98,8 +96,7 @@ func forgetDevices(t *txn, s kernel.Scope, user wire.UserID) {
 	}
 }
 
-// DeviceCursor returns how far a device of a member was handed the conversation;
-// 0: not at all.
+// DeviceCursor returns the last message that was delivered to a member's device, or 0 if there is none.
 func (s *Listings) DeviceCursor(app wire.AppID, id wire.ConversationID, user wire.UserID, device string) (wire.Seq, error) {
 	v, err := s.View()
 	if err != nil {
@@ -129,12 +126,12 @@ func loadDeviceCursor(r kernel.Reader, s kernel.Scope, user wire.UserID, device 
 	return row
 }
 
-// A deviceCursorRow is how far a device of a member was handed the conversation.
+// A deviceCursorRow stores the last message that was delivered to a member's device.
 //
 //	| version 1 | delivered | at |
 type deviceCursorRow struct {
 	Delivered wire.Seq
-	At        int64 // milliseconds of the last move
+	At        int64 // the time of the last move, in Unix milliseconds
 }
 
 func (d deviceCursorRow) encode(dst []byte) []byte {

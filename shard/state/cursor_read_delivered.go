@@ -10,14 +10,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MoveCursors moves cursors of many members of many conversations of the shard
-// forward. The larger value wins.
+// MoveCursors advances a batch of members' cursors, in any conversations of one shard. The larger value wins.
 type MoveCursors struct {
 	Moves []CursorMove
 }
 
-// A CursorMove is one member's part of MoveCursors. Sequences past the last and
-// times past the stamp are lowered to them; a time of 0 is the stamp.
+// A CursorMove is one member's part of MoveCursors. Sequence numbers are capped at the last message, and times at the
+// time of the Raft entry. A time of 0 means the time of the Raft entry.
 type CursorMove struct {
 	Conversation wire.ConversationID
 	User         wire.UserID
@@ -94,8 +93,8 @@ func (c *MoveCursors) refuseMoved(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// MarkDelivered is MoveCursors for the delivery receipts that clients send by themselves. It passes over a move
-// that cannot be made. Result.Users names the conversations that keep no receipts.
+// MarkDelivered is MoveCursors for the delivery receipts that clients send automatically. It silently skips a move that
+// is refused. Result.Users lists the conversations that keep no receipts.
 type MarkDelivered struct{ MoveCursors }
 
 func (*MarkDelivered) Kind() kernel.Kind { return kindMarkDelivered }
@@ -121,7 +120,7 @@ func (c *MarkDelivered) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// apply moves one member's cursors and returns where they are.
+// apply moves one member's cursors and returns their new positions.
 func (m *CursorMove) apply(t *txn, h *kernel.Header) (now cursorRow, moved bool, refusal kernel.Refusal) {
 	scope := conversationScope(h.App, m.Conversation)
 	t.WriteBundlesOf(scope.Slot)
@@ -170,7 +169,7 @@ func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Ref
 	case c.isBroadcasts() && m.User != "" && t.AtLevel(announcementsLevel):
 		return kernel.None
 	case !c.info.Policy.Members:
-		return kernel.Forbidden // nobody's place is kept
+		return kernel.Forbidden // without stored members there are no cursors
 	case t.member(c.scope, m.User).User == "":
 		return kernel.NotMember
 	default:
@@ -178,15 +177,15 @@ func (m *CursorMove) check(t *txn, h *kernel.Header, c *conversation) kernel.Ref
 	}
 }
 
-// recordRead records that a user has read further, unless it is in the cluster's own conversation.
+// recordRead records a people event for an advanced read cursor, except in [BroadcastLog].
 func (c *conversation) recordRead(t *txn, user wire.UserID, upto wire.Seq) {
 	if c.id() != BroadcastLog {
 		t.recordPeopleEvent(c.scope, &peopleevent.Event{Type: peopleevent.ConversationRead, User: user, Conversation: c.id(), Seq: upto})
 	}
 }
 
-// moved returns where the move takes the cursors: never back, never past the
-// last message, never into the future.
+// moved returns the cursors after the move. They never go back, never pass the last message, and never have a time in
+// the future.
 func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	now, stamp := old, t.Stamp
 	if read := min(m.Read, c.head.seq); read > old.Read || mutant.On(mutant.CursorGoesBack) && read > 0 { // a planted bug, see package mutant
@@ -198,7 +197,7 @@ func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	if !c.sharesCursors() && !c.countsReach(t) {
 		return now
 	}
-	// What was read was delivered.
+	// A message that was read has also been delivered.
 	delivered, at := min(m.Delivered, c.head.seq), m.DeliveredAt
 	if now.Read > delivered {
 		delivered, at = now.Read, now.ReadAt
@@ -209,7 +208,7 @@ func (m *CursorMove) moved(t *txn, old cursorRow, c *conversation) cursorRow {
 	return now
 }
 
-// clampTime makes a client's time no later than the stamp; 0 is the stamp.
+// clampTime caps a client's time at stamp. A time of 0 becomes stamp.
 func clampTime(at, stamp int64) int64 {
 	if at <= 0 || at > stamp {
 		return stamp
@@ -217,8 +216,7 @@ func clampTime(at, stamp int64) int64 {
 	return at
 }
 
-// loadCursor reads a member's cursors. They are before the first message until
-// they are moved.
+// loadCursor reads a member's cursors. They are zero until they are first moved.
 func loadCursor(r kernel.Reader, s kernel.Scope, user wire.UserID) cursorRow {
 	var k keyBuffer
 	b := getRow(r, s.Name(k[:0], tableCursor, string(user)))
@@ -236,8 +234,7 @@ func (c *cursorRow) cursor(user wire.UserID) Cursor {
 	return Cursor{User: user, Read: c.Read, ReadStamp: c.ReadAt, Delivered: c.Delivered, DeliveredStamp: c.DeliveredAt}
 }
 
-// A cursorRow is how far a member has read a conversation, and how far it was
-// delivered to him. Neither part ever goes back.
+// A cursorRow stores a member's read cursor and delivery cursor in a conversation. Neither ever moves back.
 //
 //	| version 1 | read seq | read at | delivered seq | delivered at |
 type cursorRow struct {

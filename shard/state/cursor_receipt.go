@@ -8,18 +8,16 @@ import (
 )
 
 const (
-	// receiptMembers is up to how many members those who asked for a receipt are
-	// told, message by message.
+	// receiptMembers is the largest number of members at which senders get a receipt for each message that requested
+	// one.
 	receiptMembers = 2
-	// maxAsked is how many messages one move tells of, the newest ones, and
-	// maxAskedLook how many it looks at for them.
+	// One cursor move reports at most the newest maxReceipts messages, and scans at most maxReceiptScan to find them.
 	maxAsked     = 100
 	maxAskedLook = 300
 )
 
-// asked returns the messages of others that asked for a receipt and that the move
-// has passed: first those that it delivered, then those that it read, each in
-// order. It is told to senders and changes nothing.
+// receipts returns the other users' messages that requested a receipt and that the move has passed. The delivered ones
+// come first, then the read ones, each in order. The result is only reported to the senders, and is not stored.
 func (m *CursorMove) asked(t *txn, c *conversation, old, now cursorRow) []Asked {
 	if c.head.asked == 0 || c.head.members > receiptMembers || c.isTopic() {
 		return nil
@@ -33,7 +31,7 @@ func (m *CursorMove) asked(t *txn, c *conversation, old, now cursorRow) []Asked 
 	return append(delivered, read...)
 }
 
-// passed returns the newest messages in (after, upto] that asked.
+// passed returns the newest messages in (after, upto] that requested a receipt.
 func (m *CursorMove) passed(t *txn, c *conversation, after, upto wire.Seq) []Asked {
 	if upto = min(upto, c.head.asked); upto <= after {
 		return nil

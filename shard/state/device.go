@@ -9,17 +9,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A login is a device's time from a sign-in until it is signed out, over any number of sessions.
-// Sessions, session tokens and push tokens carry the number of their login, which is one more than
-// the time at which the device's previous login ended. Each end has a later time than all before it.
-// So one comparison tells whether a login has ended, whatever the clocks of nodes and apps say, and
-// one command revokes all that belongs to it, in whichever slot that is kept.
+// A login lasts from a device's sign-in until its sign-out, and can span any number of sessions. Its number is the time
+// at which the device's previous login ended, plus one. Sessions, session tokens and push tokens carry that number. The
+// end times of a user's logins strictly increase. So one comparison shows whether a login has ended, regardless of the
+// clocks of nodes and apps. And one command revokes all sessions and tokens of a login, whichever slots store them.
 
 // LoginEnd is how a device's last login ended.
 type LoginEnd struct {
 	At         int64 // milliseconds; 0: none has ended
 	Reason     wire.EndReason
-	ValidAfter int64 // milliseconds: the app's tokens from before it are revoked
+	ValidAfter int64 // milliseconds: access tokens issued before this are revoked
 }
 
 func (e *LoginEnd) fields(f *form) {
@@ -27,13 +26,13 @@ func (e *LoginEnd) fields(f *form) {
 	below(f, &e.Reason, wire.EndTokenExpired)
 }
 
-// DeviceInfo is what a device says about itself when it signs in.
+// DeviceInfo is the description that a device sends when it signs in.
 type DeviceInfo struct {
 	Name     string
 	Platform string
 	Agent    string
 	Tag      string
-	PushID   string // the installation id or push token that a LeanCloud SDK has named
+	PushID   string // the installation id or push token that a LeanCloud SDK has sent
 }
 
 func (d *DeviceInfo) fields(f *form) {
@@ -50,9 +49,9 @@ type Device struct {
 	LastLogin int64 // a reconnect updates it once a day
 	End       LoginEnd
 
-	// Token is the fingerprint of the app's token that signed the device in, and Revoked that of its
-	// previous login. Times alone would miss a token from the second of the sign-out, or from a clock
-	// that is ahead.
+	// Token is the fingerprint of the access token that signed the device in. Revoked is the fingerprint from its
+	// previous login. Comparing times alone would miss a token that was issued in the second of the sign-out, or by a
+	// clock that runs ahead.
 	Token, Revoked uint64
 }
 
@@ -60,7 +59,7 @@ func (d *Device) fields(f *form) {
 	f.of(&d.DeviceInfo, &d.SignedIn, &d.Since, &d.LastLogin, &d.End, &d.Token, &d.Revoked)
 }
 
-// signOut ends the device's login. With revoke, the app's older tokens no longer sign it in.
+// signOut ends the device's login. With revoke, access tokens issued earlier no longer sign it in.
 func (d *Device) signOut(at int64, reason wire.EndReason, revoke bool) {
 	d.SignedIn, d.End.At, d.End.Reason = false, at, reason
 	if revoke {
@@ -68,16 +67,16 @@ func (d *Device) signOut(at int64, reason wire.EndReason, revoke bool) {
 	}
 }
 
-// Devices is a user's devices, and all that decides whether a login of theirs has ended.
+// Devices holds a user's devices, and all state needed to check whether one of their logins has ended.
 type Devices struct {
 	All []Device `json:",omitempty"` // oldest login first
 	// Unlisted applies to devices that are not in All, and to sessions without a device.
 	Unlisted LoginEnd `json:",omitzero"`
 	// ActiveAt is when the user was last counted among a day's active users, in milliseconds.
 	ActiveAt int64 `json:",omitempty"`
-	// Forgotten is the latest end of a login whose device was dropped from All, in milliseconds. An
-	// unlisted device may be that one, so it is not notified with a push token from before that, nor
-	// signed in by a login at the back end from before that.
+	// Forgotten is the latest end of a login whose device was dropped from All, in milliseconds. Any unlisted device
+	// could be the dropped one. So an unlisted device cannot use a push token or a back-end login from before this
+	// time.
 	Forgotten int64 `json:",omitempty"`
 
 	// These are stored in the user's head.
@@ -90,7 +89,7 @@ func (d *Devices) fields(f *form) {
 	f.of(&d.Unlisted, &d.ActiveAt, &d.Forgotten)
 }
 
-// AppendDevices appends the form in which devices go from node to node.
+// AppendDevices appends the encoding in which nodes send devices to each other.
 func AppendDevices(b []byte, d *Devices) []byte {
 	return appendForm(bin.AppendBool(bin.AppendVarint(b, d.ValidAfter), d.Banned), d)
 }
@@ -102,7 +101,8 @@ func ReadDevices(in *bin.Reader) Devices {
 	return d
 }
 
-// loadDevices reads a user's devices. A kick of all devices changes only the head, and takes effect here.
+// loadDevices reads a user's devices. Kicking all devices changes only the user's head, so this function applies the
+// kick to each device.
 func loadDevices(r kernel.Reader, s kernel.Scope, head *userHead) Devices {
 	d := Devices{ValidAfter: head.ValidAfter, Banned: head.bannedAt(r.Now())}
 	loadRow(r, s.Key(nil, tableDevices), &d)
@@ -136,8 +136,8 @@ func (d *Devices) Find(name string) *Device {
 	return nil
 }
 
-// Named returns the name of the device that a LeanCloud installation with these ids is, or "".
-// A device that is signed in comes before one that is not.
+// Named returns the name of the device that matches one of a LeanCloud installation's ids, or "". It prefers a device
+// that is signed in.
 func (d *Devices) Named(ids ...string) (name string) {
 	for i := range d.All {
 		one := &d.All[i]
@@ -162,10 +162,10 @@ func (d *Devices) lastEnd(name string) LoginEnd {
 	return end
 }
 
-// Login returns the number of a device's present login, or of its next one if it is signed out.
+// Login returns the number of a device's current login, or of its next one if it is signed out.
 func (d *Devices) Login(name string) int64 { return d.lastEnd(name).At + 1 }
 
-// Records reports whether a sign-in at this time would change nothing worth a write.
+// Records reports whether a sign-in at this time is already recorded, so that the command can be skipped.
 func (d *Devices) Records(c *SignInDevice, now int64) bool {
 	if c.Name == "" {
 		return d.activeOn(now)
@@ -175,7 +175,7 @@ func (d *Devices) Records(c *SignInDevice, now int64) bool {
 		one.LastLogin/dayOfLoginMillis >= now/dayOfLoginMillis
 }
 
-// nextEnd returns the time for an end of logins: now, or just after the latest end.
+// nextEnd returns the time to record when a login ends: now, or just after the latest end if that is later.
 func (d *Devices) nextEnd(now int64) int64 {
 	at := max(now, d.ValidAfter+1, d.Unlisted.At+1)
 	for i := range d.All {

@@ -7,16 +7,16 @@ import (
 )
 
 const (
-	// MaxDevices is how many devices of a user are recorded, signed in or not. A device that is
-	// dropped for a newer one is not signed out by that.
+	// MaxDevices is how many devices of a user are recorded, signed in or not. Evicting a device's record for a newer
+	// one does not sign the device out.
 	MaxDevices = 64
 
 	dayOfLoginMillis = 24 * 60 * 60 * 1000
-	// revocationMillis is longer than any token is valid.
+	// revocationMillis is longer than the lifetime of any access token.
 	revocationMillis = dayOfLoginMillis + 60*60*1000
 )
 
-// ensure returns the device with a name, and adds it, signed out, if there is none.
+// ensure returns the device with this name. If there is none, it adds one that is signed out.
 func (d *Devices) ensure(name string, now int64) *Device {
 	if one := d.Find(name); one != nil {
 		return one
@@ -29,20 +29,19 @@ func (d *Devices) ensure(name string, now int64) *Device {
 	return &d.All[len(d.All)-1]
 }
 
-// dropCost is what is lost with a device's record. The cheapest record is dropped first.
+// dropCost ranks what is lost when a device's record is dropped. The cheapest record is dropped first.
 type dropCost int
 
 const (
 	costNothing       dropCost = iota
-	costPushBlock              // it keeps a push token from being used
+	costPushBlock              // the record blocks a push token
 	costListing                // the device is signed in
-	costLastPushBlock          // as costPushBlock, while signed-in devices fill more than half of the list
-	costRevocation             // it revokes a token of the app that is still valid
+	costLastPushBlock          // like costPushBlock, while signed-in devices fill more than half of the list
+	costRevocation             // the record revokes an access token that has not expired
 )
 
-// dropOne makes room: it drops the oldest of the cheapest records. What that record refused is then
-// refused for all unlisted devices, because refusing too much is safer than letting a revoked token
-// in or notifying a stolen phone.
+// dropOne evicts the oldest of the cheapest records. That record's restrictions then apply to all unlisted devices,
+// because refusing too much is safer than accepting a revoked token or notifying a stolen phone.
 func (d *Devices) dropOne(now int64) {
 	signedIn := 0
 	for i := range d.All {
@@ -83,13 +82,14 @@ func (d *Devices) dropOne(now int64) {
 	d.All = slices.Delete(d.All, drop, drop+1)
 }
 
-// isPageLoad reports whether the device is LeanCloud's web SDK, which is a new device on each page
-// load and has no push token. A native client has signed in with a token of the app.
+// isPageLoad reports whether the device is LeanCloud's web SDK, which is a new device on each page load and has no push
+// token. A native client is recognized by having signed in with an access token.
 func (d *Device) isPageLoad() bool {
 	return d.Platform == "web" && d.PushID == "" && d.Token == 0 && d.Revoked == 0
 }
 
-// enforceLimit signs out all but the newest of the devices that count.
+// enforceLimit signs out the oldest devices for which counts is true, until only limit of them are signed in. A limit
+// of 0 means no limit.
 func (u *user) enforceLimit(t *txn, d *Devices, limit uint32, counts func(*Device) bool) {
 	seen := uint32(0)
 	for i := len(d.All) - 1; i >= 0 && limit > 0; i-- {

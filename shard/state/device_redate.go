@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// redateLogins moves the user's future-dated revocations to the present, or no new token would
-// sign them in. The numbers of logins stay, so what has ended remains ended. The caller writes no
-// [Devices] that it has read before.
+// redateLogins moves the user's future-dated revocations to the present, because otherwise no new token could sign them
+// in. Login numbers do not change, so logins that have ended stay ended. The caller must not write back a [Devices]
+// that it read before this call.
 func (u *user) redateLogins(t *txn) {
 	if !t.AtLevel(kernel.RewindLevel) || mutant.On(mutant.RevokedForAYear) { // a planted bug, see package mutant
 		return
@@ -22,7 +22,7 @@ func (u *user) redateLogins(t *txn) {
 	}
 }
 
-// redate moves all future times but [LoginEnd.At] to the present, and reports whether there were any.
+// redate moves all future times except [LoginEnd.At] to the present, and reports whether there were any.
 func (d *Devices) redate(t *txn) (changed bool) {
 	move := func(times ...*int64) {
 		for _, at := range times {

@@ -15,10 +15,10 @@ type SignInDevice struct {
 	DeviceInfo
 
 	User  wire.UserID
-	Login int64  // as the node has read it; the command is refused if that login has ended since
-	Token uint64 // see [Device.Token]; 0 keeps it
+	Login int64  // the login number that the node read; the command is refused if that login has ended since
+	Token uint64 // see [Device.Token]; 0 keeps the stored one
 
-	// How many devices can be signed in, in all and on this platform. 0: any number.
+	// How many devices can be signed in, in total and on this platform. 0: no limit.
 	Max, MaxOnPlatform uint32
 }
 
@@ -31,7 +31,7 @@ func (c *SignInDevice) fields(f *form) {
 	f.of(&c.User, &c.DeviceInfo, &c.Login, &c.Token, &c.Max, &c.MaxOnPlatform)
 }
 
-// MaxDeviceInfoBytes bounds all that a device says about itself.
+// MaxDeviceInfoBytes bounds the total size of a [DeviceInfo].
 const MaxDeviceInfoBytes = 512
 
 func (c *SignInDevice) apply(t *txn, h *kernel.Header) kernel.Result {
@@ -71,8 +71,8 @@ type SignOutDevice struct {
 	Device string
 	Others bool
 
-	// Login, if set, makes it the logout of a LeanCloud SDK. That ends only this login, and leaves the
-	// app's signatures valid.
+	// Login is set for the logout of a LeanCloud SDK. The command then ends only this login, and leaves the app's
+	// signatures valid.
 	Login int64
 }
 
@@ -115,8 +115,8 @@ func (c *SignOutDevice) apply(t *txn, h *kernel.Header) kernel.Result {
 	return u.closeSessions(t, e)
 }
 
-// tracksLogins reports whether commands of earlier format levels end logins too. A row of devices
-// proves that all nodes have reached the level, even if this entry's leader did not know it yet.
+// tracksLogins reports whether commands that predate format level 11 also end logins. A devices row proves that all
+// nodes have reached that level, even if the leader that proposed this entry had not seen it yet.
 func (u *user) tracksLogins(t *txn) bool {
 	return t.AtLevel(11) || t.Get(u.scope.Key(nil, tableDevices)) != nil
 }
@@ -124,7 +124,7 @@ func (u *user) tracksLogins(t *txn) bool {
 func (u *user) devices(t *txn) Devices { return loadDevices(t, u.scope, &u.head) }
 
 func (u *user) writeDevices(t *txn, d *Devices) {
-	d.redate(t) // an end of a login is later than all before it, which may be in the future
+	d.redate(t) // end times strictly increase, so a new one can be in the future
 	t.Put(u.scope.Key(nil, tableDevices), encodeRow(d))
 }
 

@@ -6,12 +6,12 @@ import "github.com/quorate/quorate/wire"
 type Credential struct {
 	Device   string
 	Login    int64
-	IssuedAt int64  // of the app's token or signature, in milliseconds
-	Token    uint64 // the fingerprint of the app's token
+	IssuedAt int64  // when the access token or signature was issued, in milliseconds
+	Token    uint64 // the fingerprint of the access token
 	LoggedIn int64  // when the user logged in to the app's back end, in milliseconds
 }
 
-// Revokes returns why a credential no longer signs in, or [wire.NotEnded].
+// Revokes returns why a credential is no longer valid, or [wire.NotEnded].
 func (d *Devices) Revokes(c Credential) wire.EndReason {
 	before := func(at, limit int64) bool { return at != 0 && at < limit }
 	own := d.Find(c.Device)
@@ -21,7 +21,8 @@ func (d *Devices) Revokes(c Credential) wire.EndReason {
 	case before(c.IssuedAt, end.ValidAfter), before(c.LoggedIn, end.ValidAfter):
 		return end.revokedFor()
 	case before(c.LoggedIn, d.Forgotten) && (own == nil || own.Token != 0 && own.Token != c.Token):
-		// A login at the back end can outlive the record of its end, and a later login makes a new record.
+		// A back-end login can outlive the evicted record of its sign-out, even if a later sign-in has created a new
+		// record.
 		return wire.EndSignedOut
 	}
 	if c.Token == 0 || own != nil && own.SignedIn && own.Token == c.Token {
@@ -35,7 +36,7 @@ func (d *Devices) Revokes(c Credential) wire.EndReason {
 	return wire.NotEnded
 }
 
-// revokedFor returns the reason to give for an app's token that this end, or an earlier one, has revoked.
+// revokedFor returns the reason to report for an access token that this sign-out, or an earlier one, has revoked.
 func (e LoginEnd) revokedFor() wire.EndReason {
 	if e.ValidAfter != e.At {
 		return wire.EndSignedOut
@@ -43,8 +44,8 @@ func (e LoginEnd) revokedFor() wire.EndReason {
 	return e.Reason
 }
 
-// Reaches reports whether a push token may be sent to. It was registered for a device, in a login
-// (0: not known), at a time in milliseconds.
+// Reaches reports whether notifications may be sent to a push token. The token was registered for the named device,
+// during login (0 if unknown), at the time registered, in milliseconds.
 func (d *Devices) Reaches(name string, login, registered int64) bool {
 	switch one := d.Find(name); {
 	case d.Banned, one == nil && d.Forgotten != 0 && registered <= d.Forgotten:

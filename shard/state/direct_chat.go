@@ -10,10 +10,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// pairChars is how much of a pair's id is made of its users.
+// pairChars is the number of hex digits in a direct chat's id.
 const pairChars = 40
 
-// PairOf returns the id of the chat of two users:
+// PairOf returns the id of the direct chat of two users:
 //
 //	| ~ | beginning of the SHA-256 of | lower id | 0 | higher id | in hex, 40 |
 func PairOf(a, b wire.UserID) wire.ConversationID {
@@ -21,27 +21,27 @@ func PairOf(a, b wire.UserID) wire.ConversationID {
 	return wire.ConversationID(reservedMark + hex.EncodeToString(sum[:pairChars/2]))
 }
 
-// IsPair tells whether an id is that of a pair.
+// IsPair reports whether an id belongs to a direct chat.
 func IsPair(id wire.ConversationID) bool {
 	return len(id) == len(reservedMark)+pairChars && strings.HasPrefix(string(id), reservedMark)
 }
 
-// PairRules are what an app wants of all its pairs. Its nodes put them into commands. The bits are durable.
+// PairRules are an app's settings for all its direct chats. Nodes copy them into commands. The bits are durable.
 type PairRules uint8
 
 // The rules.
 const (
-	PairFriendsOnly PairRules = 1 << iota // only friends of both ways write to each other
-	PairTellBlocked                       // who is blocked is refused; else their messages are for themselves alone
+	PairFriendsOnly PairRules = 1 << iota // only mutual friends can write to each other
+	PairTellBlocked                       // a blocked sender gets a refusal; otherwise only they see their messages
 	pairRulesEnd
 )
 
-// DirectChatCommand is a command that has always carried the app's rules.
+// DirectChatCommand is a command that has carried the app's rules since it was introduced.
 type DirectChatCommand interface{ SetPairRules(PairRules) }
 
 var _ = []DirectChatCommand{(*SetDisappearing)(nil), (*Vote)(nil), (*Schedule)(nil), (*SendScheduled)(nil)}
 
-// appendIfSet appends the rules to a command that has had them only since format level 11.
+// appendIfSet appends the rules unless they are zero. It is for commands that gained them at format level 11.
 func (r *PairRules) appendIfSet(b []byte) []byte {
 	if *r == 0 {
 		return b
@@ -58,12 +58,12 @@ func (r *PairRules) readIfSet(in *bin.Reader) {
 	}
 }
 
-// OpenPair makes the chat of two users, unless it is there (Result.Existed). One that the app
-// has destroyed begins anew, and goes on counting.
+// OpenPair creates the direct chat of two users, unless it exists (Result.Existed). A chat that the app has destroyed
+// is created again, and its offsets and sequence numbers continue.
 type OpenPair struct {
 	User, Other  wire.UserID
 	Rules        PairRules
-	RecallMillis *int64 // instead of the template's
+	RecallMillis *int64 // overrides the template's value
 }
 
 func (*OpenPair) Kind() kernel.Kind         { return kindOpenPair }
@@ -76,7 +76,7 @@ func (c *OpenPair) fields(f *form) {
 	below(f, &c.Rules, pairRulesEnd)
 }
 
-// checkTwo refuses a command about two users that is not the first one's.
+// checkTwo refuses a command unless it names two different users, and its actor is the first user or the app.
 func checkTwo(h *kernel.Header, user, other wire.UserID) kernel.Result {
 	switch {
 	case user == "" || other == "" || user == other:
@@ -127,7 +127,7 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 	}
 	roster{conv, t}.add(added, func(wire.UserID) Role { return RoleMember })
 	if t.AtLevel(11) && conv.head.seq > conv.head.floorSeq {
-		for _, user := range added { // whoever has an erased user's id now may be somebody else
+		for _, user := range added { // an erased user's id may now belong to someone else, so hide the history
 			m := t.member(conv.scope, user)
 			m.More.ClearedSeq, m.More.ClearedOffset = conv.head.seq, m.JoinedOffset
 			t.writeMember(conv.scope, m)
@@ -136,7 +136,7 @@ func (c *OpenPair) make(t *txn, conv *conversation) (*conversation, kernel.Resul
 	return conv, kernel.Result{}
 }
 
-// found writes the conversation without its members, in place of a tombstone or of nothing.
+// initConversation writes the conversation without its members. conv is its tombstone, or nil if it never existed.
 func (c *OpenPair) found(t *txn, conv *conversation) *conversation {
 	if conv == nil {
 		conv = &conversation{scope: t.Scope}
@@ -167,7 +167,7 @@ const erasedPeerLevel = 22
 // hasErasedPeer reports whether this is a direct chat that has lost a member, which only an erasure causes.
 func (c *conversation) hasErasedPeer() bool { return c.head.members < 2 && IsPair(c.id()) }
 
-// refuseSpeech explains a refusal of [conversation.speechOf].
+// refuseSpeech returns the result, with an explanation, for a refusal from [conversation.speechOf].
 func (c *conversation) refuseSpeech(t *txn, r kernel.Refusal) kernel.Result {
 	if r == kernel.Forbidden && c.hasErasedPeer() && t.AtLevel(erasedPeerLevel) {
 		return kernel.Refuse(r, erasedPeerText)

@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// estranged refuses an actor who may not write to the other one of a pair. Silent says
-// that they are not to know.
+// directChatRefusal refuses an actor who may not write to the other user of a direct chat, because of a block or
+// because they are not friends. If silent is set, the refusal must be hidden from the actor.
 func estranged(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRules) (_ kernel.Refusal, silent bool) {
 	if actor == "" || !IsPair(wire.ConversationID(s.Root)) {
 		return kernel.None, false
@@ -24,7 +24,7 @@ func estranged(r kernel.Reader, s kernel.Scope, actor wire.UserID, rules PairRul
 	}
 }
 
-// refuseEstranged is the answer to who is.
+// refuseDirectChat returns the result, with an explanation, for a refusal from directChatRefusal.
 func refuseEstranged(r kernel.Refusal) kernel.Result {
 	if r == kernel.Blocked {
 		return kernel.Refuse(r, "one of the two blocks the other")
@@ -32,8 +32,8 @@ func refuseEstranged(r kernel.Refusal) kernel.Result {
 	return kernel.Refuse(r, "only friends write to each other")
 }
 
-// Estranged tells whether a member may not tell a conversation anything because it is a pair
-// that does not get along. Silent says that they are not to know.
+// Estranged returns a refusal if a member may not write to a direct chat, because of a block or because the users are
+// not friends. If silent is set, the refusal must be hidden from the member.
 func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 	if !IsPair(r.Conversation) {
 		return false, nil
@@ -45,16 +45,16 @@ func (s People) Estranged(r Reader, rules PairRules) (silent bool, err error) {
 	return silent, err
 }
 
-// maxDroppedLook bounds the dropped messages that one move of a cursor steps back over.
+// maxDroppedScan bounds the dropped messages that one cursor move steps back over.
 const maxDroppedLook = 1000
 
-// beforeDropped lowers the target of a user's cursor until it is not on a message that their block
-// has dropped. Its sender would otherwise see it as read. Past maxDroppedLook the target stays, so
-// that the messages before the dropped ones can still be marked as read.
+// beforeDropped lowers the target of a user's cursor until it is not on a message that was dropped because they block
+// its sender. The sender would otherwise see that message as read. After maxDroppedScan such messages it returns the
+// original target, so that earlier messages can still be marked as read.
 func (c *conversation) beforeDropped(t *txn, user wire.UserID, from, to wire.Seq) wire.Seq {
 	seq := min(to, c.head.seq)
 	for range maxDroppedLook {
-		if seq <= from || c.head.journal.has(seq) { // a dropped message is targeted
+		if seq <= from || c.head.journal.has(seq) { // dropped messages are targeted, and the journal has no targeted messages
 			return seq
 		}
 		if m := loadMessage(t, c.scope, seq); m == nil || !m.Is(TraitDropped) || m.From == user {

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The directory is an app's conversations with [FeatureListed]. Each has a marker in its own slot, which
-// the command that changes the policy writes. A search reads the markers of all shards. An index in one
-// slot would be cheaper to page through, but would show a name after it was changed, unlisted or erased.
+// The directory is the set of an app's conversations with [FeatureListed]. Each has a marker row in its own slot,
+// written by the command that changes the policy. A search reads the markers of all shards. An index in one slot would
+// be cheaper to page through, but could still show a name after it was changed, unlisted or erased.
 
-// updateDirectory makes the marker follow the policy.
+// updateDirectory writes or deletes the marker to match the policy.
 func (c *conversation) updateDirectory(t *txn, wasListed bool) {
 	switch key, listed := c.scope.Key(nil, tableDirectory), c.info.Policy.Has(FeatureListed); {
 	case listed && !wasListed:
@@ -21,8 +21,8 @@ func (c *conversation) updateDirectory(t *txn, wasListed bool) {
 	}
 }
 
-// EachListed calls f with the app's listed conversations in this shard, in no useful order.
-// It leaves out those that have banned the user.
+// EachListed calls f for each of the app's directory conversations in this shard, in no particular order. It skips
+// those that have banned the user.
 func (s Groups) EachListed(ctx context.Context, app wire.AppID, user wire.UserID, f func(*Conversation)) error {
 	v, err := s.View()
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package state is what a shard's state machine is about: conversations, users, and
-// the two kinds of log that everything is told through. It stands on the kernel,
-// which says what an entry, a command and a row are.
+// Package state is a shard's deterministic chat state machine. It stores conversations and users, and each has a log
+// through which clients receive its changes. It is built on package kernel, which defines Raft entries, commands and
+// rows.
 //
 //   - conversation*.go, member*.go, message*.go, policy*.go, direct_chat.go: conversations;
 //   - user*.go, chat*.go, cursor*.go, session*.go, unread*.go: users and their chat lists;
@@ -8,18 +8,17 @@
 //   - command_table.go: every command, with its format level;
 //   - key.go, row_table.go: every kind of row, and what deletes it;
 //   - kernel_adapter.go, outbox.go, timer.go: how the kernel calls this package;
-//   - query*.go: reads, from any goroutine while commands are applied.
+//   - query*.go: reads, which can run on any goroutine while commands are applied.
 //
-// What always holds:
+// # Invariants
 //
-//   - A conversation's sequences are 1, 2, 3 … without gaps, and so are a log's offsets, but
-//     for those that it skips after an accepted loss: accept_loss_offsets.go.
-//   - Message timestamps never go down as sequences go up.
-//   - Of the entries of a conversation that are not messages, those of a later
-//     command have a later time: who knows up to when he has seen them knows all.
-//   - Between two rows of a conversation's non-message entries, offsets, without the
-//     skipped ones, and sequences run in parallel: the message at an offset is found
-//     without an index.
+//   - A conversation's sequence numbers are 1, 2, 3 … without gaps. So are a log's offsets, except for those that it
+//     skips after an accepted loss: see accept_loss_offsets.go.
+//   - Message timestamps never decrease as sequence numbers increase.
+//   - In a conversation's log, the non-message entries of a later command have a later time. So a client can use the
+//     time of the last one that it has seen as a cursor.
+//   - Between two non-message entries, offsets and sequence numbers advance together, apart from skipped offsets. So
+//     the message at an offset is found without an index.
 //
 // # Adding a command
 //
@@ -28,14 +27,14 @@
 //     before it writes anything.
 //  2. In command_table.go, add a constant with an unused number and a row of commandTable. The
 //     level must be above that of the last release, so cluster.FormatLevel may have to go up.
-//     Propose the command only when every node reads that level: see [LevelOf].
+//     Propose the command only when every node supports that level: see [LevelOf].
 //  3. Add an example to chatCommands in chat_golden_test.go. Record the kind and its encoding
 //     with "go test ./shard/state -rewrite", and check that the diff only adds lines.
 //
 // # Changing a command
 //
 // Replicas of an older release apply the same log. Put every change to what an existing command
-// does behind [kernel.Txn.AtLevel], and keep the old behaviour for unmarked entries.
+// does behind [kernel.Txn.AtLevel], and keep the old behaviour for entries below that level.
 //
 // # Adding a kind of row
 //
@@ -43,6 +42,6 @@
 //     rows, 0x40 to 0x4f for a user's. tableAside and tableLists hold several kinds of small rows.
 //  2. Add a row to rowTable that says what erasing a user, deleting the conversation, retention
 //     and restore do to it. For a conversation's rows use deleteIfPresent.
-//  3. Write such a row in newRowScenario (row_scenario_test.go), where the tests check each answer.
+//  3. Write such a row in newRowScenario (row_scenario_test.go), where the tests check those rules.
 //     That changes testdata/deletion_chains.golden, so first see the old file pass with steps 1 and 2.
 package state

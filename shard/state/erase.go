@@ -10,8 +10,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Erase takes a user or a conversation out of rows that [Erasure.Concerns] or [Erasure.Scrubs].
-// It may make new such rows, like the entry that removes a member, so the caller repeats it until none is left.
+// Erase removes a user or a conversation from the given rows, if they match [Erasure.Concerns] or [Erasure.Scrubs]. It
+// can create new matching rows, such as the log entry that removes a member. So the caller repeats it until none is
+// left.
 type Erase struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -38,7 +39,7 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	e := &Erasure{App: h.App, User: c.User, Conversation: c.Conversation}
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
-		// What is in the outbox is told first: somebody waits for it.
+		// Outbox rows are left to be delivered, because their recipients depend on them.
 		if r.Value = t.Get(r.Key); r.Value == nil || o.Outbox {
 			continue
 		}
@@ -63,21 +64,23 @@ func (c *Erase) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// eraseOf destroys a conversation, and deletes a row of it once its members were told.
+// eraseConversationRow destroys a conversation. Once all its members have been notified, it deletes the given row
+// instead.
 func eraseOf(c roster, key []byte) {
 	switch {
 	case c.conversation != nil && c.head.flags&headGone == 0:
-		c.destroy(c.t, false) // if it is refused, the next command does it
+		c.destroy(c.t, false) // if this is refused, the next Erase retries it
 	case c.isRetracted(c.t):
-		c.purge(c.t) // likewise
+		c.purge(c.t) // also retried by the next Erase
 	case rowKindOf(kernel.KeyTable(key)).conversation.action == keepTombstone, c.conversation != nil && c.head.members > 0:
 	default:
 		c.t.Discard(key)
 	}
 }
 
-// eraseUser deletes all of a user's own rows at once: they refer to each other. The numbers of the head stay under
-// a hash of the id: else old tokens would be good again, a ban lifted, and offsets used twice.
+// eraseUser deletes all of a user's own rows in one command, because they refer to each other. It keeps the numbers in
+// the user's head under a hash of the id. Otherwise old tokens would be valid again, a ban would be lifted, and offsets
+// would be reused.
 func eraseUser(t *txn, s kernel.Scope) {
 	notifyProfileErased(t, s)
 	head := loadUserHead(t, s)
@@ -100,7 +103,7 @@ func erasedHeadKey(s kernel.Scope) []byte {
 	return s.Key(nil, tableUser)
 }
 
-// eraseIn deletes a row that is the user's, and keeps the counts of its conversation right.
+// eraseOwnedRow deletes a row that belongs to the user, and updates the counts of its conversation.
 func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
 	erasure := &o.kind().user
 	if c.conversation == nil {
@@ -121,7 +124,8 @@ func eraseIn(c roster, user wire.UserID, o *RowOwner, r Row) {
 	}
 }
 
-// eraseMember removes a member, and passes on their ownership. In a destroyed conversation a timer does that.
+// eraseMember removes a member, and transfers their ownership. In a destroyed conversation, a timer removes the members
+// instead.
 func eraseMember(c roster, user wire.UserID) {
 	if c.head.flags&headGone == 0 || c.isRetracted(c.t) {
 		c.update(c.t)
@@ -137,7 +141,7 @@ func eraseBan(c roster, user wire.UserID) { c.unban(user) }
 
 func eraseMute(c roster, user wire.UserID) { c.muteUser(user, mutedRow{}, false) }
 
-// uncount lowers the count of a reaction, a vote or a receipt that is erased.
+// decrementCount lowers a message's count for a reaction, a vote or a receipt that is erased.
 func uncount(c roster, o *RowOwner, value []byte) {
 	a := readAside(o.rest, value)
 	switch m := loadMessage(c.t, c.scope, a.seq); {
@@ -153,7 +157,7 @@ func uncount(c roster, o *RowOwner, value []byte) {
 	}
 }
 
-// unname takes the user's id out of a row.
+// anonymizeRow replaces the user's id in a row with [Erased].
 func (e *Erasure) unname(c roster, o *RowOwner, r Row) {
 	c.t.Put(r.Key, e.without(o, r.Value))
 	if after := o.kind().user.afterAnonymize; after != nil && c.conversation != nil {
@@ -161,9 +165,9 @@ func (e *Erasure) unname(c roster, o *RowOwner, r Row) {
 	}
 }
 
-// anonymizeCreator updates the cached conversation. From format level 11, a group without other
-// members also loses its name and properties. Only this erasure may decide that: afterwards nothing
-// tells the creator's words from those of a later member or the app.
+// anonymizeCreator updates the cached conversation. From format level 11, a group without other members also loses its
+// name and properties. That must be decided now: after this erasure, the creator's text cannot be distinguished from
+// that of a later member or the app.
 func anonymizeCreator(c roster, user wire.UserID, _ []byte) {
 	c.info.Creator = Erased
 	if !c.t.AtLevel(11) || !c.isGroupOfOnly(user) {
@@ -182,7 +186,7 @@ func (c roster) isGroupOfOnly(user wire.UserID) bool {
 	return alone && c.info.Policy.Members && c.info.Policy.Preset != PresetSystem
 }
 
-// eraseOwnMessage empties a message that the erased user sent. Its sequence stays.
+// eraseOwnMessage empties a message that the erased user sent. The message keeps its sequence number.
 func eraseOwnMessage(c roster, _ wire.UserID, key []byte) {
 	c.noteRewritten(c.t, wire.Seq(kernel.LastNumber(key)))
 	c.dropSearchFilter(c.t, wire.Seq(kernel.LastNumber(key)))

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// From format level 11 an erasure also scrubs rows that stay, but hold a copy of something that is
-// gone. Most rules look for [Erased] or for a missing source, not for the user's id. So any erasure
-// also removes what erasures and retention of older releases left in the app.
+// From format level 11, an erasure also scrubs rows that are kept but hold a copy of deleted content. Most rules look
+// for [Erased] or for a missing source, not for the user's id. So every erasure also removes the copies that erasures
+// and retention of older releases left in the app.
 
 // scrubber finds such copies. The functions for [rowKind.scrub] are its methods.
 type scrubber struct {
@@ -57,12 +57,12 @@ func (e *Erasure) scrub(t *txn, r Row) bool {
 
 func (o *RowOwner) conversationScope() kernel.Scope { return conversationScope(o.App, o.Conversation) }
 
-// namesErased is a cheap test for whether a user's erasure has to decode a value.
+// namesErased is a cheap precheck: a user's erasure has to decode a value only if it contains [Erased].
 func (s *scrubber) namesErased(value []byte) bool {
 	return s.User != "" && bytes.Contains(value, []byte(Erased))
 }
 
-// orphanedQuote removes a quote of a message that is gone. Before level 11, retention left those.
+// orphanedQuote removes a quote of a message that no longer exists. Before level 11, retention left such quotes behind.
 func (s *scrubber) orphanedQuote(o *RowOwner, value []byte) []byte {
 	if s.User == "" || len(value) == 0 || value[0] < messageVersion {
 		return nil
@@ -121,8 +121,8 @@ func (s *scrubber) willMention(_ *RowOwner, value []byte) []byte {
 	return w.encode(nil)
 }
 
-// storedResponse removes from the response kept for retries what an erased user wrote: the
-// properties of their update, or their extensions that another's change conflicted with.
+// storedResponse removes an erased user's content from a response that is kept for retries. That content is either the
+// properties of their update, or their message extensions that another user's change conflicted with.
 func (s *scrubber) storedResponse(o *RowOwner, value []byte) []byte {
 	if s.User == "" {
 		return nil
@@ -151,14 +151,14 @@ func (s *scrubber) storedResponse(o *RowOwner, value []byte) []byte {
 	return kernel.WithAnswer(value, &r)
 }
 
-// authorIsGone reports whether the actor of a log entry is erased, or can no longer be known.
+// authorIsGone reports whether the actor of a log entry was erased, or is unknown because the entry no longer exists.
 func (s *scrubber) authorIsGone(o *RowOwner, offset wire.Offset) bool {
 	e, err := decodeEntryRow(offset, s.rows.Get(o.conversationScope().Number(nil, tableEntry, uint64(offset))))
 	return err != nil || e.Actor == Erased
 }
 
-// joinRequestText removes from a user's log the texts of requests to join an erased conversation,
-// and of the decisions.
+// joinRequestText removes the text of a join request, or of the decision on it, from a user's log when the conversation
+// is erased.
 func (s *scrubber) joinRequestText(_ *RowOwner, value []byte) []byte {
 	if s.Conversation == "" || !bytes.Contains(value, []byte(s.Conversation)) {
 		return nil
@@ -171,8 +171,8 @@ func (s *scrubber) joinRequestText(_ *RowOwner, value []byte) []byte {
 	return appendEntryRow(nil, e)
 }
 
-// draft removes a draft for an erased conversation. Members lose theirs with the membership, but
-// others can have one too.
+// draft removes a draft for an erased conversation. Members lose their drafts with the membership, but non-members can
+// have drafts too.
 func (s *scrubber) draft(o *RowOwner, value []byte) []byte {
 	var c ChatRow
 	id, isChat := bytes.CutPrefix(o.rest, []byte{listChat})

@@ -9,18 +9,18 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Erasure names what is to be erased of an app: a user, or a conversation.
+// Erasure identifies the user or the conversation to erase from an app.
 type Erasure struct {
 	App          wire.AppID          `json:"app"`
 	User         wire.UserID         `json:"user,omitempty"`
 	Conversation wire.ConversationID `json:"conversation,omitempty"`
 }
 
-// Erased stands where an erased user's id stood. Nobody signs in as it: no id has a control character.
+// Erased replaces the id of an erased user. Nobody can sign in with it, because valid ids have no control characters.
 const Erased wire.UserID = "\x1aerased"
 
-// Concerns tells whether a row has something of what is to be erased. An erasure is done when none has.
-// The tombstone of a conversation does not count, and neither does what people have written about somebody.
+// Concerns reports whether a row holds data of the user or conversation to erase. An erasure is complete when no row
+// does. A conversation's tombstone does not count, and neither does text that other people have written about the user.
 func (e *Erasure) Concerns(key, value []byte) bool {
 	if e.User != "" && !bytes.Contains(key, []byte(e.User)) && !bytes.Contains(value, []byte(e.User)) {
 		return false
@@ -51,7 +51,7 @@ func (e *Erasure) concernsConversation(o *RowOwner, value []byte) bool {
 	}
 }
 
-// owns reports whether a row is the user's. A timer is, if the row that it names is.
+// owns reports whether a row belongs to the user. A timer belongs to the owner of the row that it refers to.
 func (e *Erasure) owns(o *RowOwner, value []byte) bool {
 	owns := o.kind().user.owns
 	return owns != nil && owns(o, value, e.User)
@@ -63,7 +63,7 @@ func rootIsUser(o *RowOwner, _ []byte, user wire.UserID) bool { return o.User ==
 
 func refIsUser(o *RowOwner, _ []byte, user wire.UserID) bool { return o.Ref.User == user }
 
-// noteNamesUser also matches an outbox row that carries the user's id or words to another user.
+// noteNamesUser also matches an outbox row that carries the user's id or text to another user.
 func noteNamesUser(o *RowOwner, value []byte, user wire.UserID) bool {
 	note, err := kernel.NoteIn(value)
 	return o.Ref.User == user || err == nil && note.By == user
@@ -88,17 +88,18 @@ func bondHasUser(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &b) == nil && (b.Sides[0].User == user || b.Sides[1].User == user)
 }
 
-// listRowIsUsers also matches the contact that another user keeps about this one.
+// listRowBelongsToUser also matches the contact row that another user keeps about this one.
 func listRowIsUsers(o *RowOwner, _ []byte, user wire.UserID) bool {
 	return o.User == user || bytes.Equal(o.rest, append([]byte{listContact}, user...))
 }
 
-// An aside is a row beside a message, as far as it is a user's.
+// An aside is the part of a tableAside row that identifies its message and its user. Such rows hold a message's
+// reactions, votes, receipts and similar metadata.
 type aside struct {
 	seq   wire.Seq
 	what  byte
 	emoji string
-	user  wire.UserID // empty: nobody's
+	user  wire.UserID // empty: the row belongs to no user
 }
 
 func readAside(rest, value []byte) aside {
@@ -121,7 +122,7 @@ func readAside(rest, value []byte) aside {
 	return a
 }
 
-// without returns a value with [Erased] for the user; nil: it does not name them.
+// anonymized returns the value with the user's id replaced by [Erased], or nil if the value does not name the user.
 func (e *Erasure) without(o *RowOwner, value []byte) []byte {
 	names := o.kind().user.names
 	if names == nil {
@@ -139,7 +140,7 @@ func (e *Erasure) without(o *RowOwner, value []byte) []byte {
 	return fields.encode()
 }
 
-// unsaid takes from an entry the words of who is erased, if it has some.
+// stripErasedContent removes from a log entry any content that an erased user wrote.
 func unsaid(e *Entry) *Entry {
 	switch {
 	case e.Kind == EntryContact && slices.Contains(e.Users, Erased), e.Actor == Erased && (e.Kind == EntryApplied || e.Kind == EntryDecided):
@@ -157,7 +158,7 @@ func unsaid(e *Entry) *Entry {
 // userFields are the user ids in a decoded value. There are none if it does not decode.
 type userFields struct {
 	ids    []*wire.UserID
-	encode func() []byte // encodes the value again, with the ids as they are then
+	encode func() []byte // encodes the value again, including changes made through ids
 }
 
 // pointersTo returns a pointer to each id in the lists.

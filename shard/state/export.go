@@ -10,7 +10,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The sections of a user's export. Each is a file in the archive, and a scan of its own tables.
+// The sections of a user's export. Each is one file in the archive, and is produced by a scan of its own tables.
 const (
 	sectionProfile       = "profile"
 	sectionLists         = "lists"
@@ -26,18 +26,19 @@ func ExportSections() []string {
 	return []string{sectionProfile, sectionLists, sectionConversations, sectionMessages, sectionActivity, sectionAccount, sectionFiles}
 }
 
-// exportRule says what the export of a user has of a row. The zero value exports nothing, which suits only
-// rows that [userRule] neither removes nor anonymizes.
+// exportRule defines how a kind of row appears in a user's export. The zero value exports nothing, which is correct
+// only for rows that [userRule] neither removes nor anonymizes.
 type exportRule struct {
 	section string
-	// record describes a row that the user's erasure would change. It must leave out secrets, and what
-	// belongs to other users. It returns nil if nothing remains.
+	// record describes a row that the user's erasure would change. It must leave out secrets and other users' data. It
+	// returns nil if nothing remains.
 	record func(*exportedRow) record.Record
-	// indirect has record see every row, because a row of this kind can be the user's without naming them.
+	// indirect passes every row to record, because a row of this kind can belong to the user without naming them.
 	indirect bool
-	// ofOthers has record also see the rows of other users. Usually what they keep about the user is theirs.
+	// ofOthers also passes other users' rows to record. By default they are skipped, because data that others keep
+	// about the user belongs to those others.
 	ofOthers bool
-	// redundant says why a row has nothing that another one does not export.
+	// redundant explains why the row needs no export: another row has the same data.
 	redundant string
 }
 
@@ -47,15 +48,15 @@ func exported(section string, describe func(*exportedRow) record.Record) exportR
 
 func redundant(why string) exportRule { return exportRule{redundant: why} }
 
-// exportedByNode is for objects, whose classes this package does not know.
+// exportedByNode is the rule for objects. The node exports them, because this package does not know their classes.
 func exportedByNode() exportRule { return exportRule{section: sectionAccount} }
 
 // maxExportReads bounds the rows and seeks of one [Erasure.ScanExport].
 const maxExportReads = 20_000
 
-// ScanExport visits the app's rows in [from, end) that may belong to a section of the user's export, until
-// visit returns false or the work is enough for one query. It returns the key at which to go on, or nil at the
-// end. That key is never one of another app.
+// ScanExport visits the app's rows in [from, end) that may belong to a section of the user's export. It stops when
+// visit returns false, or after maxExportReads. It returns the key at which to resume, or nil at the end. That key
+// never belongs to another app.
 func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, visit func(key, value []byte) bool) (next []byte) {
 	prefixes, reads, stopped := e.exportPrefixes(section), 0, false
 	for next = from; next != nil && !stopped && reads < maxExportReads; {
@@ -79,7 +80,7 @@ func (e *Erasure) ScanExport(r kernel.Reader, section string, from, end []byte, 
 	return next
 }
 
-// exportPrefixes returns how the keys of a section go on after the slot, in order.
+// exportPrefixes returns the sorted prefixes of a section's keys, without the leading slot.
 func (e *Erasure) exportPrefixes(section string) (prefixes [][]byte) {
 	for table := range rowTable {
 		kind := &rowTable[table]
@@ -137,7 +138,8 @@ type exportedRow struct {
 	rows       kernel.Reader
 }
 
-// in returns a record about the row's conversation. The id of a direct chat is a hash, so it also names the peer.
+// in returns a record about the row's conversation. For a direct chat it adds the other user, because the chat's id is
+// only a hash.
 func (x *exportedRow) in(kind string, fields ...any) record.Record {
 	r := record.Of(kind, "conversation", x.Conversation)
 	if IsPair(x.Conversation) {

@@ -29,7 +29,7 @@ var entryEvents = map[EntryKind]string{
 	EntryContact: "contact changed", EntryProfile: "profile changed", EntryScheduleChanged: "scheduled messages changed",
 }
 
-// moderationEntries are the kinds whose Users are those to whom something was done.
+// moderationEntries are the kinds of log entries whose Users are the targets of the action.
 //
 //nolint:gochecknoglobals // a lookup table
 var moderationEntries = []EntryKind{
@@ -48,7 +48,7 @@ func eventFields(e *Entry) record.Record {
 	return record.Record{"event", event, "time", record.Time(e.Stamp)}
 }
 
-// exportEntry has what the user did in a conversation, and what was done to them.
+// exportEntry exports an entry for an action by the user in a conversation, or for an action that targeted them.
 func exportEntry(x *exportedRow) record.Record {
 	e := x.entry()
 	if e == nil {
@@ -68,7 +68,7 @@ func exportEntry(x *exportedRow) record.Record {
 	return r.With(changeFields(e)...)
 }
 
-// changeFields has what the actor of an entry has written.
+// changeFields returns the content that the actor of an entry wrote.
 func changeFields(e *Entry) record.Record {
 	switch e.Kind {
 	case EntryUpdated:
@@ -90,8 +90,9 @@ func changeFields(e *Entry) record.Record {
 	}
 }
 
-// exportUserEntry has an entry of the user's own log, without the requests of others to join their groups.
-// Of another user's log it has only the text of a friend request, which outlives the request there.
+// exportUserEntry exports an entry of the user's own log, without the details of other users' join requests. From
+// another user's log it exports only the text of a friend request that this user sent, because the log keeps that text
+// after the request ends.
 func exportUserEntry(x *exportedRow) record.Record {
 	e := x.entry()
 	switch {
@@ -109,7 +110,8 @@ func exportUserEntry(x *exportedRow) record.Record {
 	return r.With("users", e.Users, "tag", e.Tag, "device", e.Device, "reason", e.Reason)
 }
 
-// exportPeopleEvent has the user's own events that wait for the webhook. In those of others, the user may be blocked.
+// exportPeopleEvent exports an event of the user that is queued for the webhook. It skips other users' events, which
+// could reveal that they block the user.
 func exportPeopleEvent(x *exportedRow) record.Record {
 	var row peopleEventRow
 	x.read(&row)

@@ -4,8 +4,8 @@ import (
 	"github.com/quorate/quorate/internal/record"
 )
 
-// The functions for [exportRule.record] of a user's standing in a conversation. They do not name the
-// moderators who have decided about the user.
+// The functions for [exportRule.record] of a user's rows in a conversation. They never name the moderators who acted on
+// the user.
 
 func exportCreated(x *exportedRow) record.Record {
 	return x.in("conversation_created", "time", record.Time(decoded(x, decodeInfo).Created))
@@ -80,12 +80,12 @@ func exportLastSent(x *exportedRow) record.Record {
 	return x.in("slow_mode", "last_sent", record.Time(l.Millis))
 }
 
-// exportBond has only the user's side. The other side says whether they are blocked.
+// exportRelationship exports only the user's side, because the other side would reveal whether they are blocked.
 func exportBond(x *exportedRow) record.Record {
 	var b bond
 	x.read(&b)
 	own, _ := b.sides(x.user)
-	if own.Tie == (Tie{}) { // the row may exist only because of the other's block
+	if own.Tie == (Tie{}) { // the row may exist only because the other user blocks this one
 		return nil
 	}
 	return x.in("relationship", tieFields(&own.Tie)...)
@@ -99,7 +99,7 @@ func exportImported(x *exportedRow) record.Record {
 	return x.in("imported", "as", importedAsName(x.rest[0]))
 }
 
-// exportUndo has what an import has removed, and keeps in case it is undone.
+// exportUndo exports data that an import has removed, and that is kept so that the import can be undone.
 func exportUndo(x *exportedRow) record.Record {
 	var row undoRow
 	x.read(&row)

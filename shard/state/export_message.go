@@ -8,10 +8,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The functions for [exportRule.record] of messages and what belongs to them. Of another user's message they
-// have only the id and the time. None reveals that somebody blocks the user.
+// The functions for [exportRule.record] of messages and their related rows. For another user's message they export only
+// the id and the time. None of them reveals that someone blocks the user.
 
-// message reads the message of the row's conversation whose sequence is at the start of b. It may be gone.
+// message loads the message in the row's conversation whose sequence number is at the start of b. It returns nil if the
+// message no longer exists.
 func (x *exportedRow) message(b []byte) *Message {
 	return loadMessage(x.rows, x.conversationScope(), wire.Seq(binary.BigEndian.Uint64(b)))
 }
@@ -71,7 +72,7 @@ func exportScheduled(x *exportedRow) record.Record {
 	return r
 }
 
-// exportMerged does not say who has forwarded the message, or where to.
+// exportMerged leaves out who forwarded the message, and to which conversation.
 func exportMerged(x *exportedRow) record.Record {
 	var m MergedMessage
 	if x.read(&m); m.From != x.user {
@@ -101,7 +102,8 @@ func exportMention(x *exportedRow) record.Record {
 	return x.about("mention", x.key[len(x.key)-8:])
 }
 
-// isMember reports whether the user is in the row's conversation. Anybody can be named in a private one.
+// isMember reports whether the user is in the row's conversation. A private conversation can name any user, and the
+// export must not reveal it to a non-member.
 func (x *exportedRow) isMember() bool {
 	_, ok := loadMember(x.rows, x.conversationScope(), x.user)
 	return ok
@@ -120,7 +122,7 @@ func (x *exportedRow) about(kind string, b []byte) record.Record {
 	return r
 }
 
-// asideExports has the kinds of rows in tableAside. Those with nil are nobody's, or index another row.
+// asideExports lists the kinds of rows in tableAside. A kind with nil belongs to no user, or only indexes another row.
 //
 //nolint:gochecknoglobals // a lookup table
 var asideExports = map[byte]func(*exportedRow) record.Record{

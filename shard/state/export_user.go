@@ -86,7 +86,7 @@ func blockRecord(blocked bool) record.Record {
 	return record.Of("conversation_block", "lifted", !blocked)
 }
 
-// listExports has the kinds of rows in tableLists. Those with nil repeat the chats.
+// listExports lists the kinds of rows in tableLists. A kind with nil only repeats data from the chat rows.
 //
 //nolint:gochecknoglobals // a lookup table
 var listExports = map[byte]func(x *exportedRow, id string) record.Record{

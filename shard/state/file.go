@@ -9,10 +9,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A file's row lies with its conversation, and names the one message that has sent it. Whether the
-// file can still be read follows from that message (see [File.orphaned]), so no command that changes
-// or removes messages can forget it. The row outlives the message until a node has removed the
-// content, which apply cannot do: see [DropFile].
+// A file's row is stored with its conversation, and names the one message that contains the file. Whether the file is
+// still readable is derived from that message (see [File.orphaned]), so commands that change or remove messages need
+// not update files. Apply cannot delete the content, so the row outlives the message until a node has done that: see
+// [DropFile].
 
 const (
 	// MaxFilesPerMessage is how many uploaded files one message may have.
@@ -42,7 +42,7 @@ type Thumbnail struct {
 
 func (t *Thumbnail) fields(f *form) { f.of(&t.Blob, &t.Type, &t.Width, &t.Height) }
 
-// FileHeader is what an uploader says about a file before sending its content.
+// FileHeader is the metadata that an uploader sends before a file's content.
 type FileHeader struct {
 	Name, Type string
 	Size       int64
@@ -55,7 +55,7 @@ func (h *FileHeader) PartSize() int64 {
 	return ((h.Size-1)/(maxFileParts*filePartUnit) + 1) * filePartUnit
 }
 
-// FileMedia is what a node has found in a complete file. Unknown values are zero.
+// FileMedia is the media information that a node has extracted from a complete file. Unknown values are zero.
 type FileMedia struct {
 	Format        string
 	Width, Height uint32
@@ -74,7 +74,7 @@ type File struct {
 	FileMedia
 	Owner    wire.UserID // empty: the app
 	Secret   string      // signs its links
-	Expires  int64       // unless it is sent before
+	Expires  int64       // when it is orphaned if no message has sent it
 	Parts    []Blob
 	Finished bool
 	Seq      wire.Seq // of its message; 0: not sent
@@ -91,7 +91,7 @@ func (v *File) fields(f *form) {
 // Received returns how many bytes are stored.
 func (v *File) Received() int64 { return min(int64(len(v.Parts))*v.PartSize(), v.Size) }
 
-// Blobs returns all that the file has in the file store.
+// Blobs returns the file's parts and thumbnails in the file store.
 func (v *File) Blobs() []Blob {
 	all := slices.Clone(v.Parts)
 	for _, t := range v.Thumbnails {
@@ -100,7 +100,7 @@ func (v *File) Blobs() []Blob {
 	return all
 }
 
-// orphaned reports whether a file has lost its message, or can no longer get one.
+// orphaned reports whether a file's message no longer contains it, or whether it has expired unsent.
 func (v *File) orphaned(r kernel.Reader, c *conversation, id string, now int64) bool {
 	switch {
 	case c == nil: // a restore writes the head last
@@ -169,7 +169,7 @@ func (c *conversation) checkFiles(t *txn, ids []string, seq wire.Seq) kernel.Res
 	return kernel.Result{}
 }
 
-// attachFiles gives checked files to a message.
+// attachFiles assigns files to a message. They must have passed checkFiles.
 func (c *conversation) attachFiles(t *txn, ids []string, seq wire.Seq) {
 	for _, id := range ids {
 		if file := loadFile(t, c.scope, id); file != nil && file.Seq == 0 {
@@ -194,8 +194,8 @@ func readFileIDs(in *bin.Reader) []string {
 	return kernel.ReadIDs[string](in, MaxFilesPerMessage)
 }
 
-// MayNameFiles is a cheap test for whether a body has elements with uploaded or merged files. Decoders
-// accept their keys in any case, and with escapes.
+// MayNameFiles is a cheap precheck for whether a body has elements with uploaded or merged files. It also matches keys
+// in upper case or with escapes, because decoders accept those.
 func MayNameFiles(body []byte) bool {
 	if !wire.MayBeTyped(body) {
 		return false
@@ -211,7 +211,8 @@ func MayNameFiles(body []byte) bool {
 	return false
 }
 
-// startsWithLetters compares with lower-case ASCII letters in either case, without Unicode tables.
+// startsWithLetters reports whether b starts with the given lowercase ASCII letters, ignoring case. It uses no Unicode
+// tables, so that apply stays deterministic.
 func startsWithLetters(b []byte, letters string) bool {
 	for i := range len(letters) {
 		if i == len(b) || b[i]|('a'-'A') != letters[i] {
@@ -221,7 +222,8 @@ func startsWithLetters(b []byte, letters string) bool {
 	return true
 }
 
-// unnameFiles makes a streamed text that spells out elements with files a mere text: nobody has checked those files.
+// disableFileElements changes the content type of a streamed text that looks like it has file elements, so that it is
+// treated as ordinary text. Those files never passed checkFiles.
 func (m *Message) unnameFiles(t *txn) {
 	if t.AtLevel(notificationsLevel) && wire.IsPlain(ShownType(m.ContentType)) && MayNameFiles(m.Body) {
 		m.ContentType = "text/markdown"

@@ -6,10 +6,10 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// FileCopy is what only the files of a forward have. It needs format level 13.
+// FileCopy holds the fields that only the files of a forwarded message have. It needs format level 13.
 type FileCopy struct {
 	Author wire.UserID // who uploaded or merged the original; their erasure removes the copy too
-	Merged bool        // the file has no blobs, but rows of [MergedMessage]
+	Merged bool        // the file's content is rows of [MergedMessage] instead of blobs
 	// Within names the outermost merged file that contains this one. That file's message decides
 	// who can read this one, and for how long.
 	Within string
@@ -20,14 +20,16 @@ func (c *FileCopy) fields(f *form) {
 	short(f, &c.Within)
 }
 
-// copyField is the last field of a file's row. An upload lacks it, as before level 13.
+// copyField encodes or decodes the last field of a file's row. An uploaded file omits it, which keeps the encoding from
+// before level 13.
 func (v *File) copyField(f *form) {
 	if v.Copy != (FileCopy{}) || f.in != nil && f.in.Len() > 0 {
 		f.of(&v.Copy)
 	}
 }
 
-// outermost returns the file that a message names for this one. It is nil if that file is gone.
+// outermost returns the outermost merged file that contains this file, or the file itself if it is not nested. It
+// returns nil if the outer file no longer exists.
 func (v *File) outermost(r kernel.Reader, s kernel.Scope) *File {
 	if v.Copy.Within == "" {
 		return v

@@ -10,15 +10,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A hold keeps a file for a pending report after the file has lost its message. Only the app can
-// read it then, and an erasure removes it all the same. The hold of a merged file covers the files within it.
+// A hold keeps a file as evidence for a pending report, even after its message is gone. Only the app can read the file
+// then, and an erasure still removes it. A hold on a merged file also covers the files within it.
 
-// HoldFiles places or releases one report's holds on the files of a message. It is harmless to repeat.
+// HoldFiles places or releases one report's holds on the files of a message. It is idempotent.
 type HoldFiles struct {
 	Conversation wire.ConversationID
 	Report       string
 	IDs          []string
-	Seq          wire.Seq // of the message. The files of other messages are not held
+	Seq          wire.Seq // the reported message; files of other messages are not held
 	Release      bool
 }
 

@@ -8,13 +8,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A merged message names a [File] whose content is rows instead of blobs, so that the erasure of a
-// user finds their words in it. It is sent, read and dropped by the rules of any other file.
+// A merged message refers to a [File] whose content is stored as rows instead of blobs, so that a user's erasure can
+// find their messages in it. It is sent, read and dropped like any other file.
 
-// MaxMerged is how many messages a merged file has, without those of nested ones.
+// MaxMerged bounds the messages in a merged file, not counting those in nested merged files.
 const MaxMerged = 300
 
-// MergedMessage is the copy of a message. It does not say where the original is.
+// MergedMessage is the copy of a message in a merged file. It does not refer to the original.
 type MergedMessage struct {
 	Position    wire.Seq // from 1
 	From        wire.UserID
@@ -40,7 +40,7 @@ func (m *MergedMessage) fields(f *form) {
 	}
 }
 
-// Size is about how many bytes the copy takes.
+// Size estimates the size of the copy, in bytes.
 func (m *MergedMessage) Size() int {
 	return sizeBeside + len(m.Editor) + len(m.Face.Name) + len(m.Face.Avatar) + len(m.ContentType) + len(m.Body) + len(m.Custom)
 }
@@ -62,12 +62,12 @@ func usersInMerged(_ *RowOwner, value []byte) userFields {
 	return userFields{[]*wire.UserID{&m.Editor}, func() []byte { return encodeRow(m) }}
 }
 
-// AddMerged stores copies in a merged file. It is harmless to repeat, and changes nothing in a finished file.
+// AddMerged stores copies in a merged file. It is idempotent, and does not change a finished file.
 type AddMerged struct {
 	FileRef
 
 	Messages []MergedMessage
-	Finish   bool // these are the last
+	Finish   bool // these are the file's last messages
 }
 
 func (*AddMerged) Kind() kernel.Kind        { return kindAddMerged }
@@ -128,7 +128,7 @@ func (s Files) Merged(r Reader, id string, from wire.Seq, limit int) (page []Mer
 	}
 	size := 0
 	v.Scan(appendSeq(mergedPrefix(scope, id), from), kernel.PrefixEnd(mergedPrefix(scope, id)), func(key, value []byte) bool {
-		if len(page) == limit || size >= pageBytes/2 { // a frame has each body again as elements
+		if len(page) == limit || size >= pageBytes/2 { // a frame has each body twice: as it is, and as elements
 			next = wire.Seq(kernel.LastNumber(key))
 			return false
 		}

@@ -5,10 +5,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// These commands are harmless to repeat, so they need no idempotency key.
+// These commands are idempotent, so they need no idempotency key.
 
-// BeginUpload creates a file without content, or finds the one that it has created before.
-// Result.Data is the file.
+// BeginUpload creates a file without content. A repeated command returns the existing file. Result.Data is the file.
 type BeginUpload struct {
 	FileRef
 	Header FileHeader
@@ -99,7 +98,7 @@ func (c *AddFilePart) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{}
 }
 
-// FinishUpload makes a complete file ready to be sent. The first one counts. Result.Data is the file.
+// FinishUpload makes a complete file ready to be sent. A repeated command does not change it. Result.Data is the file.
 type FinishUpload struct {
 	FileRef
 	Media FileMedia

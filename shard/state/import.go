@@ -8,14 +8,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportConversation brings in a conversation that was elsewhere before, with its id
-// and its times. Only the app may. One that is there is brought up to date: of its
-// name and properties the side counts that was changed last, who has come there since
-// the last time comes here, and who has gone there and was brought in goes. One that
-// was made here stays as it is.
+// ImportConversation imports a conversation from another system, the source, with its original id and times. Only the
+// app may propose it. A conversation that was created here is left unchanged. One that was imported before is updated:
 //
-// One command has room for 500 members. More of them come in the order of their ids, in
-// further commands, each of which names in After where the one before has ended.
+//   - The name and properties come from the side that changed last.
+//   - Users who have joined in the source since the last import are added.
+//   - Users who have left in the source are removed, if an import had added them.
+//
+// One command holds at most 500 members. A longer list is split across commands in the order of ids. Each later command
+// sets After to the last member of the previous one.
 type ImportConversation struct {
 	ID          wire.ConversationID
 	Preset      Preset
@@ -23,16 +24,16 @@ type ImportConversation struct {
 	Unique      bool
 	Name        string
 	Creator     wire.UserID
-	Created     int64 // milliseconds since 1970, as all times here
+	Created     int64 // milliseconds since 1970, like all times in this command
 	Updated     int64
-	Heard       int64 // its last message; 0: there was none
-	TTLMillis   int64 // temporary: it ends so long after Created
+	Heard       int64 // the time of its last message; 0: there was none
+	TTLMillis   int64 // for a temporary conversation: its lifetime from Created
 	Properties  []Property
-	After       wire.UserID   // Members are those behind it, and nothing else is taken; empty: from the first on
-	Members     []wire.UserID // all of them or, with More, all up to the last of these; at most 500
-	Quiet       []wire.UserID // those of them who want no push notifications
+	After       wire.UserID   // continues the member list after this id; empty: this is the first command
+	Members     []wire.UserID // at most 500; with More, further members follow in the next command
+	Quiet       []wire.UserID // the members who have muted push notifications
 	More        bool
-	MemberLimit uint32 // at least; 0: the preset's
+	MemberLimit uint32 // a lower bound for the member limit; 0: the preset's limit
 }
 
 const (
@@ -108,7 +109,7 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	case c.Created <= 0:
 		return kernel.Refuse(kernel.Invalid, "it does not say when it was made")
 	}
-	// The clock there may be before this one.
+	// The source's clock may be ahead of ours.
 	c.Created, c.Heard = min(c.Created, t.Stamp), min(max(c.Heard, 0), t.Stamp)
 	c.Updated = min(max(c.Updated, c.Created), t.Stamp)
 	if r := checkInfo(c.Name, c.Properties); r.Refusal != kernel.None {
@@ -127,10 +128,10 @@ func (c *ImportConversation) apply(t *txn, h *kernel.Header) kernel.Result {
 	}})
 }
 
-// Over is why a conversation is refused whose time to live is over.
+// Over is the text of the refusal for a conversation whose TTL has expired.
 const Over = "its time is over"
 
-// Expires is when the conversation ends by its time, in milliseconds since 1970; 0: never.
+// Expires returns when the conversation expires, in milliseconds since 1970, or 0 if it never does.
 func (c *ImportConversation) Expires() int64 {
 	switch {
 	case c.Preset != PresetTemporary:
@@ -142,7 +143,7 @@ func (c *ImportConversation) Expires() int64 {
 	}
 }
 
-// make writes a conversation that was not there.
+// create writes a new conversation.
 func (c *ImportConversation) make(t *txn, conv *conversation) kernel.Result {
 	if conv.info.Expires = c.Expires(); conv.info.Expires != 0 {
 		conv.info.Policy.TTLMillis = conv.info.Expires - c.Created
@@ -165,7 +166,7 @@ func (c *ImportConversation) make(t *txn, conv *conversation) kernel.Result {
 	return result
 }
 
-// bring adds members who were it elsewhere, and returns those who cannot be.
+// importMembers adds members from the source, and returns the users who were refused.
 func (c roster) bring(users, quiet []wire.UserID) []kernel.UserResult {
 	added, skipped := c.addable(users)
 	c.add(added, c.roleOnReturn)
@@ -188,7 +189,7 @@ func (c roster) bring(users, quiet []wire.UserID) []kernel.UserResult {
 	})
 }
 
-// renew brings a conversation that is there up to date.
+// updateExisting updates a conversation that already exists.
 func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 	if r := conv.live(t.Stamp); r != kernel.None {
 		return kernel.Refuse(r, "it has ended here")
@@ -216,14 +217,14 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 		return result
 	}
 	c.refresh(t, conv, newer, len(come))
-	for some := range slices.Chunk(gone, wire.MaxMembersAdded) { // no entry lists more
+	for some := range slices.Chunk(gone, wire.MaxMembersAdded) { // the limit of users in one log entry
 		members.removeMembers(some)
 	}
 	if len(gone) > 0 {
 		offerMembers(t, conv)
 	}
 	result.Users = members.bring(come, c.Quiet)
-	if c.After != "" { // its entries have times of their own, but the first part has told of the change
+	if c.After != "" { // only the first command advances Updated; later ones date their entries with Patched
 		conv.info.Updated, conv.info.Patched = updated, conv.info.Updated
 		conv.writeInfo(t)
 	}
@@ -231,13 +232,14 @@ func (c *ImportConversation) renew(t *txn, conv *conversation) kernel.Result {
 	return result
 }
 
-// refresh takes over what is said of the conversation itself, before so many come.
+// updateInfo updates the conversation's info from the source. joining is the number of members that are about to be
+// added.
 func (c *ImportConversation) refresh(t *txn, conv *conversation, newer bool, come int) {
 	if newer {
 		conv.info.Name, conv.info.Properties = c.Name, sortedProperties(c.Properties)
 	}
 	limit := c.MemberLimit
-	if c.More || c.After != "" { // who has left may be in a part that is still to come
+	if c.More || c.After != "" { // members who have left may be removed only by a later command
 		limit = max(limit, min(conv.head.members+uint32(come), maxMemberLimit))
 	}
 	conv.info.Policy.MemberLimit = max(conv.info.Policy.MemberLimit, limit)
@@ -249,8 +251,8 @@ func (c *ImportConversation) refresh(t *txn, conv *conversation, newer bool, com
 	}
 }
 
-// difference returns who has come there since the last time, and the notes of those who
-// have left.
+// diffMembers returns the users who have joined in the source since the last import, and the markers of those who have
+// left.
 func (c *ImportConversation) difference(t *txn, conv *conversation) (come []wire.UserID, left []broughtNote) {
 	members := roster{conv, t}
 	there := map[wire.UserID]bool{}
@@ -260,11 +262,11 @@ func (c *ImportConversation) difference(t *txn, conv *conversation) (come []wire
 			come = append(come, u)
 		}
 	}
-	upto := wire.UserID("") // the end
+	upto := wire.UserID("") // empty: to the end of the list
 	if c.More && len(c.Members) > 0 {
 		upto = slices.Max(c.Members)
 	}
-	if c.Preset == PresetSystem || c.More && upto == "" { // subscribers have a list of their own
+	if c.Preset == PresetSystem || c.More && upto == "" { // subscribers are imported from a separate list
 		return come, nil
 	}
 	return come, slices.DeleteFunc(members.notes(ImportedMember, c.After, upto), func(one broughtNote) bool { return there[one.user] })

@@ -11,28 +11,28 @@ import (
 
 // ImportOrigin says where something was imported from. It is zero for imports before format level 15.
 type ImportOrigin struct {
-	App   string `json:",omitempty"` // the source app, if a fetch has had it
-	Loose bool   `json:",omitempty"` // it is only known from files that no fetch can disprove
+	App   string `json:",omitempty"` // the source app, if a fetch from it included the item
+	Loose bool   `json:",omitempty"` // the item is only known from files, so its absence from a fetch proves nothing
 	Seen  int64  `json:",omitempty"` // when it existed in the source, in milliseconds since 1970
 }
 
 func (o *ImportOrigin) fields(f *form) { f.of(&o.App, &o.Loose, &o.Seen) }
 
-// With returns the origin of something that a second source has too.
+// With combines two origins of the same item.
 func (o ImportOrigin) With(other ImportOrigin) ImportOrigin {
 	return ImportOrigin{App: cmp.Or(o.App, other.App), Loose: o.Loose && other.Loose, Seen: max(o.Seen, other.Seen)}
 }
 
-// CoveredBy reports whether absence from a complete fetch of the app means deletion.
+// CoveredBy reports whether the item counts as deleted if a complete fetch of the app lacks it.
 func (o ImportOrigin) CoveredBy(app string) bool { return !o.Loose && (o.App == "" || o.App == app) }
 
-// widenedBy reports whether With changes more than the time, which alone is not worth a write.
+// widenedBy reports whether With would change more than Seen. A change of Seen alone is not worth a write.
 func (o ImportOrigin) widenedBy(other ImportOrigin) bool {
 	other.Seen = 0
 	return o.With(other) != o
 }
 
-// ImportVersion orders the rows of one conversation. Times are milliseconds since 1970.
+// ImportVersion orders the source's rows for one conversation. Times are milliseconds since 1970.
 type ImportVersion struct {
 	Updated int64 // the row's updatedAt; 0: no row is recorded
 	Taken   int64 // when the row was read; 0: not known
@@ -48,8 +48,8 @@ type ImportBase struct {
 	Columns  []BaseColumn  // sorted by name
 	Members  BaseSet
 	Quiet    BaseSet
-	Pending  bool  // the markers have yet to reach Members and Quiet
-	Orphaned int64 // when the source was found to have deleted it, although it stays here; 0: it was not
+	Pending  bool  // the markers are not yet updated to match Members and Quiet
+	Orphaned int64 // when an import found it deleted in the source, but kept it here; 0: never
 }
 
 func (b *ImportBase) fields(f *form) {
@@ -62,7 +62,7 @@ type BaseColumn struct {
 	Name      string
 	Source    uint64 // digest of the value in the source
 	Conflict  bool   `json:",omitempty"` // both sides have changed it
-	Undecided bool   `json:",omitempty"` // with Conflict: there was no base to tell
+	Undecided bool   `json:",omitempty"` // with Conflict: there was no base to show which side changed it
 	Here      uint64 `json:",omitempty"` // with Conflict or Restored: digest of the value that was kept
 	Restored  bool   `json:",omitempty"` // an undo has replaced Source by Here; never with Undecided; needs format level 21
 }
@@ -94,15 +94,15 @@ func (s *BaseSet) fields(f *form) { f.of(&s.Version, &s.Digest) }
 type importRecord struct {
 	Base     ImportBase
 	Revision uint64 // counts the commands that merged rows, to detect concurrent imports
-	Synced   int64  // Info.Updated after the last of them
-	Edited   bool   // it was edited here before that
-	Trimmed  int64  // when the newest imported message that retention has removed was sent
+	Synced   int64  // Info.Updated after the last merge
+	Edited   bool   // it was edited here before the last merge
+	Trimmed  int64  // the source timestamp of the newest imported message that retention has removed
 }
 
 func (r *importRecord) fields(f *form) { f.of(&r.Base, &r.Revision, &r.Synced, &r.Edited, &r.Trimmed) }
 
-// ImportDrift is by how many milliseconds imports before format level 15 may have advanced a
-// conversation's times beyond the source's: each row of the same updatedAt could add one.
+// ImportDrift is how far a conversation's times may be ahead of the source's after imports below format level 15, in
+// milliseconds. Each imported row with the same updatedAt could add one millisecond.
 const ImportDrift = 8
 
 // importRecord returns the zero record if there is none.
@@ -116,7 +116,7 @@ func (c *conversation) writeImportRecord(t *txn, record *importRecord) {
 	t.Put(c.scope.Key(nil, tableImportBase), encodeRow(record))
 }
 
-// editedHere reports whether anything but imports has changed the info, members, roles, mutes or bans.
+// editedHere reports whether anything other than an import has changed the info, members, roles, mutes or bans.
 func (c *conversation) editedHere(record *importRecord) bool {
 	if record.Synced == 0 {
 		return c.info.Updated > c.info.Brought+ImportDrift
@@ -124,7 +124,7 @@ func (c *conversation) editedHere(record *importRecord) bool {
 	return record.Edited || c.info.Updated != record.Synced
 }
 
-// columnsDigest changes with the name and the properties.
+// columnsDigest returns a hash of the name and the properties.
 func (c *conversation) columnsDigest() uint64 {
 	return xxhash.Sum64(appendProperties(bin.AppendString(nil, c.info.Name), c.info.Properties))
 }

@@ -7,23 +7,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// givenIDs tells of most ids that no message was given them from outside, so that their rows need
-// not be looked for: nearly all messages are brought in once, and a row that is not there is
-// sought in every level of the store. It is memory only, and changes nothing but what is read.
+// importedIDFilter is a Bloom filter of imported message ids, with no false negatives for the conversations loaded
+// into it. It lets an import skip the lookup for most new ids. Nearly all messages are imported only once, and looking
+// up a missing row reads every level of the store. The filter is only in memory, and never changes the result of a
+// command.
 type givenIDs struct {
-	parts []*kernel.Filter // the newest is the last, and twice as large as the one before
-	round uint64           // counts how often all was forgotten; from 1 on
+	parts []*kernel.Filter // oldest first; each is twice as large as the previous one
+	round uint64           // starts at 1, and increases with each reset
 }
 
 const (
 	firstGiven = 4 << 10
-	givenParts = 10 // some 4 million ids in 8 MB
-	// mostGiven is how many rows of a conversation are read in order to know all. With more
-	// of them, each is looked for.
+	givenParts = 10 // about 4 million ids in 8 MB
+	// maxLoadedIDs bounds the ids of one conversation that are loaded into the filter. A conversation with more ids
+	// bypasses the filter.
 	mostGiven = 1000
 )
 
-// forget begins anew. Which conversations were known does not count any more.
+// reset empties the filter. Every conversation must then load its ids again.
 func (g *givenIDs) forget() { g.parts, g.round = nil, g.round+1 }
 
 func (g *givenIDs) add(h uint64) {
@@ -70,8 +71,8 @@ func (c *conversation) findImported(t *txn, id wire.MessageID) *Message {
 	return findMessage(t, c.scope, id)
 }
 
-// loadImportedIDs reports whether the filter has all imported ids of the conversation. It reads
-// them once, unless there are more than mostGiven.
+// loadImportedIDs reports whether the filter has all imported ids of the conversation. It loads them once, unless there
+// are more than maxLoadedIDs.
 func (c *conversation) loadImportedIDs(t *txn) bool {
 	if c.given == t.given.round || c.manyGiven {
 		return c.given == t.given.round

@@ -8,15 +8,15 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// What a user was elsewhere is taken over once: a note says that it was. So whatever
-// is changed here later stays, however often the same is brought in.
+// A user's state in the source, such as a membership, a role or a ban, is imported only once, and a marker row records
+// that it was. So later changes made here survive any number of repeated imports.
 
-// broughtNote is one note.
+// importMarker is a decoded marker row.
 type broughtNote struct {
 	user  wire.UserID
-	added bool // the import made him so; else he was it already
+	added bool // the import added the user to the set; false if they were already in it
 
-	origin ImportOrigin // of a line of a list
+	origin ImportOrigin // the origin of the user's entry in a source list; may be zero
 }
 
 // markerWithOrigin is the version of a marker that has an origin after its first field.
@@ -50,7 +50,8 @@ func readMarker(r kernel.Reader, user wire.UserID, value []byte) broughtNote {
 	return n
 }
 
-// loadMarker also reports whether the user is in the set's base.
+// loadMarker returns a user's marker. It also reports whether the marker exists, which means that the user is in the
+// set's merge base.
 func (c *conversation) loadMarker(r kernel.Reader, as ImportedAs, user wire.UserID) (broughtNote, bool) {
 	value := r.Get(c.noteKey(as, user))
 	if value == nil {
@@ -67,7 +68,7 @@ func (c *conversation) noteKey(as ImportedAs, user wire.UserID) []byte {
 	return append(append(c.scope.Key(nil, tableBrought), byte(as)), user...)
 }
 
-// appendBrought appends | version, 1 | added, 1 |.
+// appendPlainMarker appends a marker without an origin: | version, 1 | added, 1 |.
 func appendBrought(b []byte, added bool) []byte { return bin.AppendBool(append(b, 1), added) }
 
 func decodeBrought(b []byte) (added bool, err error) {
@@ -90,8 +91,7 @@ func (c roster) noted(as ImportedAs, user wire.UserID) bool {
 
 func (c roster) forget(as ImportedAs, user wire.UserID) { c.t.Delete(c.noteKey(as, user)) }
 
-// notes returns the notes about one thing of the users behind after, up to upto; empty:
-// of all up to the last.
+// markers returns a set's markers for the users in (after, upto]. An empty bound is open.
 func (c roster) notes(as ImportedAs, after, upto wire.UserID) (all []broughtNote) {
 	prefix := c.noteKey(as, "")
 	begin, end := prefix, kernel.PrefixEnd(prefix)

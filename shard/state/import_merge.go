@@ -41,8 +41,8 @@ func (c *CreateImported) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// MergeConversation stores the outcome of a three-way merge together with the new base, and
-// advances the revision. It is refused with Conflict if what the merge has read has changed.
+// MergeConversation stores the outcome of a three-way merge together with the new base, and advances the revision. It
+// is refused with Conflict if the conversation has changed since the merge read it.
 type MergeConversation struct {
 	ID         wire.ConversationID
 	IfRevision uint64 // [MergeState.Revision]
@@ -54,7 +54,7 @@ type MergeConversation struct {
 	Name       string
 	Properties []Property
 
-	// Unless Import is 0, Undo is recorded for it. They need format level 21.
+	// Unless Import is 0, Undo is recorded under that import. Both need format level 21.
 	Import int64        `json:",omitempty"`
 	Undo   []ColumnUndo `json:",omitempty"`
 }

@@ -37,7 +37,7 @@ type blockMarker struct {
 
 	// These are set if an import has lifted the block: see [undoRow].
 	Import, Until int64
-	Version       uint64 // of the [blockRow] that it has left
+	Version       uint64 // the version of the [blockRow] after the import lifted the block
 }
 
 func (m *blockMarker) isExtended() bool { return m.Import != 0 || m.Until != 0 || m.Version != 0 }

@@ -8,11 +8,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// usersPlan is what a [MergeUsers] does. Applying and previewing share it, so they cannot disagree.
+// usersPlan lists the changes that a [MergeUsers] makes. Apply and the preview both use it, so they cannot disagree.
 type usersPlan struct {
 	result  kernel.Result
-	change  []wire.UserID // to add to the set, or to remove from it
-	markers []broughtNote // to write, or to delete
+	change  []wire.UserID // users to add to the set, or to remove from it
+	markers []broughtNote // markers to write, or to delete
 }
 
 func (c *MergeUsers) plan(r kernel.Reader, conv *conversation) *usersPlan {
@@ -82,7 +82,8 @@ func (c *MergeUsers) planAdditions(r kernel.Reader, conv *conversation, p *users
 	}
 }
 
-// hasNoEffect is true for an owner who becomes a manager, and for the push setting of a member who has left here.
+// hasNoEffect reports whether adding the user to the set would do nothing. That is the case when an owner is imported
+// as a manager, and when the push setting is imported for a member who has left here.
 func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.UserID) bool {
 	m, isMember := loadMember(r, conv.scope, user)
 	if c.As == ImportedQuiet && !isMember {
@@ -92,7 +93,7 @@ func (c *MergeUsers) hasNoEffect(r kernel.Reader, conv *conversation, user wire.
 	return c.As == ImportedManager && m.Role == RoleOwner
 }
 
-// refusal says why a user cannot be added after so many others.
+// refusal returns why a user cannot be added to the set. others is how many users the same command adds before them.
 func (c *MergeUsers) refusal(r kernel.Reader, conv *conversation, user wire.UserID, others uint32) kernel.Refusal {
 	policy, mutes := &conv.info.Policy, conv.head.mutes+others
 	m, isMember := loadMember(r, conv.scope, user)
@@ -131,7 +132,8 @@ func (c *conversation) banRefusal(role Role, others uint32) kernel.Refusal {
 	}
 }
 
-// inSet reports whether a user is in a set here. Mutes and bans with an end are not: they were made here.
+// inSet reports whether a user is in a set here. Temporary mutes and bans do not count, because imports never create
+// them.
 func (c *conversation) inSet(r kernel.Reader, as ImportedAs, user wire.UserID) bool {
 	m, isMember := loadMember(r, c.scope, user)
 	switch as {
@@ -152,8 +154,8 @@ func (c *conversation) inSet(r kernel.Reader, as ImportedAs, user wire.UserID) b
 	}
 }
 
-// listCovers reports whether a complete list of a source app would have a marker's user. It has
-// nothing about a conversation that the source has deleted, and members only of services.
+// listCovers reports whether a marker's user would appear in a complete list from a source app, if they were still in
+// the set. Such a list omits conversations that the source has deleted, and has members only for service conversations.
 func (c *conversation) listCovers(base *ImportBase, as ImportedAs, marker ImportOrigin, app string) bool {
 	preset := c.info.Policy.Preset
 	if base.Orphaned != 0 || preset == PresetTemporary || as == ImportedMember && preset != PresetSystem {

@@ -6,22 +6,22 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// MergeOp is what the source says about some elements of a set. Its numbers are durable.
+// MergeOp describes the state of some elements of a set in the source. Its numbers are durable.
 type MergeOp byte
 
 // The operations.
 const (
 	MergeAdd     MergeOp = 0 // the source has them
 	MergeRemove  MergeOp = 1 // a row of the source lacks them
-	MergeRetract MergeOp = 2 // a complete fetch lacks them, which counts only for those that it covers
+	MergeRetract MergeOp = 2 // a complete fetch lacks them; applies only to elements that the fetch covers
 	MergeAdopt   MergeOp = 3 // an earlier import had them: only the base changes
 	mergeOpEnd   MergeOp = 4
 )
 
 func (op MergeOp) removes() bool { return op == MergeRemove || op == MergeRetract }
 
-// MergeUsers merges a change of one of a conversation's sets of users. It adds only users whom the
-// base lacks and removes only users whom the base has, so changes made here stay.
+// MergeUsers merges a change into one of a conversation's sets of users. It adds only users who are not in the merge
+// base, and removes only users who are. So changes made here are kept.
 //
 // Result.Data has an [Import] for each user. Those in Result.Users were refused and stay out of the base.
 type MergeUsers struct {
@@ -31,9 +31,9 @@ type MergeUsers struct {
 	Users        []wire.UserID // at most 500, distinct
 	Since        []int64       // see [ImportUsers.Since]
 	Origin       ImportOrigin
-	Unblocked    []wire.UserID // they join although they block the conversation
+	Unblocked    []wire.UserID // users who are added although they block the conversation
 
-	IfRevision uint64 // unless 0, the revision must be this one, and advances
+	IfRevision uint64 // unless 0, the revision must equal it, and is then advanced
 	Last       bool   // with IfRevision: it clears [ImportBase.Pending]
 
 	Import int64 `json:",omitempty"` // unless 0, [UndoImport] can revert removals; needs format level 21
@@ -117,8 +117,8 @@ func (c *MergeUsers) change(members roster, users []wire.UserID) {
 	})
 }
 
-// withoutEdit makes a change whose entries get a time of their own, from stamp on. Info.Updated
-// stays, so that it does not count as an edit made here.
+// withoutEdit runs change so that it does not count as an edit made here. Its log entries get a new time, which is at
+// least stamp, but Info.Updated keeps its value.
 func (c roster) withoutEdit(stamp int64, change func()) {
 	info := &c.info
 	updated := info.Updated
@@ -177,8 +177,9 @@ func (c *MergeUsers) remove(members roster, users []wire.UserID) {
 	}
 }
 
-// forgetMemberships takes members out of the base before an import removes them. Otherwise what they
-// lose would look like a change made here, and not return with them.
+// unmarkMemberships removes members from the merge base before an import removes them from the conversation. Otherwise
+// the loss of their role and settings would look like a change made here, and a later import would not restore them
+// when the members return.
 func (c roster) forgetMemberships(users []wire.UserID) {
 	for _, u := range users {
 		role := c.t.member(c.scope, u).Role

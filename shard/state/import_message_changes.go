@@ -35,7 +35,8 @@ func (c *conversation) recordReplaced(t *txn, m *Message) {
 	}
 }
 
-// recordTrimmed keeps imports from adding messages again that retention removes with their ids.
+// recordTrimmed records the newest imported message that retention removes. Retention also deletes the messages' ids,
+// so without this record an import would add them again.
 func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 	var newest int64
 	for _, m := range trimmed {
@@ -48,8 +49,8 @@ func (c *conversation) recordTrimmed(t *txn, trimmed []*Message) {
 	}
 }
 
-// overrides reports whether a change made here takes precedence over a message of the source.
-// Here is nil if the message is not stored.
+// overrides reports whether a change made here takes precedence over a message from the source. The argument here is
+// the stored message, or nil if there is none.
 func (c *conversation) overrides(r kernel.Reader, here *Message, source *ImportedMessage, digest func() uint64) bool {
 	if here == nil {
 		return c.head.floorSeq > 0 && source.Timestamp <= c.importRecord(r).Trimmed

@@ -10,32 +10,32 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportMessages brings in messages that were sent elsewhere, with their ids and
-// times. Only the app may. They come behind the messages that are there, and count for
-// nobody's unread. A message that is there is not taken again; but if it was edited or
-// recalled there, and not later here, it says from now on what it says there.
+// ImportMessages imports messages from another system, with their original ids and times. Only the app may propose it.
+// The messages are appended after the existing ones, and do not count as unread. A message that already exists is not
+// added again. But if it was edited or recalled in the source, and has no later change here, it gets the source's
+// content.
 //
-// Result.Data says of each message, by one byte, what came of it: an [Import].
+// Result.Data has one byte for each message: its outcome, an [Import].
 type ImportMessages struct {
 	Conversation wire.ConversationID
 	Messages     []ImportedMessage // at most 256, oldest first
 
 	Import      int64 `json:",omitempty"` // unless 0, [UndoImport] can revert changes; needs format level 21
-	HoldChanges bool  `json:",omitempty"` // messages that would change are only reported; needs format level 21
+	HoldChanges bool  `json:",omitempty"` // report changed messages without updating them; needs format level 21
 
-	// Digests has the [ImportedMessage.Digest] of each message for [Imports.Overridden], which gets
-	// no bodies. It is not part of the command.
+	// Digests has the [ImportedMessage.Digest] of each message, for [Imports.Overridden], which is called without
+	// bodies. It is not part of the encoded command.
 	Digests []uint64 `json:",omitempty"`
 }
 
 var _ optional.Sized = (*ImportMessages)(nil)
 
-// ImportedMessage is a message as it was elsewhere.
+// ImportedMessage is a message as the source has it.
 type ImportedMessage struct {
 	ID          wire.MessageID
 	From        wire.UserID
 	Timestamp   int64 // when it was sent, in milliseconds since 1970
-	Edited      int64 // its last edit or recall; 0: it is as it was sent
+	Edited      int64 // the time of its last edit or recall; 0: it was never changed
 	Recalled    bool
 	Body        []byte
 	ContentType string
@@ -43,17 +43,17 @@ type ImportedMessage struct {
 	MentionAll  bool
 }
 
-// Import is what came of one message. Its numbers are durable.
+// Import is the outcome of importing one message. Its numbers are durable.
 type Import byte
 
-// What can come of a message.
+// The outcomes.
 const (
 	ImportAdded   Import = 1
-	ImportThere   Import = 2 // it was there
-	ImportChanged Import = 3 // it was there, and says something else now
+	ImportThere   Import = 2 // it already existed, and is unchanged
+	ImportChanged Import = 3 // it already existed, and the source has other content
 )
 
-// MaxImported is how many messages one command brings in.
+// MaxImported bounds the messages in one command.
 const MaxImported = 256
 
 const (
@@ -66,7 +66,7 @@ func (*ImportMessages) Kind() kernel.Kind { return kindImportMessages }
 
 func (c *ImportMessages) Subject() kernel.Subject { return ofConversation(c.Conversation) }
 
-// Size is about how many bytes Append adds.
+// Size estimates how many bytes Append adds.
 func (c *ImportMessages) Size() int {
 	size := len(c.Conversation)
 	for i := range c.Messages {
@@ -75,7 +75,7 @@ func (c *ImportMessages) Size() int {
 	return size
 }
 
-// Size is about how many bytes the message takes in a command.
+// Size estimates the message's size in a command, in bytes.
 func (m *ImportedMessage) Size() int {
 	size := 32 + len(m.ID) + len(m.From) + len(m.Body) + len(m.ContentType)
 	for _, u := range m.Mentions {
@@ -84,7 +84,7 @@ func (m *ImportedMessage) Size() int {
 	return size
 }
 
-// Append appends | conversation | count |, and of each message
+// Append appends | conversation | count |, then for each message
 //
 //	| id | from | timestamp | edited | flags, 1 | body | content type | mentions |
 //
@@ -168,7 +168,7 @@ func (c *ImportMessages) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// check refuses what can be no message.
+// check refuses an invalid message, and caps its times at now.
 func (m *ImportedMessage) check(now int64) kernel.Result {
 	switch {
 	case m.ID == "":
@@ -176,12 +176,12 @@ func (m *ImportedMessage) check(now int64) kernel.Result {
 	case m.Timestamp <= 0:
 		return kernel.Refuse(kernel.Invalid, "a message does not say when it was sent")
 	}
-	// The clock there may be before this one.
+	// The source's clock may be ahead of ours.
 	m.Timestamp, m.Edited = min(m.Timestamp, now), min(max(m.Edited, 0), now)
 	return checkContent(m.Body, m.ContentType, m.Mentions)
 }
 
-// bringMessage takes one message.
+// importMessage imports one message and returns the outcome.
 func (c roster) bringMessage(from *ImportedMessage, by *ImportMessages) Import {
 	t := c.t
 	old := c.findImported(t, from.ID)
@@ -213,13 +213,13 @@ func (c roster) bringMessage(from *ImportedMessage, by *ImportMessages) Import {
 	return ImportAdded
 }
 
-// says tells whether a message has the same content as it has elsewhere. Not all who
-// edit say when.
+// sameContent reports whether a stored message has the same content as the source's. It compares the bodies too,
+// because not every edit sets a time.
 func (m *ImportedMessage) says(there *Message) bool {
 	return m.Edited == there.Edited && m.Recalled == there.Recalled && bytes.Equal(m.Body, there.Body) && m.ContentType == there.ContentType
 }
 
-// fill gives a message what was said in it elsewhere.
+// copyContentTo copies the source's content into a stored message.
 func (m *ImportedMessage) fill(to *Message) {
 	to.Edited, to.Recalled, to.Body, to.ContentType = m.Edited, m.Recalled, slices.Clone(m.Body), m.ContentType
 	to.Mentions, to.MentionAll = distinct(m.Mentions), m.MentionAll

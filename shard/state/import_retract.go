@@ -8,15 +8,15 @@ import (
 
 // RetractConversation deletes a conversation for an import, so that [UndoImport] can revive it.
 //
-// Its head is marked as gone and its members are notified, as after [DestroyConversation]. But its
-// rows stay in place for [undoMillis], so neither direction copies the history. Meanwhile erasure and
-// retention still change them, without log entries. Calls, scheduled messages, uploads and the
-// members' pins and drafts end as in any deletion.
+// Its head is marked as gone and its members are notified, as after [DestroyConversation]. But its rows stay in place
+// for [undoMillis], so neither the deletion nor the undo has to copy the history. Meanwhile erasure and retention still
+// change those rows, without log entries. Calls, scheduled messages, uploads and the members' pins and drafts are lost,
+// as in any deletion.
 type RetractConversation struct {
 	ID     wire.ConversationID
-	If     Known // else it is refused
+	If     Known // the precondition
 	Import int64
-	Proven int64 // the time of the fetch that lacks it, in milliseconds since 1970
+	Proven int64 // the time of the fetch that showed it was deleted, in milliseconds since 1970
 }
 
 func (*RetractConversation) Kind() kernel.Kind         { return kindRetractConversation }
@@ -71,7 +71,7 @@ func (c *conversation) isRetracted(r kernel.Reader) bool {
 	return loadRow(r, undoKey(c.scope, UndoDeletion), &row) && !row.Deletion.Revived
 }
 
-// stored is [conversation.live] for what must also reach a retracted conversation.
+// stored is like [conversation.live], but also accepts a retracted conversation.
 func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
 	if c.isRetracted(r) {
 		return kernel.None
@@ -79,7 +79,7 @@ func (c *conversation) stored(r kernel.Reader, now int64) kernel.Refusal {
 	return c.live(now)
 }
 
-// purge destroys a retracted conversation for good.
+// purge destroys a retracted conversation permanently.
 func (c *conversation) purge(t *txn) kernel.Refusal {
 	users := c.someMembers(t, removedAtOnce)
 	if outboxFull(t, c, users) {
@@ -90,7 +90,8 @@ func (c *conversation) purge(t *txn) kernel.Refusal {
 	return kernel.None
 }
 
-// revive ends a retraction. Unless the source has the conversation again, imports do not delete it twice.
+// revive undoes a retraction. Unless inSource is set, it marks the conversation so that later imports do not delete it
+// again.
 func (c roster) revive(row *undoRow, inSource bool) {
 	t := c.t
 	if !inSource {
@@ -99,7 +100,8 @@ func (c roster) revive(row *undoRow, inSource bool) {
 		record.Revision++
 		c.writeImportRecord(t, record)
 	}
-	// A client that catches up would stop at the entry of the deletion, and offsets can have no holes.
+	// A client that catches up would stop at the EntryDestroyed. Offsets can have no holes, so the entry is rewritten
+	// instead of deleted.
 	key := c.scope.Number(nil, tableEntry, uint64(row.Deletion.Offset))
 	if e, err := decodeEntryRow(row.Deletion.Offset, t.Get(key)); err == nil {
 		e.Kind = EntryUpdated
@@ -107,7 +109,7 @@ func (c roster) revive(row *undoRow, inSource bool) {
 	}
 	c.head.flags, c.head.gone = c.head.flags&^headGone, 0
 	t.invalidate(c.scope.App, c.id(), 0)
-	if c.head.flags&headListed != 0 { // its timer may have run out meanwhile
+	if c.head.flags&headListed != 0 { // its chat list timer may have fired while it was retracted
 		listing(c).begin(atOnce)
 	}
 	c.withoutEdit(t.Stamp, func() { c.append(t, &Entry{Kind: EntryCreated}) })
@@ -143,7 +145,8 @@ func (c roster) announce(row *undoRow) {
 	t.writeUndo(key, row)
 }
 
-// rejoin gives memberships a new offset, by which users' slots order them. All else about them stays.
+// rejoin gives memberships a new offset, because users' slots order membership changes by offset. Nothing else about
+// them changes.
 func (c roster) rejoin(users []wire.UserID) {
 	if len(users) == 0 {
 		return
@@ -159,7 +162,7 @@ func (c roster) rejoin(users []wire.UserID) {
 	})
 }
 
-// membersFrom returns as many members as one command notifies, and the one who follows them.
+// membersFrom returns a batch of members that starts at first, and the first member of the next batch, if any.
 func (c roster) membersFrom(first wire.UserID) (users []wire.UserID, next wire.UserID) {
 	prefix := c.scope.Key(nil, tableMember)
 	for _, key := range keysOf(c.t, c.scope.Name(nil, tableMember, string(first)), kernel.PrefixEnd(prefix), removedAtOnce+1) {

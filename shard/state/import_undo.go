@@ -8,33 +8,33 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// UndoImport restores things of one kind that an import has deleted or overwritten in a
-// conversation. Result.Data has an [UndoOutcome] for each key.
+// UndoImport restores items of one kind that an import has deleted or overwritten in a conversation. Result.Data has an
+// [UndoOutcome] for each key.
 //
-// What cannot be restored keeps its row, since it may be once a later import is undone. Columns are
-// merged by the node, so for [UndoColumns] the command only deletes the row.
+// An item that cannot be restored keeps its undo row, because undoing a later import may make it restorable. The node
+// merges columns itself, so for [UndoColumns] the command only deletes the row.
 type UndoImport struct {
 	Conversation wire.ConversationID
 	Import       int64
 	What         UndoKind
-	Keys         [][]byte    // of [UndoEntry]; distinct, at most MaxUndone
+	Keys         [][]byte    // keys of [UndoEntry] values; distinct, at most MaxUndone
 	Blocker      wire.UserID // with UndoBlock, instead of Keys
 	InSource     bool        // with UndoDeletion: the source has the conversation again
 }
 
-// MaxUndone is how many things one command restores.
+// MaxUndone bounds the items that one command restores.
 const MaxUndone = 100
 
-// UndoOutcome is what an undo does with one thing. Its numbers are durable.
+// UndoOutcome is the result of an undo for one item. Its numbers are durable.
 type UndoOutcome byte
 
-// The outcomes. With all but the first, nothing changes.
+// The outcomes. Only UndoRestored changes anything.
 const (
 	UndoRestored  UndoOutcome = 1
-	UndoNotNeeded UndoOutcome = 2 // it is back already, or nothing is recorded
-	UndoChanged   UndoOutcome = 3 // it has changed since
+	UndoNotNeeded UndoOutcome = 2 // it is already restored, or has no undo row
+	UndoChanged   UndoOutcome = 3 // it has changed since the import
 	UndoGone      UndoOutcome = 4 // its conversation is deleted
-	UndoFull      UndoOutcome = 5 // its list has no room
+	UndoFull      UndoOutcome = 5 // its list is full
 )
 
 func (*UndoImport) Kind() kernel.Kind        { return kindUndoImport }
@@ -59,7 +59,7 @@ type undoItem struct {
 	undoRow
 
 	kind UndoKind
-	rest []byte // of the key, after the kind
+	rest []byte // the rest of the key, after the kind
 }
 
 func (i *undoItem) key(s kernel.Scope) []byte { return append(undoKey(s, i.kind), i.rest...) }
@@ -73,7 +73,8 @@ func (i *undoItem) seq() wire.Seq {
 	return wire.Seq(binary.BigEndian.Uint64(i.rest))
 }
 
-// outcome says what restoring the item would do after so many others. Applying and previewing share it.
+// outcome returns the result of restoring the item. others is how many items the same command restores before it. Apply
+// and the preview both use this method.
 func (i *undoItem) outcome(r kernel.Reader, c *conversation, others int) UndoOutcome {
 	switch {
 	case i.kind == UndoDeletion && !c.isRetracted(r):

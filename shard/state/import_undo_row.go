@@ -10,11 +10,12 @@ import (
 // undoMillis is how long an import can be undone.
 const undoMillis = 14 * dayMillis
 
-// UndoKind says what an import has deleted or overwritten. From 1 to 15 it is the [ImportedAs] of
-// a user who was removed from that set. Its numbers are durable, and give the order of an undo.
+// UndoKind identifies what an import has deleted or overwritten. A value from 1 to 15 means that a user was removed
+// from a set, and equals that set's [ImportedAs]. The numbers are durable, and an undo handles the kinds in their
+// order.
 type UndoKind byte
 
-// The other kinds, with what follows them in a key of [tableUndo]. A set is followed by | user |.
+// The other kinds, each with the rest of its key in [tableUndo]. For a set, the rest is | user |.
 const (
 	UndoDeletion UndoKind = 0  // nothing
 	UndoColumns  UndoKind = 16 // | import, 8 |
@@ -26,10 +27,10 @@ func (k UndoKind) isSet() bool { return k > UndoDeletion && k < UndoColumns }
 
 // undoRow is a row of [tableUndo]: what an import has deleted or overwritten in a conversation.
 //
-// The command that makes the change writes the row, so neither exists without the other. The row
-// lies with its conversation, so splits, backups, erasure and retention treat it like the original.
-// Only commands that name an import write such rows, and none does below format level 21. Without
-// them, the code that looks for them writes nothing, so it needs no check of the level.
+// The command that makes the change also writes the row, so the two are atomic. The row is stored with its
+// conversation, so splits, backups, erasure and retention treat it like the original data. Only commands that name an
+// import write such rows, which needs format level 21. Code that reads these rows needs no level check, because it
+// writes nothing if there are none.
 type undoRow struct {
 	Import int64
 	Until  int64 // when a timer deletes it, in milliseconds since 1970

@@ -9,11 +9,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// userUndo is what a user had when an import last removed them from a set.
+// userUndo is a user's state before an import last removed them from a set.
 type userUndo struct {
 	Member, Cursor []byte  // their rows, if they had them
 	Hidden         seqList // the messages that a removed member had deleted for themselves
-	Changed        bool    // whether they are in the set has been decided again since
+	Changed        bool    // the user has since been added to the set or removed from it again
 }
 
 func (u *userUndo) fields(f *form) { f.of(&u.Member, &u.Cursor, &u.Hidden, &u.Changed) }
@@ -22,7 +22,7 @@ func userUndoKey(s kernel.Scope, as ImportedAs, user wire.UserID) []byte {
 	return append(undoKey(s, UndoKind(as)), user...)
 }
 
-// removeUndoably is [MergeUsers.remove] with the rows that undo it.
+// removeUndoably is like [MergeUsers.remove], but also writes the undo rows.
 func (c *MergeUsers) removeUndoably(members roster, users []wire.UserID) {
 	t, rows := members.t, make([]undoRow, len(users))
 	for i, u := range users {
@@ -40,8 +40,8 @@ func (c *MergeUsers) removeUndoably(members roster, users []wire.UserID) {
 	}
 }
 
-// overrideUndo keeps an undo from reverting a later change. The sets alone cannot show one: a user
-// who has joined again and left is as absent as one whom only the import has removed.
+// overrideUndo keeps an undo from reverting a later change. The set alone cannot reveal such a change: a user who has
+// rejoined and left again looks the same as one whom only the import removed.
 func (c roster) overrideUndo(as ImportedAs, user wire.UserID) {
 	if c.info.Brought == 0 {
 		return
@@ -69,7 +69,7 @@ func (i *undoItem) userOutcome(r kernel.Reader, c *conversation, others int) Und
 		return UndoChanged
 	case (as == ImportedManager || as == ImportedQuiet) && now.Joined != i.member().Joined: // these end with a membership
 		return UndoChanged
-	case as == ImportedMuted && c.info.Policy.Members && !isMember: // it applies when they return
+	case as == ImportedMuted && c.info.Policy.Members && !isMember: // the mute applies when they rejoin
 		return UndoRestored
 	}
 	switch (&MergeUsers{As: as}).refusal(r, c, user, uint32(others)) {
@@ -110,7 +110,7 @@ func (c roster) restoreMember(m *member, item *undoItem) {
 		c.t.Put(appendSeq(hiddenPrefix(c.scope, m.User), seq), marker())
 	}
 	m.Nickname, m.Joined, m.JoinedSeq, m.Quiet, m.More = was.Nickname, was.Joined, was.JoinedSeq, was.Quiet, was.More
-	c.replaceMuting(m.User, Muting{}, m.more().Muting) // its timer may have passed
+	c.replaceMuting(m.User, Muting{}, m.more().Muting) // its timer may have fired meanwhile
 	c.t.writeMember(c.scope, m)
 	if was.Role == RoleOwner && m.Role != RoleOwner && c.hasOwnerBut(m.User) {
 		was.Role = RoleManager

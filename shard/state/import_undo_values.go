@@ -20,7 +20,8 @@ type ColumnUndo struct {
 
 func (c *ColumnUndo) fields(f *form) { f.of(&c.Name, &c.Before, &c.Was, &c.Became) }
 
-// recordColumns adds to an import's row. A column that it overwrites twice in a row keeps its first value.
+// recordColumns adds overwritten columns to an import's undo row. If the import overwrites a column twice in a row, the
+// original value is kept.
 func (c *conversation) recordColumns(t *txn, id int64, columns []ColumnUndo) {
 	key, row := undoKey(c.scope, UndoColumns, uint64(id)), undoRow{Import: id}
 	loadRow(t, key, &row)
@@ -30,7 +31,7 @@ func (c *conversation) recordColumns(t *txn, id int64, columns []ColumnUndo) {
 			row.Columns[i].Became = column.Became
 		case i >= 0:
 			row.Columns[i] = column
-		case len(row.Columns) < 2*maxProperties: // beyond that, the import has added them itself
+		case len(row.Columns) < 2*maxProperties: // any further columns were added by this import itself
 			row.Columns = append(row.Columns, column)
 		}
 	}
@@ -64,7 +65,7 @@ func contentDigest(recalled bool, contentType string, body []byte) uint64 {
 	return xxhash.Sum64(append(bin.AppendString(nil, contentType), body...))
 }
 
-// recordMessage keeps the content that an import is about to replace.
+// recordMessage saves the content that an import is about to replace.
 func (c roster) recordMessage(id int64, old *Message, next *ImportedMessage) {
 	if id == 0 || old.contentDigest() == next.Digest() {
 		return
@@ -95,7 +96,8 @@ func (u *messageUndo) outcome(m *Message) UndoOutcome {
 	}
 }
 
-// maxUndoneContents is how many undone contents of one message imports ignore. The oldest is forgotten.
+// maxUndoneContents bounds the undone versions of one message that later imports ignore. Beyond it, the oldest is
+// dropped.
 const maxUndoneContents = 64
 
 func (c roster) restoreMessage(item *undoItem) {

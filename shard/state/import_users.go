@@ -8,30 +8,30 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ImportUsers brings in what users were elsewhere in a conversation that was brought in,
-// too. Only the app may. Each is taken once: what is changed here later stays. Those who
-// cannot be it are listed in Result.Users, and tried again the next time.
+// ImportUsers imports a set of users, such as the members or the managers, into an imported conversation. Only the app
+// may propose it. Each user is imported only once, so later changes made here are kept. Refused users are listed in
+// Result.Users, and the next import tries them again.
 type ImportUsers struct {
 	Conversation wire.ConversationID
 	As           ImportedAs
 	Users        []wire.UserID // at most 500
-	// Since has one number for each user, or none: of members since when, in milliseconds since
-	// 1970; of [ImportedUnread] how many messages they had not read.
+	// Since is empty, or has one number for each user. For [ImportedMember] it is when they joined, in milliseconds
+	// since 1970. For [ImportedUnread] it is their number of unread messages.
 	Since []int64
 }
 
-// ImportedAs is what a user was. Its numbers are durable.
+// ImportedAs identifies a set of a conversation's users in the source. Its numbers are durable.
 type ImportedAs byte
 
-// What users can have been.
+// The sets.
 const (
 	ImportedMember  ImportedAs = 1
 	ImportedManager ImportedAs = 2
-	ImportedMuted   ImportedAs = 3 // for ever
-	ImportedBlocked ImportedAs = 4 // kept out
-	ImportedUnread  ImportedAs = 5 // who had not read all messages
-	importedAsEnd   ImportedAs = 6 // of those that [ImportUsers] accepts
-	ImportedQuiet   ImportedAs = 6 // wants no push notifications; only for [MergeUsers]
+	ImportedMuted   ImportedAs = 3 // permanently muted
+	ImportedBlocked ImportedAs = 4 // banned
+	ImportedUnread  ImportedAs = 5 // has unread messages
+	importedAsEnd   ImportedAs = 6 // [ImportUsers] accepts only lower values
+	ImportedQuiet   ImportedAs = 6 // has muted push notifications; only for [MergeUsers]
 )
 
 func (*ImportUsers) Kind() kernel.Kind { return kindImportUsers }
@@ -86,7 +86,7 @@ func (c *ImportUsers) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// check refuses what is said of no user, or of none of such a conversation.
+// check refuses a command from a user, an invalid set, and a set that this kind of conversation does not have.
 func (c *ImportUsers) check(conv *conversation, h *kernel.Header) kernel.Result {
 	switch {
 	case h.Actor != "":
@@ -102,8 +102,8 @@ func (c *ImportUsers) check(conv *conversation, h *kernel.Header) kernel.Result 
 	}
 }
 
-// isKnown tells whether nothing is to be done for a user: he was taken before, or is so
-// already, which is noted.
+// alreadyImported reports whether a user can be skipped, because they were imported before or are already in the set.
+// In the second case it writes their marker.
 func (c *ImportUsers) isKnown(members roster, u wire.UserID) bool {
 	if members.noted(c.As, u) {
 		return true
@@ -115,7 +115,8 @@ func (c *ImportUsers) isKnown(members roster, u wire.UserID) bool {
 	return so
 }
 
-// isSo tells whether a user is muted or kept out here already: nobody needs to be told.
+// alreadyRestricted reports whether a user already has the mute or ban that is being imported, so that no log entry is
+// needed.
 func (c *ImportUsers) isSo(members roster, u wire.UserID) bool {
 	switch {
 	case c.As == ImportedBlocked:
@@ -130,7 +131,7 @@ func (c *ImportUsers) isSo(members roster, u wire.UserID) bool {
 	}
 }
 
-// take makes the users what they were, and returns those who cannot be it.
+// addToSet adds the users to the set, and returns those who were refused.
 func (c *ImportUsers) take(members roster, users []wire.UserID) (refused []kernel.UserResult) {
 	if c.As == ImportedMember {
 		refused = members.bring(users, nil)
@@ -161,8 +162,8 @@ func (c *ImportUsers) take(members roster, users []wire.UserID) (refused []kerne
 	return refused
 }
 
-// unread has members not have read some messages, which count for nobody when they are brought in.
-// They are told so as soon as they come, and it is over when they have read the last message.
+// importUnread sets the members' unread counts, because imported messages do not count as unread by themselves. A
+// member sees the count on their next sign-in, and it is cleared when they read the last message.
 func (c *ImportUsers) unread(members roster, users []wire.UserID) (refused []kernel.UserResult) {
 	t, last, counts := members.t, members.head.seq, map[wire.UserID]int64{}
 	for i, u := range c.Users {
@@ -181,7 +182,7 @@ func (c *ImportUsers) unread(members roster, users []wire.UserID) (refused []ker
 	return refused
 }
 
-// one gives a user a role, or takes something from him.
+// applyToUser bans or mutes one user, or makes them a manager.
 func (c *ImportUsers) one(members roster, u wire.UserID) kernel.Refusal {
 	if c.As == ImportedBlocked {
 		if r := members.ban(u, BanTerms{}); r != kernel.Exists {
@@ -201,7 +202,7 @@ func (c *ImportUsers) one(members roster, u wire.UserID) kernel.Refusal {
 	return kernel.None
 }
 
-// date has the members be it since when they were it elsewhere.
+// backdateMembers sets the join times of the members who were just added to their times in the source.
 func (c *ImportUsers) date(members roster) {
 	for i, at := range c.Since {
 		m := members.t.member(members.scope, c.Users[i])

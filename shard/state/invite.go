@@ -5,24 +5,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Invite is an invite link or a user's invitation. Both let a user join, whatever the policy says
-// about joining, on the authority of who made them. That authority is checked when they are used, so
-// a member who is removed or demoted leaves no way in behind, for others or for themselves.
+// Invite is an invite link or a user's invitation. Both let a user join regardless of the join policy, using the
+// permissions of their creator. Those permissions are checked at the time of use. So the invites of a member who was
+// removed or demoted stop working, for others and for that member.
 //
-// The conversation's row alone decides. An invitee's own slot has a row with only the times, by
-// which their invitations are listed.
+// The conversation's row is authoritative. An invitee's own slot has a row with only the times, which is used to list
+// their invitations.
 type Invite struct {
-	ID      string      // in the key: the link's secret, or the invitee
+	ID      string      // stored in the key: the link's secret, or the invitee
 	By      wire.UserID // empty: the app
 	Created int64       // milliseconds since 1970
 	Expires int64       // 0: never
 
-	MaxUses, Uses uint32 // of a link; 0: no limit
+	MaxUses, Uses uint32 // for a link; a MaxUses of 0 means no limit
 
-	Text     string // of an invitation
+	Text     string // for an invitation
 	Declined bool
 
-	Suspended bool // not stored: By may no longer admit users
+	Suspended bool // not stored; set if By has lost the permission to admit users
 }
 
 func (i *Invite) fields(f *form) {
@@ -31,10 +31,10 @@ func (i *Invite) fields(f *form) {
 
 func (i *Invite) expired(now int64) bool { return i.Expires != 0 && now >= i.Expires }
 
-// maxInvites bounds the links of a conversation, and its invitations.
+// maxInvites bounds a conversation's links, and separately its invitations.
 const maxInvites = 1000
 
-// inviteRow is the key of an [Invite]. Its methods keep the row and its timer together.
+// inviteRow is the key of an [Invite]. Its methods keep the row and its expiry timer consistent.
 type inviteRow []byte
 
 func inviteAt[S ~string](s kernel.Scope, table byte, id S) inviteRow {
@@ -56,7 +56,7 @@ func (key inviteRow) store(t *txn, i *Invite) {
 	}
 }
 
-// remove reports whether there was a row. Without one it writes nothing.
+// remove deletes the row and its timer, and reports whether the row existed. If it did not, remove writes nothing.
 func (key inviteRow) remove(t *txn) bool {
 	var old Invite
 	if !loadRow(t, key, &old) {
@@ -68,7 +68,7 @@ func (key inviteRow) remove(t *txn) bool {
 	return true
 }
 
-// sweepInvite deletes an expired row; a timer named it.
+// sweepInvite handles the timer that deletes an expired invite.
 func sweepInvite(t *txn, key inviteRow) {
 	if t.Get(key) != nil && key.load(t) == nil {
 		t.Delete(key)
@@ -86,8 +86,8 @@ func repairInvite(t *txn, w kernel.Timer) int64 {
 	return i.Expires
 }
 
-// admits reports whether the links and invitations of a user, or of the app, are good. Where strangers
-// can join or ask to, approvers could let them in anyway, so they need no permission to invite.
+// admits reports whether the links and invitations created by a user, or by the app, are valid. If anyone can join or
+// request to join, the permission to approve requests is enough, because an approver could admit the same users anyway.
 func (c *conversation) admits(r kernel.Reader, by wire.UserID) bool {
 	if by == "" {
 		return true
@@ -97,13 +97,13 @@ func (c *conversation) admits(r kernel.Reader, by wire.UserID) bool {
 	return p.permits(&m, MayInvite) || (p.Joining() == JoinAnyone || p.Joining() == JoinApproval) && p.permits(&m, MayApprove)
 }
 
-// overseesInvites reports whether a user sees and revokes what others have made.
+// overseesInvites reports whether a user may see and revoke other users' invites.
 func (c *conversation) overseesInvites(r kernel.Reader, user wire.UserID) bool {
 	m, _ := loadMember(r, c.scope, user)
 	return user == "" || m.Role >= RoleManager || c.info.Policy.grants(&m, MayApprove)
 }
 
-// checkInvites refuses a conversation that cannot have invites, and an actor who is no member.
+// checkInvites refuses a conversation that cannot have invites, and an actor who is not a member.
 func checkInvites(t *txn, c *conversation) kernel.Result {
 	switch r := c.live(t.Stamp); {
 	case r != kernel.None:
@@ -121,7 +121,7 @@ func checkInvites(t *txn, c *conversation) kernel.Result {
 	}
 }
 
-// checkInviter is checkInvites for an actor who makes one.
+// checkInviter is like checkInvites, but also requires the permission to create an invite.
 func checkInviter(t *txn, c *conversation) kernel.Result {
 	r := checkInvites(t, c)
 	if r.Refusal == kernel.None && !c.admits(t, t.Header.Actor) {
@@ -130,7 +130,7 @@ func checkInviter(t *txn, c *conversation) kernel.Result {
 	return r
 }
 
-// mayRevoke refuses an actor who may not revoke an invite, which is nil if there is none.
+// mayRevoke refuses an actor who may not revoke an invite. i is nil if the invite does not exist.
 func (c roster) mayRevoke(i *Invite) kernel.Refusal {
 	switch actor := c.t.Header.Actor; {
 	case i == nil:
@@ -152,7 +152,8 @@ func (c *conversation) usableInvite(r kernel.Reader, table byte, id string) *Inv
 	return i
 }
 
-// inviteIsUsers is the [userRule.owns] of links and invitations: they end with who made them.
+// inviteBelongsToUser is the [userRule.owns] of links and invitations. They are erased with their creator, and an
+// invitation also with its invitee.
 func inviteIsUsers(o *RowOwner, value []byte, user wire.UserID) bool {
 	var i Invite
 	return o.table == tableInvitation && keyIsUser(o, value, user) || decodeRow(value, &i) == nil && i.By == user

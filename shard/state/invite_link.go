@@ -8,11 +8,12 @@ import (
 
 const maxLinkMillis = 366 * dayMillis
 
-// ErrNoLink refuses a link. It does not say why, so that a former code tells nothing about its conversation.
+// ErrNoLink is the refusal for an unusable link. It gives no reason, so that an old link reveals nothing about its
+// conversation.
 var ErrNoLink = &kernel.RefusedError{Refusal: kernel.NotFound, Text: "the invite link is unknown, expired, revoked or used up: ask for a new one"}
 
-// CreateInviteLink makes an [Invite] for whoever knows its secret. Result.Data is the secret: each
-// attempt of a request draws another, and a retry must get that of the attempt which was applied.
+// CreateInviteLink creates an [Invite] that anyone with its secret can use. Result.Data is the secret. Each attempt of
+// a request generates a new secret, so a retry needs the result to learn which one was stored.
 type CreateInviteLink struct {
 	Conversation wire.ConversationID
 	Secret       string
@@ -67,7 +68,7 @@ func (l *LinkRef) fields(f *form) {
 	short(f, &l.Secret)
 }
 
-// RevokeInviteLink deletes a link. Those who have joined by it stay.
+// RevokeInviteLink deletes a link. Users who have joined through it remain members.
 type RevokeInviteLink struct{ LinkRef }
 
 func (*RevokeInviteLink) Kind() kernel.Kind { return kindRevokeInviteLink }
@@ -85,7 +86,8 @@ func (c *RevokeInviteLink) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.Conversation, Timestamp: t.Stamp}
 }
 
-// JoinByLink makes the actor a member. One who is a member already does not use the link up (Result.Existed).
+// JoinByLink makes the actor a member. If they already are one (Result.Existed), it does not count as a use of the
+// link.
 type JoinByLink struct{ LinkRef }
 
 func (*JoinByLink) Kind() kernel.Kind { return kindJoinByLink }

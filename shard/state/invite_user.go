@@ -10,16 +10,16 @@ import (
 
 const maxInvitationMillis = 90 * dayMillis
 
-// InviteUsers gives each user an [Invite], in place of one that they have declined or that another
-// member has made. Users who are refused are listed in Result.Users.
+// InviteUsers gives each user an [Invite]. It replaces an invitation that the user has declined or that another member
+// has made. Users who are refused are listed in Result.Users.
 type InviteUsers struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
 	Text         string
 	Millis       int64 // the lifetime
 
-	// Blockers have blocked the actor. They appear to be invited, so that the block stays private,
-	// but their own slots are not told, and another member's invitation stays as it is.
+	// Blockers are the users who have blocked the actor. They appear to be invited, so that the block stays private.
+	// But their own slots are not notified, and an invitation from another member is kept.
 	Blockers []wire.UserID
 }
 
@@ -79,7 +79,8 @@ func (c *InviteUsers) check(conv roster, users []wire.UserID) kernel.Result {
 	}
 }
 
-// invite stores an invitation, unless a pending one is to stay.
+// invite stores an invitation. It keeps a pending one instead if that has the same inviter, or if the user blocks the
+// new inviter.
 func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 	row := inviteAt(c.scope, tableInvitation, user)
 	if old := row.load(c.t); old != nil && !old.Declined && (old.By == i.By || blocks) {
@@ -88,11 +89,11 @@ func (c roster) invite(user wire.UserID, i *Invite, blocks bool) {
 		row.store(c.t, i)
 	}
 	if !blocks {
-		c.tellInvitee(user, i) // a block may have hidden the old one
+		c.tellInvitee(user, i) // even for a kept invitation, which an earlier block may have hidden
 	}
 }
 
-// invitable refuses a user who could not be added. Whether there is room counts when they accept.
+// invitable refuses a user who could not be added. The member limit is checked only when they accept.
 func (c roster) invitable(user wire.UserID) kernel.Refusal {
 	if _, skipped := c.addable([]wire.UserID{user}); len(skipped) > 0 && skipped[0].Refusal != kernel.Limit {
 		return skipped[0].Refusal
@@ -135,7 +136,7 @@ func (c *AnswerInvitation) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 }
 
-// RevokeInvitations deletes invitations, also declined ones. Users who are refused are listed in Result.Users.
+// RevokeInvitations deletes invitations, including declined ones. Users who are refused are listed in Result.Users.
 type RevokeInvitations struct {
 	Conversation wire.ConversationID
 	Users        []wire.UserID // at most 500
@@ -173,14 +174,16 @@ func (c *RevokeInvitations) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return result
 }
 
-// endInvitation deletes a user's invitation, if they have one. Joining in any way does that, and so does a ban.
+// endInvitation deletes a user's invitation, if they have one. It is also called when they join in any way, or are
+// banned.
 func (c roster) endInvitation(user wire.UserID) {
 	if inviteAt(c.scope, tableInvitation, user).remove(c.t) {
 		c.tellInvitee(user, nil)
 	}
 }
 
-// tellInvitee tells a user's slot of their invitation; nil: it has ended.
+// notifyInvitee sends a user's invitation to their slot through the outbox. A nil i means that the invitation has
+// ended.
 func (c roster) tellInvitee(user wire.UserID, i *Invite) {
 	n := kernel.OutboxNote{On: i != nil, By: c.t.Header.Actor}
 	if i != nil {
@@ -189,7 +192,7 @@ func (c roster) tellInvitee(user wire.UserID, i *Invite) {
 	note(c.t, c.scope, outboxInvitation, n, user)
 }
 
-// takeInvitation takes, for a user, that they are invited to a conversation, or no longer.
+// applyInvitation applies an outbox row in the invitee's slot, which stores or removes their copy of an invitation.
 func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
 	var times Invite
 	if o.On && decodeRow(o.Body, &times) != nil || !t.News(&o.OutboxRef) {
@@ -201,7 +204,7 @@ func takeInvitation(t *txn, o *kernel.OutboxRow) bool {
 	case o.On && (old == nil || *old != times):
 		row.store(t, &times)
 	case o.On || !row.remove(t):
-		return true // they know it already, or never did
+		return true // the slot already has this invitation, or has none to remove
 	}
 	u.tell(t, &Entry{Kind: EntryInvitation, Conversation: o.Conversation, Actor: o.By, Until: times.Expires})
 	return true
