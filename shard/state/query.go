@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// closeRefused ends a view with a refusal, or with what went wrong in reading.
+// closeRefused closes a view and returns the refusal. If reading the view failed, it returns that error instead.
 func closeRefused(v *kernel.View, refused *kernel.RefusedError) error {
 	if err := v.Close(); err != nil {
 		return err
@@ -15,16 +15,16 @@ func closeRefused(v *kernel.View, refused *kernel.RefusedError) error {
 	return refused
 }
 
-// Groups are the queries about who is in a conversation, wants in, or is kept out.
+// Groups has the queries about a conversation's members, invites, join requests, bans and topics.
 type Groups struct{ *source }
 
-// Paging asks for up to Limit of the users after one; empty: from the first.
+// Paging selects up to Limit users whose ids sort after After. An empty After starts at the first user.
 type Paging struct {
 	After wire.UserID
 	Limit int
 }
 
-// paged adds to a page, or says that there is more.
+// appendToPage appends an item to a page and returns true. If the page is full, it sets more and returns false.
 func paged[T any](page *[]T, more *bool, p Paging, one T) bool {
 	if *more = len(*page) >= p.Limit; !*more {
 		*page = append(*page, one)
@@ -32,19 +32,18 @@ func paged[T any](page *[]T, more *bool, p Paging, one T) bool {
 	return !*more
 }
 
-// Queries is the reading side of a [State]. Each query reads the rows of one
-// applied index; any goroutine may ask.
+// Queries is the read side of a [State]. Each query reads a consistent snapshot at one applied index. It is safe for
+// concurrent use.
 type Queries struct {
 	*source
 	Listings
 }
 
-// Listings are the queries that list what has something in common: the users of a
-// conversation who are kept out or muted, what has changed since a time, the
-// conversations and the messages of an app.
+// Listings has the queries that return lists: a conversation's banned or muted users, the changes since a time, and an
+// app's conversations and messages.
 type Listings struct{ *source }
 
-// source is where queries read.
+// source holds the store and the caches that all queries share.
 type source struct {
 	*kernel.Source
 	runs *runs
@@ -61,8 +60,8 @@ func newQueries(rows *kernel.Source, past *runs) Queries {
 	return Queries{source: s, Listings: Listings{s}}
 }
 
-// eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts where the
-// key continues with from. The key and the value are valid until f uses the view.
+// eachInTable calls f with an app's rows of one table, slot by slot. In each slot it starts at the key that consists of
+// the app's prefix and from. The key and the value are valid until f uses the view.
 func (s *source) eachInTable(v *kernel.View, table byte, app wire.AppID, from []byte, f func(key, value []byte)) {
 	var at, prefix []byte
 	slot := s.Slots().First

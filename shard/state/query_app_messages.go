@@ -11,65 +11,64 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// AppMessagesQuery asks for the messages of all of an app's conversations in this
-// shard, in the order of their times and, at one time, of their ids.
+// AppMessagesQuery selects messages from all of an app's conversations in this shard, ordered by timestamp and then by
+// id.
 type AppMessagesQuery struct {
 	App         wire.AppID
-	Sender      wire.UserID       // only what this user has sent; empty: everything
+	Sender      wire.UserID       // only this user's messages; empty: all
 	From, Upto  int64             // milliseconds since 1970, both included; Upto 0: to the end
 	After       *AppMessagesPlace // where the last page ended; nil: from the beginning
 	NewestFirst bool
-	Limit       int // messages; 0: 100, at most 1000. Those of one time and id come together, even beyond it
+	Limit       int // messages; 0: 100, at most 1000. It is exceeded to keep messages with the same timestamp and id on one page
 }
 
-// AppMessagesPlace is a place in the order of an app's messages. Copies of one
-// message, in several conversations, can have the same.
+// AppMessagesPlace is a position in the order of an app's messages. Copies of one message in several conversations can
+// share a position.
 type AppMessagesPlace struct {
 	Timestamp int64
 	ID        wire.MessageID
 }
 
-// Compare orders two places by their times and ids.
+// Compare orders two positions by timestamp and then by id.
 func (a AppMessagesPlace) Compare(b AppMessagesPlace) int {
 	return cmp.Or(cmp.Compare(a.Timestamp, b.Timestamp), strings.Compare(string(a.ID), string(b.ID)))
 }
 
-// AppMessage is a message with where it is.
+// AppMessage is a message together with its conversation.
 type AppMessage struct {
 	Conversation wire.ConversationID
 	Preset       Preset
 	*Message
 }
 
-// AppMessagesPage is the messages that were asked for, in their order.
+// AppMessagesPage is the result of an [AppMessagesQuery], in the requested order.
 type AppMessagesPage struct {
 	Messages []AppMessage
 	More     bool             // there may be more, after Next
 	Next     AppMessagesPlace // with More: the After of the next page
 
-	// Final is the time from which on messages may still come that are not here: all
-	// older ones are known. A command moves it, see [Pass].
+	// Final is the shard's time. No message older than Final can still arrive, but newer ones can. Only a command
+	// advances it: see [Pass].
 	Final int64
-	Slot  wire.Slot // the shard's first
+	Slot  wire.Slot // the shard's first slot
 }
 
-// Pass returns a command that changes nothing of a shard but its time, which is that
-// of the last entry: where nobody sends, it would stand still. The slot is any of the
-// shard's.
+// Pass returns a no-op command that only advances a shard's time. That time comes from the last Raft entry, so it
+// stands still in an idle shard. The slot can be any slot of the shard.
 func Pass(slot wire.Slot) kernel.Command {
 	return &kernel.Sweep{Timers: []kernel.Timer{{Due: 1, Kind: timerRetention, Row: kernel.AppendTable(nil, slot, kernel.TableRecord)}}} // there is no such timer
 }
 
 const (
-	// maxPageDays is how many days with messages one page looks at.
+	// maxPageDays is the most days that one page scans. Days without messages do not count.
 	maxPageDays = 32
 
-	lastMillis = 1 << 48 // no stamp is later, but messages can be later than their shard's time
+	lastMillis = 1 << 48 // later than any timestamp; the shard's time is no such bound, since messages can be ahead of it
 
-	lastID = "\xff" // after all ids
+	lastID = "\xff" // sorts after all ids
 )
 
-// AppMessages reads a page of the messages of an app, for the app.
+// AppMessages reads a page of an app's messages, without access checks.
 func (s *Listings) AppMessages(q AppMessagesQuery) (AppMessagesPage, error) {
 	since := s.runs.since()
 	v, err := s.View()
@@ -86,7 +85,7 @@ func (s *Listings) AppMessages(q AppMessagesQuery) (AppMessagesPage, error) {
 	return p.page, v.Close()
 }
 
-// appPage reads one page out of runs, see query_app_messages_cache.go.
+// appPage builds one page from cached runs: see query_app_messages_cache.go.
 type appPage struct {
 	s    *Listings
 	v    *kernel.View
@@ -94,9 +93,9 @@ type appPage struct {
 	page AppMessagesPage
 	size int
 
-	since uint64                         // see [runs.since]
-	last  *AppMessagesPlace              // of what was looked at
-	live  map[wire.ConversationID]Preset // 0: it has ended
+	since uint64                         // see [runCache.currentGeneration]
+	last  *AppMessagesPlace              // the last position visited
+	live  map[wire.ConversationID]Preset // the presets of the conversations seen so far; 0: the conversation is gone
 	slots []wire.Slot                    // see [appPage.daySlots]
 }
 
@@ -113,7 +112,7 @@ func (p *appPage) read() {
 				break
 			}
 			if p.v.Failed() != nil {
-				return // half a run would be taken for a whole one by who asks again
+				return // do not cache a partial run: a retry would treat it as complete
 			}
 			p.s.runs.keep(r.final(p.v.Now()), p.since)
 		}
@@ -122,12 +121,12 @@ func (p *appPage) read() {
 		}
 		at = r.upto
 	}
-	p.s.runs.forget(p.key()) // whoever read them has come to the end
+	p.s.runs.forget(p.key()) // the reader has reached the end, and no longer needs the runs
 }
 
 func (p *appPage) full() bool { return len(p.page.Messages) >= p.q.Limit || p.size >= pageBytes }
 
-// bounds are the places that the page lies between.
+// bounds returns the exclusive start and end positions of the page.
 func (p *appPage) bounds() (at, end AppMessagesPlace) {
 	low := AppMessagesPlace{Timestamp: max(p.q.From, 0) - 1, ID: lastID}
 	high := AppMessagesPlace{Timestamp: min(p.q.Upto, lastMillis) + 1}
@@ -140,8 +139,8 @@ func (p *appPage) bounds() (at, end AppMessagesPlace) {
 	return at, end
 }
 
-// take adds a run's messages after a place to the page, and returns false when that
-// is full or at the end.
+// addFrom adds the run's messages after a position to the page. It returns false if the page is full, the end is
+// reached, or reading failed.
 func (p *appPage) take(r *run, at, end AppMessagesPlace) bool {
 	for _, m := range r.after(at) {
 		switch {
@@ -160,7 +159,7 @@ func (p *appPage) take(r *run, at, end AppMessagesPlace) bool {
 	return p.v.Failed() == nil
 }
 
-// load reads a message as it is now, if it is there.
+// load reads the current version of a message. It reports false if the message or its conversation is gone.
 func (p *appPage) load(r *run, m *spot) (AppMessage, bool) {
 	id := r.conversations[m.conversation]
 	preset, known := p.live[id]

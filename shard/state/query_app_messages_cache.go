@@ -10,22 +10,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The messages of an app lie by their conversations, so what comes next in the order
-// of time is known only when all conversations of the day were looked at. That is
-// done once for many pages: what it finds is kept as a run, a list of places. What is
-// over does not grow any more, so a run stays true: a message of it may only be
-// gone, or say something else, and is read anew.
+// Messages are stored by conversation, so finding an app's next message by time means scanning all conversations that
+// were active on that day. One such scan serves many pages: its result is cached as a run, a sorted list of message
+// positions.
+//
+// Only positions older than the shard's time are cached. New messages cannot appear there, so a run stays valid. A
+// listed message may have been edited or deleted since, so each page reads the messages again.
 
 const (
-	// A run has as many places as there were conversations to look at, so that each
-	// message costs about one look, within these bounds.
+	// A run holds as many positions as its scan has conversations, within these bounds. So each message costs about one
+	// seek.
 	minRun = 5_000
 	maxRun = 50_000
-	// maxRuns is how many runs a shard keeps, of about 100 bytes a place.
+	// maxRuns is how many runs a shard caches. Each position takes about 100 bytes.
 	maxRuns = 4
 )
 
-// runKey says what a run is of.
+// runKey identifies the filter and the direction of a run.
 type runKey struct {
 	app         wire.AppID
 	sender      wire.UserID
@@ -39,7 +40,7 @@ func (k runKey) compare(a, b AppMessagesPlace) int {
 	return a.Compare(b)
 }
 
-// run is where the messages after one place and up to another are, in their order.
+// run lists the messages at the positions (from, upto], in order.
 type run struct {
 	runKey
 
@@ -48,14 +49,14 @@ type run struct {
 	conversations []wire.ConversationID
 }
 
-// spot is where one message is.
+// messageRef locates one message of a run.
 type spot struct {
 	place        AppMessagesPlace
 	seq          wire.Seq
-	conversation uint32 // in the run's list
+	conversation uint32 // index into the run's conversations
 }
 
-// after returns the messages after a place.
+// after returns the messages after a position.
 func (r *run) after(at AppMessagesPlace) []spot {
 	i, _ := slices.BinarySearchFunc(r.places, at, func(m spot, at AppMessagesPlace) int {
 		if r.compare(m.place, at) <= 0 {
@@ -66,8 +67,7 @@ func (r *run) after(at AppMessagesPlace) []spot {
 	return r.places[i:]
 }
 
-// final returns the part of a run to which nothing can be added: what is older than
-// the shard's time.
+// immutablePart returns the part of a run that is older than the shard's time, where no new message can appear.
 func (r *run) final(stamp int64) *run {
 	border := AppMessagesPlace{Timestamp: stamp}
 	old := *r
@@ -82,16 +82,16 @@ func (r *run) final(stamp int64) *run {
 	return &old
 }
 
-// runs are those of a shard that were used last.
+// runCache is an LRU cache of a shard's runs.
 type runs struct {
 	mu   sync.Mutex
-	last []*run // the newest use at the end
-	made int    // of all time
-	past uint64 // how often messages were added to the past
+	last []*run // least recently used first
+	made int    // how many runs were ever built
+	past uint64 // incremented by clear
 }
 
-// clear forgets all runs: what they are of has grown after all. Nor is one kept that
-// somebody is making.
+// clear drops all runs. It is needed when messages can appear in cached time ranges: after an import, a restore or a
+// clock rewind. Runs that are being built at this moment will not be cached either.
 func (c *runs) clear() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -99,14 +99,14 @@ func (c *runs) clear() {
 	c.past++
 }
 
-// since returns what keep wants to know, before the rows of a run are read.
+// currentGeneration returns the value to pass to add. Call it before opening the view from which the run is built.
 func (c *runs) since() uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.past
 }
 
-// holding returns a run in which what follows a place begins; nil: there is none.
+// find returns a cached run that covers the messages right after a position, or nil.
 func (c *runs) holding(k runKey, at AppMessagesPlace) *run {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -121,6 +121,7 @@ func (c *runs) holding(k runKey, at AppMessagesPlace) *run {
 	return r
 }
 
+// add caches a run, unless its range is empty or the cache was cleared since the given generation.
 func (c *runs) keep(r *run, since uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -134,25 +135,25 @@ func (c *runs) keep(r *run, since uint64) {
 	c.last = append(c.last, r)
 }
 
-// forget gives up the runs of a kind.
+// remove drops the runs with a key.
 func (c *runs) forget(k runKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.last = slices.DeleteFunc(c.last, func(r *run) bool { return r.runKey == k })
 }
 
-// gatherer looks for the first messages of a day after a place.
+// runBuilder collects the first messages of a day after a position.
 type gatherer struct {
 	*run
 
 	v     *kernel.View
-	day   int64 // its first moment
+	day   int64 // the start of the day, in milliseconds since 1970
 	most  int
-	worst *AppMessagesPlace // nothing after it is wanted any more
+	worst *AppMessagesPlace // once the run is full: its last position. Later messages are ignored
 }
 
-// gather makes the run after a place, of the next day that has messages; nil: there
-// is none before the end.
+// buildRun builds the run after a position, from the next day that has messages. It returns nil if there is no such day
+// before the end.
 func (p *appPage) gather(at, end AppMessagesPlace) *run {
 	first, last := at.Timestamp, end.Timestamp
 	if p.q.NewestFirst {
@@ -194,7 +195,7 @@ func (p *appPage) dayRows(day uint32) (rows []DayRow) {
 	return rows
 }
 
-// conversation adds what a conversation has between the run's ends.
+// addConversation adds a conversation's messages that fall into the run's range.
 func (g *gatherer) conversation(row DayRow) {
 	c := reading{conversation: &conversation{scope: conversationScope(g.app, row.Conversation)}, v: g.v}
 	b := g.v.Get(c.scope.Key(nil, tableHead))
@@ -227,7 +228,7 @@ func (g *gatherer) conversation(row DayRow) {
 	}
 }
 
-// reader returns what adds a conversation's messages, until they are not wanted.
+// reader returns a scan callback that adds a conversation's messages, and stops at the end of the run's range.
 func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
 	at := uint32(len(g.conversations))
 	return func(key, value []byte) bool {
@@ -256,7 +257,7 @@ func (g *gatherer) reader(id wire.ConversationID) func(key, value []byte) bool {
 	}
 }
 
-// prune leaves the first places, and all of those that are the same as the last one.
+// prune sorts the positions and keeps the first limit of them, plus any that equal the last one kept.
 func (g *gatherer) prune() {
 	slices.SortFunc(g.places, func(a, b spot) int {
 		if order := g.compare(a.place, b.place); order != 0 {

@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	auditScanRows  = 5000      // of each class for one page
-	auditPageBytes = 128 << 10 // of the targets in one page
+	auditScanRows  = 5000      // the most rows that one page scans in each class
+	auditPageBytes = 128 << 10 // the most bytes of targets in one page
 )
 
 // AuditRange selects a page of the audit log.
@@ -46,7 +46,7 @@ func ReadAudit(r kernel.Reader, rng AuditRange, match func(*AuditEntry) bool) (p
 			return more
 		})
 	}
-	// Below Next, some class has not been read.
+	// Drop the entries older than Next: at least one class was not scanned that far.
 	page.Entries = slices.DeleteFunc(page.Entries, func(e AuditEntry) bool { return e.ID.Compare(page.Next) < 0 })
 	slices.SortFunc(page.Entries, func(a, b AuditEntry) int { return b.ID.Compare(a.ID) })
 	size := 0

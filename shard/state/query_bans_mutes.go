@@ -7,13 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// BlockedPage is some of the users whom a conversation keeps out, by id.
+// BlockedPage is a page of the users who are banned from a conversation, ordered by id.
 type BlockedPage struct {
 	Users []wire.UserID
 	More  bool // there are more after the last one
 }
 
-// Blocked returns a page of the users whom a conversation keeps out, after an id.
+// Blocked returns a page of the users who are banned from a conversation, after an id.
 func (s *Listings) Blocked(app wire.AppID, id wire.ConversationID, after wire.UserID, limit int) (BlockedPage, error) {
 	var page BlockedPage
 	err := s.usersIn(usersQuery{app, id, tableBanned, after}, func(_ *kernel.View, user wire.UserID, _ []byte) bool {
@@ -27,7 +27,7 @@ func (s *Listings) Blocked(app wire.AppID, id wire.ConversationID, after wire.Us
 	return page, err
 }
 
-// IsBlocked returns those of the users whom the conversation keeps out.
+// IsBlocked returns the subset of users who are banned from the conversation.
 func (s *Listings) IsBlocked(app wire.AppID, id wire.ConversationID, users []wire.UserID) ([]wire.UserID, error) {
 	v, err := s.View()
 	if err != nil {
@@ -49,10 +49,10 @@ func (s *Listings) IsBlocked(app wire.AppID, id wire.ConversationID, users []wir
 // MutedMember is a user who may not speak in a conversation.
 type MutedMember struct {
 	User  wire.UserID
-	Until int64 // milliseconds since 1970; 0: for ever
+	Until int64 // milliseconds since 1970; 0: permanent
 }
 
-// MutedPage is some of the users who may not speak in a conversation, by id.
+// MutedPage is a page of a conversation's muted users, ordered by id.
 type MutedPage struct {
 	Members []MutedMember
 	More    bool // there are more after the last one
@@ -96,7 +96,7 @@ func (s *Listings) MutedMembers(app wire.AppID, id wire.ConversationID, after wi
 	return page, err
 }
 
-// usersQuery asks for the rows of a table that has one for each user.
+// usersQuery selects a conversation's rows from a table that is keyed by user.
 type usersQuery struct {
 	app   wire.AppID
 	id    wire.ConversationID
@@ -104,8 +104,7 @@ type usersQuery struct {
 	after wire.UserID
 }
 
-// usersIn calls f with the rows of a conversation's users after one, in order,
-// until it returns false.
+// usersIn calls f with the selected rows, ordered by user id, until f returns false.
 func (s *Listings) usersIn(q usersQuery, f func(v *kernel.View, user wire.UserID, row []byte) bool) error {
 	v, err := s.View()
 	if err != nil {
@@ -126,15 +125,15 @@ func (s *Listings) usersIn(q usersQuery, f func(v *kernel.View, user wire.UserID
 	return v.Close()
 }
 
-// Ban says that a user is kept out.
+// Ban is a user's ban from a conversation.
 type Ban struct {
 	User         wire.UserID
-	Since, Until int64 // milliseconds since 1970; no end: 0
+	Since, Until int64 // milliseconds since 1970; Until is 0 for a permanent ban
 	By           wire.UserID
 	Reason       string
 }
 
-// Bans returns a page of who is kept out, to who may ban.
+// Bans returns a page of the bans that are in force. The reader needs [MayBan].
 func (s Groups) Bans(r Reader, p Paging) (page []Ban, more bool, err error) {
 	p.Limit = min(p.Limit, maxTexts)
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {

@@ -9,16 +9,17 @@ import (
 )
 
 const (
-	// maxListedCalls bounds a list, so that the largest calls fit into a frame.
+	// maxListedCalls bounds a list of calls, so that it fits into a frame even if all of them are large.
 	maxListedCalls = 25
-	// maxCallConversations is how many of a user's conversations with ringing calls a list considers.
+	// maxCallConversations is the most conversations with ringing calls that are scanned for one user.
 	maxCallConversations = 10_000
 )
 
 // Calls are the queries about calls.
 type Calls struct{ *source }
 
-// readableBy reports whether a member may see a call: they take part, or can read its part of the log.
+// readableBy reports whether a member may see a call: they take part in it, or may read the part of the log in which it
+// began.
 func (c *Call) readableBy(user wire.UserID, a *Access) bool {
 	return c != nil && decide(notifiable{call: c}, &situation{user: user, first: a.First}).visible
 }
@@ -41,8 +42,8 @@ func (s Calls) Get(r Reader, id string) (found *Call, err error) {
 	return found, err
 }
 
-// Ringing returns the [NewestCalls] that ring in a conversation. With own, they are only the
-// reader's incoming and outgoing ones.
+// Ringing returns a conversation's ringing calls, as limited by [NewestCalls]. With own, it returns only the reader's
+// incoming and outgoing calls.
 func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
 	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
 		calls = slices.DeleteFunc(ringingCalls(c.v, c.scope), func(call *Call) bool {
@@ -53,7 +54,7 @@ func (s Calls) Ringing(r Reader, own bool) (calls []*Call, err error) {
 	return NewestCalls(calls), err
 }
 
-// NewestCalls sorts calls, newest first, and cuts them to the length of a list.
+// NewestCalls sorts calls, newest first, and keeps at most maxListedCalls.
 func NewestCalls(calls []*Call) []*Call {
 	slices.SortStableFunc(calls, func(a, b *Call) int {
 		return cmp.Or(cmp.Compare(b.Started, a.Started), cmp.Compare(b.Offset, a.Offset))
@@ -61,7 +62,7 @@ func NewestCalls(calls []*Call) []*Call {
 	return calls[:min(len(calls), maxListedCalls)]
 }
 
-// Conversations returns the conversations in which a user has most recently had a call that may still ring.
+// Conversations returns the conversations in which a user may have a ringing call, most recent first.
 func (s Calls) Conversations(app wire.AppID, user wire.UserID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {

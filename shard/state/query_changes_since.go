@@ -8,10 +8,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LogSince returns the entries of a conversation's log that are not messages and
-// are younger than a time in milliseconds: the newest of them, in ascending order,
-// and whether it cut others off. Edited and recalled messages are as they are now.
-// It does not ask who wants to know: see [Entry.For].
+// LogSince returns the newest non-message entries of a conversation's log that are later than since (in milliseconds),
+// in ascending order. cut reports whether older ones were left out. Edited and recalled messages are in their current
+// version.
+//
+// It does not check access: the caller filters with [Entry.For].
 func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64, limit int) (entries []*Entry, cut bool, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -30,9 +31,8 @@ func (s *Listings) LogSince(app wire.AppID, id wire.ConversationID, since int64,
 	return entries, cut, v.Close()
 }
 
-// UserLogSince returns the entries of a user's log that are younger than a time in
-// milliseconds: the newest of them, in ascending order, and whether it cut others
-// off.
+// UserLogSince returns the newest entries of a user's log that are later than since (in milliseconds), in ascending
+// order. cut reports whether older ones were left out.
 func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, since int64, limit int) (entries []*Entry, cut bool, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -42,15 +42,15 @@ func (s *Listings) UserLogSince(app wire.AppID, user wire.UserID, since int64, l
 	return entries, cut, v.Close()
 }
 
-// younger reads a table of entries from its end.
+// entryScanner scans a table of log entries backwards, by time.
 type younger struct {
 	v     kernel.Reader
 	scope kernel.Scope
 	table byte
 }
 
-// each calls f with the entries after a time, the newest first, until it returns
-// false. It stops at the first earlier one: those before it are older, whatever their times say.
+// each calls f with the entries later than since, newest first, until f returns false. It stops at the first entry that
+// is not later: all entries before that one are older, whatever their timestamps are.
 func (y younger) each(since int64, f func(*Entry) bool) {
 	prefix := y.scope.Key(nil, y.table)
 	y.v.ScanBack(prefix, kernel.PrefixEnd(prefix), func(key, value []byte) bool {
@@ -63,12 +63,12 @@ func (y younger) each(since int64, f func(*Entry) bool) {
 	})
 }
 
-// than returns the newest entries after a time.
+// newerThan returns the newest entries later than since, in ascending order.
 func (y younger) than(since int64, limit int) (entries []*Entry, cut bool) {
 	size := 0
 	y.each(since, func(e *Entry) bool {
 		if e.Kind >= EntryPolicy && e.Kind < EntryJoined || e.Kind >= EntryApplied {
-			return true // who asks by time has no words for it
+			return true // protocols that sync by time cannot represent these kinds
 		}
 		if cut = len(entries) == limit || size > pageBytes; cut {
 			return false
@@ -81,16 +81,15 @@ func (y younger) than(since int64, limit int) (entries []*Entry, cut bool) {
 	return entries, cut
 }
 
-// MessageChanges is which messages of a conversation were edited or recalled after a
-// time.
+// MessageChanges lists the messages of a conversation that were edited or recalled after a time.
 type MessageChanges struct {
-	Messages []*Message // as they are now, each once, in the order of their changes
+	Messages []*Message // current versions, each once, in the order of their last changes
 	More     bool       // there are others, changed later than the last one
-	Recalled bool       // some of all were recalled
+	Recalled bool       // a message was recalled or has disappeared, on this page or a later one
 }
 
-// MessagesChanged returns the messages that a reader may see and that were edited or
-// recalled after a time in milliseconds: the first ones that fill a page.
+// MessagesChanged returns the first page of messages that were edited or recalled after since (in milliseconds), and
+// that the reader may see.
 func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reader wire.UserID, since int64) (MessageChanges, error) {
 	v, err := s.View()
 	if err != nil {
@@ -102,7 +101,7 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 	}
 	var changes MessageChanges
 	if c.info.Patched <= since {
-		return changes, v.Close() // the info knows the last one
+		return changes, v.Close() // Patched is the time of the last change
 	}
 	targets := c.changedSince(since, a.AfterSeq, &changes)
 	size := 0
@@ -119,8 +118,7 @@ func (s *Listings) MessagesChanged(app wire.AppID, id wire.ConversationID, reade
 	return changes, v.Close()
 }
 
-// changedSince lists the messages past a sequence that were changed after a time, in
-// the order of their last changes.
+// changedSince lists the messages after afterSeq that were changed after since, in the order of their last changes.
 func (c reading) changedSince(since int64, past wire.Seq, changes *MessageChanges) []wire.Seq {
 	var targets []wire.Seq
 	seen := map[wire.Seq]bool{}

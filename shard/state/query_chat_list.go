@@ -11,26 +11,25 @@ import (
 // Chats are the queries about a user's view of their conversations.
 type Chats struct{ *source }
 
-// ChatFilter says which chats are wanted. Its zero value wants all that are not absent.
+// ChatFilter selects chats. Its zero value matches all chats that are not absent (see [ChatRow.IsAbsent]).
 type ChatFilter struct {
-	Pairs, Groups bool   `json:",omitempty"` // only those
-	Marks         uint64 `json:",omitempty"` // one of these
+	Pairs, Groups bool   `json:",omitempty"` // only direct chats; only groups
+	Marks         uint64 `json:",omitempty"` // only chats with at least one of these marks
 	Folder        string `json:",omitempty"`
-	Absent        bool   `json:",omitempty"` // also those
-	Unread        bool   `json:",omitempty"` // only those with unread messages
-	Nested        bool   `json:",omitempty"` // with Unread: or with unread threads or topics
-	Archived      Switch `json:",omitempty"` // on: only the archived ones; off: none of them
+	Absent        bool   `json:",omitempty"` // include absent chats
+	Unread        bool   `json:",omitempty"` // only chats with unread messages
+	Nested        bool   `json:",omitempty"` // with Unread: unread threads and topics count too
+	Archived      Switch `json:",omitempty"` // on: only archived chats; off: no archived chats
 }
 
-// Excludes reports whether a chat is unwanted whatever else the filter says: it is absent, or on the
-// other side of the archive.
+// Excludes reports whether the Absent or Archived setting rejects a chat.
 func (f *ChatFilter) Excludes(c *ChatRow) bool {
 	return c.IsAbsent() && !f.Absent || f.Archived.of(c.Archived) != c.Archived
 }
 
 func (f *ChatFilter) isUnread(c *ChatRow) bool { return c.Unread > 0 || f.Nested && c.hasNested() }
 
-// Wants tells whether a chat, whose standing holds, is wanted.
+// Wants reports whether a chat matches the filter. The chat's [Standing] must be up to date.
 func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	pair := IsPair(c.Conversation)
 	switch {
@@ -41,20 +40,21 @@ func (f *ChatFilter) Wants(c *ChatRow, labels *Labels) bool {
 	}
 }
 
-// ChatListQuery asks for a user's chats, as far as their own slot knows them.
+// ChatListQuery selects a user's chats, as stored in the user's own slot. A chat is settled if its stored row is up to
+// date: see [ChatRow.Settled].
 type ChatListQuery struct {
 	Filter ChatFilter
-	Below  []byte                `json:",omitempty"` // settled ones that come after this place; empty: from the first
-	Limit  int                   `json:",omitempty"` // so many of them
+	Below  []byte                `json:",omitempty"` // return the settled chats after this [ChatRow.Place]; empty: from the first
+	Limit  int                   `json:",omitempty"` // the most settled chats to return
 	Named  []wire.ConversationID `json:",omitempty"`
-	Since  ListVersion           `json:",omitzero"`  // those that have changed since
-	Inbox  uint64                `json:",omitempty"` // the inbox's entries from this number on
+	Since  ListVersion           `json:",omitzero"`  // also return the chats that have changed since this version
+	Inbox  uint64                `json:",omitempty"` // return the inbox's entries from this number on
 
 	// InboxOnly leaves out all chats.
 	InboxOnly bool `json:",omitempty"`
 	// Recent lets the chats with a message in the last 10 s pass Filter.Unread, since an update may have been lost.
 	Recent bool `json:",omitempty"`
-	// Remarks asks for [ChatRows.Remarks].
+	// Remarks requests [ChatRows.Remarks].
 	Remarks bool `json:",omitempty"`
 }
 
@@ -64,21 +64,22 @@ type ListVersion struct {
 	Offset wire.Offset // in [FeedChats]; 0: unknown
 }
 
-// ChatRows answers a [ChatListQuery], all as of one moment.
+// ChatRows is the result of a [ChatListQuery], read from one snapshot.
 type ChatRows struct {
-	Ready   bool      // else the list is to be made first, with [OpenChats]
-	Settled []ChatRow `json:",omitempty"` // in their order, without the pending ones
-	Warm    []ChatRow `json:",omitempty"` // all that are not settled, whatever the filter says
-	Pending []ChatRow `json:",omitempty"` // all settled ones with a change that is not stored yet
+	Ready   bool      // if false, the list must first be built with [OpenChats]
+	Settled []ChatRow `json:",omitempty"` // in list order, without the pending chats
+	Warm    []ChatRow `json:",omitempty"` // all chats that are not settled; the filter does not apply
+	Pending []ChatRow `json:",omitempty"` // all settled chats with a change that is not stored yet
 	Named   []ChatRow `json:",omitempty"`
-	Totals  Totals    // of all settled ones, as they are stored
+	Totals  Totals    // the stored totals of all settled chats
 	Labels  Labels
 	Version ListVersion `json:",omitzero"`
 
-	// The changes since a version. Resumed is false if they are unknown or too many.
+	// Resumed reports whether Noted and Edited list all changes since the query's version. It is false if the changes
+	// are unknown or too many.
 	Resumed bool      `json:",omitempty"`
-	Noted   []ChatRow `json:",omitempty"` // only their conversations have changed them
-	Edited  []ChatRow `json:",omitempty"` // all others
+	Noted   []ChatRow `json:",omitempty"` // chats changed only by updates from their conversations
+	Edited  []ChatRow `json:",omitempty"` // chats with other changes
 
 	Inbox InboxPage `json:",omitzero"`
 
@@ -126,7 +127,7 @@ func (s Chats) List(app wire.AppID, user wire.UserID, q *ChatListQuery, pending 
 	return out, v.Close()
 }
 
-// maxRemarkScan is how many contacts cost about half as much to scan as a query does.
+// maxRemarkScan is the most contacts that List scans for remarks. That costs about half as much as a separate query.
 const maxRemarkScan = 64
 
 func (out *ChatRows) readRemarks(v *kernel.View, s kernel.Scope) {
@@ -157,8 +158,8 @@ func (d *chatList) version(r kernel.Reader) ListVersion {
 	return ListVersion{Epoch: d.Epoch + uint64(skipped), Offset: skipped + wire.Offset(d.Changes)}
 }
 
-// A list resumes with up to maxResumed changed chats, among up to maxResumeScan. An index of changes
-// would save the scan, but cost each message two more writes for each member.
+// A list can resume if at most maxResumed chats have changed, and the user has at most maxResumeScan chats. An index of
+// changes would avoid the scan, but each message would cost two more writes per member.
 const (
 	maxResumed    = 100
 	maxResumeScan = 20_000
@@ -192,7 +193,8 @@ func (out *ChatRows) scanChanges(v *kernel.View, s kernel.Scope, after uint64) {
 	})
 }
 
-// settled reads the order in steps, since no row can be read inside a scan.
+// readSettled returns a page of the settled chats that match. It scans the order index in batches, because rows cannot
+// be read during a scan.
 func settled(v *kernel.View, s kernel.Scope, q *ChatListQuery, wanted func(*ChatRow) bool) (page []ChatRow) {
 	prefix := listKey(s, listOrder, "")
 	lo, hi := prefix, kernel.PrefixEnd(prefix)

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ChatUpdate is a small conversation after a change, as one member sees it. It travels between nodes,
-// and is never stored.
+// ChatUpdate is the state of a small conversation after a change, as one member sees it. It is sent between nodes, and
+// never stored.
 type ChatUpdate struct {
 	User    wire.UserID
-	Preview ChatPreview // full
+	Preview ChatPreview // with all details filled in
 
 	// Messages are all that the member may read between After and the preview's offset.
 	After    wire.Offset
@@ -25,7 +25,7 @@ type MemberNote struct {
 	chatNote
 }
 
-// Note returns what is stored of the update.
+// Note returns the part of the update that is stored.
 func (u *ChatUpdate) Note() MemberNote {
 	p := &u.Preview
 	return MemberNote{u.User, chatNote{p.Joined, p.Standing, p.Revision(), p.Offset}}
@@ -39,8 +39,8 @@ func (n *MemberNote) Row(app wire.AppID, id wire.ConversationID) kernel.OutboxRo
 	}
 }
 
-// Updates passes the members' updates for each dirty chat to emit, which must not keep the list. There are
-// none if the conversation is gone or has grown. One that is still being restored is skipped.
+// Updates calls emit with the members' updates for each dirty chat. emit must not retain the slice. The slice is empty
+// if the conversation is gone or is no longer small. A conversation that is still being restored is skipped.
 func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) error {
 	b := updateBatches.get()
 	defer b.release()
@@ -61,13 +61,14 @@ func (s Chats) Updates(dirty []DirtyChat, emit func(DirtyMark, []ChatUpdate)) er
 	return v.Close()
 }
 
-// maxPeeked is for how many members [kernel.Source.Peek] may hold up apply. More are worth a view.
+// maxPeeked is the most members that are read in one [kernel.Source.Peek], which blocks apply. Larger reads open a
+// view.
 const maxPeeked = 64
 
-// updateBatch holds updates until they are emitted, which must not happen while apply waits.
+// updateBatch buffers updates, because they must not be emitted while apply is blocked.
 type updateBatch struct {
-	conversation conversation // that was loaded last
-	cache        messageCache // of its messages
+	conversation conversation // the conversation that was loaded last
+	cache        messageCache // that conversation's messages
 
 	chats   []updatedChat
 	updates []ChatUpdate
@@ -75,13 +76,13 @@ type updateBatch struct {
 
 type updatedChat struct {
 	DirtyMark
-	from, to int // among the updates
+	from, to int // its range in updateBatch.updates
 }
 
 //nolint:gochecknoglobals // a pool of empty batches
 var updateBatches pool[updateBatch]
 
-// addFew adds chats until one would take too long, and returns those that are left.
+// addFew adds chats until the next one is too expensive for a peek, and returns the remaining chats.
 func (b *updateBatch) addFew(r kernel.Reader, dirty []DirtyChat) []DirtyChat {
 	for i := range dirty {
 		d := &dirty[i]
@@ -100,7 +101,7 @@ func (b *updateBatch) load(r kernel.Reader, d *DirtyChat) *conversation {
 	return loadConversationInto(&b.conversation, r, conversationScope(d.App, d.Conversation))
 }
 
-// add takes what load has returned.
+// add buffers the updates of the conversation that load has just returned.
 func (b *updateBatch) add(c *conversation, d *DirtyChat) {
 	r, from := &b.cache, len(b.updates)
 	if c.live(r.Now()) == kernel.None && c.head.isPushed() {
@@ -180,12 +181,12 @@ type ChatRef struct {
 	Peer         wire.UserID // of a direct chat
 }
 
-// StoredChat is what the member's own slot adds to a [ChatUpdate].
+// StoredChat is the data from the member's own slot that completes a [ChatUpdate].
 type StoredChat struct {
 	Row     ChatRow
-	Remark  string      // about the peer
-	Version ListVersion // of the list, when this was read
-	Inbox   uint64      // the number of its next entry
+	Remark  string      // the user's remark about the peer
+	Version ListVersion // the list's version at the time of reading
+	Inbox   uint64      // the number of the inbox's next entry
 }
 
 // Stored reads chats of the shard's users.

@@ -7,20 +7,20 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Detail says what is wanted of a conversation beside itself.
+// Detail is a set of optional details to return with a conversation.
 type Detail uint8
 
-// What may be wanted.
+// The optional details.
 const (
 	WithMembers     Detail = 1 << iota // all members' ids
-	WithQuiet                          // and of those who are quiet
-	WithLastMessage                    // the last message that is there, for the app
+	WithQuiet                          // the ids of the members who have muted notifications
+	WithLastMessage                    // the last message that is not deleted, as the app sees it
 )
 
-// ConversationDetail is a conversation with what was wanted beside it.
+// ConversationDetail is a conversation with the requested details.
 type ConversationDetail struct {
 	Conversation
-	Members []wire.UserID // by id; where they are stored, and at most maxDetailMembers
+	Members []wire.UserID // ordered by id, at most maxDetailMembers; empty if the policy stores no members
 	Quiet   []wire.UserID
 	Last    *Message // nil: there is none
 }
@@ -29,8 +29,7 @@ type ConversationDetail struct {
 // conversation may have more: see [Queries.Members].
 const maxDetailMembers = 1000
 
-// ConversationDetail returns a conversation with what is wanted beside it. It does
-// not ask who wants to know.
+// ConversationDetail returns a conversation with the requested details. It does not check access.
 func (s *Listings) ConversationDetail(app wire.AppID, id wire.ConversationID, want Detail) (ConversationDetail, error) {
 	v, err := s.View()
 	if err != nil {
@@ -75,15 +74,14 @@ func (c reading) listMembers(d *ConversationDetail, want Detail) {
 	})
 }
 
-// EachDetail calls f with the conversations of an app in this shard that are there,
-// after one, with what is wanted beside each, until it returns false. They come in
-// the order of their slots and, in a slot, by id: give the last one to go on. Empty:
-// from the first.
+// EachDetail calls f with each live conversation of an app in this shard, with the requested details, until f returns
+// false. The order is by slot and then by id. To resume, pass the last id as after; an empty id starts at the first
+// conversation.
 func (s *Listings) EachDetail(app wire.AppID, after wire.ConversationID, want Detail, f func(ConversationDetail) bool) error {
 	return s.each(app, after, func(c reading) bool { return c.live(c.v.Now()) != kernel.None || f(c.detail(want)) })
 }
 
-// each is EachDetail for who reads on by himself, with those that are gone.
+// each is like EachDetail, but f reads the details itself. It also visits conversations that are gone.
 func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(reading) bool) error {
 	v, err := s.View()
 	if err != nil {
@@ -94,7 +92,7 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(readin
 	if after != "" {
 		switch sc := conversationScope(app, after); {
 		case sc.Slot > s.Slots().Last:
-			return v.Close() // all of this shard came before it
+			return v.Close() // the cursor is past this shard
 		case sc.Slot >= s.Slots().First:
 			at = append(sc.Key(nil, tableHead), 0)
 		}
@@ -113,8 +111,7 @@ func (s *Listings) each(app wire.AppID, after wire.ConversationID, f func(readin
 	return v.Close()
 }
 
-// nextHead finds the first head of an app's conversation at or after a key, in its
-// slot or a later one.
+// nextHead finds the app's first conversation whose head row is at or after a key, in the key's slot or a later one.
 func (s *Listings) nextHead(v *kernel.View, at []byte, app wire.AppID) (found kernel.Scope, ok bool) {
 	for more := true; more && v.Failed() == nil; {
 		more = false
@@ -143,8 +140,8 @@ func (s *Listings) nextHead(v *kernel.View, at []byte, app wire.AppID) (found ke
 	return found, ok
 }
 
-// LastMessage returns a conversation's last message that is there, as the app sees
-// it. A conversation without one refuses with NotFound.
+// LastMessage returns a conversation's last message that is not deleted, as the app sees it. It refuses with NotFound
+// if there is none.
 func (s *Listings) LastMessage(app wire.AppID, id wire.ConversationID) (*Message, error) {
 	return s.LastMessageFor(app, id, "")
 }
@@ -166,9 +163,8 @@ func (s *Listings) LastMessageFor(app wire.AppID, id wire.ConversationID, reader
 	return m, v.Close()
 }
 
-// lastMessage returns the last message after a sequence that a reader may see; nil:
-// there is none. It goes back as far as it must: a row that only keeps its place is
-// passed without being read.
+// lastMessage returns the last message after a sequence number that the reader may see, or nil. The scan is unbounded,
+// but skips the tombstones of deleted messages without decoding them.
 func (c reading) lastMessage(reader wire.UserID, after wire.Seq) (last *Message) {
 	c.v.ScanBack(c.scope.Number(nil, tableMessage, uint64(after)+1), kernel.PrefixEnd(c.scope.Key(nil, tableMessage)), func(key, value []byte) bool {
 		if isDeleted(value) {
@@ -187,7 +183,7 @@ func (c reading) lastMessage(reader wire.UserID, after wire.Seq) (last *Message)
 	return last
 }
 
-// Conversation is what a query returns of a conversation.
+// Conversation is a conversation as queries return it.
 type Conversation struct {
 	ID wire.ConversationID
 	Info
@@ -197,10 +193,10 @@ type Conversation struct {
 	LastOffset  wire.Offset
 	LastMessage int64       // time of the last message, milliseconds since 1970; 0: there was none
 	FloorOffset wire.Offset // the log up to here was trimmed
-	FloorSeq    wire.Seq    // and so were the messages up to here
+	FloorSeq    wire.Seq    // the messages up to here were trimmed
 }
 
-// Conversation returns a conversation. It does not ask who wants to know.
+// Conversation returns a conversation. It does not check access.
 func (s *Queries) Conversation(app wire.AppID, id wire.ConversationID) (Conversation, error) {
 	v, err := s.View()
 	if err != nil {

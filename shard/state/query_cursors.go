@@ -5,7 +5,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Cursor is where one member is.
+// Cursor is how far one member has read and received a conversation.
 type Cursor struct {
 	User           wire.UserID
 	Read           wire.Seq
@@ -14,16 +14,14 @@ type Cursor struct {
 	DeliveredStamp int64 // milliseconds
 }
 
-// Cursors returns the members' cursors: of all of them where the policy has
-// receipts for so many, else only the reader's own. The empty reader is the app;
-// he gets all that there are, up to limit.
+// Cursors returns up to limit of the members' cursors. A member gets only their own cursor, unless the policy enables
+// receipts at the conversation's size. The empty reader is the app, which always gets all cursors.
 func (s *Queries) Cursors(app wire.AppID, id wire.ConversationID, reader wire.UserID, limit int) ([]Cursor, error) {
 	page, _, err := s.CursorsAfter(CursorQuery{App: app, Conversation: id, Reader: reader, Limit: limit})
 	return page, err
 }
 
-// CursorQuery asks for a page of a conversation's cursors, in the order of the
-// members' ids.
+// CursorQuery selects a page of a conversation's cursors, ordered by member id.
 type CursorQuery struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -32,8 +30,7 @@ type CursorQuery struct {
 	Limit        int
 }
 
-// CursorsAfter returns a page of cursors, and the After of the next one; empty: this
-// was the last.
+// CursorsAfter returns a page of cursors, and the After of the next page. That is empty on the last page.
 func (s *Queries) CursorsAfter(q CursorQuery) (page []Cursor, next wire.UserID, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -52,7 +49,7 @@ func (s *Queries) CursorsAfter(q CursorQuery) (page []Cursor, next wire.UserID, 
 	return page, next, v.Close()
 }
 
-// scanCursors reads the rows of a page. Only members have one: who leaves loses it.
+// scanCursors reads one page of cursor rows. It needs no membership check, because leaving deletes a member's row.
 func scanCursors(r kernel.Reader, sc kernel.Scope, q *CursorQuery) (page []Cursor, next wire.UserID) {
 	prefix := sc.Key(nil, tableCursor)
 	lo := prefix

@@ -5,9 +5,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Grown calls f with the conversations of an app in this shard, after one, that have
-// entries of a time or later, and with an offset behind which those are, until it returns
-// false. They come in the order of [Listings.EachDetail].
+// Grown calls f with each conversation of an app in this shard that has log entries at or after since, until f returns
+// false. f also gets the offset after which those entries begin. The order and the meaning of after are as in
+// [Listings.EachDetail].
 func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64, f func(id wire.ConversationID, behind wire.Offset) bool) error {
 	return s.each(app, after, func(c reading) bool {
 		behind := c.head.offset
@@ -21,7 +21,7 @@ func (s *Listings) Grown(app wire.AppID, after wire.ConversationID, since int64,
 	})
 }
 
-// behind returns an offset behind which all entries of a time or later are.
+// catchUpOffset returns an offset that precedes all entries at or after since.
 func (c reading) behind(since int64) wire.Offset {
 	behind := c.head.offset
 	if c.head.timestamp >= since {
@@ -38,8 +38,8 @@ func (c reading) behind(since int64) wire.Offset {
 	return max(behind, c.lastCorrectedBefore(since))
 }
 
-// lastCorrectedBefore returns the offset of the last message that arrived before a time although
-// its timestamp is not earlier, or 0. Without it, each catch-up would repeat all such messages.
+// lastCorrectedBefore returns the offset of the last future-dated message that really arrived before since, or 0.
+// Without this bound, each catch-up would deliver all such messages again.
 func (c reading) lastCorrectedBefore(since int64) wire.Offset {
 	for seq := c.head.seq; seq > c.head.floorSeq && c.head.timestamp >= since; seq-- {
 		switch m := loadMessage(c.v, c.scope, seq); {
@@ -52,8 +52,8 @@ func (c reading) lastCorrectedBefore(since int64) wire.Offset {
 	return 0
 }
 
-// Ended returns the entry with which a conversation was destroyed, as far as its tombstone
-// knows it; nil: it was not.
+// Ended rebuilds a conversation's [EntryDestroyed] from its tombstone. It returns nil if the conversation was not
+// destroyed.
 func (s *Listings) Ended(app wire.AppID, id wire.ConversationID) (*Entry, error) {
 	v, err := s.View()
 	if err != nil {

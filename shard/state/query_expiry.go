@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ExpiryQuery asks what a limit on the age of data would delete.
+// ExpiryQuery previews how much data an age limit would delete.
 type ExpiryQuery struct {
 	Millis int64 // the limit
 	At     int64 // when it is applied, in milliseconds since 1970
-	Idle   bool  // it limits how long conversations are idle, and is not a retention
+	Idle   bool  // the limit is on a conversation's idle time, not on the age of messages
 
 	// If Conversation is set, the limit is its own retention, as in a [Retain].
 	Conversation wire.ConversationID
@@ -20,7 +20,7 @@ type ExpiryQuery struct {
 	Inherited *int64 `json:",omitempty"`
 }
 
-// Expiry is what a limit would delete of the data that is stored now.
+// Expiry counts the stored data that a limit would delete.
 type Expiry struct {
 	Messages, Conversations uint64
 	Partial                 bool // the count was cut short
@@ -49,7 +49,7 @@ func (s *Listings) Expiry(ctx context.Context, app wire.AppID, q ExpiryQuery) (e
 	return e, err
 }
 
-// ownExpiry counts in a conversation and its topics.
+// ownExpiry is Expiry for one conversation and its topics.
 func (s *Listings) ownExpiry(app wire.AppID, q ExpiryQuery) (e Expiry, err error) {
 	add := func(c reading) {
 		if c.live(q.At) != kernel.None || !shorterRetention(q.Millis, c.info.retentionAt(q.At)) {

@@ -17,7 +17,7 @@ type FileRow struct {
 	*File
 }
 
-// FileInRow returns the file that a row of the store holds, if it holds one.
+// FileInRow decodes a raw row of the store. It reports false if the row is not a file.
 func FileInRow(key, value []byte) (FileRow, bool) {
 	if len(key) < 3 || kernel.KeyTable(key) != tableFile {
 		return FileRow{}, false
@@ -35,8 +35,8 @@ func decodeFileRow(key, value []byte) (FileRow, error) {
 	return FileRow{scope.App, FileRef{wire.ConversationID(scope.Root), string(id)}, file}, err
 }
 
-// Get returns a file for each id, or nil if the reader may not see it. Before it is sent, only its
-// owner and the app may. Now is the wall time, since that of an idle shard stands still.
+// Get returns a file for each id, or nil if the reader may not see it. Until a file is sent, only its owner and the app
+// may see it. now is the wall-clock time, because an idle shard's time stands still.
 func (s Files) Get(r Reader, ids []string, now int64) ([]*File, error) {
 	found := make([]*File, len(ids))
 	return found, s.read(r, func(c reading, a *Access) kernel.Refusal {

@@ -8,10 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// HistoryQuery asks for a page of a conversation's messages, newest first or
-// oldest first. The page begins at From, which is in it, or at FromTime, and
-// does not go beyond Upto or UptoTime; what is 0 does not bound. It ends early
-// where it would not fit a frame.
+// HistoryQuery selects a page of a conversation's messages, newest first or oldest first. The page begins at From or
+// FromTime, and ends no later than Upto or UptoTime. All bounds are inclusive, and 0 means no bound. The page ends
+// early if it would not fit into a frame.
 type HistoryQuery struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -22,26 +21,25 @@ type HistoryQuery struct {
 	UptoTime     int64
 	Limit        int // messages; 0: 20
 
-	// Holds leaves out messages whose rows do not have these bytes somewhere, without
-	// reading them: a quick first look for who looks for something in many. What is
-	// left need not be it.
+	// Holds is a cheap prefilter for searches: a message is skipped without decoding unless its raw row contains these
+	// bytes. The result can include false positives.
 	Holds []byte
 
 	Thread         wire.MessageID // only the replies to this root
 	WithoutReplies bool           // only messages that are in no thread, and roots
 }
 
-// HistoryPage is the messages that were asked for and that the reader may see.
+// HistoryPage has the selected messages that the reader may see.
 type HistoryPage struct {
 	Messages []*Message
 	More     bool        // there may be more, from Next on
 	Next     wire.Seq    // with More: the From of the next page
 	Last     wire.Seq    // the conversation's last message
-	Offset   wire.Offset // the log's last offset: the page knows everything up to it
+	Offset   wire.Offset // the log's last offset: the page reflects all entries up to it
 }
 
-// A page of history looks at historyLook messages for each that it may have, and at
-// least at minHistoryLook: others may be for other readers. Then there may be more.
+// A page scans at most historyScanFactor times its limit in messages, or minHistoryScan if that is more. This bounds
+// the work when most messages are for other readers. A page that reaches the bound has More set.
 const (
 	historyLook    = 10
 	minHistoryLook = 5000
@@ -72,8 +70,8 @@ func (s *Queries) History(q HistoryQuery) (HistoryPage, error) {
 	return page, v.Close()
 }
 
-// historyBounds returns the sequences that the page may be of, in ascending
-// order whatever its direction is.
+// historyBounds returns the range of sequence numbers that the page may cover. The range is ascending, whatever the
+// query's direction.
 func (c reading) historyBounds(q *HistoryQuery, lowest wire.Seq) (first, last wire.Seq) {
 	first, last = lowest, c.head.seq
 	low, high, lowTime, highTime := q.Upto, q.From, q.UptoTime, q.FromTime
@@ -95,8 +93,8 @@ func (c reading) historyBounds(q *HistoryQuery, lowest wire.Seq) (first, last wi
 	return max(first, low), last
 }
 
-// seqAtTime returns the first message at or after a time, or the one after the
-// last. Timestamps never go down as sequences go up.
+// seqAtTime returns the sequence number of the first message at or after a time, or the next unused one. It can use
+// binary search, because timestamps never decrease within a conversation.
 func (c reading) seqAtTime(millis int64) wire.Seq {
 	floor := c.head.floorSeq
 	n := sort.Search(int(c.head.seq-floor), func(i int) bool {
@@ -152,8 +150,8 @@ func (s *Queries) Message(app wire.AppID, id wire.ConversationID, message wire.M
 	return found[0], nil
 }
 
-// Messages returns those of some messages that are there and that the reader may see, in the order in
-// which they are named.
+// Messages looks up messages by id, in the given order. It leaves out those that do not exist or that the reader may
+// not see.
 func (s *Queries) Messages(app wire.AppID, id wire.ConversationID, messages []wire.MessageID, reader wire.UserID) (found []*Message, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -184,8 +182,8 @@ func FirstPage(all []*Message) (page []*Message, more bool) {
 	return all, false
 }
 
-// Days returns the app's conversations in one slot that have messages of a day,
-// days being counted from 1970, each with the day's first sequence.
+// Days returns the app's conversations in one slot that have messages on a day, each with the sequence number of its
+// first message on that day. Days count from 1970.
 func (s *Queries) Days(slot wire.Slot, app wire.AppID, day uint32) ([]DayRow, error) {
 	v, err := s.View()
 	if err != nil {

@@ -7,22 +7,23 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LedgerQuery asks for a page of the imported things that a complete fetch of a source app would
-// have. Without As and Blocks, these are conversations.
+// LedgerQuery selects a page of the ledger: the imported items that a complete export of the source app is expected to
+// contain. By default the items are conversations; As and Blocks select other kinds.
 type LedgerQuery struct {
 	Source string
-	As     ImportedAs // the users in this set of each conversation
-	Blocks bool       // the conversations that users block
+	As     ImportedAs // list the users in this set of each conversation
+	Blocks bool       // list the users' blocks of conversations
 	From   LedgerCursor
 
-	// Undo, unless 0, asks instead for what this import has deleted or overwritten: blocks, or all else.
+	// Undo, unless 0, lists instead the items that this import deleted or overwrote: with Blocks the blocks, and
+	// otherwise all other items.
 	Undo int64 `json:",omitempty"`
 }
 
 // LedgerCursor is a position in a ledger. It stays valid when shards split or merge.
 type LedgerCursor struct {
 	Slot wire.Slot
-	Key  []byte // what follows the app in the row's key
+	Key  []byte // the part of the row's key after the app
 }
 
 // LedgerEntry is an imported conversation, or a user's relation to one. It is zero for a
@@ -34,7 +35,7 @@ type LedgerEntry struct {
 	Legacy       bool                `json:",omitempty"` // the conversation's origin is not recorded
 }
 
-// LedgerPage answers a [LedgerQuery]. It may be empty although more follow.
+// LedgerPage is the result of a [LedgerQuery]. It may be empty even if more pages follow.
 type LedgerPage struct {
 	Entries []LedgerEntry
 	Undo    []UndoEntry   `json:",omitempty"`
@@ -73,10 +74,10 @@ type ledgerWalk struct {
 	query   *LedgerQuery
 	entries []LedgerEntry
 	undo    []UndoEntry
-	bytes   int // about what undoing those writes
+	bytes   int // estimated bytes that undoing the entries in undo would write
 
-	current *conversation // of the last row
-	base    *ImportBase   // of current
+	current *conversation // the conversation of the last row
+	base    *ImportBase   // the merge base of current
 }
 
 // walk visits the app's rows of a table. Visit may return a later key to skip to.

@@ -10,7 +10,7 @@ type UndoEntry struct {
 	Conversation wire.ConversationID
 	What         UndoKind
 	Key          []byte      `json:",omitempty"` // for [UndoImport]
-	Outcome      UndoOutcome // if it were undone now, in a conversation that is not deleted
+	Outcome      UndoOutcome // the outcome of undoing it now, assuming that the conversation is not deleted
 
 	User    wire.UserID    `json:",omitempty"`
 	Message wire.MessageID `json:",omitempty"`
@@ -45,8 +45,8 @@ func (w *ledgerWalk) liftedBlock(s kernel.Scope, rest, value []byte) []byte {
 	return nil
 }
 
-// Retraction returns the command that has retracted a conversation, without its condition. It
-// returns nil if the conversation cannot be revived.
+// Retraction returns the command that retracted a conversation, without its precondition. It returns nil if the
+// conversation cannot be revived.
 func (s Imports) Retraction(id wire.ConversationID) (retraction *RetractConversation, err error) {
 	err = s.view(func(v *kernel.View) {
 		var row undoRow

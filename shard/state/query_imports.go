@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Imports are the queries with which a node merges a source into an app.
+// Imports has the queries that a node uses to merge imported data into an app.
 type Imports struct {
 	source *source
 	app    wire.AppID
@@ -55,12 +55,12 @@ type MergeState struct {
 	Members, Quiet []wire.UserID
 	More           bool
 
-	// These are set only if the base records no row.
+	// These fields are set only for an imported conversation whose base has no source version.
 	ColumnsEdited bool          // the name or properties may have been changed here
-	QuietHere     []wire.UserID // those of Members who are quiet now
+	QuietHere     []wire.UserID // the users in Members who currently have notifications muted
 }
 
-// MergeState returns a conversation, with the members of its base that come after one.
+// MergeState returns a conversation with its merge base, and a page of the base's members after an id.
 func (s Imports) MergeState(id wire.ConversationID, after wire.UserID) (*MergeState, error) {
 	var m MergeState
 	return &m, s.conversation(id, func(c reading) {
@@ -99,8 +99,8 @@ func (c reading) mayHaveColumnEdits() bool {
 	return may
 }
 
-// SentHere looks for a message that was not imported, from a sequence backwards. Next is where to
-// continue, or 0 if the answer is final.
+// SentHere reports whether a conversation has a message that was not imported, scanning backwards from a sequence
+// number. next is where to continue, or 0 if the result is final.
 func (s Imports) SentHere(id wire.ConversationID, from wire.Seq) (found bool, next wire.Seq, err error) {
 	err = s.conversation(id, func(c reading) {
 		if found = c.head.count > 0; found { // imported messages are not counted

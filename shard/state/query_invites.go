@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// InviteLinks returns a page of a conversation's links, by secret. Ordinary members, and those who may not
-// make links, get only their own.
+// InviteLinks returns a page of a conversation's invite links, ordered by secret. Ordinary members, and users who may
+// not create links, get only their own.
 func (s Groups) InviteLinks(r Reader, p Paging) (page []Invite, more bool, err error) {
 	return s.invites(r, tableInviteLink, p)
 }
@@ -19,7 +19,7 @@ func (s Groups) Invitations(r Reader, p Paging) (page []Invite, more bool, err e
 func (s Groups) invites(r Reader, table byte, p Paging) (page []Invite, more bool, err error) {
 	p.Limit = min(p.Limit, maxTexts)
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
-		// Whoever has a link's secret can pass it on, which is to invite.
+		// Anyone who sees a link's secret can share it, so listing other users' links needs the permission to invite.
 		all := c.overseesInvites(c.v, r.User) && (table != tableInviteLink || c.admits(c.v, r.User))
 		scanAfter(c.v, c.scope.Key(nil, table), string(p.After), func(id string, value []byte) bool {
 			i := Invite{ID: id}
@@ -37,7 +37,7 @@ func (s Groups) invites(r Reader, table byte, p Paging) (page []Invite, more boo
 type InvitePreview struct {
 	Invite
 	Group  Conversation
-	Member bool // the reader is one already
+	Member bool // the reader is already a member
 }
 
 // PreviewLink returns the link with a secret, if the reader could join by it.
@@ -55,7 +55,7 @@ func (s Groups) PreviewInvitation(r Reader) (InvitePreview, error) {
 	})
 }
 
-// preview refuses as open says if that returns no invite.
+// preview describes the invite that open returns. If that is nil, it returns open's refusal.
 func (s Groups) preview(r Reader, open func(reading) (*Invite, *kernel.RefusedError)) (InvitePreview, error) {
 	v, err := s.View()
 	if err != nil {
@@ -70,7 +70,8 @@ func (s Groups) preview(r Reader, open func(reading) (*Invite, *kernel.RefusedEr
 	return InvitePreview{Invite: *i, Group: c.shown(), Member: member}, v.Close()
 }
 
-// InvitedTo returns a page of the conversations that have invited the reader, as far as their own slot knows.
+// InvitedTo returns a page of the conversations that have invited the reader. It reads the reader's own slot, which may
+// lag.
 func (s Groups) InvitedTo(r Reader, p Paging) (page []wire.ConversationID, more bool, err error) {
 	v, err := s.View()
 	if err != nil {

@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxTexts bounds a page of rows with texts of their own, so that it fits a frame.
+// maxTextRows bounds a page of rows that contain free text, so that the page fits into a frame.
 const maxTexts = 200
 
-// Applications returns a page of the requests to join, to who may decide on them.
+// Applications returns a page of a conversation's pending or decided join requests. The reader needs [MayApprove].
 func (s Groups) Applications(r Reader, decided bool, p Paging) (page []Application, more bool, err error) {
 	p.Limit = min(p.Limit, maxTexts)
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
@@ -26,13 +26,14 @@ func (s Groups) Applications(r Reader, decided bool, p Paging) (page []Applicati
 	return page, more, err
 }
 
-// Approvals is where requests to join wait for a user's decision, as far as their own slot knows.
+// Approvals lists the conversations in which join requests wait for a user's decision. It comes from the user's own
+// slot, which may lag.
 type Approvals struct {
 	Conversations []wire.ConversationID // by id
-	Read          int64                 // milliseconds since 1970: they have seen what was asked until then
+	Read          int64                 // the user has seen the requests up to this time, in milliseconds since 1970
 }
 
-// Approvals returns them.
+// Approvals returns a user's [Approvals].
 func (s Groups) Approvals(app wire.AppID, user wire.UserID) (a Approvals, err error) {
 	v, err := s.View()
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// LogPage says everything about (After, Upto] of a log that is for the reader:
-// what is absent in between is not for him.
+// LogPage has all entries in (After, Upto] of a log that the reader may see. A missing offset in that range is not for
+// this reader.
 type LogPage struct {
 	After   wire.Offset
 	Upto    wire.Offset
@@ -17,23 +17,23 @@ type LogPage struct {
 	Position
 }
 
-// LogQuery asks for a part of a log.
+// LogQuery selects a part of a log.
 type LogQuery struct {
 	Log    LogKey
 	Reader wire.UserID // empty: the app, which sees everything
 	After  wire.Offset
-	Limit  int // entries looked at; 0: 100
-	Bytes  int // about what the page may take in a frame; it stops after the entry that exceeds them; 0: 512 KiB
+	Limit  int // the most entries to scan; 0: 100
+	Bytes  int // approximate size limit in a frame; the page ends with the entry that exceeds it; 0: 512 KiB
 
-	// Onward is for a reader who cannot start over: where he has read what is lost since,
-	// he goes on behind that.
+	// Onward is for readers that cannot start over. If After is in a range that was lost, reading continues after that
+	// gap instead of being refused.
 	Onward bool
 
 	topicRanges bool // include the entries that point to topics, which no client may get
 }
 
-// ReadLog reads a log's entries after an offset, in order. A reader who is at a
-// place that is not kept any more, or that never was, is refused with StartOver.
+// ReadLog reads a log's entries after an offset, in order. It refuses with StartOver if the offset was trimmed, was
+// lost, or is past the end of the log.
 func (s *Queries) ReadLog(q LogQuery) (LogPage, error) {
 	v, err := s.View()
 	if err != nil {
@@ -54,7 +54,7 @@ func (s *Queries) ReadLog(q LogQuery) (LogPage, error) {
 	return page, v.Close()
 }
 
-// begin returns the place where a page begins, or refuses one outside of what is kept.
+// begin returns the offset after which the page starts. It refuses an offset outside the stored log.
 func (q *LogQuery) begin(p Position, g gaps) (wire.Offset, *kernel.RefusedError) {
 	after := g.behind(q.After)
 	if after < p.Floor || after > p.Last || after != q.After && !q.Onward {
@@ -109,7 +109,7 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 		return LogPage{}, refused
 	}
 	page.Upto = after
-	after = max(after, a.First-1) // what is before the reader's time is passed over
+	after = max(after, a.First-1) // skip the entries from before the reader's history begins
 	last := min(a.Last, c.head.gaps.ahead(after, wire.Offset(q.Limit)))
 	left := q.Bytes
 	reached, all := c.walk(after, last, func(e *Entry) bool {
@@ -129,19 +129,17 @@ func readConversationLog(v *kernel.View, q *LogQuery) (LogPage, *kernel.RefusedE
 	return page, nil
 }
 
-// pageBytes is where a page stops by default: half of a frame, since sizes are
-// estimates, what is counted last may exceed it, and other things travel in the
-// frame, too.
+// pageBytes is the default size limit of a page. It is half of a frame, because sizes are estimates, the last item may
+// exceed the limit, and the frame carries other data too.
 const pageBytes = wire.MaxPageBytes / 2
 
-// sizeBeside is more than what an entry or a message takes in a frame beside its
-// strings and lists.
+// frameOverheadBytes is an upper bound on the size of an entry or a message in a frame, without its strings and lists.
 const sizeBeside = 200
 
 // FrameSize estimates the bytes that the entry adds to a frame.
 func (e *Entry) FrameSize() int { return e.size() }
 
-// size is about what an entry adds to a frame.
+// size estimates the bytes that an entry adds to a frame.
 func (e *Entry) size() int {
 	n := sizeBeside + len(e.Reason) + len(e.Changed) + len(e.Sent) + idsSize(e.Users)
 	if e.Message != nil {
@@ -150,16 +148,16 @@ func (e *Entry) size() int {
 	return n
 }
 
-// size is about what a message adds to a frame.
+// size estimates the bytes that a message adds to a frame.
 func (m *Message) size() int {
 	n := sizeBeside + len(m.Body) + len(m.ContentType) + idsSize(m.Mentions) + idsSize(m.Targets)
 	if m.More != nil {
 		n += m.More.size() + m.More.Call.recordSize()
 	}
-	if m.Is(TraitPoll) { // its texts are there as a poll, too
+	if m.Is(TraitPoll) { // the frame repeats the body's texts as a poll
 		n += len(m.Body)
 	}
-	if wire.MayBeTyped(m.Body) { // it is there as elements, too
+	if wire.MayBeTyped(m.Body) { // the frame repeats the body as elements
 		n += len(m.Body)
 	}
 	return n
@@ -173,10 +171,12 @@ func idsSize(ids []wire.UserID) int {
 	return n
 }
 
-// walk calls f with the log's entries in (after, upto], messages in their
-// present form, until it returns false; else it says how far it came: not to upto
-// where too much lies between. Entries that are not messages have rows by offset;
-// between two of them offsets and sequences run in parallel.
+// walk calls f with the log's entries in (after, upto], with messages in their current version. If f returns false,
+// walk stops and all is false. Otherwise reached is the offset up to which it has read, which is less than upto if the
+// range is too large for one page.
+//
+// Only non-message entries are stored by offset. Between two of them, offsets and sequence numbers advance together,
+// which locates the messages.
 func (c reading) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wire.Offset, all bool) {
 	if after >= upto {
 		return upto, true
@@ -212,7 +212,7 @@ func (c reading) walk(after, upto wire.Offset, f func(*Entry) bool) (reached wir
 	return upto, true
 }
 
-// seqAt returns the sequence that the conversation had reached at an offset.
+// seqAt returns the sequence number of the last message at or before an offset.
 func (c reading) seqAt(at wire.Offset) wire.Seq {
 	offset, seq := c.head.floorOffset, c.head.floorSeq
 	lo, hi := c.scope.Number(nil, tableEntry, 0), c.scope.Number(nil, tableEntry, uint64(at)+1)
@@ -228,8 +228,8 @@ func (c reading) seqAt(at wire.Offset) wire.Seq {
 	return seq + wire.Seq(c.head.gaps.entries(offset, at))
 }
 
-// others returns the entries in (after, upto] that are not messages. Where they
-// would fill more than a page it stops, and returns how far it came.
+// nonMessageEntries returns the entries in (after, upto] that are not messages. It stops early once they exceed a page,
+// and returns the offset that it has reached.
 func (c reading) others(after, upto wire.Offset) ([]*Entry, wire.Offset) {
 	var found []*Entry
 	size := 0
@@ -249,7 +249,7 @@ func (c reading) others(after, upto wire.Offset) ([]*Entry, wire.Offset) {
 	return found, upto
 }
 
-// walkMessages calls f with the entries of messages from one sequence to another.
+// walkMessages calls f with the entries of the messages in [from, to]. It returns false if f did.
 func (c reading) walkMessages(from, to wire.Seq, f func(*Entry) bool) bool {
 	more := true
 	lo, hi := c.scope.Number(nil, tableMessage, uint64(from)), c.scope.Number(nil, tableMessage, uint64(to)+1)
@@ -270,9 +270,10 @@ func messageEntry(m *Message) Entry {
 	return Entry{Offset: m.Offset, Seq: m.Seq, Kind: EntryMessage, Stamp: cmp.Or(m.Accepted, m.Timestamp), Actor: m.From, Message: m}
 }
 
-// For returns the entry as a member of a conversation with this policy sees it,
-// or nil when it is not for him. The empty user is the app and sees everything.
-// It is the one rule of who sees what in a log, for pages and for pushes.
+// For returns the entry as a member of a conversation with this policy sees it, or nil if they may not see it. The
+// empty user is the app, which is not restricted like a member.
+//
+// This is the single visibility rule for log entries. Both pages and pushed entries must use it.
 func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	switch {
 	case e.withdrawn(), e.hidesVoteFrom(user), e.Kind == EntryTopicActivity:
@@ -282,7 +283,7 @@ func (e *Entry) For(user wire.UserID, p *Policy) *Entry {
 	case e.Message != nil && !e.Message.visibleTo(user):
 		return nil
 	case e.Target != 0 && e.Message == nil:
-		return nil // the message was trimmed, and with it who may know of it
+		return nil // the message was trimmed, so its audience is unknown
 	case e.Kind.IsPrivate() && !slices.Contains(e.Users, user), e.hidesCallFrom(user):
 		return nil
 	case !e.Kind.IsNotice(), p.Notices, user == e.Actor:
@@ -307,11 +308,11 @@ func (e *Entry) IsSelective() bool {
 	}
 }
 
-// Position is where a log ends and where it begins.
+// Position is the range of offsets that a log holds.
 type Position struct {
 	Last  wire.Offset // 0: the log is empty
-	Floor wire.Offset // entries up to here are not kept any more
-	Seq   wire.Seq    // of a conversation: its last message
+	Floor wire.Offset // entries up to here were trimmed
+	Seq   wire.Seq    // in a conversation's log: the last message
 	Gone  bool        // the conversation was destroyed or expired
 }
 
@@ -336,7 +337,7 @@ func position(v *kernel.View, k LogKey) Position {
 	return c.position(c.live(v.Now()))
 }
 
-// position is where the log of a conversation ends; of none, an empty one.
+// position returns the position of a conversation's log. A nil conversation has an empty log.
 func (c *conversation) position(gone kernel.Refusal) Position {
 	if c == nil {
 		return Position{}

@@ -7,13 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Joined is a member with his conversation: a place among all members of a shard.
+// Joined is a member together with their conversation. It also serves as the cursor of [Listings.AllMembers].
 type Joined struct {
 	Conversation wire.ConversationID
 	Member
 }
 
-// Told returns what the conversation tells the user's slot of him, but for who added him.
+// Told returns the outbox row that reports this membership to the user's slot. It does not say who added the user.
 func (j *Joined) Told(app wire.AppID) kernel.OutboxRow {
 	return kernel.OutboxRow{
 		OutboxRef:  kernel.OutboxRef{Kind: OutboxMembership, App: app, Conversation: j.Conversation, User: j.User, Version: uint64(j.JoinedOffset)},
@@ -21,8 +21,8 @@ func (j *Joined) Told(app wire.AppID) kernel.OutboxRow {
 	}
 }
 
-// AllMembers returns members of an app's conversations in this shard after one of them,
-// those of each conversation together. Fewer than the limit are the last.
+// AllMembers returns a page of the members of all of an app's conversations in this shard, grouped by conversation. A
+// page with fewer than limit members is the last one.
 func (s *Listings) AllMembers(app wire.AppID, after Joined, limit int) (page []Joined, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -60,7 +60,7 @@ func (s *Listings) AllMembers(app wire.AppID, after Joined, limit int) (page []J
 	return page, v.Close()
 }
 
-// MembersOfRank returns a page of the members with a rank; none: of all.
+// MembersOfRank returns a page of the members with a rank. RoleNone selects all members.
 func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, more bool, err error) {
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
 		size := 0
@@ -84,8 +84,8 @@ func (s Groups) MembersOfRank(r Reader, rank Role, p Paging) (page []Member, mor
 	return page, more, err
 }
 
-// scanMembers visits the rows of members who may have a rank, for one page and its successor. It finds the
-// owners and managers of a large conversation by the rank index.
+// scanMembers visits the rows of the members who may have a rank: enough to fill a page and to detect whether more
+// follow. In a large conversation, it finds owners and managers through the rank index.
 func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit func(wire.UserID, []byte) bool) {
 	if rank <= RoleMember || r.Get(rankKey(s, RoleNone, "")) == nil {
 		scanAfter(r, s.Key(nil, tableMember), p.After, visit)
@@ -103,7 +103,7 @@ func scanMembers(r kernel.Reader, s kernel.Scope, rank Role, p Paging, visit fun
 	}
 }
 
-// MembersNamed returns those of some users who are members.
+// MembersNamed returns the memberships of the given users, leaving out non-members.
 func (s Groups) MembersNamed(r Reader, users []wire.UserID) (found []Member, err error) {
 	err = s.read(r, func(c reading, _ *Access) kernel.Refusal {
 		for _, user := range users {
@@ -133,7 +133,7 @@ func (s *Queries) Member(app wire.AppID, id wire.ConversationID, user wire.UserI
 	return m, v.Close()
 }
 
-// MemberPage is some of a conversation's members, by id.
+// MemberPage is a page of a conversation's members, ordered by id.
 type MemberPage struct {
 	Preset  Preset `json:"preset"` // of the conversation
 	Members []Member

@@ -7,26 +7,26 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// These queries read one chat's part of the lists that span all of a user's chats. A chat is a
-// conversation and its topics.
+// A user's followed threads and unread mentions are listed across all of their chats. The queries in this file read one
+// chat's part of such a list. A chat is a conversation together with its topics.
 
-// NestedCursor is where a list goes on within a chat. The zero value is its beginning.
+// NestedCursor is a position within one chat's part of a list. The zero value is the beginning.
 type NestedCursor struct {
 	Topic wire.ConversationID `json:",omitempty"` // empty: the conversation itself
 	Root  wire.Seq            `json:",omitempty"` // in a list of mentions; 0: the messages outside threads
 	Seq   wire.Seq            `json:",omitempty"`
 }
 
-// NestedQuery asks for a page of a member's followed threads, or of their unread mentions.
+// NestedQuery selects a page of a member's followed threads, or of their unread mentions.
 type NestedQuery struct {
 	Mentions bool `json:",omitempty"`
 	Unread   bool `json:",omitempty"` // only threads with unread replies
 	From     NestedCursor
 	Limit    int
-	Spent    NestedCost // by the chats that are already on the page
+	Spent    NestedCost // the cost of the chats that are already on the page
 }
 
-// NestedCost is what a page has cost so far.
+// NestedCost is the size of a page so far, and the work spent on it.
 type NestedCost struct{ Bytes, Work int }
 
 // IsFull reports whether the page has to end.
@@ -38,7 +38,7 @@ type MentioningMessage struct {
 	Message      *Message
 }
 
-// NestedPage answers a [NestedQuery].
+// NestedPage is the result of a [NestedQuery].
 type NestedPage struct {
 	Threads  []Thread            `json:",omitempty"`
 	Mentions []MentioningMessage `json:",omitempty"`
@@ -63,7 +63,8 @@ func (s Chats) Nested(r Reader, q NestedQuery) (page NestedPage, err error) {
 	return page, err
 }
 
-// readChat visits a conversation and then its topics, or only the topics from one on, until visit returns false.
+// readChat visits a conversation and then its topics, until visit returns false. If from is set, it starts at that
+// topic.
 func (s Chats) readChat(r Reader, from wire.ConversationID, visit func(c reading, topic wire.ConversationID) bool) error {
 	return s.read(r, func(c reading, _ *Access) kernel.Refusal {
 		if from == "" && !visit(c, "") {
@@ -78,7 +79,7 @@ func (s Chats) readChat(r Reader, from wire.ConversationID, visit func(c reading
 	})
 }
 
-// nestedReader adds one conversation to a page. Its methods report whether they have reached the end.
+// nestedReader adds one conversation's items to a page. Its add methods return false if the page fills up first.
 type nestedReader struct {
 	*threadReader
 
@@ -155,7 +156,7 @@ func (r *nestedReader) consider(m *Message, cursor ThreadCursor) bool {
 	return true
 }
 
-// WithThreads returns those of the shard's conversations that have threads or topics.
+// WithThreads returns the subset of ids whose conversations have threads or topics. They must be in this shard.
 func (s Chats) WithThreads(app wire.AppID, ids []wire.ConversationID) ([]wire.ConversationID, error) {
 	v, err := s.View()
 	if err != nil {
@@ -168,15 +169,15 @@ func (s Chats) WithThreads(app wire.AppID, ids []wire.ConversationID) ([]wire.Co
 	return ids, v.Close()
 }
 
-// UnreadEnd is where a conversation or a topic ends in which a member has something unread.
+// UnreadEnd is the current end of a conversation or topic in which a member has something unread.
 type UnreadEnd struct {
 	Conversation      wire.ConversationID
 	Seq               wire.Seq // of the last message
-	Sent              int64    // and its time
-	Messages, Threads bool     // which of them may be unread, or pushed
+	Sent              int64    // the time of the last message
+	Messages, Threads bool     // whether messages or threads may be unread, or have push notifications
 }
 
-// UnreadEnds returns the ends of a chat's conversation and topics.
+// UnreadEnds returns an [UnreadEnd] for the conversation and for each topic in which the reader has something unread.
 func (s Chats) UnreadEnds(r Reader) (ends []UnreadEnd, err error) {
 	err = s.readChat(r, "", func(c reading, _ wire.ConversationID) bool {
 		to := c.recipient(c.v, r.User)

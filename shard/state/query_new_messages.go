@@ -10,14 +10,14 @@ type MessagePage struct {
 	Conversation wire.ConversationID
 	Messages     []*Message
 	Upto         wire.Offset // where the page ends
-	More         bool        // the requested range goes on
+	More         bool        // the requested range continues after Upto
 
-	Joined wire.Offset // of the membership; 0: there is none, and nothing else is set
-	Start  wire.Offset // no stream includes what is before: the member's joining, or format level 17
+	Joined wire.Offset // the offset at which the user joined; 0: not a member, and nothing else is set
+	Start  wire.Offset // message streams begin here: where the member joined, or where format level 17 began
 	Pushed bool        // as in [ChatPreview]
-	Listed bool        // else it needs an [Enlist]
+	Listed bool        // if false, the conversation needs an [Enlist]
 
-	// Only from [Chats.CompleteMessages].
+	// Only [Chats.CompleteMessages] sets these fields.
 	Complete  []CompleteMessage `json:",omitempty"` // instead of Messages
 	Member    *Member           `json:",omitempty"` // unless the chat is pushed
 	HasTopics bool              `json:",omitempty"`
@@ -27,7 +27,7 @@ type MessagePage struct {
 type CompleteMessage struct {
 	Message      *Message
 	Conversation wire.ConversationID // the page's, or one of its topics
-	At           wire.Offset         // of the entry that has delivered it, in the page's log
+	At           wire.Offset         // the offset of the entry that delivered it, in the page's log
 	Notify       bool                // it should alert the member
 }
 
@@ -38,7 +38,7 @@ func (c *conversation) streamStart(m *Member) wire.Offset {
 	return max(m.JoinedOffset, c.head.listedSince)
 }
 
-// newMessagesBytes is about the most that one call of NewMessages returns.
+// newMessagesBytes is the approximate size limit of one call of NewMessages.
 const newMessagesBytes = 128 << 10
 
 // NewMessages returns a page for each range. A range may reach, or begin, beyond the end of its log.
@@ -47,7 +47,8 @@ func (s Chats) NewMessages(app wire.AppID, user wire.UserID, ranges []LogRange) 
 	return s.messagePages(app, user, ranges, false)
 }
 
-// CompleteMessages is NewMessages with the messages of topics, and with streamed ones where they end.
+// CompleteMessages is like NewMessages, but includes the messages of topics. A streamed message appears at the offset
+// where its stream ends.
 func (s Chats) CompleteMessages(app wire.AppID, user wire.UserID, ranges []LogRange) ([]MessagePage, error) {
 	return s.messagePages(app, user, ranges, true)
 }
@@ -96,7 +97,7 @@ func (p *MessagePage) read(v *kernel.View, to *recipient, q *LogQuery, end wire.
 		case e.IsNewMessage():
 			p.Messages = append(p.Messages, e.Message)
 		}
-		if q.topicRanges && size >= q.Bytes { // the log's page has not counted the topics
+		if q.topicRanges && size >= q.Bytes { // the log page's size limit did not count the topics' messages
 			p.Upto = min(e.Offset, end)
 			break
 		}

@@ -54,7 +54,8 @@ func (s PeopleEvents) ReadLog(q LogQuery) (LogPage, error) {
 	return page, v.Close()
 }
 
-// loadEventContent adds what an event's row does not copy, as it is now. It is in the event's slot.
+// loadEventContent fills in the fields that an event's row does not store, using their current values. The rows that it
+// reads are in the event's slot.
 func loadEventContent(r kernel.Reader, app wire.AppID, e *peopleevent.Event) {
 	switch e.Type {
 	case peopleevent.UserUpdated:

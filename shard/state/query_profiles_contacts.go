@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// People are the queries about users, and what they have to do with each other.
+// People has the queries about users' profiles, presence and relationships.
 type People struct{ *source }
 
-// Card returns a user's own card.
+// Card returns a user's own profile.
 func (s People) Card(app wire.AppID, user wire.UserID) (Card, error) {
 	v, err := s.View()
 	if err != nil {
@@ -19,24 +19,24 @@ func (s People) Card(app wire.AppID, user wire.UserID) (Card, error) {
 	return loadCard(v, userScope(app, user)), v.Close()
 }
 
-// ContactQuery asks for a user's contacts: those that are named, and a page of those with a relation.
+// ContactQuery selects a user's contacts: those in Named, and a page of those with a given relation.
 type ContactQuery struct {
 	Named    []wire.UserID `json:",omitempty"`
-	Relation Relation      `json:",omitempty"` // one of these
+	Relation Relation      `json:",omitempty"` // matches contacts with any of these relations
 	List     string        `json:",omitempty"`
 	Paging
 	Count bool `json:",omitempty"` // only count those with the relation
 	Brief bool `json:",omitempty"` // only their ids
 }
 
-// Contacts answers it.
+// Contacts is the result of a [ContactQuery].
 type Contacts struct {
 	Named  []Contact `json:",omitempty"`
 	Page   []Contact `json:",omitempty"`
 	More   bool      `json:",omitempty"`
 	Count  int       `json:",omitempty"`
 	Labels Labels
-	Read   int64 `json:",omitempty"` // milliseconds since 1970: requests were seen until then
+	Read   int64 `json:",omitempty"` // the user has seen friend requests up to this time, in milliseconds since 1970
 }
 
 // Contacts reads a user's contacts.

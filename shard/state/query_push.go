@@ -29,9 +29,9 @@ func liveMessage(r kernel.Reader, c *conversation, seq wire.Seq) *Message {
 	return nil
 }
 
-// StillUnread returns, for each user, those of the given messages that their devices should show, if the chat
-// is not quiet. It leaves out the users who have none. A conversation that this replica does not know is
-// refused; one that has ended has no unread messages.
+// StillUnread returns, for each user, the given messages that should still appear as push notifications, ignoring
+// whether the chat is muted. Users without such messages are left out. It refuses a conversation that this replica does
+// not have. A conversation that is gone has no unread messages.
 func (s Chats) StillUnread(app wire.AppID, id wire.ConversationID, of map[wire.UserID][]wire.Seq) (map[wire.UserID][]wire.Seq, error) {
 	v, err := s.View()
 	if err != nil {

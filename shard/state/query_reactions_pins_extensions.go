@@ -7,10 +7,10 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Asides are the queries about what lies beside messages.
+// Asides has the queries about data attached to messages, such as reactions, pins, extensions, receipts and threads.
 type Asides struct{ *source }
 
-// find returns a message that the reader may see; nil: there is none.
+// find returns a message by id, or nil if it does not exist or the reader may not see it.
 func (c reading) find(id wire.MessageID, reader wire.UserID, a *Access) *Message {
 	if m := findMessage(c.v, c.scope, id); c.shows(m, reader, a) {
 		return m
@@ -18,7 +18,7 @@ func (c reading) find(id wire.MessageID, reader wire.UserID, a *Access) *Message
 	return nil
 }
 
-// about runs a query on a message that the reader may see.
+// withMessage runs a query on a message that the reader may see.
 func (s Asides) about(r Reader, id wire.MessageID, query func(c reading, m *Message) kernel.Refusal) error {
 	return s.read(r, func(c reading, a *Access) kernel.Refusal {
 		m := c.find(id, r.User, a)
@@ -29,7 +29,7 @@ func (s Asides) about(r Reader, id wire.MessageID, query func(c reading, m *Mess
 	})
 }
 
-// MarkOwn says in messages that were just read which reactions and votes are the reader's.
+// MarkOwn marks the reader's own reactions and votes in messages that were just read.
 func (s Asides) MarkOwn(r Reader, messages []*Message) error {
 	reacted := func(m *Message) bool { return m.More != nil && len(m.More.Reactions) > 0 || m.Is(TraitPoll) }
 	if !slices.ContainsFunc(messages, reacted) {
@@ -53,7 +53,7 @@ func (c reading) markOwn(m *Message, reader wire.UserID) {
 	}
 }
 
-// Reactors returns a page of who has reacted to a message in one way.
+// Reactors returns a page of the users who have reacted to a message with an emoji.
 func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (page []wire.UserID, more bool, err error) {
 	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
 		if stored := m.spellingsOf(emoji); len(stored) > 0 {
@@ -65,7 +65,7 @@ func (s Asides) Reactors(r Reader, id wire.MessageID, emoji string, p Paging) (p
 	return page, more, err
 }
 
-// Extensions returns a message's sequence and its extensions, by their keys.
+// Extensions returns a message's sequence number and its extensions, ordered by key.
 func (s Asides) Extensions(r Reader, id wire.MessageID) (seq wire.Seq, all []Extension, err error) {
 	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
 		seq = m.Seq

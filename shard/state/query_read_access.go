@@ -5,11 +5,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Access is what a reader may see of a conversation log.
+// Access describes the part of a conversation's log that a reader may see.
 type Access struct {
-	Role     Role        // RoleNone where members are not stored, and of the app
-	First    wire.Offset // the first offset he may see
-	AfterSeq wire.Seq    // he may see messages after this
+	Role     Role        // RoleNone for the app, and in conversations that store no members
+	First    wire.Offset // the first offset that the reader may see
+	AfterSeq wire.Seq    // the reader may see the messages after this one
 	Last     wire.Offset // the log's last offset
 	LastSeq  wire.Seq
 	Floor    wire.Offset // the log up to here was trimmed
@@ -18,9 +18,8 @@ type Access struct {
 	hides bool // the reader has deleted single messages for themselves
 }
 
-// CanRead tells whether a user may read a conversation's log, and from where.
-// The empty user is the app. The conversation alone decides: a user's own rows
-// may be behind.
+// CanRead returns the part of a conversation's log that a user may read, or a refusal. The empty user is the app. Only
+// the conversation's rows decide access, because the user's own rows may lag.
 func (s *Queries) CanRead(app wire.AppID, id wire.ConversationID, user wire.UserID) (Access, error) {
 	v, err := s.View()
 	if err != nil {
@@ -33,7 +32,7 @@ func (s *Queries) CanRead(app wire.AppID, id wire.ConversationID, user wire.User
 	return a, v.Close()
 }
 
-// CanFollow is CanRead, with the last message that the user has read.
+// CanFollow is like CanRead, but also returns the user's read cursor.
 func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.UserID) (Access, wire.Seq, error) {
 	v, err := s.View()
 	if err != nil {
@@ -50,15 +49,15 @@ func (s *Queries) CanFollow(app wire.AppID, id wire.ConversationID, user wire.Us
 	return a, read, v.Close()
 }
 
-// reading is a conversation as a query reads it, with its log.
+// conversationView is a conversation together with the snapshot from which a query reads its rows.
 type reading struct {
 	*conversation
 	v *kernel.View
 
-	hidden map[wire.Seq]bool // what the reader has deleted for themselves
+	hidden map[wire.Seq]bool // the messages that the reader has deleted for themselves
 }
 
-// access opens a conversation for a reader, or says why he may not read it.
+// access opens a conversation for a reader, or returns why they may not read it.
 func access(v *kernel.View, s kernel.Scope, user wire.UserID) (reading, Access, *kernel.RefusedError) {
 	c := reading{conversation: loadConversation(v, s), v: v}
 	if r := c.live(v.Now()); r != kernel.None {
@@ -97,16 +96,15 @@ func (c reading) access(user wire.UserID) (Access, kernel.Refusal) {
 	return a, kernel.None
 }
 
-// UserAccess is one user's access, or why he has none.
+// UserAccess is one user's access, or the reason why they have none.
 type UserAccess struct {
 	User    wire.UserID
 	Refusal kernel.Refusal
-	Access  Access // with None
+	Access  Access // valid only if Refusal is None
 }
 
-// CanReadEach is CanRead for many users at one moment: what an edge asks when it
-// begins to follow a log for them. A conversation that is not there or not any
-// more refuses all of them.
+// CanReadEach is CanRead for many users, from one snapshot. An edge calls it when it subscribes to a log for them. If
+// the conversation does not exist or is gone, each user gets that refusal.
 func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wire.UserID) ([]UserAccess, Position, error) {
 	v, err := s.View()
 	if err != nil {
@@ -125,15 +123,15 @@ func (s *Queries) CanReadEach(app wire.AppID, id wire.ConversationID, users []wi
 	return each, c.position(gone), v.Close()
 }
 
-// readable returns a conversation that the reader is a member of. The empty
-// reader is the app, which is let in everywhere.
+// readable returns a conversation and the reader's membership, and refuses non-members. The empty reader is the app,
+// which may read every conversation. Every user who is not banned counts as a member of the broadcasts.
 func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation, Member, *kernel.RefusedError) {
 	c := loadConversation(v, s)
 	if refusal := c.live(v.Now()); refusal != kernel.None {
 		return nil, Member{}, &kernel.RefusedError{Refusal: refusal}
 	}
 	if c.isBroadcasts() {
-		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // as in access, or a chat list could read what it cannot follow
+		if r := orBanned(c, v, reader, kernel.None); r != kernel.None { // must match access, or a chat list could show a log that the user cannot follow
 			return nil, Member{}, &kernel.RefusedError{Refusal: r}
 		}
 		return c, broadcastReader(reader), nil
@@ -145,7 +143,7 @@ func readable(v *kernel.View, s kernel.Scope, reader wire.UserID) (*conversation
 	return c, m, nil
 }
 
-// Reader names a conversation and who reads it; the empty user is the app.
+// Reader names a conversation and the user who reads it. The empty user is the app.
 type Reader struct {
 	App          wire.AppID
 	Conversation wire.ConversationID
@@ -184,7 +182,7 @@ func (c reading) shows(m *Message, reader wire.UserID, a *Access) bool {
 	return m != nil && m.Seq > max(c.head.floorSeq, a.AfterSeq) && m.visibleTo(reader) && !c.hidden[m.Seq]
 }
 
-// after returns the message after which the member may read.
+// visibleAfter returns the sequence number after which the member's history begins.
 func (m *Member) after(p *Policy) wire.Seq {
 	if p.Past {
 		return m.more().ClearedSeq
@@ -192,7 +190,7 @@ func (m *Member) after(p *Policy) wire.Seq {
 	return max(m.JoinedSeq, m.more().ClearedSeq)
 }
 
-// keeps tells whether a message is of the member's time, and they have not deleted it for themselves.
+// hasInHistory reports whether a message is within the member's history, and they have not deleted it for themselves.
 func (m *Member) keeps(r kernel.Reader, c *conversation, seq wire.Seq) bool {
 	return seq > m.after(&c.info.Policy) && (m.more().Hidden == 0 || r.Get(appendSeq(hiddenPrefix(c.scope, m.User), seq)) == nil)
 }

@@ -5,7 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// mayCount refuses all but the sender of a message that asks for receipts, and the app.
+// mayReadReceipts allows only the sender and the app to read a message's receipts. The message must have requested
+// receipts.
 func mayCount(m *Message, reader wire.UserID) kernel.Refusal {
 	switch {
 	case m == nil || !m.Is(TraitTallied):
@@ -17,7 +18,8 @@ func mayCount(m *Message, reader wire.UserID) kernel.Refusal {
 	}
 }
 
-// Tallies counts the readers of those of some messages that are the reader's own and ask for it.
+// Tallies returns the receipt counts of the given messages. It skips messages that did not request receipts, or whose
+// receipts the reader may not see.
 func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error) {
 	err = s.read(r, func(c reading, a *Access) kernel.Refusal {
 		for _, id := range ids {
@@ -30,7 +32,7 @@ func (s Asides) Tallies(r Reader, ids []wire.MessageID) (all []Tally, err error)
 	return all, err
 }
 
-// Readers returns a page of who has read a message or, with unread, of the members in its
+// Readers returns a page of the users who have read a message. With unread, it returns instead the members of its
 // audience who have not.
 func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (page []wire.UserID, more bool, err error) {
 	err = s.about(r, id, func(c reading, m *Message) kernel.Refusal {
@@ -48,7 +50,8 @@ func (s Asides) Readers(r Reader, id wire.MessageID, unread bool, p Paging) (pag
 	return page, more, err
 }
 
-// nonReaders goes through members and receipts in steps, since one scan cannot stand inside another.
+// nonReaders calls f with the members of a message's audience who have no receipt. It loads members in batches, because
+// rows cannot be read during a scan.
 func (c reading) nonReaders(m *Message, after wire.UserID, f func(wire.UserID, []byte) bool) {
 	const step = 500
 	sent := *m

@@ -14,7 +14,7 @@ type RoomState struct {
 	Writers    Who
 }
 
-// RoomState reads it for anybody who may read the conversation.
+// RoomState returns the room's state to anybody who may read the conversation.
 func (s *Queries) RoomState(r Reader) (room RoomState, _ error) {
 	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
 		settings, counters := loadRoomSettings(c.v, c.conversation), loadCounters(c.v, c.conversation)
@@ -27,14 +27,14 @@ func (s *Queries) RoomState(r Reader) (room RoomState, _ error) {
 	return room, err
 }
 
-// RoomAccess is what applies to one user in a room.
+// RoomAccess is one user's permissions and limits in a room.
 type RoomAccess struct {
 	IsRoom  bool
 	MayMark bool   // they may mark viewers
 	Budget  uint32 // messages a second; 0: none applies to them
 }
 
-// RoomAccess refuses a user who may not read the conversation.
+// RoomAccess returns the reader's permissions and limits. It refuses a user who may not read the conversation.
 func (s *Queries) RoomAccess(r Reader) (room RoomAccess, _ error) {
 	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
 		room = RoomAccess{IsRoom: a.Policy.Preset == PresetRoom, MayMark: c.permitted(r.User, MayAppoint) == kernel.None}

@@ -9,11 +9,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Screen says for each subject whether it can be exported in LeanCloud's format.
+// Screen reports for each subject whether it can be exported in LeanCloud's format.
 //
-// That format has no policy, and no audience of a message. So a conversation passes only if the policy
-// that an import gives it is no wider than its own, and a message only if all members can read it.
-// An unknown policy field, feature or trait withholds the row. TestScreenKnows lists what was reviewed.
+// That format cannot represent a policy, or the audience of a message. So a conversation passes only if the policy that
+// an import would give it permits no more than its own. A message passes only if all members can read it. A row with an
+// unknown policy field, feature or trait is withheld. TestScreenKnows lists the ones that were reviewed.
 func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, subjects []portable.Subject) ([]portable.Verdict, error) {
 	v, err := s.People.View()
 	if err != nil {
@@ -36,7 +36,8 @@ func Screen(ctx context.Context, s *State, app wire.AppID, to portable.Target, s
 	return verdicts, v.Close()
 }
 
-// screen fills in the verdicts at the indexes, whose subjects are this conversation and its messages.
+// screen fills in the verdicts at the given indexes. The subjects at those indexes are this conversation and its
+// messages.
 func (c reading) screen(to portable.Target, subjects []portable.Subject, indexes []int, verdicts []portable.Verdict) {
 	why, wanted := c.unportable(to), map[wire.Seq]bool{}
 	for _, i := range indexes {
@@ -55,7 +56,7 @@ func (c reading) screen(to portable.Target, subjects []portable.Subject, indexes
 	}
 }
 
-// unportable says why a conversation is withheld, or returns "".
+// unportable returns the reason why a conversation is withheld, or "".
 func (c reading) unportable(to portable.Target) string {
 	if c.live(c.v.Now()) != kernel.None {
 		return portable.DeletedConversations
@@ -124,11 +125,12 @@ func (p *Policy) unportable(to portable.Target) string {
 	}
 }
 
-// portableFeatures are those whose loss lets nobody else read or join.
+// portableFeatures can be dropped in an export without letting more users read or join.
 const portableFeatures = FeatureApproval | FeatureFindable | FeatureReceipts | FeatureExtensions | FeatureTargets | FeatureManagers |
 	FeatureOwnerLeaves | FeatureHideMemberChanges | FeatureListed
 
-// covers reports whether p permits all that another policy does. Fields that it does not name must be equal.
+// covers reports whether p permits everything that the other policy permits. All fields that [Policy.uncompared] keeps
+// must be equal.
 func (p *Policy) covers(other Policy) bool {
 	for may := MayInvite; may < permissionEnd; may++ {
 		if other.Who(may) > p.Who(may) {
@@ -141,7 +143,8 @@ func (p *Policy) covers(other Policy) bool {
 	return reflect.DeepEqual(p.uncompared(), other.uncompared())
 }
 
-// uncompared returns the policy without what [Policy.covers] ranks, and without what an export may lose.
+// uncompared returns a copy of the policy with two groups of fields cleared: those that [Policy.covers] compares by
+// rank, and those that an export may lose.
 func (p Policy) uncompared() Policy {
 	c := p.Chartered()
 	p.Charter = &c
@@ -155,7 +158,8 @@ func (p Policy) uncompared() Policy {
 	return p
 }
 
-// markHidden sets those of the messages that a member has deleted for themselves.
+// markHidden sets each message in the map to true if at least one member cannot see it, because they have hidden it or
+// their history begins later.
 func (c reading) markHidden(messages map[wire.Seq]bool) {
 	if len(messages) == 0 {
 		return
@@ -175,7 +179,7 @@ func (c reading) markHidden(messages map[wire.Seq]bool) {
 	})
 }
 
-// portableTraits are those whose loss lets nobody else read a message.
+// portableTraits can be dropped in an export without letting more users read the message.
 const portableTraits = TraitTallied | TraitUncounted | TraitUnlisted | TraitExtensible | TraitForwarded | TraitPinned | TraitNoPush | TraitKeepBadge |
 	TraitThreadReply | TraitThreadRoot | TraitHighPriority | TraitLowPriority | TraitLowestPriority | TraitStreamed | TraitPoll
 

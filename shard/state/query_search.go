@@ -9,8 +9,8 @@ import (
 type Invalidation struct {
 	Index        uint64 // of the entry
 	App          wire.AppID
-	Conversation wire.ConversationID // empty: all of the app's
-	Seq          wire.Seq            // 0: all of the conversation's
+	Conversation wire.ConversationID // empty: all conversations of the app
+	Seq          wire.Seq            // 0: all messages of the conversation
 }
 
 func (t *txn) invalidate(app wire.AppID, id wire.ConversationID, seq wire.Seq) {
@@ -39,7 +39,7 @@ func OpenSearchable(v *kernel.View, r Reader) (*Searchable, kernel.Refusal) {
 // ID returns the conversation's id.
 func (s *Searchable) ID() wire.ConversationID { return s.c.id() }
 
-// Reader returns who searches. The empty user is the app.
+// Reader returns the user who searches. The empty user is the app.
 func (s *Searchable) Reader() wire.UserID { return s.reader }
 
 // Name returns the conversation's name.

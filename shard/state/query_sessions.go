@@ -5,11 +5,11 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Sessions is what outlives the edges of a user's sessions.
+// Sessions is the replicated state of a user's sessions, which survives the loss of their edges.
 type Sessions struct {
-	ValidAfter int64 // milliseconds: session tokens issued before it open nothing
+	ValidAfter int64 // milliseconds: session tokens issued before this time are invalid
 	Tags       []TagHolder
-	Banned     bool  // the app does not let him sign in
+	Banned     bool  // the app has banned the user from signing in
 	Erased     bool  `json:",omitempty"` // the user was erased, and the id has not been used since
 	Will       *Will // nil: none
 	Room       *Room // nil: none
@@ -17,7 +17,7 @@ type Sessions struct {
 	Devices Devices `json:",omitzero"` // use [Sessions.Logins]
 }
 
-// Logins returns the user's devices, also if s came from another node.
+// Logins returns the user's devices. It restores the fields of [Devices] that are not sent between nodes.
 func (s *Sessions) Logins() *Devices {
 	d := s.Devices
 	d.ValidAfter, d.Banned = s.ValidAfter, s.Banned
@@ -27,7 +27,7 @@ func (s *Sessions) Logins() *Devices {
 // TagHolder is the session that holds a tag.
 type TagHolder struct {
 	Tag     string
-	Login   uint64 // counts the user's tagged logins; an edge closes a session of the tag with a lower one
+	Login   uint64 // counts the user's tagged logins; an edge closes any session with this tag and a lower number
 	Session string
 	Node    string
 	Device  string

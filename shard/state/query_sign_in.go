@@ -2,7 +2,7 @@ package state
 
 import "github.com/quorate/quorate/wire"
 
-// SignInState is what a sign-in without a tag needs of a user, at one moment.
+// SignInState is the user data that a sign-in without a tag needs, read from one snapshot.
 type SignInState struct {
 	Devices Devices
 	Card    Card

@@ -26,7 +26,8 @@ func (s Asides) Stream(r Reader, id wire.MessageID) (m *Message, progress Stream
 	return m, progress, err
 }
 
-// loadHistoryStreams completes the streaming messages of a page, and ends the page where that fills it.
+// loadHistoryStreams loads the full text of a page's streaming messages. It truncates the page if they make it too
+// large.
 func (c reading) loadHistoryStreams(page *HistoryPage) {
 	if !slices.ContainsFunc(page.Messages, (*Message).Streaming) {
 		return
@@ -42,7 +43,7 @@ func (c reading) loadHistoryStreams(page *HistoryPage) {
 	}
 }
 
-// loadLogStreams is loadHistoryStreams for a page of the log that has room for some bytes.
+// loadLogStreams is like loadHistoryStreams, for a log page that may take up to bytesLeft bytes.
 func (c reading) loadLogStreams(page *LogPage, room int) {
 	if !slices.ContainsFunc(page.Entries, func(e *Entry) bool { return e.Message != nil && e.Message.Streaming() }) {
 		return

@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// maxThreadUnread is among how many of a thread's newest replies the unread ones are counted.
+	// maxThreadUnread is how many of a thread's newest replies are scanned to count the unread ones.
 	maxThreadUnread = 1000
-	// threadPageWork is after how many threads and replies that it has looked at a page ends.
+	// threadPageWork is the most threads and replies that one page scans.
 	threadPageWork = 5000
 )
 
@@ -55,7 +55,7 @@ func (c *conversation) walkReplies(r kernel.Reader, root wire.Seq, in SeqRange, 
 	}
 }
 
-// wants reports whether a message belongs to the thread, or the main line, that the query asks for.
+// matchesThread reports whether a message passes the query's Thread and WithoutReplies filters.
 func (q *HistoryQuery) wants(m *Message) bool {
 	if !m.Is(TraitThreadReply) {
 		return q.Thread == ""
@@ -63,8 +63,9 @@ func (q *HistoryQuery) wants(m *Message) bool {
 	return !q.WithoutReplies && (q.Thread == "" || q.Thread == m.More.Thread)
 }
 
-// indexedRoot returns the root whose rows list a thread's replies. It is 0 without a thread, and if
-// retention has removed the root: then a scan of all messages finds the remaining replies.
+// indexedRoot returns the sequence number of the root under which a thread's replies are indexed. It returns 0 if
+// thread is empty. It also returns 0 if retention has removed the root: the caller then finds the remaining replies by
+// scanning all messages.
 func (c reading) indexedRoot(thread wire.MessageID) (root wire.Seq, found bool) {
 	if thread == "" {
 		return 0, true
@@ -100,15 +101,15 @@ type Thread struct {
 
 	Root      *Message
 	Unread    uint64
-	Mentioned bool // in an unread reply
+	Mentioned bool // an unread reply mentions the reader
 
-	// RootUnavailable says that the reader cannot read the root. Root then has only its id, its
-	// sequence number, and a summary of those among the newest replies that they can read.
+	// RootUnavailable is set if the reader cannot read the root. Root then has only its id, its sequence number, and a
+	// summary of the newest replies that the reader can see.
 	RootUnavailable bool
 	Conversation    wire.ConversationID
 }
 
-// ThreadQuery asks for a page of a conversation's threads, the one with the newest reply first.
+// ThreadQuery selects a page of a conversation's threads, ordered by their last replies, newest first.
 type ThreadQuery struct {
 	Root     wire.MessageID // only this thread, even if it has no reply yet
 	Followed bool           // only those that the reader follows
@@ -129,7 +130,8 @@ func (c reading) threadReader(user wire.UserID) *threadReader {
 	return &threadReader{reading: c, to: c.recipient(c.v, user)}
 }
 
-// findRoot returns the root of a thread that the reader knows by its root or by a reply, or 0.
+// findRoot returns the sequence number of a thread's root if the reader can see the root or one of its replies.
+// Otherwise it returns 0.
 func (c reading) findRoot(id wire.MessageID, reader wire.UserID, a *Access) wire.Seq {
 	if root := c.find(id, reader, a); root != nil && !root.Is(TraitThreadReply) {
 		return root.Seq
@@ -186,8 +188,9 @@ func (r *threadReader) page(q *ThreadQuery) (page []Thread, next wire.Seq) {
 	return page, 0
 }
 
-// position returns which of a thread's rows lists it for the reader: that of the newest reply that is not
-// for others only, or else the next one above. It returns 0 if it finds no row.
+// position returns the sequence number of the [threadRow] under which the reader sees a thread. That is the row of the
+// newest reply that is not targeted only at other users. If that reply has no row, it is the next later row. It returns
+// 0 if there is none.
 func (r *threadReader) position(root wire.Seq) (at wire.Seq) {
 	user := r.to.member.User
 	for _, limit := range [...]int{1, maxThreadUnread} { // the newest reply nearly always decides
@@ -214,7 +217,7 @@ func (c *conversation) threadsUpto(r kernel.Reader, last wire.Seq, limit int) (l
 	return lasts, roots
 }
 
-// thread reads a thread, and reports whether the query wants it.
+// thread reads a thread, and reports whether it matches the query.
 func (r *threadReader) thread(root wire.Seq, q *ThreadQuery) (one Thread, wanted bool) {
 	r.work++
 	if one.ThreadCursor, one.Conversation = r.to.threadCursor(root), r.id(); one.Following {
@@ -230,10 +233,10 @@ func (r *threadReader) thread(root wire.Seq, q *ThreadQuery) (one Thread, wanted
 	}
 	r.markOwn(one.Root, r.to.member.User)
 	r.loadStreamText(r.v, one.Root)
-	return one, q.Root != "" || one.Root.Is(TraitThreadRoot) || r.stub(root) != nil // its replies may all be for others
+	return one, q.Root != "" || one.Root.Is(TraitThreadRoot) || r.stub(root) != nil // all of its replies may be targeted at other users
 }
 
-// stub returns what stands for a root, or nil if the reader can read none of the replies.
+// stub returns a placeholder for a root, or nil if the reader can read none of the replies.
 func (r *threadReader) stub(root wire.Seq) (stub *Message) {
 	for m := range r.walkReplies(r.v, root, SeqRange{r.to.after() + 1, r.head.seq}, false) {
 		if r.work++; !r.to.verdict(m, ThreadCursor{}).visible {

@@ -7,24 +7,24 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Topic is a topic as one reader sees it. For the app, the glance has only the last message.
+// Topic is a topic as one reader sees it. Glance is its preview, which for the app has only the last message.
 type Topic struct {
 	Conversation Conversation
 	Glance       ChatPreview
 }
 
-// TopicQuery asks for a page of a community's topics, in the order of their ids.
+// TopicQuery selects a page of a community's topics, ordered by id.
 type TopicQuery struct {
 	IDs   []wire.ConversationID // only these; empty: all
 	After wire.ConversationID
 	Limit int
 }
 
-// TopicPage answers a [TopicQuery]. It ends early where it would not fit a frame.
+// TopicPage is the result of a [TopicQuery]. It ends early if it would not fit into a frame.
 type TopicPage struct {
 	Topics  []Topic
 	More    bool
-	Missing []wire.ConversationID // those of the query's ids that name no topic of the community
+	Missing []wire.ConversationID // the requested ids that are not topics of the community
 }
 
 // Topics lists the topics of a community that the reader may read.
@@ -62,7 +62,7 @@ func (c reading) readTopic(id wire.ConversationID, reader wire.UserID) (Topic, b
 	return out, true
 }
 
-// size is about what a topic adds to a frame.
+// size estimates the bytes that a topic adds to a frame.
 func (t *Topic) size() int {
 	n := sizeBeside + len(appendInfo(nil, &t.Conversation.Info))
 	if t.Glance.Last != nil {

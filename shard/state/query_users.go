@@ -13,7 +13,7 @@ import (
 type UserSummary struct {
 	ID   wire.UserID
 	Name string
-	Seen int64    // when they last came or went, in milliseconds; 0: never
+	Seen int64    // when they last went online or offline, in milliseconds; 0: never
 	Ban  *UserBan // nil: they may sign in
 }
 
@@ -26,7 +26,7 @@ func loadUserSummary(r kernel.Reader, s kernel.Scope) UserSummary {
 	return u
 }
 
-// Summary describes a user, known or not.
+// Summary returns a user's summary. It also succeeds for an unknown user.
 func (s People) Summary(app wire.AppID, user wire.UserID) (UserSummary, error) {
 	v, err := s.View()
 	if err != nil {
@@ -38,8 +38,8 @@ func (s People) Summary(app wire.AppID, user wire.UserID) (UserSummary, error) {
 
 // Summaries returns a page of the app's users in this shard whose id or name matches, in the order of the ids.
 //
-// Users are not registered: one exists who has signed in, has a profile, or has been a member or
-// banned. There is no index either, so each page reads up to three rows of every user.
+// There is no registry of users: a user exists if they have signed in, have a profile, or have been a member or banned.
+// There is no index either, so each page reads up to three rows of every user.
 func (s People) Summaries(ctx context.Context, app wire.AppID, p Paging, onlyBanned bool, matches func(string) bool) ([]UserSummary, error) {
 	v, err := s.View()
 	if err != nil {
@@ -76,7 +76,7 @@ func (p *userPage) offer(key, value []byte) {
 	}
 }
 
-// wants reads other rows of a user only if this one matches.
+// accepts reports whether a user belongs on the page. It reads the user's other rows only if the given row matches.
 func (p *userPage) wants(s kernel.Scope, table byte, value []byte) bool {
 	if p.onlyBanned {
 		head, err := decodeUserHead(value)

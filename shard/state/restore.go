@@ -10,20 +10,20 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Row is a row as it lies in the store.
+// Row is a raw key and value of the store.
 type Row struct{ Key, Value []byte }
 
-// RowOwner is whose a row is.
+// RowOwner identifies the app, and the conversation or user, that a row belongs to.
 type RowOwner struct {
 	kernel.Owner
-	Conversation wire.ConversationID // if it is in one of a conversation's tables, or a timer of such a row
-	User         wire.UserID         // the same for a user's
+	Conversation wire.ConversationID // set for a row of a conversation's tables, and for a timer of such a row
+	User         wire.UserID         // set for a row of a user's tables, and for a timer of such a row
 
 	table byte
-	rest  []byte // of the key, behind the root
+	rest  []byte // the part of the key after the conversation or user id
 }
 
-// OwnerOf reads the key of a row. It is false for one that is of no app.
+// OwnerOf parses the key of a row. It reports false if the row belongs to no app.
 func OwnerOf(key []byte) (o RowOwner, ok bool) {
 	if o.Owner, ok = kernel.OwnerOf(key); !ok {
 		return o, false
@@ -48,11 +48,12 @@ func OwnerOf(key []byte) (o RowOwner, ok bool) {
 // kind returns the declaration of the row's table. For a timer it is that of the row that the timer names.
 func (o *RowOwner) kind() *rowKind { return rowKindOf(o.table) }
 
-// RestorePasses is how often a restore goes through the rows.
+// RestorePasses is the number of passes that a restore makes over the rows.
 const RestorePasses = 2
 
-// Pass says in which pass the row is restored, from 1 on. What makes a conversation visible, or something
-// happen, comes when all else is there. 0: never, since it is of sessions or outlets of the old cluster.
+// Pass returns the pass in which the row is restored, starting at 1. Rows that make a conversation visible or trigger
+// work come last, when all other rows exist. Pass returns 0 for rows that are never restored, because they belong to
+// the old cluster's sessions or event delivery.
 func (o *RowOwner) Pass() int {
 	switch pass := o.kind().restore; {
 	case pass == restoreNever:
@@ -64,10 +65,10 @@ func (o *RowOwner) Pass() int {
 	}
 }
 
-// Restore writes rows of a backup, all of the header's app. One that is there stays, and so does a
-// conversation that has a head: a command that comes twice, or late, changes nothing.
+// Restore writes rows of a backup, which must all belong to the header's app. It skips conversations that already have
+// a head, and other rows that already exist. So a repeated or delayed command changes nothing.
 //
-// Clients may have read what came after the backup, so logs skip offsets as after an accepted loss.
+// Clients may have read entries that are newer than the backup, so logs skip offsets as they do after an accepted loss.
 type Restore struct{ Rows []Row }
 
 func (*Restore) Kind() kernel.Kind { return kindRestore }
@@ -103,12 +104,12 @@ func readRows(in *bin.Reader) []Row {
 	})
 }
 
-// checkRows refuses rows that are not this shard's, or not the app's.
+// checkRows refuses rows that belong to another shard or another app.
 func checkRows(t *txn, h *kernel.Header, rows []Row) kernel.Result {
 	for _, r := range rows {
 		o, ok := OwnerOf(r.Key)
 		slot, root := kernel.KeySlot(r.Key), string(o.Conversation)+string(o.User)
-		if strings.HasPrefix(root, string(Erased)) { // in the slot of the id that is gone
+		if strings.HasPrefix(root, string(Erased)) { // such a row is in the slot of the erased id, which cannot be checked
 			root = ""
 		}
 		switch {
@@ -127,7 +128,7 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 		return result
 	}
 	var last wire.ConversationID
-	var lives bool // that one
+	var lives bool // whether the conversation in last already exists
 	for _, r := range c.Rows {
 		o, _ := OwnerOf(r.Key)
 		content := o.Conversation != "" && !o.Timer
@@ -144,7 +145,7 @@ func (c *Restore) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// adopt writes one row. The head of a log has skipped offsets then.
+// restoreRow writes one row. If it is the head of a log, the log skips lostOffsets offsets.
 func (t *txn) adopt(o *RowOwner, r Row) error {
 	switch kernel.KeyTable(r.Key) {
 	case tableHead:

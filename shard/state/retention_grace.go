@@ -11,7 +11,7 @@ type RetentionGrace struct {
 	Until    int64 // milliseconds since 1970
 }
 
-// shorterRetention compares two retentions, of which 0 is for ever.
+// shorterRetention reports whether retention a is shorter than b. A retention of 0 is unlimited.
 func shorterRetention(a, b int64) bool { return a > 0 && (b == 0 || a < b) }
 
 // retentionAt returns the retention that is in force at a time.
@@ -22,7 +22,7 @@ func (c *Info) retentionAt(now int64) int64 {
 	return c.Policy.RetentionMillis
 }
 
-// expiryOf returns when a message of a time expires. The policy must have a retention.
+// expiryOf returns when a message that was sent at the given time expires. The policy must have a retention.
 func (c *Info) expiryOf(sent int64) int64 {
 	due := max(sent+c.Policy.RetentionMillis, c.Grace.Until)
 	if c.Grace.Previous > 0 {

@@ -9,11 +9,11 @@ import (
 // defaultRetentionMillis is how long presets keep messages: half a year.
 const defaultRetentionMillis = 180 * dayMillis
 
-// Retain says for how long a conversation keeps its messages, also those that it has. Only the app may.
+// Retain sets how long a conversation keeps its messages, including existing ones. Only the app may issue it.
 type Retain struct {
 	Conversation wire.ConversationID
 	Millis       int64 // 0: for ever
-	Own          bool  // else it is the app's, which changes nothing where the conversation has its own
+	Own          bool  // if false, Millis is the app's default, and is ignored if the conversation has its own retention
 	GraceMillis  int64 `json:",omitempty"` // the length of a [RetentionGrace]; 0: none
 }
 
@@ -65,15 +65,16 @@ func (c *Retain) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Conversation: c.Conversation}
 }
 
-// retainFromNow sets the timer of a retention that is new.
+// retainFromNow sets the timer for a retention that has just changed.
 func retainFromNow(t *txn, c *conversation) {
 	if due, ok := c.nextExpiry(t); ok {
 		t.SetTimer(due, timerRetention, c.scope.Key(nil, tableHead))
 	}
 }
 
-// clearRetentionTimer deletes the timer of a retention that is about to end. It would do nothing, but stay
-// for up to half a year by default. One that was set for another time, as before a [Trim], still does.
+// clearRetentionTimer deletes the timer of a retention that is about to be replaced. The timer would be harmless, but
+// would stay for up to half a year by default. A timer with another due time, such as one set before a [Trim], is not
+// found and stays.
 func (c *conversation) clearRetentionTimer(t *txn) {
 	if !t.AtLevel(leftoversLevel) {
 		return
@@ -83,7 +84,7 @@ func (c *conversation) clearRetentionTimer(t *txn) {
 	}
 }
 
-// nextExpiry returns when the oldest message expires, if there is one that does.
+// nextExpiry returns when the oldest message expires. It reports false if there is no message or no retention.
 func (c *conversation) nextExpiry(t *txn) (due int64, ok bool) {
 	if c.info.Policy.RetentionMillis <= 0 {
 		return 0, false
@@ -92,12 +93,13 @@ func (c *conversation) nextExpiry(t *txn) (due int64, ok bool) {
 	return c.info.expiryOf(sent), ok
 }
 
-// RetainOtherwise returns conversations of an app, after one, that have no retention of their own and not this one.
+// RetainOtherwise returns a page of an app's conversations that inherit their retention, and whose retention differs
+// from millis.
 func (s *Listings) RetainOtherwise(app wire.AppID, after wire.ConversationID, millis int64, limit int) (found []wire.ConversationID, err error) {
 	return s.retaining(app, after, limit, func(has int64) bool { return has != millis })
 }
 
-// RetainShorter is [Listings.RetainOtherwise] for those whose retention is shorter.
+// RetainShorter is like [Listings.RetainOtherwise], for conversations whose retention is shorter than millis.
 func (s *Listings) RetainShorter(app wire.AppID, after wire.ConversationID, millis int64, limit int) ([]wire.ConversationID, error) {
 	return s.retaining(app, after, limit, func(has int64) bool { return shorterRetention(has, millis) })
 }
@@ -112,8 +114,8 @@ func (s *Listings) retaining(app wire.AppID, after wire.ConversationID, limit in
 	return found, err
 }
 
-// EachRetention calls f with the conversations of an app, after one, that have no retention of their own,
-// until it returns false. They come in the order of [Listings.EachDetail].
+// EachRetention calls f with each conversation of an app that inherits its retention, until f returns false. The order
+// and the meaning of after are as in [Listings.EachDetail].
 func (s *Listings) EachRetention(app wire.AppID, after wire.ConversationID, f func(id wire.ConversationID, millis int64) bool) error {
 	return s.each(app, after, func(c reading) bool {
 		return c.stored(c.v, c.v.Now()) != kernel.None || c.head.flags&headRetains != 0 || f(c.id(), c.info.Policy.RetentionMillis)

@@ -11,12 +11,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Trim removes a conversation's oldest messages, and its log up to the last of
-// them. It is the operator's; retention trims by timers. Result.More says that
-// it stopped before its end: ask again.
+// Trim deletes a conversation's oldest messages, and its log up to the last of them. It is for operators; retention
+// trims through timers instead. If Result.More is set, the command stopped early and must be repeated.
 type Trim struct {
 	Conversation wire.ConversationID
-	Upto         wire.Seq // the last one to go
+	Upto         wire.Seq // the last message to delete
 }
 
 func (*Trim) Kind() kernel.Kind { return kindTrim }
@@ -33,10 +32,10 @@ func (c *Trim) Decode(in *bin.Reader) {
 }
 
 const (
-	// trimmedAtOnce bounds what one command reads and removes.
+	// trimmedAtOnce is the most messages that one command reads and deletes.
 	trimmedAtOnce = 1000
-	// pointDeletes is up to how many rows are deleted one by one; a range
-	// deletion is cheaper to write and dearer for every read that passes it.
+	// pointDeletes is the most rows that are deleted one by one. A range deletion is cheaper to write, but slows down
+	// every read that crosses it.
 	pointDeletes = 64
 )
 
@@ -57,13 +56,13 @@ func (c *Trim) apply(t *txn, h *kernel.Header) kernel.Result {
 	}
 }
 
-// trimCopies removes, from format level 11, what other rows keep of the messages up to a sequence:
-// quotes, and the marks of members who have hidden them. It stops after the message with which it
+// trimCopies deletes the references that other rows hold to the messages up to a sequence number: quotes, and the
+// markers of members who have hidden a message. It applies from format level 11. It stops after the message at which it
 // has changed trimmedAtOnce rows, and returns how far the messages can be trimmed.
 //
-// All quotes of a message go, since they sort first. If a crowd has hidden it, the marks beyond the
-// bound stay until their member hides another message or leaves. They hold no content. Removing them
-// over several commands before the trim would show the message to those members again.
+// All quotes of a message are deleted, because they sort first. If very many members have hidden it, the markers beyond
+// the limit stay until their member hides another message or leaves. They hold no content. Deleting them over several
+// commands before the trim would show the message to those members again.
 func (c *conversation) trimCopies(t *txn, upto wire.Seq) wire.Seq {
 	if !t.AtLevel(11) || len(keysOf(t, asideKey(c.scope, c.head.floorSeq+1, 0), asideKey(c.scope, upto+1, 0), 1)) == 0 {
 		return upto
@@ -86,8 +85,8 @@ func (c *conversation) trimCopies(t *txn, upto wire.Seq) wire.Seq {
 	return upto
 }
 
-// trim removes the messages up to a sequence, at most trimmedAtOnce of them, and
-// the log's entries up to the last one's offset.
+// trim deletes the messages up to a sequence number, and the log's entries up to the last one's offset. The caller
+// limits the range to trimmedAtOnce messages.
 func (c *conversation) trim(t *txn, upto wire.Seq) {
 	floor := c.head.floorSeq
 	if upto <= floor {
@@ -171,8 +170,8 @@ func keysOf(t *txn, lo, hi []byte, limit int) [][]byte {
 	return keys
 }
 
-// trimExceptions removes of each user's exceptions up to the floor all but the
-// last: it is the running sum at the floor.
+// trimExceptions deletes each user's unread exceptions up to the new floor, except the last one. That row holds the
+// running sum at the floor.
 func trimExceptions(t *txn, c *conversation, users map[wire.UserID]bool, upto wire.Seq) {
 	if !c.info.Policy.Unread {
 		return
@@ -199,15 +198,15 @@ func trimDays(t *txn, c *conversation, days map[int64][]byte, upto wire.Seq) {
 	}
 }
 
-// The work of a trim, for [kernel.Txn.Spend]. Apply depends on these.
+// The cost of a trim, for [kernel.Txn.Spend]. Changing these values changes the result of apply.
 const (
 	trimWork        = 300 * time.Microsecond
 	trimMessageWork = 2 * time.Microsecond
 	trimByteWork    = 4 * time.Nanosecond
 )
 
-// sweepRetention trims what is past retention; a timer named the head. It sets
-// the next timer for the oldest message that is left.
+// sweepRetention handles a retention timer by trimming the expired messages. It sets the next timer for the oldest
+// remaining message.
 func sweepRetention(t *txn, headKey []byte) {
 	if kernel.KeyTable(headKey) == tableEntry {
 		sweepLogWithoutMessages(t, headKey)
@@ -237,7 +236,7 @@ func sweepRetention(t *txn, headKey []byte) {
 	upto = c.trimCopies(t, upto)
 	c.trim(t, upto)
 	if next, ok := messageTime(t, c.scope, upto+1); ok {
-		// Not the time of the timer that this is about: the sweep deletes that one.
+		// The new timer must be due later than the current one, which the sweep deletes afterwards.
 		due := max(c.info.expiryOf(next), now+1)
 		t.SetTimer(due, timerRetention, headKey)
 	}

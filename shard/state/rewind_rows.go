@@ -8,14 +8,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The repair after a [kernel.Rewind] treats what is dated in the future as if it had happened now. That
-// is later than the truth, so nothing ends early. It never changes a time that retention deletes by, so
-// a rewind to a wrong time cannot delete history.
+// The repair after a [kernel.Rewind] treats future-dated data as if it had been written now. That is later than the
+// real time of writing, so nothing expires early. The repair never changes a time that retention uses, so a rewind to a
+// wrong time cannot delete history.
 //
-// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps
-// never change, and never decrease within a conversation. Behind a future-dated message they grow by 1
-// ms each until the clock catches up, and each message also stores its real time. That makes three
-// times:
+// A message's id depends on its timestamp, and LeanCloud's SDKs sort and page by it. So timestamps never change, and
+// never decrease within a conversation. After a future-dated message they grow by 1 ms each until the clock catches up,
+// and each message also stores its real time. So a message has three times:
 //
 //   - Timestamp stays in the future. LeanCloud's protocols, queries by time, the order of search
 //     results and retention use it.
@@ -70,7 +69,7 @@ func (s *subjects) RowRepairs() map[byte]kernel.RowRepair {
 	}
 }
 
-// present returns a stored time, or the entry's if that one is in the future.
+// clampToNow returns a stored time, or the Raft entry's time if the stored one is in the future.
 func (t *txn) present(millis int64) int64 {
 	if t.InFuture(millis) {
 		return t.Stamp
@@ -139,10 +138,11 @@ func repairMute(t *txn, r *storedRow) int {
 	return visited
 }
 
-// muteLookBack is among how many of a log's newest entries the start of a mute is sought.
+// muteLookBack is how many of a log's newest entries are scanned for the start of a mute.
 const muteLookBack = 10_000
 
-// repairedMuteEnd restarts a mute that began in the future. Only the log knows when it began.
+// repairedMuteEnd returns the new end of a mute, which restarts now if it began in the future. Only the log records
+// when it began.
 func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_ int64, visited int) {
 	if !t.InFuture(until) {
 		return until, 0
@@ -151,7 +151,7 @@ func (c *conversation) repairedMuteEnd(t *txn, user wire.UserID, until int64) (_
 		if visited++; e.Kind != EntryMuted || e.Until != until || !slices.Contains(e.Users, user) {
 			return visited < muteLookBack
 		}
-		// The times of a log's entries run ahead of a shard's time that stands still.
+		// Log entries can be stamped later than the shard's time while that time stands still, so cap the start.
 		if began := min(e.Stamp, t.Jumps().From); began < until && t.InFuture(began) {
 			until += t.Stamp - began
 		}
@@ -211,7 +211,7 @@ func repairChatList(t *txn, r *storedRow) int {
 		d := openChatList(t, r.scope)
 		d.change(t, id, func(c *ChatRow) {
 			if c.Drafted = t.present(c.Drafted); t.InFuture(c.Active) {
-				c.Active, c.Cold = 0, 0 // the next reader asks the conversation
+				c.Active, c.Cold = 0, 0 // the next reader queries the conversation
 			}
 		})
 		d.close(t, id)

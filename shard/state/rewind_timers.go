@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// RepairTimer implements [kernel.Repairer]. It restarts durations that began in the future. Times
-// that a user has chosen stay, and so do those of retention and expiry.
+// RepairTimer implements [kernel.Repairer]. It restarts durations that began in the future. It keeps the times that
+// users have chosen, and those of retention and expiry.
 func (s *subjects) RepairTimer(w kernel.Timer) int64 {
 	t := &s.txn
 	switch w.Kind {

@@ -17,12 +17,12 @@ const (
 	maxAttributeBytes = 16 << 10 // of all keys and values
 )
 
-// SetAttributes changes a conversation's attributes: all of the changes, or none. Attributes have
-// the form of a message's extensions. Result.Offset is the version of those that it has set.
+// SetAttributes changes a conversation's attributes atomically. Attributes have the same structure as a message's
+// extensions. Result.Offset is the new version of the attributes that were set.
 type SetAttributes struct {
 	Conversation wire.ConversationID
 	Changes      []Extension
-	Replace      bool // all others are removed
+	Replace      bool // remove all attributes that are not in Changes
 }
 
 func (*SetAttributes) Kind() kernel.Kind         { return kindSetAttributes }
@@ -83,7 +83,7 @@ func (c *SetAttributes) check(old []Extension) kernel.Result {
 	return kernel.Result{}
 }
 
-// effect returns what the command removes and sets, or refuses if the result would be too large.
+// effect returns the attributes that the command removes or sets. It refuses if the result would be too large.
 func (c *SetAttributes) effect(old []Extension, version uint64) (changes extensionList, _ kernel.Result) {
 	count, size := 0, 0
 	for _, a := range old {
@@ -129,7 +129,7 @@ func attributeIsUsers(_ *RowOwner, value []byte, user wire.UserID) bool {
 	return decodeRow(value, &row) == nil && row.By == user
 }
 
-// logAttributeErased tells readers to read the attributes again. It does not name the key, which
+// logAttributeErased appends an empty entry, which makes readers reload the attributes. It leaves out the key, which
 // the erased user may have chosen.
 func logAttributeErased(c roster, _ *RowOwner, _ []byte) {
 	if c.head.flags&headGone == 0 {

@@ -33,9 +33,9 @@ func (c *conversation) budgeted(user wire.UserID) bool {
 	return !c.info.Policy.Members && user != "" && user != c.info.Creator
 }
 
-// checkBudget refuses what exceeds a room's budget. Otherwise it returns the row to save once
-// nothing else can refuse the command, or nil if no budget applies. The refusal names no time to
-// retry: clients would queue what the room is trying to shed.
+// checkBudget refuses a message that exceeds a room's budget. Otherwise it returns the updated row, or nil if no budget
+// applies. The caller saves the row after all other checks have passed. The refusal has no retry time, because clients
+// would then queue the load that the room is shedding.
 func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*roomSettings, kernel.Result) {
 	if !c.budgeted(actor) {
 		return nil, kernel.Result{}
@@ -56,7 +56,7 @@ func (c *conversation) checkBudget(t *txn, actor wire.UserID, p Priority) (*room
 	return s, kernel.Result{}
 }
 
-// passRates applies the budget and slow mode. It counts the message, so it must be the last check of a send.
+// applyRateLimits applies the budget and slow mode. It counts the message, so it must be the last check of a send.
 func (c *conversation) passRates(t *txn, actor wire.UserID, p Priority) kernel.Result {
 	spent, r := c.checkBudget(t, actor, p)
 	if r.Refusal == kernel.None {

@@ -12,10 +12,10 @@ import (
 const (
 	maxCounters   = 20
 	maxCounterKey = 128
-	// maxViewerIncrement is how much one change by a user who is not a writer can add.
+	// maxViewerIncrement is the most that a user who is not a writer can add in one change.
 	maxViewerIncrement = 100
-	// counterLogMillis is the least time between two [EntryCounters]. Every viewer receives each
-	// entry, so likes must not make one each.
+	// counterLogMillis is the minimum interval between two [EntryCounters]. Every viewer receives each entry, so
+	// frequent changes such as likes must be batched.
 	counterLogMillis = 1000
 )
 
@@ -40,7 +40,7 @@ func (l *counterList) byKey() map[string]int64 {
 	return values
 }
 
-// DecodeCounters reads the Changed of an [EntryCounters], or the Data of the result of [ChangeCounters].
+// DecodeCounters decodes the Changed field of an [EntryCounters], or the Result.Data of a [ChangeCounters].
 func DecodeCounters(b []byte) map[string]int64 {
 	var all counterList
 	_ = decodeRow(b, &all) // apply has written it
@@ -51,7 +51,7 @@ func DecodeCounters(b []byte) map[string]int64 {
 type countersRow struct {
 	Counters counterList
 	Logged   int64 // when the last entry was appended, in milliseconds
-	Pending  bool  // they have changed since, and a timer will log that
+	Pending  bool  // the counters have changed since, and a timer will log them
 }
 
 func (r *countersRow) fields(f *form) { f.of(&r.Counters, &r.Logged, &r.Pending) }
@@ -164,7 +164,7 @@ func (r *countersRow) save(t *txn, c *conversation) {
 	t.Put(c.scope.Key(nil, tableCounters), encodeRow(r))
 }
 
-// sweepCounters logs the changes that have waited; a timer named the head.
+// sweepCounters handles a timerCounters by logging the pending changes.
 func sweepCounters(t *txn, headKey []byte) {
 	if c := t.conversationAt(headKey); c.live(t.Stamp) == kernel.None {
 		if row := loadCounters(t, c); row.Pending {

@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// appendRoomEntry logs a change of attributes or counters. It advances [Info.Patched], by which event
-// delivery finds the entry when it catches up, and [EndIdle] sees that the conversation is in use.
+// appendRoomEntry logs a change of attributes or counters. It advances [Info.Patched], so that event delivery finds the
+// entry when it catches up, and [EndIdle] treats the conversation as active.
 func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind, changed formed) wire.Offset {
 	c.trimWithoutMessages(t)
 	c.info.Patched = c.info.next(t.Stamp)
@@ -21,14 +21,14 @@ func (c *conversation) appendRoomEntry(t *txn, actor wire.UserID, kind EntryKind
 // From format level 16 it leaves the deletion to a timer, because only a sweep has a trusted time.
 func (c *conversation) trimWithoutMessages(t *txn) {
 	if !t.AtLevel(16) || mutant.On(mutant.RoomTrimsByStamp) {
-		const atOnce = 4 // more than the one entry that is added
+		const atOnce = 4 // more than the one entry being added, so that a backlog shrinks
 		c.dropEntries(t, c.expiredEntries(t, t.Stamp, atOnce))
 	} else if first := c.expiredEntries(t, t.Stamp, 1); len(first) > 0 {
 		t.SetTimer(first[0].Stamp+c.info.Policy.RetentionMillis, timerRetention, c.scope.Number(nil, tableEntry, uint64(first[0].Offset)))
 	}
 }
 
-// sweepLogWithoutMessages runs that timer, which names an entry.
+// sweepLogWithoutMessages handles the timer that trimWithoutMessages sets. Its key is that of a log entry.
 func sweepLogWithoutMessages(t *txn, entryKey []byte) {
 	s, _, err := kernel.SplitKey(entryKey)
 	if c := t.conversation(s); err == nil && c.live(t.TrustedTime()) == kernel.None {

@@ -14,7 +14,7 @@ const maxBudget = 10_000
 type roomSettings struct {
 	Budget     uint32 // messages a second; 0: no limit
 	HasWriters bool   // otherwise the writers are those with [MayChange]
-	Writers    Who    // of attributes and counters
+	Writers    Who    // who may write attributes and counters
 	Use        BudgetUse
 }
 
@@ -72,7 +72,7 @@ func (c *ConfigureRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 		s.HasWriters, s.Writers = true, c.Writers
 	}
 	s.save(t, conv)
-	// It appends no entry, which would make every viewer read the policy again.
+	// No log entry is appended, because it would make every viewer reload the policy.
 	return kernel.Result{Timestamp: t.Stamp}
 }
 

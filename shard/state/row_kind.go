@@ -2,7 +2,8 @@ package state
 
 import "github.com/quorate/quorate/wire"
 
-// rowKind declares what happens to the rows of one table. Tests fail if an answer is missing or untrue.
+// rowKind declares what happens to the rows of one table. Tests fail if a field is missing or does not match the
+// behavior.
 //
 // There is no column for a split or merge of shards: every row follows its slot, except those of
 // package outlet (see outlet.Inherit) and the shard's record.
@@ -15,12 +16,12 @@ type rowKind struct {
 	conversation rule       // when a conversation is destroyed, expires or is erased
 	retention    rule       // when messages are trimmed, or time passes
 
-	// scrub, if set, returns the value without its copy of something that an erasure removes, or nil
-	// if it has none. It applies from format level 11.
+	// scrub, if set, removes copies of erased data from a value. It returns the new value, or nil if there was nothing
+	// to remove. It applies from format level 11.
 	scrub func(s *scrubber, o *RowOwner, value []byte) []byte
 }
 
-// owner says whose a row is, and so what its key has after the app.
+// owner is the kind of subject that a row belongs to. It determines what follows the app in the row's key.
 type owner uint8
 
 const (
@@ -36,14 +37,14 @@ type restorePass uint8
 const (
 	restoreNever restorePass = iota + 1 // it belongs to the sessions or the event delivery of the old cluster
 	restoreFirst
-	restoreLast  // it makes a conversation visible or starts work, so all else must be there
-	restoreNoApp // [OwnerOf] refuses its key, so it is never offered
+	restoreLast  // it makes a conversation visible or starts work, so all other rows must exist first
+	restoreNoApp // [OwnerOf] rejects its key, so it never reaches a restore
 )
 
 // userRule says what the erasure of a user does to a row. A row that the user owns is deleted. In
 // any other row, the user's id is replaced by [Erased].
 type userRule struct {
-	// owns reports whether the row is the user's. nil: no row of this kind is.
+	// owns reports whether the row belongs to the user. It is nil if no row of this kind does.
 	owns func(o *RowOwner, value []byte, user wire.UserID) bool
 	// remove deletes such a row from a conversation that counts these rows. nil: a plain delete.
 	remove func(c roster, user wire.UserID)
@@ -56,12 +57,12 @@ type userRule struct {
 	afterAnonymize func(c roster, user wire.UserID, key []byte)
 
 	mayRemain bool   // [Erase] can leave the user's id in such rows
-	note      string // required with mayRemain, and without owns and names: why
+	note      string // the reason; required if mayRemain is set, or if owns and names are both nil
 }
 
 func namesNoUser(why string) userRule { return userRule{note: why} }
 
-// rule is what deletion of a conversation, or retention, does to a row.
+// rule describes how a row is affected by the deletion of a conversation, or by retention.
 type rule struct {
 	action action
 	note   string // how it is done, or why the row is kept
@@ -72,20 +73,19 @@ type action uint8
 const (
 	keep action = iota + 1 // valid in both columns
 
-	// Deletion of a conversation. The four ways to delete write different operations, which
-	// replicas compare. A new table uses deleteIfPresent: without rows it writes nothing, like a
-	// release that does not know the table.
+	// Deletion of a conversation. The four ways to delete write different operations, which replicas compare. A new
+	// table must use deleteIfPresent: without rows it writes nothing, just like an older release without the table.
 	deleteAsRange       // one range deletion, even if there are no rows
 	deleteIfImported    // the same, but only in an imported conversation
 	deleteIfPresent     // deletes the rows that exist
-	deleteByOwnCode     // from level 11 [conversation.deleteTables] has a step for it; before, as keepUntilErased
-	deleteLast          // the table's one row, after all others
+	deleteByOwnCode     // from level 11, a step in [conversation.deleteTables]; below that, like keepUntilErased
+	deleteLast          // the table's only row is deleted after all other rows
 	deleteThroughOutbox // the row is in another slot, which deletes it later
 	keepUntilErased     // destroying leaves the row, and erasing deletes it
 	keepTombstone       // the row is marked as gone
 
 	// Retention.
-	trimBySequence // the key continues with a message's sequence, and the row goes with that message
+	trimBySequence // the key has a message's sequence number, and the row is deleted with that message
 	trimByOwnCode  // [conversation.trim] has a step for this table
 	expireByTimer
 )
@@ -94,7 +94,7 @@ func kept(why string) rule { return rule{keep, why} }
 
 func notOfConversation() rule { return kept("it does not refer to a conversation") }
 
-// undeclaredRows stand in for table bytes that [rowTable] lacks. Nothing writes those, but [Restore]
+// undeclaredRows has defaults for the table bytes that [rowTable] lacks. Nothing writes such rows, but [Restore]
 // accepts them, and earlier releases classify them by range. Replicas must agree on that too.
 //
 //nolint:gochecknoglobals // a lookup table

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/shard/kernel"
 )
 
-// Whatever passes through [kernel.Reader] or [formed] escapes to the heap, and a message takes about a hundred
-// keys and rows. This file has frequent paths keep theirs on the stack: they are copied to pooled memory
-// for the call.
+// Arguments to the interfaces [kernel.Reader] and [formed] escape to the heap, and one message needs about a hundred
+// keys and rows. The helpers in this file let hot paths keep keys and rows on the stack, by copying them to pooled
+// memory for the call.
 
-// keyBuffer has room for most keys. A longer one moves to the heap as it is appended to.
+// keyBuffer is large enough for most keys. Appending a longer key moves it to the heap.
 type keyBuffer [192]byte
 
 //nolint:gochecknoglobals // pools of zero values
@@ -51,13 +51,14 @@ func getRow(r kernel.Reader, key []byte) []byte {
 	return r.Get(append(k[:0], key...))
 }
 
-// scanFrom scans the rows with a prefix that are followed by a number, from that number on. The prefix does not escape.
+// scanFrom scans the rows whose keys are a prefix followed by a number, starting at the number from. The prefix does
+// not escape.
 func scanFrom(r kernel.Reader, prefix []byte, from uint64, f func(key, value []byte) bool) {
 	lo, hi := keyBuffers.get(), keyBuffers.get()
 	defer keyBuffers.put(lo)
 	defer keyBuffers.put(hi)
 	end := append(hi[:0], prefix...)
-	for end[len(end)-1] == 0xff { // no table has this byte
+	for end[len(end)-1] == 0xff { // this ends at the table byte, which is never 0xff
 		end = end[:len(end)-1]
 	}
 	end[len(end)-1]++

@@ -7,8 +7,8 @@ import "github.com/quorate/quorate/shard/kernel"
 // the columns. Other packages keep their table bytes unexported, so those are numbers here, and a
 // test compares them with the source.
 //
-// What an existing row says cannot be changed without a format level: replicas of older releases
-// apply the same commands and must write the same bytes.
+// Changing an existing declaration needs a new format level: replicas of older releases apply the same commands and
+// must write the same bytes.
 //
 //nolint:gochecknoglobals // a lookup table
 var rowTable = [256]rowKind{
@@ -588,7 +588,7 @@ var rowTable = [256]rowKind{
 		retention:    kept("an operator retries or drops a dead letter"),
 	},
 
-	// Package outlet: event delivery. These rows lie under the shard's first slot.
+	// Package outlet: event delivery. These rows are stored under the shard's first slot.
 	0x50: {
 		name: "outlet.Place", owner: ownerApp, restore: restoreNever,
 		user:         namesNoUser("it holds offsets"),

@@ -13,15 +13,15 @@ import (
 // message, so it is sent exactly once: see [SendScheduled].
 
 const (
-	maxScheduled = 100 // of one sender in one conversation, failed ones included
-	// failedMillis is how long after its time a failed message and its files are kept.
+	maxScheduled = 100 // per sender and conversation, including failed messages
+	// failedMillis is how long a failed message and its files are kept.
 	failedMillis = 7 * dayMillis
 )
 
 // ScheduleStatus says when a scheduled message is sent, or why it was not.
 type ScheduleStatus struct {
 	ID      uint64
-	At      int64          // milliseconds since 1970; of a failed one, when it failed
+	At      int64          // milliseconds since 1970: when it is due, or when it failed
 	Refusal kernel.Refusal // None: it is pending
 	Reason  string
 }
@@ -31,7 +31,7 @@ func (s *ScheduleStatus) fields(f *form) {
 	unsigned(f, &s.Refusal)
 }
 
-// due is the time of its timer.
+// due returns when the message's timer fires.
 func (s *ScheduleStatus) due() int64 {
 	if s.Refusal != kernel.None {
 		return s.At + failedMillis
@@ -57,7 +57,8 @@ func (s *Scheduled) fields(f *form) {
 	nestedSend(f, &s.Send)
 }
 
-// nestedSend is a send within another form. Its length comes first, because it ends with optional fields.
+// nestedSend encodes or decodes a send inside another record. It has a length prefix, because it ends with optional
+// fields.
 func nestedSend(f *form, c *SendMessage) {
 	var encoded []byte
 	if f.in == nil {
@@ -96,8 +97,8 @@ func (s *Scheduled) setSend(t *txn, send SendMessage) {
 	more.Quote, s.Send.More = "", &more
 }
 
-// resolved returns the send with its quote, unless the original has changed. It is no longer a
-// reply if find returns nil for the original.
+// resolved returns the send with the text of its quote filled in, unless the quoted message was edited. If find returns
+// nil for that message, the send is no longer a reply.
 func (s *Scheduled) resolved(find func(wire.MessageID) *Message) SendMessage {
 	send := s.Send
 	if send.More == nil {
@@ -135,8 +136,8 @@ func loadScheduled(r kernel.Reader, s kernel.Scope, sender wire.UserID) (all []*
 	return all
 }
 
-// Scheduled returns a page of the reader's own scheduled messages after an id. They need not be a
-// member any more, so that they can see why a message has failed.
+// Scheduled returns a page of the reader's own scheduled messages after an id. Former members may call it too, so that
+// they can see why a message has failed.
 func (s Asides) Scheduled(r Reader, after uint64) (page []*Scheduled, more bool, _ error) {
 	v, err := s.View()
 	if err != nil {

@@ -9,13 +9,13 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Schedule stores a message of the actor that is sent later, or changes one. Result.Count is its id,
-// and Result.Timestamp its time.
+// Schedule creates or changes a scheduled message of the actor. Result.Count is its id, and Result.Timestamp is when it
+// is due.
 type Schedule struct {
 	Conversation wire.ConversationID
-	ID           uint64       // 0: a new one
-	At           int64        // milliseconds since 1970; 0: it stays
-	Send         *SendMessage // nil: it stays
+	ID           uint64       // 0: create a new message
+	At           int64        // milliseconds since 1970; 0: unchanged
+	Send         *SendMessage // nil: unchanged
 	Rules        PairRules
 }
 
@@ -76,8 +76,8 @@ func (c *Schedule) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Count: now.ID, Timestamp: now.At}
 }
 
-// repeats reports whether the command is for a new message with the client id of a pending one. Like sends,
-// they are the same only within a day.
+// repeats reports whether the command creates a message with the same client id as the pending message s. As with
+// sends, messages count as duplicates only if their times are within a day of each other.
 func (c *Schedule) repeats(s *Scheduled) bool {
 	if c.ID != 0 || c.Send == nil || c.Send.More == nil || s.Send.More == nil || s.Refusal != kernel.None {
 		return false
@@ -114,7 +114,7 @@ func (c *SendMessage) setRules(rules PairRules) {
 	c.More.Rules = rules
 }
 
-// checkAhead refuses a message for a later time that could not be sent as things are now. It changes nothing.
+// checkScheduled refuses a scheduled message that could not be sent in the current state. It writes nothing.
 func (c *SendMessage) checkAhead(t *txn, conv *conversation, at int64) kernel.Result {
 	switch {
 	case c.Conversation != conv.id():

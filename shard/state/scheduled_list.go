@@ -54,7 +54,7 @@ func (l *scheduleList) holdFiles(s *Scheduled, until int64) {
 	}
 }
 
-// sendOf returns the send of a message as the actor would make it now.
+// sendOf returns a scheduled message's send, with its reply and quote resolved by the actor's current access.
 func (l *scheduleList) sendOf(s *Scheduled) SendMessage {
 	return s.resolved(func(id wire.MessageID) *Message {
 		_, m, _ := changeable(l.t, l.t.Header, s.Send.Conversation, id)
@@ -70,6 +70,8 @@ func (l *scheduleList) notify() {
 	}
 }
 
+// applyScheduledChange records in the sender's log that their scheduled messages have changed. It reports false for a
+// duplicate or outdated outbox row.
 func takeScheduled(t *txn, o *kernel.OutboxRow) bool {
 	if !t.News(&o.OutboxRef) {
 		return false

@@ -10,15 +10,16 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// resendMillis is how often the timer of a due message fires until a [SendScheduled] has come.
+// resendMillis is the interval at which a due message's timer fires until a [SendScheduled] is applied.
 const resendMillis = 5000
 
-// SendScheduled sends the actor's scheduled messages that are due, in the order of their times. It is
-// harmless to repeat. A timer cannot do this by itself, because the app's settings and its ban of
-// the user are not in the conversation's slot: the leader looks them up when the timer fires.
+// SendScheduled sends the actor's scheduled messages that are due, in the order of their times. It is idempotent.
+//
+// A timer cannot send them itself, because the app's settings and the user's ban are not in the conversation's slot.
+// The leader looks them up when the timer fires, and passes them in this command.
 type SendScheduled struct {
 	Conversation   wire.ConversationID
-	Banned, Erased bool // the sender, in the whole app
+	Banned, Erased bool // whether the sender is banned from the app, or erased
 	Rules          PairRules
 	Face           *Face `json:",omitempty"` // the sender's profile as it is now; needs format level 18
 }
@@ -49,7 +50,7 @@ func (c *SendScheduled) apply(t *txn, h *kernel.Header) kernel.Result {
 	pending := slices.DeleteFunc(slices.Clone(list.all), func(s *Scheduled) bool { return s.Refusal != kernel.None })
 	slices.SortStableFunc(pending, func(a, b *Scheduled) int { return cmp.Compare(a.At, b.At) })
 	var result kernel.Result
-	until := t.Stamp // or the new time of the last postponed message, which later ones must not overtake
+	until := t.Stamp // advances to the new time of a postponed message, so that later messages do not overtake it
 	for _, s := range pending {
 		if s.At > until {
 			break
@@ -71,7 +72,8 @@ func (c *SendScheduled) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// send sends a message that was taken from the list. If that is refused, it goes back as postponed or failed.
+// send sends a message that was removed from the list. If the send is refused, the message is put back as postponed or
+// failed.
 func (c *SendScheduled) send(conv *conversation, list *scheduleList, s *Scheduled) {
 	t, r := list.t, kernel.Refuse(kernel.BannedUser, "the app has banned the sender")
 	if !c.Banned {
@@ -99,7 +101,7 @@ func (c *SendScheduled) sendOnce(t *txn, send SendMessage) kernel.Result {
 		return apply()
 	}
 	r := t.Once(t.Scope, conversationAnswers(), ClientIDToken(t.Header.Actor, send.More.ClientID), apply)
-	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // keys live longer while the time is in doubt, but nobody would learn of this loss
+	if r.Again && r.Timestamp+dayMillis <= t.Stamp { // keys outlive their day while the clock is untrusted; honoring this one would drop the message silently
 		return apply()
 	}
 	return r
@@ -111,7 +113,8 @@ func ClientIDToken(user wire.UserID, id string) kernel.Token {
 	return kernel.Token{Random: string(sum[:16])}
 }
 
-// ScheduledSender returns whose messages may be due, if a timer is that of a scheduled message.
+// ScheduledSender returns the conversation and the sender of a scheduled message's timer. It reports false for other
+// timers.
 func ScheduledSender(w kernel.Timer) (_ Reader, ok bool) {
 	if w.Kind != timerScheduled {
 		return Reader{}, false
@@ -122,7 +125,7 @@ func ScheduledSender(w kernel.Timer) (_ Reader, ok bool) {
 	return Reader{s.App, wire.ConversationID(s.Root), sender}, err == nil && in.Err() == nil
 }
 
-// sweepScheduled repeats the timer of a due message, and deletes one that has failed long ago.
+// sweepScheduled sets the timer of a due message again, and deletes a message that failed more than failedMillis ago.
 func sweepScheduled(t *txn, w kernel.Timer) {
 	var s Scheduled
 	switch of, ok := ScheduledSender(w); {

@@ -11,16 +11,15 @@ import (
 // BroadcastContent is the content type of a wrapped broadcast.
 const BroadcastContent = "quorate/broadcast"
 
-// Broadcast is what a message in the broadcasts' conversation says beside itself.
+// Broadcast is the metadata of a message in the [BroadcastLog].
 type Broadcast struct {
-	Service   wire.ConversationID // as which it is shown
-	ValidTill int64               // milliseconds since 1970: who comes later is not told; 0: everybody is
+	Service   wire.ConversationID // the service that appears as its source
+	ValidTill int64               // milliseconds since 1970; users who connect later do not receive it; 0: no expiry
 }
 
 const broadcastVersion = 1
 
-// WrapBroadcast puts what a broadcast says into the body of its message, beside
-// the body and the content type that it is shown with:
+// WrapBroadcast encodes a broadcast's metadata, content type and body as the body of one message:
 //
 //	| version, 1 | service | valid till | content type | body |
 func WrapBroadcast(b Broadcast, contentType string, body []byte) []byte {
@@ -30,9 +29,8 @@ func WrapBroadcast(b Broadcast, contentType string, body []byte) []byte {
 	return append(out, body...)
 }
 
-// UnwrapBroadcast returns what a message in the broadcasts' conversation says,
-// and the message as it is to be shown. One that was recalled or deleted says
-// nothing.
+// UnwrapBroadcast returns the metadata of a message in the [BroadcastLog], and the message as clients should see it. It
+// fails for a recalled or deleted message, which has no content.
 func UnwrapBroadcast(m *Message) (Broadcast, *Message, error) {
 	if m.ContentType != BroadcastContent {
 		return Broadcast{}, nil, fmt.Errorf("unwrap message %d: its content type is %q", m.Seq, m.ContentType)

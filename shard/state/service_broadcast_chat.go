@@ -5,20 +5,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// The broadcasts as a chat of the native protocol.
+// The native protocol shows the broadcasts as one chat.
 //
-// Every user counts as a member of the [BroadcastLog] without a row for that. Their cursors are stored
-// there like those of members, from the first move on. So a broadcast writes one message, whatever the
-// number of users. Package chat adds the conversation to each list as one that is always warm.
+// Every user counts as a member of the [BroadcastLog], without a member row. A user's cursors are stored there like a
+// member's, once they first move. So a broadcast writes one message, whatever the number of users. Package chat adds
+// the conversation to every chat list, and always reads its state from the conversation (it is always warm).
 //
-// LeanCloud's SDKs show each service's broadcasts apart, and so also need [PlaceBroadcasts].
+// LeanCloud's SDKs show each service's broadcasts separately, so they also need [PlaceBroadcasts].
 
-// announcementsLevel is the format level from which the broadcasts keep cursors, and services a [Reach].
+// announcementsLevel is the format level from which the broadcasts keep cursors, and services keep a [Reach].
 const announcementsLevel = 22
 
 func (c *conversation) isBroadcasts() bool { return c.info.Policy.Preset == PresetBroadcast }
 
-// broadcastReader returns a user as a member of the broadcasts. Without a message the chat is in no list.
+// broadcastReader returns a synthetic member of the broadcasts. It is dismissed, so that the chat is listed only if it
+// has a message.
 func broadcastReader(user wire.UserID) Member {
 	return Member{User: user, Role: RoleMember, More: &MemberMore{Dismissed: true}}
 }
@@ -28,12 +29,12 @@ func (t *txn) isBroadcastChat(c *conversation) bool {
 	return c.live(t.Stamp) == kernel.None && c.isBroadcasts() && t.AtLevel(announcementsLevel)
 }
 
-// refuseBroadcastSetting refuses what would need a member's row.
+// refuseBroadcastSetting refuses a setting that would need a member row.
 func refuseBroadcastSetting() kernel.Result {
 	return kernel.Refuse(kernel.Invalid, "a user cannot mute, archive, hide or clear the announcements to all users")
 }
 
-// unreadBroadcasts counts the broadcasts after one that have not expired.
+// unreadBroadcasts counts the unexpired broadcasts after the read cursor.
 func unreadBroadcasts(r kernel.Reader, c *conversation, m *Member, read wire.Seq) (n uint64) {
 	last := c.head.seq
 	if after := max(read, c.head.floorSeq, last-min(last, maxAnnouncements)); after < last {

@@ -8,28 +8,28 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// PlaceBroadcasts moves places that a user has among the broadcasts of his app.
-// The larger one wins, but the beginning stays where it was put first.
+// PlaceBroadcasts advances a user's cursors in the app's broadcasts. Cursors only move forward, and [PlaceBegin] keeps
+// its first value.
 type PlaceBroadcasts struct {
 	User   wire.UserID
 	Places []BroadcastPlace // at most 100
 }
 
-// BroadcastPlace is how far a user is among the broadcasts.
+// BroadcastPlace is one of a user's cursors in the broadcasts.
 type BroadcastPlace struct {
-	Name wire.ConversationID // a service: what he has read as its; or one of the names below
-	Seq  wire.Seq            // of the last message
+	Name wire.ConversationID // a service, for the read cursor of its broadcasts; or one of the names below
+	Seq  wire.Seq            // the last message that the cursor covers
 }
 
-// The names of places that are no service's.
+// The names of the cursors that do not belong to a service.
 const (
-	PlaceBegin  wire.ConversationID = "~begin"  // what was before his time
-	PlaceHanded wire.ConversationID = "~handed" // what he was handed
+	PlaceBegin  wire.ConversationID = "~begin"  // the broadcasts up to here predate the user
+	PlaceHanded wire.ConversationID = "~handed" // the broadcasts up to here were delivered to the user
 )
 
 const (
-	maxPlaces     = 100  // in one command
-	maxPlacesKept = 1000 // of one user
+	maxPlaces     = 100  // per command
+	maxPlacesKept = 1000 // per user
 )
 
 func (*PlaceBroadcasts) Kind() kernel.Kind { return kindPlaceBroadcasts }
@@ -75,7 +75,7 @@ func (c *PlaceBroadcasts) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// placesFull tells whether a user has as many places as he may.
+// broadcastCursorsFull reports whether a user has the maximum number of cursors.
 func placesFull(t *txn, s kernel.Scope) bool {
 	prefix := s.Key(nil, tableBroadcast)
 	return len(keysOf(t, prefix, kernel.PrefixEnd(prefix), maxPlacesKept)) == maxPlacesKept
@@ -83,7 +83,7 @@ func placesFull(t *txn, s kernel.Scope) bool {
 
 const placeVersion = 1
 
-// appendPlace appends the row of a place: | version, 1 | sequence |.
+// appendBroadcastCursor encodes a cursor's row: | version, 1 | sequence |.
 func appendPlace(b []byte, seq wire.Seq) []byte {
 	return bin.AppendUvarint(append(b, placeVersion), uint64(seq))
 }
@@ -110,8 +110,7 @@ func loadPlace(r kernel.Reader, key []byte) (wire.Seq, bool) {
 	return seq, err == nil
 }
 
-// BroadcastPlaces returns the places that a user has among the broadcasts, by
-// name. Of a user who never had any there are none.
+// BroadcastPlaces returns a user's cursors in the broadcasts, ordered by name. The list is empty for a new user.
 func (s *Queries) BroadcastPlaces(app wire.AppID, user wire.UserID) ([]BroadcastPlace, error) {
 	v, err := s.View()
 	if err != nil {

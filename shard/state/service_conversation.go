@@ -8,54 +8,47 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Services: how an app speaks to its users, and they to it.
+// Services carry messages between an app and its users. They use three kinds of conversation.
 //
-// A service is a conversation of [PresetSystem]. Its members are its
-// subscribers; what the app says in it is for all of them.
+// The service itself is a conversation of [PresetSystem]. Its members are its subscribers, and the app's messages in it
+// go to all of them.
 //
-// What one user and a service say to each other is a conversation of its own, a
-// thread of [PresetThread], whose only member is the user. Its id is made of the
-// service's and the user's, see [ThreadOf], so that nobody has to look it up and
-// everybody can tell of which service it is. It is made when the first of the two
-// speaks; the user need not be subscribed. Being a member, he finds it in his user
-// log as any other conversation, and follows it, reads it and has unread counts in
-// it by the same code. No other user may read it, and nobody but the app makes,
-// joins or leaves one.
+// Messages between one user and a service are in a separate conversation of [PresetThread], called a service thread.
+// The user is its only member. Its id is derived from the service's id and the user's (see [ThreadOf]), so it needs no
+// lookup and identifies its service. It is created with the first message from either side, even if the user is not
+// subscribed. Because the user is a member, the user log, subscriptions, history and unread counts work as in any other
+// conversation. No other user may read it. Only the app can create it or change its membership.
 //
-// What is for every user of the app stands in one conversation of the app, the
-// [BroadcastLog] of [PresetBroadcast]. It stores no members, so anybody may follow
-// it. Each of its messages is wrapped, see [Broadcast]: it says as which service it
-// speaks, and until when it is news for those who come later. Since nobody is a
-// member, the places that a user has in it, one for each service, are rows of his
-// own, see [PlaceBroadcasts]; the first of them says where his time began.
+// Messages for all users of the app are in one conversation, the [BroadcastLog] of [PresetBroadcast]. It stores no
+// members, so anybody may follow it. Each message is wrapped in a [Broadcast], which names its service and its expiry.
+// A user's cursors in this log, one for each service, are stored in the user's own slot: see [PlaceBroadcasts]. One of
+// them, [PlaceBegin], marks the broadcasts that predate the user.
 //
-// A user's view of a service is all of it together: the service's own log, his
-// thread and the service's broadcasts, by time and id. Who shows it merges the
-// three, which lie in different slots, when it is read. The native protocol calls a service an
-// official account, and shows the three as separate chats: see service_broadcast_chat.go.
+// A user's view of a service combines the service's own log, their service thread and the service's broadcasts, ordered
+// by time and id. The three are in different slots, so the caller merges them when it reads. The native protocol calls
+// a service an official account, and shows the three as separate chats: see service_broadcast_chat.go.
 
-// The presets of conversations that only the app makes, beside [PresetSystem].
+// Like [PresetSystem], these presets are for conversations that only the app can create.
 const (
-	PresetThread    Preset = 5 // what a user and a service say to each other
-	PresetBroadcast Preset = 6 // what the app says to all of its users
+	PresetThread    Preset = 5 // messages between one user and a service
+	PresetBroadcast Preset = 6 // the app's messages to all of its users
 )
 
-// BroadcastLog is the conversation of an app in which broadcasts stand.
+// BroadcastLog is the id of the conversation that holds an app's broadcasts.
 const BroadcastLog wire.ConversationID = reservedMark + "broadcast"
 
 const (
-	// reservedMark is in the ids of threads and of the broadcasts' conversation, and
-	// in no other.
+	// reservedMark occurs only in the ids of service threads and of the [BroadcastLog].
 	reservedMark = "~"
-	// threadChars is how much of a thread's id is made of the user.
+	// threadChars is the length of the user's hash in a service thread's id.
 	threadChars = 20
 )
 
-// ThreadOf returns the id of the thread of a user with a service:
+// ThreadOf returns the id of a user's thread with a service:
 //
 //	| service | ~ | beginning of the SHA-256 of the user in hex, 20 |
 //
-// It is false of a service whose id leaves no room for that.
+// It reports false if the service's id is empty, reserved, or too long for that.
 func ThreadOf(service wire.ConversationID, user wire.UserID) (wire.ConversationID, bool) {
 	if len(service) == 0 || len(service)+len(reservedMark)+threadChars > wire.MaxIDBytes || isReserved(service) {
 		return "", false
@@ -64,20 +57,19 @@ func ThreadOf(service wire.ConversationID, user wire.UserID) (wire.ConversationI
 	return service + reservedMark + wire.ConversationID(hex.EncodeToString(sum[:])[:threadChars]), true
 }
 
-// ServiceOf returns the service of which a conversation is a thread, as its id
-// says; false: it is no thread.
+// ServiceOf extracts the service from the id of a service thread. It reports false for any other id.
 func ServiceOf(id wire.ConversationID) (wire.ConversationID, bool) {
 	service, rest, ok := strings.Cut(string(id), reservedMark)
 	return wire.ConversationID(service), ok && service != "" && len(rest) == threadChars
 }
 
-// isReserved tells whether an id is one that only threads and broadcasts have.
+// isReserved reports whether an id is reserved for service threads and broadcasts.
 func isReserved(id wire.ConversationID) bool { return strings.Contains(string(id), reservedMark) }
 
-// ofApp tells whether only the app makes conversations of the preset.
+// isAppOnly reports whether only the app can create conversations of the preset.
 func (p Preset) ofApp() bool { return p == PresetSystem || p == PresetThread || p == PresetBroadcast }
 
-// fits tells whether a conversation of the preset may have the id.
+// allowsID reports whether a conversation of the preset may have the id.
 func (p Preset) fits(id wire.ConversationID) bool {
 	switch p {
 	case PresetThread:
@@ -105,7 +97,7 @@ func appPolicy(p Preset) (Policy, bool) {
 	}
 }
 
-// PlainContent is the content type of a text that a client of the native protocol
-// has sent without one, and is shown without one. Clients of other dialects, which
-// send without one what only their own kind reads, are shown it as theirs.
+// PlainContent is the stored content type of a text that a native client sent without a content type. Native clients
+// receive it without one too. The marker is needed because other protocols use the empty content type for their own
+// formats. Their clients receive such a text in their own format.
 const PlainContent = "\x01"

@@ -5,8 +5,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// maxAnnouncements is how many of the newest messages one move of a cursor adds to their [Reach], and
-// how many broadcasts can be unread.
+// maxAnnouncements is the most messages whose [Reach] one cursor move updates, counting from the newest. It is also the
+// most broadcasts that can be unread.
 const maxAnnouncements = 100
 
 // Reach counts the users who have received and read a message of a service. Each move of a cursor adds
@@ -16,7 +16,7 @@ type Reach struct{ Received, Read uint64 }
 
 func (r *Reach) fields(f *form) { f.of(&r.Received, &r.Read) }
 
-// countsReach reports whether the conversation keeps a [Reach] for its messages, and so delivery cursors.
+// countsReach reports whether the conversation keeps a [Reach] for its messages. If so, it also keeps delivery cursors.
 func (c *conversation) countsReach(t *txn) bool {
 	return c.info.Policy.Preset.ofApp() && t.AtLevel(announcementsLevel)
 }
@@ -49,7 +49,7 @@ func (c *conversation) addReach(t *txn, user wire.UserID, old, now cursorRow) {
 	}
 }
 
-// isNewsFor reports whether a user is in the audience of a service's message at a time.
+// isCurrentFor reports whether a service's message is addressed to a member, and is neither recalled nor expired.
 func (m *Message) isNewsFor(member *Member, now int64) bool {
 	if m.Recalled || !m.isFor(member) {
 		return false
@@ -57,12 +57,12 @@ func (m *Message) isNewsFor(member *Member, now int64) bool {
 	if m.ContentType != BroadcastContent {
 		return true
 	}
-	b, _, _ := UnwrapBroadcast(m) // anything else does not expire
+	b, _, _ := UnwrapBroadcast(m) // a message that cannot be unwrapped does not expire
 	return b.ValidTill == 0 || b.ValidTill > now
 }
 
-// Reach returns how many users have received and read a message of a service, of a user's chat with
-// one, or of the broadcasts. Only the app may ask.
+// Reach returns how many users have received and read a message of a service, a service thread or the broadcasts. Only
+// the app may call it.
 func (s Chats) Reach(r Reader, message wire.MessageID) (reach Reach, _ error) {
 	err := s.read(r, func(c reading, a *Access) kernel.Refusal {
 		if r.User != "" {

@@ -10,12 +10,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Kick ends the login of one device of the user, or of all. Their sessions close, and tokens issued
-// before now no longer sign them in.
+// Kick ends the login of one of a user's devices, or of all of them. Their sessions close, and tokens issued before now
+// can no longer sign them in.
 type Kick struct {
 	User   wire.UserID
 	Device string // empty: all
-	Reason string // for people
+	Reason string // human-readable
 }
 
 // kickLogins is the part of a [Kick] that ends logins. It sets the time and the reason in the kick's entry.
@@ -29,7 +29,7 @@ func (u *user) kickLogins(t *txn, e *Entry) {
 	u.writeDevices(t, &d)
 }
 
-// EndsLogin reports whether an [EntryKicked] ends a login of a device. Login 0 stands for any.
+// EndsLogin reports whether an [EntryKicked] ends a login of a device. A login of 0 matches any login.
 func (e *Entry) EndsLogin(device string, login int64) bool {
 	if e.Login != 0 && e.Until < login { // entries of earlier format levels have no exact time
 		return false
@@ -57,12 +57,12 @@ func (c *Kick) apply(t *txn, h *kernel.Header) kernel.Result {
 	return u.closeSessions(t, e)
 }
 
-// closeSessions appends e as an [EntryKicked], by which nodes close the sessions that it concerns, and
-// releases their tags. The result counts the tags.
+// closeSessions appends e as an [EntryKicked], which makes nodes close the affected sessions. It also releases their
+// tags. Result.Count is the number of released tags.
 func (u *user) closeSessions(t *txn, e *Entry) kernel.Result {
 	e.Kind = EntryKicked
 	offset := u.tell(t, e)
-	if t.Get(u.scope.Key(nil, tableDevices)) != nil { // else they have never signed in, and [KickRows] holds
+	if t.Get(u.scope.Key(nil, tableDevices)) != nil { // a user who has never signed in gets no event, so that [KickRows] stays correct
 		t.recordPeopleEvent(u.scope, &peopleevent.Event{
 			Type: peopleevent.UserSignedOut, User: u.id, By: e.Actor, Device: e.Device, KeptDevice: e.KeptDevice(), Ended: e.EndReason(),
 		})

@@ -6,12 +6,12 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Logout gives back what the session holds: its tag, its will, its room.
+// Logout releases a session's tag, discards its will, and leaves its chat room.
 type Logout struct {
 	User    wire.UserID
 	Tag     string // empty: none
 	Session string
-	Last    bool // the user has no other session: no will of his is left behind
+	Last    bool // the user has no other session, so discard the will and leave the room whichever session set them
 }
 
 func (*Logout) Kind() kernel.Kind { return kindLogout }

@@ -6,21 +6,19 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// EdgeSession is a session that has rows in this shard: what is to be reported
-// with [SessionsLost] when its edge is gone.
+// EdgeSession is a session that has rows in this shard. If its edge is gone, it must be reported with [SessionsLost].
 type EdgeSession struct {
 	App     wire.AppID
 	User    wire.UserID
 	Session string
-	Tag     string // that it holds; empty: none
-	HasWill bool   // it left the user's will
+	Tag     string // the tag that it holds; empty: none
+	HasWill bool   // it set the user's will
 	HasRoom bool   // it is in the user's chat room
 }
 
-// SessionsElsewhere returns the sessions that have rows in this shard, a tag, a
-// will or a room, and are at none of the places that are given: of these nobody
-// reports their end. A room that waits for its user to come back is of no session
-// any more. It reads the rows of all such sessions.
+// SessionsElsewhere returns the orphaned sessions: those that have a tag, a will or a room in this shard, but are not
+// on one of the live nodes. No edge will report their end. A room in its grace period no longer belongs to a session.
+// The query scans the rows of all sessions in the shard.
 func (s *Queries) SessionsElsewhere(there map[string]bool) ([]EdgeSession, error) {
 	v, err := s.View()
 	if err != nil {
@@ -37,7 +35,8 @@ func (s *Queries) SessionsElsewhere(there map[string]bool) ([]EdgeSession, error
 	return found.all, v.Close()
 }
 
-// nextSessionSlot returns the first slot from one on that has a tag, a will or a room, or wire.Slots.
+// nextSessionSlot returns the first slot at or after from that has a tag, a will or a room. It returns wire.Slots if
+// there is none.
 func nextSessionSlot(v *kernel.View, from int) int {
 	next := wire.Slots
 	for _, table := range []byte{tableTag, tableWill, tableRoom} {
@@ -51,17 +50,17 @@ func nextSessionSlot(v *kernel.View, from int) int {
 	return next
 }
 
-// edgeSessions gathers sessions of edges that are not there. The rows of one session are apart, but
-// in one slot.
+// edgeSessions collects the sessions whose edges are gone. A session's rows are in different tables, but all in one
+// slot.
 type edgeSessions struct {
 	there map[string]bool
 	all   []EdgeSession
-	slot  int // where in all the slot begins that is being read
+	slot  int // the index in all of the current slot's first session
 }
 
 func (e *edgeSessions) endSlot() { e.slot = len(e.all) }
 
-// row notes a row of the three tables, if the place of its session is none of those.
+// addRow records a tag, will or room row, unless its session is on a live node.
 func (e *edgeSessions) row(key, value []byte) error {
 	s, tag, err := kernel.SplitKey(key)
 	if err != nil {
@@ -98,7 +97,7 @@ func (e *edgeSessions) row(key, value []byte) error {
 	return nil
 }
 
-// session finds or adds a session of the slot.
+// session finds or adds a session in the current slot.
 func (e *edgeSessions) session(s kernel.Scope, name string) *EdgeSession {
 	for i := e.slot; i < len(e.all); i++ {
 		if o := &e.all[i]; o.Session == name && o.User == wire.UserID(s.Root) && o.App == s.App {
@@ -138,9 +137,8 @@ func (l *SessionLoss) app(h *kernel.Header) wire.AppID {
 	return l.App
 }
 
-// apply gives back the tag that the lost session held, starts the clock of its
-// room, and fires the will if no session is left. A loss that is reported again
-// changes nothing.
+// apply releases the lost session's tag, starts the grace period of its room, and sends the will if no session is left.
+// Reporting a loss again changes nothing.
 func (l *SessionLoss) apply(t *txn, app wire.AppID) kernel.Refusal {
 	u := t.user(app, l.User)
 	if l.Last {
@@ -155,16 +153,16 @@ func (l *SessionLoss) apply(t *txn, app wire.AppID) kernel.Refusal {
 	return kernel.None
 }
 
-// SessionsLost reports sessions that ended without a logout, of one app or of
-// several: all users' slots must be the shard's. Where the first loss names its
-// app, the command's slot is that user's whatever app the header names.
+// SessionsLost reports sessions that ended without a logout. They may belong to several apps, but all users' slots must
+// be in this shard. If the first loss names an app, the command is routed by that app and user, whatever app the header
+// names.
 type SessionsLost struct {
 	Losses []SessionLoss
 }
 
 // A SessionLoss is one session of SessionsLost.
 type SessionLoss struct {
-	App     wire.AppID // empty: the header's
+	App     wire.AppID // empty: the app in the header
 	User    wire.UserID
 	Tag     string // the tag it may hold; empty: none
 	Session string

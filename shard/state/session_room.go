@@ -6,8 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// roomGraceMillis is how long a user whose session was lost is still in his
-// chat room: a reconnect within it does not have to enter again.
+// roomGraceMillis is how long a user stays in their chat room after their session is lost. If they reconnect within
+// that time, they need not enter again.
 const roomGraceMillis = 30 * 60 * 1000
 
 // Room is the chat room that the user is in.
@@ -15,10 +15,10 @@ type Room struct {
 	Conversation wire.ConversationID
 	Session      string
 	Node         string
-	Deadline     int64 // milliseconds; 0 while the session lives. The user who comes back before it is still in
+	Deadline     int64 // end of the grace period, in milliseconds; 0 while the session is connected
 }
 
-// EnterRoom puts the user into a chat room, out of the one he was in.
+// EnterRoom puts the user into a chat room, and removes them from their previous one.
 type EnterRoom struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -46,8 +46,8 @@ func (c *EnterRoom) Decode(in *bin.Reader) {
 	}
 }
 
-// apply enters the room, and with it leaves the one that the user was in: the
-// result names that. The user log tells his other sessions, on whatever edge.
+// apply enters the room. Result.Conversation is the room that the user has left, if any. An entry in the user log
+// notifies their other sessions, on any edge.
 func (c *EnterRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 	if c.Conversation == "" || c.Session == "" {
 		return kernel.Refuse(kernel.Invalid, "who enters a room names the room and his session")
@@ -98,7 +98,7 @@ func (c *LeaveRoom) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Count: 1, Offset: u.leaveRoom(t, room, h.Actor), Timestamp: t.Stamp}
 }
 
-// leaveRoom takes the user out of his room, and tells his log.
+// leaveRoom removes the user from their room, and records that in the user log.
 func (u *user) leaveRoom(t *txn, room *roomRow, actor wire.UserID) wire.Offset {
 	u.clearRoom(t, room)
 	e := &Entry{Kind: EntryRoomLeft, Actor: actor, Conversation: room.Conversation, Expired: room.goneAt(t.Stamp)}
@@ -107,7 +107,7 @@ func (u *user) leaveRoom(t *txn, room *roomRow, actor wire.UserID) wire.Offset {
 	return offset
 }
 
-// clearRoom removes the row, and its timer if the clock runs.
+// clearRoom deletes the room row, and its timer if the grace period is running.
 func (u *user) clearRoom(t *txn, room *roomRow) {
 	key := u.scope.Key(nil, tableRoom)
 	if room.Deadline != 0 {
@@ -116,7 +116,7 @@ func (u *user) clearRoom(t *txn, room *roomRow) {
 	t.Delete(key)
 }
 
-// startRoomClock gives the user of a lost session the grace to come back.
+// startRoomGrace starts the grace period in which the user of a lost session can reconnect.
 func (u *user) startRoomClock(t *txn, room *roomRow) {
 	room.Deadline = t.Stamp + roomGraceMillis
 	key := u.scope.Key(nil, tableRoom)
@@ -124,8 +124,7 @@ func (u *user) startRoomClock(t *txn, room *roomRow) {
 	t.SetTimer(room.Deadline, timerRoom, key)
 }
 
-// sweepRoom takes a user who has not come back out of his room; the timer named
-// the row.
+// sweepRoom handles a timerRoom. It removes a user who has not reconnected from their room.
 func sweepRoom(t *txn, key []byte) {
 	b := t.Get(key)
 	if b == nil {
@@ -147,8 +146,7 @@ func sweepRoom(t *txn, key []byte) {
 	t.user(s.App, wire.UserID(s.Root)).leaveRoom(t, &room, "")
 }
 
-// InRoom tells whether the user is in the chat room: his session lives, or was
-// lost within the grace.
+// InRoom reports whether the user is in the chat room: their session is connected, or the grace period has not ended.
 func (s *Queries) InRoom(app wire.AppID, id wire.UserID, room wire.ConversationID) (bool, error) {
 	v, err := s.View()
 	if err != nil {
@@ -167,7 +165,7 @@ type roomRow struct {
 	Session      string
 	Node         string
 	Entered      int64 // milliseconds
-	Deadline     int64 // milliseconds; 0 while the session lives. Past it the user has left
+	Deadline     int64 // end of the grace period, in milliseconds; 0 while the session is connected
 }
 
 func (r roomRow) encode(dst []byte) []byte {
@@ -191,11 +189,10 @@ func decodeRoomRow(b []byte) (roomRow, error) {
 	return m, kernel.CloseRow(r, "room")
 }
 
-// goneAt tells whether the time for coming back has passed.
+// expiredAt reports whether the grace period has ended.
 func (r roomRow) goneAt(stamp int64) bool { return r.Deadline != 0 && r.Deadline <= stamp }
 
-// loadRoom reads the chat room that a user is in, or was within the grace; nil
-// when there is none.
+// loadRoom reads a user's room row, or returns nil. The caller must check whether its grace period has ended.
 func loadRoom(r kernel.Reader, s kernel.Scope) *roomRow {
 	b := r.Get(s.Key(nil, tableRoom))
 	if b == nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Login takes a tag for a session. With Reconnect it does not take it from
-// another device.
+// Login acquires a tag for a session, displacing the previous holder. With Reconnect, it is refused if another device
+// holds the tag.
 type Login struct {
 	User      wire.UserID
 	Tag       string
@@ -46,7 +46,7 @@ func (c *Login) Decode(in *bin.Reader) {
 	}
 }
 
-// loadTag reads who holds a tag of a user; nil when nobody does.
+// loadTag returns the session that holds a user's tag, or nil.
 func loadTag(r kernel.Reader, s kernel.Scope, tag string) *tagRow {
 	b := r.Get(s.Name(nil, tableTag, tag))
 	if b == nil {
@@ -60,8 +60,8 @@ func loadTag(r kernel.Reader, s kernel.Scope, tag string) *tagRow {
 	return &row
 }
 
-// continues reports whether the holder of the tag is an earlier session of the same device or, from
-// format level 22, of the same run of a client. A node that stops leaves its sessions' tags held.
+// continues reports whether the holder of the tag is an earlier session of the same device or, from format level 22, of
+// the same client instance. That happens because a stopping node does not release its sessions' tags.
 func (c *Login) continues(t *txn, holder *tagRow) bool {
 	return c.Device != "" && holder.Device == c.Device || t.AtLevel(22) && sessionname.SameClient(holder.Session, c.Session)
 }
@@ -92,7 +92,7 @@ func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 	row := tagRow{Login: u.head.Logins, Session: c.Session, Node: c.Node, Device: c.Device, Since: t.Stamp}
 	result := kernel.Result{Login: row.Login, Timestamp: t.Stamp}
 	if holder != nil {
-		// The edge of the one that lost it learns from the user log.
+		// This entry makes the previous holder's edge close that session.
 		result.Offset = u.append(t, &Entry{Kind: EntryTagTaken, Tag: c.Tag, Login: row.Login, Device: c.Device})
 	}
 	u.write(t)
@@ -100,7 +100,7 @@ func (c *Login) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// releaseTag gives a tag back, if the session holds it.
+// releaseTag releases a tag if the session holds it, and reports whether it did.
 func (u *user) releaseTag(t *txn, tag, session string) bool {
 	if tag == "" {
 		return false
@@ -137,7 +137,7 @@ func (u *user) endTagLogins(t *txn, c *Login, holder *tagRow) {
 //
 //	| version 1 | login | session | node | device | since |
 type tagRow struct {
-	Login   uint64 // counts the user's tagged logins; the larger one is the later one
+	Login   uint64 // counts the user's tagged logins, so a later login has a higher number
 	Session string
 	Node    string // the edge the session is on
 	Device  string

@@ -18,8 +18,8 @@ type Will struct {
 	MentionAll   bool
 }
 
-// SetWill leaves the message that is sent when the user's last session is lost.
-// The newest replaces the older one; an empty conversation takes it back.
+// SetWill stores the message that is sent when the user's last session is lost. It replaces any earlier will. An empty
+// Conversation deletes the will.
 type SetWill struct {
 	User         wire.UserID
 	Session      string
@@ -28,7 +28,7 @@ type SetWill struct {
 	ContentType  string
 	Body         []byte
 
-	ID         wire.MessageID // that the message will have; empty: none
+	ID         wire.MessageID // the id that the message will have; empty: none
 	Mentions   []wire.UserID  // at most 100
 	MentionAll bool
 }
@@ -91,7 +91,7 @@ func (c *SetWill) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Timestamp: t.Stamp}
 }
 
-// fireWill moves the user's will, if he left one, to the outbox.
+// fireWill moves the user's will, if there is one, to the outbox.
 func (u *user) fireWill(t *txn) kernel.Refusal {
 	will := loadWill(t, u.scope)
 	if will == nil {
@@ -113,8 +113,8 @@ func (u *user) fireWill(t *txn) kernel.Refusal {
 	return kernel.None
 }
 
-// takeWill sends a user's will to the conversation. It is transient: told to who
-// is there, never stored; only its version is kept, so that it is told once.
+// applyWill sends a user's will to the conversation as a transient message: connected readers receive it, and it is
+// not stored. Only its version is recorded, so that it is delivered at most once.
 func takeWill(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if !t.News(&o.OutboxRef) {
@@ -143,9 +143,9 @@ func takeWill(t *txn, o *kernel.OutboxRow) bool {
 //
 //	| version 1 | session | node | conversation | content type | body |
 //
-// and with version 2 what [kernel.NoteMore] has.
+// Version 2 appends the fields of [kernel.NoteMore].
 type willRow struct {
-	Session      string // that left it; a logout of this session takes it back
+	Session      string // the session that set it; its logout deletes the will
 	Node         string // the edge the session is on
 	Conversation wire.ConversationID
 	ContentType  string

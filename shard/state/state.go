@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// State is one replica's copy of a shard: the kernel, which applies entries, with
-// conversations, users and documents as its subjects, and the queries about them.
+// State is one replica's copy of a shard. It combines the kernel, which applies Raft entries to conversations, users
+// and documents, with the queries that read them.
 type State struct {
 	*kernel.Core
 	Queries
@@ -28,12 +28,11 @@ type State struct {
 	People People
 }
 
-// Open opens the shard that owns an interval of slots in the store. The store
-// is not closed with it.
+// Open opens the shard that owns a range of slots in the store. Closing the shard does not close the store.
 func Open(db *pebble.DB, rng wire.SlotRange, opts Options) (*State, error) {
 	opts = opts.withDefaults()
 	past, parent := new(runs), opts.Parent
-	opts.Parent = nil // so that it can be collected
+	opts.Parent = nil // so that the parent can be garbage collected
 	core, err := kernel.Open(db, rng, kernel.Options{
 		ScrubAt: opts.ScrubAt, Tokens: opts.Tokens, BatchBytes: opts.BatchBytes, Waiting: opts.Waiting,
 		Packed: opts.Packed, Keys: opts.Keys, Hints: tableHints(), Parent: parent,

@@ -12,10 +12,10 @@ import (
 // A streamed message has two log entries: its send, and an edit that ends it. In between, its row keeps the
 // text of the send, and the rest is in tableStream. So an append writes one small row, however long the text is.
 
-// StreamEnd says why a streamed message no longer grows. Its numbers are durable, and those of the protocol.
+// StreamEnd is the reason why a streamed message has ended. Its values are stored, and match those of the protocol.
 type StreamEnd uint8
 
-// The ends of a stream. The zero value is an open one.
+// The reasons why a stream ends. The zero value means that it is still open.
 const (
 	StreamFinished StreamEnd = iota + 1 // by its writer
 	StreamStopped                       // by a reader, or by a recall
@@ -31,7 +31,7 @@ const (
 	streamChunkBytes = 256
 )
 
-// Stream is the progress of a streamed message. Its row outlives the end, to recognise retries.
+// Stream is the progress of a streamed message. Its row is kept after the stream ends, to recognize retries.
 type Stream struct {
 	Written  uint32 // bytes that the writer has sent
 	Shown    uint32 // bytes that readers see
@@ -39,8 +39,8 @@ type Stream struct {
 	Active   int64  // the time of the last append
 	Tail     []byte // the end of the shown text, which is in no chunk yet
 	Withheld []byte // written, and not yet shown: see [Filtered]
-	Ended    int64  `json:",omitempty"` // the time of its end, from format level 18
-	Barred   bool   `json:",omitempty"` // its sender was banned or blocked by then
+	Ended    int64  `json:",omitempty"` // when it ended; set from format level 18
+	Barred   bool   `json:",omitempty"` // its sender was banned or blocked when it ended
 }
 
 func (s *Stream) isExtended() bool { return s.Ended != 0 || s.Barred }
@@ -51,7 +51,7 @@ func (s *Stream) fields(f *form) {
 	}
 }
 
-// StreamStart describes the first text of a stream. The send's body is what interceptors have left of it.
+// StreamStart describes the first text of a stream. The send's body is that text after interceptors have filtered it.
 type StreamStart struct {
 	Written  uint32
 	Withheld []byte
@@ -62,8 +62,8 @@ func streamKey(s kernel.Scope, seq wire.Seq) []byte { return s.Number(nil, table
 // Streaming reports whether the message's text still grows.
 func (m *Message) Streaming() bool { return m.Is(TraitStreamed) && m.More.StreamEnd == 0 }
 
-// Preview returns the message with at most the body of an ordinary one, for lists that are bounded by count.
-// The message may be nil.
+// Preview returns the message with its body truncated to the size limit of an ordinary message. It is for lists that
+// are bounded by count and not by size. The message may be nil.
 func (m *Message) Preview() *Message {
 	if m == nil || !m.Is(TraitStreamed) || len(m.Body) <= wire.MaxBodyBytes {
 		return m

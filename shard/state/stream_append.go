@@ -15,17 +15,18 @@ import (
 type AppendMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
-	At           *uint32 // the bytes written before; nil: however many there are
+	At           *uint32 // the expected number of bytes written so far; nil: append at the current end
 	Text         []byte
 	End          bool
 	Rules        PairRules
 	Filtered     *Filtered // nil: the app has no interceptors
 }
 
-// Filtered is what an app's interceptors have made of the withheld text of a stream followed by an append.
+// Filtered is the output of an app's interceptors. Their input is the stream's withheld text followed by the appended
+// text.
 type Filtered struct {
 	Shown    []byte
-	Withheld []byte // may be the beginning of a listed word; lost if the stream is stopped or times out
+	Withheld []byte // may be the start of a blocked word; lost if the stream is stopped or times out
 }
 
 func (v *Filtered) fields(f *form) { f.of(&v.Shown, &v.Withheld) }
@@ -36,8 +37,8 @@ type Piece struct {
 	ID      wire.MessageID
 	Seq     wire.Seq
 	Offset  wire.Offset   // of the message
-	Readers []wire.UserID // of a targeted message, with its sender; none: all
-	At      uint32        // the length of the body before it
+	Readers []wire.UserID // for a targeted message: its targets and its sender; empty: all readers
+	At      uint32        // the length of the body before this text
 	Text    []byte
 }
 
@@ -94,7 +95,7 @@ func (c *AppendMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return c.store(t, conv, m, &s, shown)
 }
 
-// store writes a stream that has advanced by the shown text, and tells its readers.
+// store writes a stream that has advanced by the shown text, and notifies its readers.
 func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream, shown []byte) kernel.Result {
 	key := streamKey(conv.scope, m.Seq)
 	if s.Active = t.Stamp; len(s.Tail) >= streamChunkBytes {
@@ -112,7 +113,7 @@ func (c *AppendMessage) store(t *txn, conv *conversation, m *Message, s *Stream,
 	return result
 }
 
-// advance adds the text to a stream in memory, and returns what readers get.
+// advance adds the text to a stream in memory, and returns the text to show to readers.
 func (c *AppendMessage) advance(s *Stream) []byte {
 	if len(c.Text) == 0 && !c.End {
 		return nil
@@ -129,7 +130,8 @@ func (c *AppendMessage) advance(s *Stream) []byte {
 	return shown
 }
 
-// answerRetry answers an append that is not at the end of an open stream. It succeeds if its effect is there.
+// answerRetry handles an append that is not at the end of an open stream. It succeeds if the same append was already
+// applied.
 func (c *AppendMessage) answerRetry(m *Message, s *Stream, at uint32) kernel.Result {
 	text, upto := slices.Concat(m.Body, s.Withheld), uint64(at)+uint64(len(c.Text))
 	done := upto <= uint64(s.Written) && (s.Altered || upto <= uint64(len(text)) && bytes.Equal(text[at:upto], c.Text))
@@ -148,7 +150,7 @@ func (c *AppendMessage) answerRetry(m *Message, s *Stream, at uint32) kernel.Res
 	}
 }
 
-// RefusePosition is the answer to an append that would leave a gap or overwrite text.
+// RefusePosition returns the refusal of an append that would leave a gap or overwrite text.
 func RefusePosition(at, written uint32) kernel.Result {
 	return kernel.Refuse(kernel.Conflict, fmt.Sprintf("at is %d, but %d bytes of UTF-8 are written: continue from there", at, written))
 }

@@ -14,7 +14,7 @@ func (c *conversation) loadStream(r kernel.Reader, m *Message) (s Stream) {
 	return s
 }
 
-// completed returns the time from which a message's recall window counts.
+// completedAt returns the time at which a message's recall window starts.
 func (c *conversation) completed(t *txn, m *Message) int64 {
 	switch {
 	case !m.Is(TraitStreamed) || !t.AtLevel(notificationsLevel):
@@ -26,11 +26,12 @@ func (c *conversation) completed(t *txn, m *Message) int64 {
 	}
 }
 
-// maxStreamLook is how many rows of streams a read mark considers.
+// maxStreamScan is the most stream rows that one move of a read cursor scans.
 const maxStreamLook = 32
 
-// pastStreamEnds returns the time of a cursor that was last moved at had, and is confirmed at now. That is
-// had, unless a stream that the cursor covers has ended in between: then the user has seen its end.
+// pastStreamEnds returns the time to store for a read cursor that last moved at movedAt and is confirmed at now. That
+// is normally movedAt. If a stream that the cursor covers has ended in between, it is a time after that end, because
+// the user has now seen the complete message.
 func (c *conversation) pastStreamEnds(t *txn, read wire.Seq, had, now int64) int64 {
 	if c.info.Patched < had || !t.AtLevel(notificationsLevel) { // the end of a stream is an edit
 		return had

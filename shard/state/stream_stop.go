@@ -6,7 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// StopMessage ends a stream with the text that readers have.
+// StopMessage ends a stream. The message keeps the text that readers have already seen.
 type StopMessage struct {
 	Conversation wire.ConversationID
 	ID           wire.MessageID
@@ -43,7 +43,8 @@ func (c *StopMessage) apply(t *txn, h *kernel.Header) kernel.Result {
 	return conv.endStream(t, m, &s, StreamStopped)
 }
 
-// mayStop reports whether a reader may stop a message. One of a mere audience must not cut it short for all.
+// mayStop reports whether a reader may stop a stream. Stopping affects all readers, so a mere viewer may stop only a
+// reply to their own message.
 func (c *conversation) mayStop(t *txn, user wire.UserID, m *Message) bool {
 	if user == m.From || c.info.Policy.Members && c.speechOf(t, user) == kernel.None || c.may(t, user, MayRecall) == kernel.None {
 		return true

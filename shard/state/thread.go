@@ -8,22 +8,21 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A thread is a root message and its replies. Replies are messages of the same log, so everything
-// that holds for messages holds for them. They are not part of the conversation's unread count.
-// Rows beside the root list the replies and the followers. From format level 18 a thread outlives its
-// root, and those rows stay until retention removes the last reply.
+// A thread is a root message and its replies. Replies are ordinary messages in the same log, but are not part of the
+// conversation's unread count. Rows in tableAside, keyed by the root, list the replies and the followers. From format
+// level 18 a thread outlives its root, and those rows stay until retention removes the last reply.
 //
 // These threads are unrelated to [PresetThread], which is a user's chat with a service.
 
-// ThreadSummary is what a root says of its thread. It is the same for all readers, so it leaves
-// out replies that have targets.
+// ThreadSummary is the summary of a thread that its root stores. It is the same for all readers, so it leaves out
+// targeted replies.
 type ThreadSummary struct {
-	Replies    uint64   // that were neither recalled nor deleted
+	Replies    uint64   // without recalled and deleted replies
 	LastSeq    wire.Seq // of the last reply, even if that is gone
 	LastMillis int64
 }
 
-// threadFields are the fields that only replies and roots have.
+// threadFields encodes or decodes the fields that only replies and roots have.
 func (m *MessageMore) threadFields(f *form) {
 	if m.Traits&TraitThreadReply != 0 {
 		f.of(&m.ThreadSeq)
@@ -33,9 +32,9 @@ func (m *MessageMore) threadFields(f *form) {
 	}
 }
 
-// replyRow lists a reply beside its root.
+// replyRow indexes a reply under its root.
 type replyRow struct {
-	Counted bool // in the root's summary
+	Counted bool // the reply is counted in the root's summary
 }
 
 func (r *replyRow) fields(f *form) { f.of(&r.Counted) }
@@ -69,7 +68,8 @@ func findRoot(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Resu
 	}
 }
 
-// findAnchor is findRoot, but returns one of the thread's replies if the actor can read that and not the root.
+// findAnchor is like findRoot. If the actor cannot read the root, it returns one of the thread's replies that they can
+// read.
 func findAnchor(t *txn, c *conversation, id wire.MessageID) (*Message, kernel.Result) {
 	root, r := findRoot(t, c, id)
 	var reply *Message
@@ -94,10 +94,12 @@ func (m *Message) rootSeq() wire.Seq {
 	return m.Seq
 }
 
-// maxRootLook is among how many of the newest threads a trimmed root is sought whose id does not give its position.
+// maxRootScan is how many of the newest threads are scanned for a trimmed root whose id does not encode its sequence
+// number.
 const maxRootLook = 1000
 
-// rootSeq returns where the message with an id is or, if it was trimmed, probably was. It returns 0 for none.
+// rootSeq returns the sequence number of the message with an id, or 0 if it is unknown. For a trimmed message the
+// result is a best guess.
 func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
 	if m := findMessage(r, c.scope, id); m != nil {
 		return m.Seq
@@ -120,8 +122,8 @@ func (c *conversation) rootSeq(r kernel.Reader, id wire.MessageID) wire.Seq {
 	return 0
 }
 
-// findThread finds the root of a new message, if it is a reply. A scheduled one was checked when it was
-// stored, so its sender may have cleared the thread since.
+// findThread sets ThreadSeq if a new message is a reply. A scheduled reply was checked when it was stored, so it is
+// accepted even if its sender has cleared the thread since.
 func (m *MessageMore) findThread(t *txn, c *conversation, scheduled bool) kernel.Result {
 	if m.Traits&TraitThreadReply == 0 {
 		return kernel.Result{}
@@ -171,8 +173,9 @@ func (c *conversation) threadKey(lastReply wire.Seq) []byte {
 	return c.scope.Number(nil, tableThread, uint64(lastReply))
 }
 
-// trimAsides deletes the rows beside the messages that are being trimmed, except those of threads that
-// have later replies. It reports false, and does nothing, if there is no such thread to consider.
+// trimMetadata deletes the tableAside rows of the messages that are being trimmed. It keeps the rows of threads that
+// have later replies. If no thread has a later reply, it does nothing and returns false, and the caller deletes the
+// whole range.
 func (c *conversation) trimAsides(t *txn, trimmed []*Message, upto wire.Seq) bool {
 	if !c.indexesThreads(t) || len(keysOf(t, c.threadKey(upto+1), c.threadKey(c.head.seq+1), 1)) == 0 {
 		return false
@@ -197,7 +200,7 @@ func (c *conversation) trimAsides(t *txn, trimmed []*Message, upto wire.Seq) boo
 	return true
 }
 
-// uncountReply takes a message that is recalled or deleted out of its root's summary, if it is in one.
+// uncountReply removes a recalled or deleted reply from its root's summary, if it was counted there.
 func (c *conversation) uncountReply(t *txn, reply *Message) {
 	if !reply.Is(TraitThreadReply) {
 		return
@@ -214,7 +217,7 @@ func (c *conversation) uncountReply(t *txn, reply *Message) {
 	}
 }
 
-// writeSummary stores a root of which only the summary has changed.
+// writeSummary stores a root whose only change is its summary.
 func (c *conversation) writeSummary(t *txn, root *Message) {
 	c.putMessage(t, root)
 	c.logThread(t, &Entry{Kind: EntryThread, Target: root.Seq, Message: root})

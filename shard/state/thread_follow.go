@@ -8,7 +8,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// ThreadCursor is where one user stands in a thread. It has an effect only while they are a member.
+// ThreadCursor is one user's follow state and read position in a thread. It has an effect only while they are a member.
 type ThreadCursor struct {
 	Following bool
 	Read      wire.Seq // replies up to here are read
@@ -38,9 +38,9 @@ func loadThreadCursor(r kernel.Reader, s kernel.Scope, root wire.Seq, user wire.
 	return c, found
 }
 
-// addReply updates the followers for a new reply. The root's sender, who may be unknown, and both users of
-// a direct chat follow unless they have chosen not to. The reply's sender follows and has read the thread. A
-// scheduled reply is sent while they may be away, so it leaves a cursor that they have.
+// addReply updates the followers for a new reply. The root's sender (if known) and both users of a direct chat start to
+// follow, unless they have unfollowed. The reply's sender follows too, and has read the thread. A scheduled reply does
+// not change its sender's existing cursor, because they may be away when it is sent.
 func (f *followers) addReply(reply *Message, rootSender wire.UserID, scheduled bool) {
 	byDefault := []wire.UserID{rootSender}
 	if f.indexed && IsPair(f.c.id()) {
@@ -62,7 +62,7 @@ func (f *followers) addReply(reply *Message, rootSender wire.UserID, scheduled b
 	}
 }
 
-// addMentioned makes followers of those whom a reply names.
+// addMentioned makes the users whom a reply mentions follow the thread.
 func (f *followers) addMentioned(reply *Message) {
 	for _, user := range reply.Mentions {
 		if old, _ := f.cursor(user); !old.Following && (user != reply.From || !f.indexed) {
@@ -71,14 +71,15 @@ func (f *followers) addMentioned(reply *Message) {
 	}
 }
 
-// follow makes a follower of a member who can read a reply.
+// follow makes a user follow the thread, if they are a member who can read the reply.
 func (f *followers) follow(user wire.UserID, reply *Message, at ThreadCursor) {
 	if at.Following = true; user != "" && reply.visibleTo(user) && f.t.member(f.c.scope, user).User != "" {
 		f.put(user, at)
 	}
 }
 
-// editReply follows an edit that may have changed whom a reply mentions. Only those whom it names for the first time follow.
+// editReply updates the followers after an edit of a reply. Only newly mentioned users start to follow; named lists the
+// earlier mentions.
 func (c *conversation) editReply(t *txn, reply *Message, named []wire.UserID) {
 	if !reply.Is(TraitThreadReply) || !c.indexesThreads(t) {
 		return
@@ -90,13 +91,13 @@ func (c *conversation) editReply(t *txn, reply *Message, named []wire.UserID) {
 	f.indexReply(reply)
 }
 
-// MoveThreadCursor has the actor follow or unfollow a thread, or marks its replies as read. Those
-// from before they follow count as read. The read position never goes back.
+// MoveThreadCursor makes the actor follow or unfollow a thread, or marks its replies as read. When they start to
+// follow, all existing replies count as read. The read position never moves back.
 type MoveThreadCursor struct {
 	Conversation wire.ConversationID
 	Thread       wire.MessageID
 	Follow       Switch
-	Read         wire.Seq // lowered to the last reply
+	Read         wire.Seq // capped at the last reply
 }
 
 func (*MoveThreadCursor) Kind() kernel.Kind         { return kindMoveThreadCursor }
@@ -125,7 +126,8 @@ func (c *MoveThreadCursor) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Offset: offset, Existed: !moved}
 }
 
-// move changes a member's cursor. It logs that for their devices, if there is a message by which they know the thread.
+// move changes a member's cursor. It logs the change for their other devices, unless anchor is nil. The anchor is a
+// message of the thread that the member can read.
 func (f *followers) move(user wire.UserID, anchor *Message, follow Switch, upto wire.Seq) (_ wire.Offset, moved bool) {
 	old, found := f.cursor(user)
 	now := f.moved(old, follow, upto)

@@ -8,9 +8,9 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// tableUnreadThread lists for each member the threads that may have unread replies for them, so that a chat
-// list reads no other threads. It only narrows the search: [decide] is asked about the replies themselves. So a
-// recall, a deletion or a clearing need not update it. [unreadBackfill] adds replies from before format level 18.
+// tableUnreadThread indexes, for each member, the threads that may have unread replies, so that a chat list reads no
+// other threads. The index only narrows the search: [decide] still evaluates each reply. So recalling, deleting or
+// clearing messages need not update it. [unreadBackfill] adds replies from before format level 18.
 
 // maxIndexedFollowers bounds the rows that one reply writes. A thread with more followers stays listed for
 // all of them, whether they have read it or not.
@@ -50,7 +50,7 @@ type followers struct {
 	root wire.Seq
 
 	indexed bool          // the rules of format level 18 apply
-	users   []wire.UserID // with a cursor: the first maxIndexedFollowers + 1, and all that the command has written
+	users   []wire.UserID // users with a cursor: the first maxIndexedFollowers + 1, and all whose cursor this command has written
 }
 
 func (c *conversation) followers(t *txn, root wire.Seq) *followers {
@@ -66,8 +66,8 @@ func (c *conversation) followers(t *txn, root wire.Seq) *followers {
 	return f
 }
 
-// indexesThreads reports whether the rules of format level 18 apply to threads. Once they have, they
-// do whatever the level of a later Raft entry is.
+// indexesThreads reports whether the rules of format level 18 apply to threads. Once a conversation has used them, they
+// apply whatever the level of a later Raft entry is.
 func (c *conversation) indexesThreads(t *txn) bool {
 	return t.AtLevel(notificationsLevel) || c.head.nested&headHasThreads != 0
 }
@@ -85,13 +85,13 @@ func (f *followers) put(user wire.UserID, cursor ThreadCursor) {
 	}
 }
 
-// indexReply lists the thread for those who have not read a reply that is new or edited.
+// indexReply adds the thread to the index of each user who has not read a new or edited reply.
 func (f *followers) indexReply(reply *Message) {
 	var previous wire.Seq
 	if before := f.c.replies(f.t, f.root, SeqRange{1, reply.Seq - 1}, false, 1); len(before) > 0 {
 		previous = before[0]
 	}
-	for _, user := range slices.Concat(f.users, reply.Mentions) { // in a large thread, those named may not be among the first
+	for _, user := range slices.Concat(f.users, reply.Mentions) { // in a large thread, f.users may lack the mentioned users
 		cursor, _ := f.cursor(user)
 		v := onArrival(reply, user, cursor)
 		switch notifies := v.unread || v.pushed || v.visible && reply.Streaming() && cursor.Following; {
@@ -99,7 +99,7 @@ func (f *followers) indexReply(reply *Message) {
 			f.indexCursor(user, cursor)
 		case v.mentioned:
 			f.list(user, f.c.head.seq, reply.Seq)
-		case notifies && previous > cursor.Read: // if it is not listed yet, those replies are older than the index
+		case notifies && previous > cursor.Read: // if there is no row yet, the earlier unread replies predate the index and may have mentions
 			f.list(user, previous, 0)
 		case notifies:
 			f.list(user, 0, 0)
@@ -107,7 +107,7 @@ func (f *followers) indexReply(reply *Message) {
 	}
 }
 
-// indexCursor follows a change of a user's cursor.
+// indexCursor updates the index after a user's cursor has changed.
 func (f *followers) indexCursor(user wire.UserID, cursor ThreadCursor) {
 	switch key := f.c.unreadThreadKey(user, f.root); {
 	case cursor.Following && f.isLarge():
@@ -138,7 +138,8 @@ func (c *conversation) markThreaded(t *txn) {
 	}
 }
 
-// pruneUnreadThreads deletes some of a member's rows whose replies are gone, or are no longer theirs to read.
+// pruneUnreadThreads deletes some of a member's index rows whose replies are gone, or that the member can no longer
+// read.
 func (c *conversation) pruneUnreadThreads(t *txn, user wire.UserID) {
 	if c.head.nested&headHasThreads == 0 {
 		return

@@ -9,9 +9,9 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// A topic is a conversation that has the members of another one, its community. It lies in the
-// community's slot (see [wire.TopicID]), so one command can change both, and no split parts them.
-// It has no member rows of its own, and users' slots know nothing of it: see topic_member.go.
+// A topic is a conversation that shares the members of a parent conversation, its community. It is stored in the
+// community's slot (see [wire.TopicID]), so one command can change both, and no shard split separates them. It has no
+// member rows of its own, and no rows in users' slots: see topic_member.go.
 
 // maxTopics bounds the work of joining, leaving, configuring and destroying a community.
 const maxTopics = 200
@@ -34,9 +34,9 @@ func (c *conversation) mayHaveTopics() bool {
 // topicRow lists a topic in its community.
 type topicRow struct {
 	ID     wire.ConversationID // in the key
-	Marked wire.Seq            // of the topic's last [joinMark]
-	// Unlogged is the first of the topic's offsets that the community's log has yet to name; 0: none.
-	// See topic_activity.go.
+	Marked wire.Seq            // the Seq of the topic's last [joinMark]
+	// Unlogged is the topic's first offset that the community's log does not reference yet, or 0. See
+	// topic_activity.go.
 	Unlogged wire.Offset `json:",omitempty"`
 }
 
@@ -86,20 +86,20 @@ func (c *conversation) topics(t *txn) (all []*conversation) {
 
 var errUnlistedTopic = errors.New("the topic's community does not list it")
 
-// isUnlistedTopic reports whether a conversation is a topic that its community does not list. It must
-// not be restored: no removal would reach it, and the community may be another one with the same id.
+// isUnlistedTopic reports whether a conversation is a topic that its community does not list. Such a topic must not be
+// restored: deleting the community would miss it, and the community may be a different one with the same id.
 func (t *txn) isUnlistedTopic(s kernel.Scope) bool {
 	community := memberScope(s)
 	return community != s && t.Get(community.Name(nil, tableTopic, s.Root)) == nil
 }
 
-// TopicChange says what has happened to a topic. Its numbers are durable, and are those of the protocol.
+// TopicChange is the kind of a change to a topic. Its values are stored, and match those of the protocol.
 type TopicChange uint8
 
 // The changes.
 const (
 	TopicCreated TopicChange = iota + 1
-	TopicUpdated             // its name, properties or mute
+	TopicUpdated             // its name, properties or mute changed
 	TopicDeleted
 )
 
@@ -120,7 +120,7 @@ func (e *Entry) Topic() (event TopicEvent) {
 	return event
 }
 
-// tellCommunity records the change of a topic in its community. It does nothing for other conversations.
+// notifyCommunity records the change of a topic in its community. It does nothing for other conversations.
 func (c *conversation) tellCommunity(t *txn, change TopicChange) {
 	if !c.isTopic() {
 		return
@@ -135,8 +135,8 @@ func (c *conversation) tellCommunity(t *txn, change TopicChange) {
 	community.appendAside(t, &Entry{Kind: EntryTopic, Changed: encodeRow(&TopicEvent{c.id(), change})})
 }
 
-// CreateTopic adds a topic to a community. Its owner and managers may. The topic starts with the
-// community's policy.
+// CreateTopic adds a topic to a community. Only the community's owner and managers may do that. The topic starts with
+// the community's policy.
 type CreateTopic struct {
 	Community  wire.ConversationID
 	ID         wire.ConversationID // from [wire.TopicID]
@@ -204,7 +204,7 @@ func managedCommunity(t *txn) (*conversation, kernel.Result) {
 	return c, kernel.Result{}
 }
 
-// DeleteTopics destroys topics of a community. Result.Users lists the ids that name none.
+// DeleteTopics destroys topics of a community. Result.Users lists the ids that were not found.
 type DeleteTopics struct {
 	Community wire.ConversationID
 	IDs       []wire.ConversationID
@@ -246,8 +246,8 @@ func (c *conversation) destroyTopics(t *txn) {
 	}
 }
 
-// ofTopic returns the policy with what holds in every topic: strangers neither find nor join it,
-// managers delete it, and members do not see each other's cursors.
+// forTopic returns the policy with the restrictions of every topic: non-members can neither find nor join it, only
+// managers can delete it, and members do not see each other's cursors.
 func (p *Policy) ofTopic() Policy {
 	topic, charter := *p, p.Chartered()
 	topic.Join, topic.Invite, topic.Receipts, topic.Charter = WhoApp, WhoApp, 0, &charter

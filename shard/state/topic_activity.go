@@ -5,17 +5,17 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// A community's log names the ranges of its topics' logs that have new messages, in entries of the kind
-// [EntryTopicActivity]. So one offset of the community is a position in all of its topics, and a message
-// stream needs no row, subscription or part of its cursor for a topic. With a position for each topic, a
-// cursor could not hold two communities, and each member's slot would have to learn of each topic.
+// A community's log references the ranges of its topics' logs that have new messages, in [EntryTopicActivity] entries.
+// So one offset of the community is a position in all of its topics, and a message stream needs no row, subscription or
+// cursor component per topic. With a position for each topic, two communities would not fit into a cursor, and each
+// member's slot would have to track every topic.
 //
-// A small community logs each message at once. A larger one notes in the topic's row where the unlogged
-// messages begin, and logs them with the entry that it appends once a second.
+// A small community logs each message at once. A larger one records in the topic's row where the unlogged messages
+// begin, and logs them once a second.
 const (
 	topicRangeLevel = 22
-	// topicRangeEntries bounds a range. A stream cannot stop inside one, so a frame must hold that many
-	// streamed texts.
+	// topicRangeEntries is the most entries in one range. A message stream cannot stop inside a range, so that many
+	// streamed messages must fit into a frame.
 	topicRangeEntries = 4
 	// maxSweptRanges is how many ranges one timer logs. The next one logs the rest.
 	maxSweptRanges = 4096
@@ -27,7 +27,7 @@ func (e *Entry) topicRange() (r LogRange, ok bool) {
 	return r, ok
 }
 
-// completedMessage follows the entry with which a message has all of its content. It does nothing
+// completedMessage records in the community that a topic's message became complete at an offset. It does nothing
 // outside of topics.
 func (c listing) completedMessage(offset wire.Offset) {
 	t := c.t
@@ -36,7 +36,7 @@ func (c listing) completedMessage(offset wire.Offset) {
 	}
 	switch community := (listing{t.conversation(memberScope(c.scope)), t}); {
 	case community.live(t.Stamp) != kernel.None:
-	case community.head.nested&headTopicsChanged != 0: // also if it has become small, to keep the order
+	case community.head.nested&headTopicsChanged != 0: // even if the community has become small, to keep the ranges in order
 		var row topicRow
 		if key := community.topicKey(c.id()); loadRow(t, key, &row) && row.Unlogged == 0 {
 			row.Unlogged = offset
@@ -51,7 +51,7 @@ func (c listing) logTopicRange(r LogRange) {
 	c.appendAs(c.t, "", &Entry{Kind: EntryTopicActivity, Stamp: max(c.t.Stamp, c.info.Patched, c.info.Updated), Changed: encodeRow(&r)})
 }
 
-// logTopicRanges logs what a community's topic rows have noted.
+// logTopicRanges logs the unlogged ranges of all of a community's topics.
 func (c listing) logTopicRanges() {
 	t, left := c.t, maxSweptRanges
 	for _, row := range c.topicRows(t) {

@@ -9,7 +9,7 @@ import (
 // access ends with that row, and a community of 100,000 needs no rows for a new topic.
 // [loadMember] and [txn.member] do this, and code that uses them works in topics unchanged.
 
-// topicSettings is what a member has chosen in one topic. The row ends with the membership.
+// topicSettings is a member's settings in one topic. The row is deleted when they leave the community.
 type topicSettings struct {
 	// These are as in [MemberMore].
 	ClearedSeq    wire.Seq
@@ -29,7 +29,7 @@ func (s *topicSettings) fields(f *form) {
 	below(f, &s.Quiet, SwitchOff+1)
 }
 
-// muting returns what holds in the topic, given what holds in the community.
+// muting returns the notification mute that applies in the topic, given the community's.
 func (s *topicSettings) muting(shared Muting) Muting {
 	if s.Quiet != SwitchKeep || s.Muting.Until != 0 {
 		return s.Muting
@@ -37,8 +37,8 @@ func (s *topicSettings) muting(shared Muting) Muting {
 	return shared
 }
 
-// joinMark is where a topic's log ended when users joined the community. Its key is the offset of
-// that entry in the community. It also holds for later joins, until the topic has another message.
+// joinMark records where a topic's log ended when users joined the community. Its key is the offset of that join in the
+// community's log. Later joins share the mark until the topic has another message.
 type joinMark struct {
 	Seq    wire.Seq
 	Offset wire.Offset
@@ -60,7 +60,7 @@ func (m *Member) inTopic(r kernel.Reader, topic kernel.Scope) {
 	m.JoinedSeq, m.JoinedOffset = mark.Seq, mark.Offset+1
 }
 
-// addTopicSettings is inTopic without the position of joining, which takes a scan.
+// addTopicSettings is like inTopic, but skips the join position, which needs a scan.
 func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 	var own topicSettings
 	if shared := m.more(); loadRow(r, topic.Name(nil, tableTopicSettings, string(m.User)), &own) || m.More != nil {
@@ -71,13 +71,14 @@ func (m *Member) addTopicSettings(r kernel.Reader, topic kernel.Scope) {
 		}
 	}
 	mute, muted := loadMuted(r, topic.Name(nil, tableMuted, string(m.User)))
-	if muted && !m.mutedForEver() && (!m.Muted || mute.Until == 0 || mute.Until > m.MutedUntil) { // the longer mute holds
+	if muted && !m.mutedForEver() && (!m.Muted || mute.Until == 0 || mute.Until > m.MutedUntil) { // the longer mute wins
 		m.Muted, m.MutedUntil = true, mute.Until
 	}
 	m.JoinedSeq, m.JoinedOffset = 0, 0
 }
 
-// listedIn adapts members that were listed from [memberScope] to the conversation itself.
+// adaptToTopic applies a topic's settings to members that were read from [memberScope]. It does nothing outside of
+// topics.
 func listedIn(r kernel.Reader, s kernel.Scope, members []Member) {
 	if memberScope(s) != s {
 		for i := range members {
@@ -95,7 +96,7 @@ func (m *member) followCommunity(t *txn, topic kernel.Scope, user wire.UserID) *
 	return m
 }
 
-// uncacheTopicMember must follow each change of a topic's rows about a member.
+// uncacheTopicMember must be called after each change to a topic's rows about a member.
 func (t *txn) uncacheTopicMember(s kernel.Scope, user wire.UserID) {
 	if memberScope(s) != s {
 		t.members.Drop(s.Name(nil, tableMember, string(user)))
@@ -122,7 +123,7 @@ func (t *txn) writeTopicMember(topic kernel.Scope, m *Member) {
 func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool, muting Muting) {
 	c.t.changeTopicSettings(c.scope, user, func(own *topicSettings) {
 		switch own.Muting = c.replaceMuting(user, own.Muting, muting); {
-		case muting.Until != 0 && (own.Quiet == SwitchKeep || own.Muting.MentionsOnly): // that holds again afterwards
+		case muting.Until != 0 && (own.Quiet == SwitchKeep || own.Muting.MentionsOnly): // keep Quiet, which applies again when the timed mute ends
 		case muting.Until != 0, !quiet:
 			own.Quiet = SwitchOff
 		default:
@@ -134,7 +135,7 @@ func (c roster) notifyInTopic(user wire.UserID, quiet, ignores bool, muting Muti
 	})
 }
 
-// joinTopics marks where the topics begin for those who join the community at an offset.
+// joinTopics records the current end of each topic, for the users who join the community at an offset.
 func (c roster) joinTopics(offset wire.Offset) {
 	for _, row := range c.topicRows(c.t) {
 		if topic := c.topic(c.t, row.ID); topic != nil && topic.head.seq != row.Marked {
@@ -145,14 +146,14 @@ func (c roster) joinTopics(offset wire.Offset) {
 	}
 }
 
-// Revocation says that users may no longer read a topic. No entry of the topic's log does: those
-// would multiply each removal by the number of topics.
+// Revocation reports that users may no longer read a topic. It is not an entry in the topic's log, because each removal
+// would then write one entry per topic.
 type Revocation struct {
 	Log   LogKey
 	Users []wire.UserID
 }
 
-// leaveTopics deletes what former members had in the topics, and has their subscriptions ended. Mutes stay.
+// leaveTopics deletes former members' settings and cursors in the topics, and revokes their subscriptions. Mutes stay.
 func (c roster) leaveTopics(users []wire.UserID) {
 	t := c.t
 	for _, topic := range c.topics(t) {
@@ -177,7 +178,7 @@ func (c *conversation) memberCount(r kernel.Reader) uint32 {
 		return c.head.members
 	}
 	var community *conversation
-	if t, ok := r.(*txn); ok { // its head may not be written yet
+	if t, ok := r.(*txn); ok { // the community's head may have unwritten changes
 		community = t.conversation(memberScope(c.scope))
 	} else {
 		community = loadConversation(r, memberScope(c.scope))

@@ -7,31 +7,28 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// Rows below a read cursor that nobody asks for any more, mentions and
-// exceptions, are removed when the cursor passes a multiple of pruneEvery, at
-// most pruneRows of each at once.
+// Mention and exception rows below a read cursor are no longer needed. They are deleted when the cursor passes a
+// multiple of pruneEvery, at most pruneRows of each kind at a time.
 const (
 	pruneEvery = 64
 	pruneRows  = 64
 )
 
-// Unread is what a member has not read of a conversation.
+// Unread is a member's unread state in a conversation.
 type Unread struct {
 	Count     uint64
-	Mentioned bool        // by name or with all, in what is unread
+	Mentioned bool        // an unread message mentions the member, or all members
 	Read      wire.Seq    // the read cursor
 	Last      wire.Seq    // the conversation's last message
-	Offset    wire.Offset // the log's last offset: the answer knows everything up to it
+	Offset    wire.Offset // the log's last offset: the result reflects all entries up to it
 }
 
-// Unread returns what the user has not read. Where the policy does not count,
-// the count is 0.
+// Unread returns the user's unread state. The count is 0 if the policy disables unread counts.
 func (s *Queries) Unread(app wire.AppID, id wire.ConversationID, user wire.UserID) (Unread, error) {
 	return s.UnreadAfter(app, id, user, 0)
 }
 
-// UnreadAfter returns what the user would not have read if he had read at least up to a
-// message.
+// UnreadAfter is like Unread, but assumes that the user has read at least up to the given message.
 func (s *Queries) UnreadAfter(app wire.AppID, id wire.ConversationID, user wire.UserID, after wire.Seq) (Unread, error) {
 	v, err := s.View()
 	if err != nil {
@@ -48,7 +45,8 @@ func (s *Queries) UnreadAfter(app wire.AppID, id wire.ConversationID, user wire.
 	return u, v.Close()
 }
 
-// isMentioned reports whether a message after one mentions a member, without what they have hidden.
+// isMentioned reports whether a message after the read cursor mentions a member. It ignores messages that they have
+// hidden.
 func isMentioned(r kernel.Reader, c *conversation, m *Member, read wire.Seq) bool {
 	after := max(read, c.head.floorSeq)
 	if m.more().Hidden == 0 {
@@ -57,12 +55,12 @@ func isMentioned(r kernel.Reader, c *conversation, m *Member, read wire.Seq) boo
 	return len(unreadMentions(r, c, m.User, after, loadHidden(r, c.scope, m, after))) > 0
 }
 
-// readOf returns the message up to which nothing is unread for a member.
+// readPosition returns the sequence number up to which nothing is unread for a member.
 func readOf(r kernel.Reader, c *conversation, m *Member) wire.Seq {
 	return max(loadCursor(r, c.scope, m.User).Read, m.situation().since)
 }
 
-// unreadOf counts what a member has not read after a message, without what they have hidden.
+// unreadCount counts a member's unread messages after the read cursor. It ignores messages that they have hidden.
 func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64 {
 	if c.isBroadcasts() {
 		return unreadBroadcasts(r, c, m, read)
@@ -71,7 +69,7 @@ func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64
 		return 0
 	}
 	n := countUnread(r, c, m.User, read)
-	for seq := range loadHidden(r, c.scope, m, max(read, c.head.floorSeq)) { // in any order, the sum is the same
+	for seq := range loadHidden(r, c.scope, m, max(read, c.head.floorSeq)) { // map order does not affect the sum
 		one := loadMessage(r, c.scope, seq)
 		if n == 0 || one == nil {
 			continue
@@ -84,8 +82,8 @@ func unreadOf(r kernel.Reader, c *conversation, m *Member, read wire.Seq) uint64
 	return n
 }
 
-// countUnread is the arithmetic: (C(last) − C(p)) + (E(last) − E(p)) − R(p),
-// with p no lower than the retention floor.
+// countUnread computes (C(last) − C(p)) + (E(last) − E(p)) − R(p), with p raised to the retention floor.
+// unread_exception.go explains the terms.
 func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq) uint64 {
 	p = max(p, c.head.floorSeq)
 	n, ok := c.head.journal.countAfter(user, p)
@@ -94,7 +92,7 @@ func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq)
 		if p > c.head.floorSeq {
 			m := loadMessage(v, c.scope, p)
 			if m == nil {
-				return 0 // a message that is neither trimmed nor there: not counted rather than guessed
+				return 0 // the message is missing but was not trimmed: report 0 rather than guess
 			}
 			before = m.Count
 		}
@@ -110,8 +108,8 @@ func countUnread(v kernel.Reader, c *conversation, user wire.UserID, p wire.Seq)
 	return uint64(max(n, 0))
 }
 
-// pruneRead removes the mentions of a member up to a sequence, and all but the
-// last of his exceptions up to it: E is not asked for below a read cursor.
+// pruneRead deletes a member's mention rows up to the read cursor, and all but the last of their exception rows up to
+// it. E is never evaluated below a read cursor.
 func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 	for _, table := range [...]byte{tableMention, tableException} {
 		var keys [][]byte
@@ -130,8 +128,9 @@ func pruneRead(t *txn, s kernel.Scope, user wire.UserID, read wire.Seq) {
 	}
 }
 
-// count counts a new message that does not fit the journal. One for all raises C, and the sender
-// is excepted; one for some is an exception of each of them.
+// countMessage updates the unread counts for a new message that does not fit into the journal. A message for all
+// members raises C, and adds an exception of −1 for its sender. A message for some members adds an exception of +1 for
+// each of them.
 func (c *conversation) count(t *txn, m *Message) {
 	c.flushJournal(t)
 	if len(m.addressees()) == 0 {

@@ -8,29 +8,29 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// unreadBackfill is one step of a [kernel.Backfill]. It gives threads and topics from before format level 18
-// what apply has written since: the rows of tableUnreadThread, the bits of head.nested, and a [threadRow]
-// under a last reply that has targets. Chat lists and their totals then follow as after any other change.
+// unreadBackfill is one step of a [kernel.Backfill]. For threads and topics from before format level 18, it writes the
+// data that apply maintains from that level on: the rows of tableUnreadThread, the bits of head.nested, and a
+// [threadRow] under a targeted last reply. Chat lists and their totals are then updated as after any other change.
 //
-// It looks at every thread, because a head does not say whether older threads lie beside the indexed ones.
-// It finds them in tableAside, because tableThread lacks those whose replies all have targets. Each row is
-// handled alone, so a step can end inside a thread of any size.
+// It visits every thread, because a head does not record whether the conversation still has unindexed threads. It finds
+// them in tableAside, because tableThread lacks the threads whose replies are all targeted. Each row is handled
+// independently, so a step can end inside a thread of any size.
 type unreadBackfill struct {
 	t    *txn
-	work int // for the current row, in rows read
+	work int // the cost of the current row, in rows read
 
-	// Of the conversation that was visited last.
+	// The conversation that was visited last.
 	scope    kernel.Scope
-	c        *conversation // nil: it is to be left alone
+	c        *conversation // nil: skip this conversation
 	chat     listing       // c, or its community
 	reported bool
 
-	// Of its thread that was visited last.
+	// The thread that was visited last.
 	thread    *followers
 	lastReply wire.Seq
 }
 
-// The work of a scan of a thread, and of updating the chat lists of a conversation's members.
+// The cost of scanning a thread, and of updating the chat lists of a conversation's members.
 const backfillScanWork, backfillReportWork = 4, 50
 
 // RowBackfills implements [kernel.Backfiller].
@@ -47,15 +47,17 @@ func (b *unreadBackfill) counted(visit func(*storedRow)) kernel.RowRepair {
 	})
 }
 
-// backfillRestored follows the restore of a conversation's head. The backup may be of any format level.
+// backfillRestored schedules a backfill after a conversation's head is restored, because the backup may be of any
+// format level.
 func (t *txn) backfillRestored(s kernel.Scope) {
 	if memberScope(s) != s || countRows(t, s.Key(nil, tableTopic), 1) > 0 || countRows(t, s.Key(nil, tableAside), 1) > 0 {
 		t.BackfillSlot(s.Slot)
 	}
 }
 
-// open reports whether a conversation can be backfilled. Counts would be wrong while a restore has yet to
-// write one of its chat's heads, and each of those heads brings the backfill back.
+// open reports whether a conversation can be backfilled. It cannot while a restore has yet to write the head of its
+// community or of a topic, because the counts would be wrong. Restoring each of those heads schedules the backfill
+// again.
 func (b *unreadBackfill) open(s kernel.Scope) bool {
 	if b.scope == s {
 		return b.c != nil
@@ -105,7 +107,7 @@ func (b *unreadBackfill) visitAside(r *storedRow) {
 	}
 }
 
-// visitReply lists the thread under its last reply. An earlier row stays, for those who cannot read that one.
+// visitReply lists the thread under its last reply. An earlier row stays, for members who cannot read the last reply.
 func (b *unreadBackfill) visitReply(seq wire.Seq) {
 	if b.work++; seq == b.lastReply && b.t.Get(b.c.threadKey(seq)) == nil {
 		b.t.Put(b.c.threadKey(seq), encodeRow(&threadRow{b.thread.root}))
@@ -113,7 +115,8 @@ func (b *unreadBackfill) visitReply(seq wire.Seq) {
 	}
 }
 
-// visitFollower lists the thread for a user who may have unread replies. If they have a row, it covers the old replies.
+// visitFollower indexes the thread for a user who may have unread replies. An existing row already covers the old
+// replies.
 func (b *unreadBackfill) visitFollower(user wire.UserID) {
 	cursor, _ := b.thread.cursor(user)
 	large := b.thread.isLarge()
@@ -130,9 +133,9 @@ func (b *unreadBackfill) visitFollower(user wire.UserID) {
 	}
 }
 
-// report has the members' chat lists updated. That happens after the entry, so once is enough.
+// report triggers an update of the members' chat lists. The update runs after the Raft entry, so one call is enough.
 func (b *unreadBackfill) report() {
-	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // the revival of a retracted chat updates them
+	if b.reported || b.chat.live(b.t.Stamp) != kernel.None { // reviving a retracted chat updates the lists anyway
 		return
 	}
 	b.reported, b.work = true, b.work+backfillReportWork

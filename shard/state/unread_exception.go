@@ -10,21 +10,26 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Unread of a member whose read cursor is at p, in a conversation with unread:
+// If the policy enables unread counts, a member whose read cursor is at p has this many unread messages:
 //
 //	(C(last) − C(p)) + (E(last) − E(p)) − R(p)
 //
-// C is kept in each message's row (Message.Count) and for the floor in the
-// head. E is a row (conversation, user, sequence) with the sum so far, this one
-// included: −1 for an own message that was counted, +1 for one that counts only
-// for this user; E(p) is the last row at or below p, with its steps up to p. R is a row
-// (conversation, sequence) for a counted message that was recalled where that lowers unread;
-// it says for whom the message counted: all but its sender, or the targets but
-// the sender. A trim keeps each user's last exception at or below the floor, so
-// for p below the floor both C and E are taken at the floor. The newest exceptions have no row
-// yet: they are in the head's [journal].
+// C is the running count of messages that are unread for all members. Each message's row stores it (Message.Count), and
+// the head stores it for the retention floor.
+//
+// E is a user's running sum of exceptions to C: −1 for each of their own counted messages, and +1 for each message that
+// counts for them but is not part of C. Each row, keyed (conversation, user, sequence), stores the sum up to and
+// including that message. E(p) comes from the last row at or below p, with its steps up to p. The newest exceptions
+// have no row yet: they are in the head's [journal].
+//
+// R(p) is the number of recalled messages after p that had counted for the user. If the policy lets a recall lower
+// unread counts, each such message has a row, keyed (conversation, sequence). The row records for whom the message
+// counted: all members or its targets, except its sender.
+//
+// A trim keeps each user's last exception at or below the floor. So if p is below the floor, both C and E are taken at
+// the floor.
 
-// exceptions is the running sum of a user's unread exceptions, once read.
+// exceptions caches the running sum of a user's unread exceptions.
 type exceptions struct {
 	known  bool
 	sum    int64
@@ -37,8 +42,8 @@ type exceptions struct {
 //
 //	| version, 1 | sum | step | step | ... | 0 |
 //
-// Each step leads from the sequence in the key on to another own message, which
-// lowers the sum by one. A row without steps has the first version, and ends with the sum.
+// Each step is the distance in sequence numbers to the user's next own message, starting from the sequence number in
+// the key. Each step lowers the sum by one. A row without steps has version 1, and ends after the sum.
 type exceptionRow struct {
 	sum   int64
 	steps []uint64
@@ -81,7 +86,7 @@ func decodeException(b []byte) (exceptionRow, error) {
 	return row, nil
 }
 
-// after returns the sum so many sequences after the row's own.
+// after returns the sum at the given distance after the row's own sequence number.
 func (r exceptionRow) after(distance uint64) int64 {
 	for i, step := range r.steps {
 		if step > distance {
@@ -98,8 +103,8 @@ func (c *conversation) exceptionsBetween(r kernel.Reader, user wire.UserID, afte
 	return atEnd - atStart - c.head.journal.exceptions(user, after, upto)
 }
 
-// exceptionSums returns E(last) and E(p) without the journal, where p is at most last: a user's running sums at the last
-// exceptions at or below the two. It reads rows one by one only while they are few.
+// exceptionSums returns E(last) and E(p) without the journal. p must not exceed last. One backward scan finds both if
+// few rows lie between them; otherwise it seeks again for p.
 func exceptionSums(r kernel.Reader, s kernel.Scope, user wire.UserID, last, p wire.Seq) (atLast, atP int64) {
 	const few = 8
 	rows := 0
@@ -133,13 +138,13 @@ func exceptionSum(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq)
 	return sum
 }
 
-// except adds to a user's running sum at the conversation's newest sequence.
+// addException adds delta to a user's running sum at the conversation's last message.
 func (t *txn) except(c *conversation, user wire.UserID, delta int64) {
 	c.flushJournal(t)
 	t.writeException(c, user, c.head.seq, delta)
 }
 
-// writeException adds to a user's running sum at a sequence, after which they have no row.
+// writeException adds delta to a user's running sum at a sequence number. The user must have no later row.
 func (t *txn) writeException(c *conversation, user wire.UserID, seq wire.Seq, delta int64) {
 	s := c.scope
 	e := &t.member(s, user).exceptions
@@ -160,7 +165,7 @@ func (t *txn) writeException(c *conversation, user wire.UserID, seq wire.Seq, de
 	e.last = seq
 }
 
-// recallRow is the decoded R row: for whom the message had counted.
+// recallRow is the decoded R row. It records for whom a recalled message had counted.
 type recallRow struct {
 	from    wire.UserID
 	targets []wire.UserID // none: all members
@@ -183,7 +188,7 @@ func decodeRecalled(b []byte) (recallRow, error) {
 	return r, nil
 }
 
-// countedFor tells whether the recalled message had counted for the user.
+// countedFor reports whether the recalled message had counted for the user.
 func (r recallRow) countedFor(user wire.UserID) bool {
 	if user == r.from {
 		return false
@@ -191,8 +196,7 @@ func (r recallRow) countedFor(user wire.UserID) bool {
 	return len(r.targets) == 0 || slices.Contains(r.targets, user)
 }
 
-// loadRecalled returns for how many recalled messages after p the message had
-// counted for the user: R(p).
+// loadRecalled returns R(p): the number of recalled messages after p that had counted for the user.
 func loadRecalled(r kernel.Reader, s kernel.Scope, user wire.UserID, p wire.Seq) uint64 {
 	var n uint64
 	var k keyBuffer

@@ -6,9 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// mention writes the rows by which the mentioned members find the message: one
-// for each member named, or one for all. Those whom a targeted message is not
-// for are not mentioned by it, and nobody mentions himself.
+// writeMentions indexes a message's mentions: one row for each mentioned user, or a single row for a mention of all
+// members. A targeted message mentions only its targets, and senders never mention themselves.
 func mention(t *txn, s kernel.Scope, m *Message) {
 	if !m.MentionAll && len(m.Mentions) == 0 {
 		return
@@ -33,7 +32,7 @@ func mention(t *txn, s kernel.Scope, m *Message) {
 	}
 }
 
-// unmention removes the rows that mention wrote for the message as it was.
+// deleteMentions deletes the rows that writeMentions wrote for this version of the message.
 func unmention(t *txn, s kernel.Scope, m *Message) {
 	if m.MentionAll && len(m.Targets) == 0 {
 		t.Delete(s.Number(nil, tableMentionAll, uint64(m.Seq)))
@@ -48,8 +47,7 @@ func unmention(t *txn, s kernel.Scope, m *Message) {
 	}
 }
 
-// mentionedAfter tells whether the user is mentioned after a sequence, by name
-// or with all others.
+// mentionedAfter reports whether a message after a sequence number mentions the user, or all members.
 func mentionedAfter(r kernel.Reader, s kernel.Scope, user wire.UserID, after wire.Seq) bool {
 	found := false
 	lo := s.NameNumber(nil, tableMention, string(user), uint64(after)+1)
@@ -73,8 +71,8 @@ func mentionedAfter(r kernel.Reader, s kernel.Scope, user wire.UserID, after wir
 	return found
 }
 
-// A mentionRow, keyed (conversation, member or nobody for all, sequence), says
-// who mentioned; nobody is mentioned by himself.
+// A mentionRow stores the sender of a mention, so that senders can skip their own. Its key is (conversation, member,
+// sequence), without the member for a mention of all.
 //
 //	| version 1 | from |
 type mentionRow struct {

@@ -18,14 +18,14 @@ func (n *NestedUnread) fields(f *form) {
 }
 
 const (
-	// maxUnreadThreads is up to how many unread threads a chat counts.
+	// maxUnreadThreads caps a chat's count of unread threads.
 	maxUnreadThreads = 100
-	// nestedWork is after how many threads and replies that count ends early.
+	// nestedWork is the most threads and replies that are scanned for that count.
 	nestedWork = 2000
 )
 
-// addNested counts a member's threads and topics. A chat that stays deleted has no counts, so that the
-// totals are those of the chats in the list.
+// addNested counts a member's unread threads and topics. A chat that stays absent from the list gets no counts, so that
+// the totals cover only the listed chats.
 func (s *Standing) addNested(to *recipient) {
 	var n nestedCounter
 	n.addThreads(to)
@@ -81,7 +81,7 @@ func (n *nestedCounter) addThread(to *recipient, row unreadThreadRow) {
 	}
 }
 
-// finds reports whether one of a thread's replies in a range is wanted.
+// anyReply reports whether any of a thread's replies in a range matches.
 func (n *nestedCounter) finds(to *recipient, root wire.Seq, in SeqRange, wanted func(*Message) bool) bool {
 	for m := range to.c.walkReplies(to.r, root, in, false) {
 		if n.work++; wanted(m) {
@@ -91,9 +91,10 @@ func (n *nestedCounter) finds(to *recipient, root wire.Seq, in SeqRange, wanted 
 	return false
 }
 
-// liveTopics returns a community's topics, as any reader has them. A [messageCache] reads them once for all members.
+// liveTopics returns a community's live topics. It works with any reader; a [messageCache] loads them once for all
+// members.
 func (c *conversation) liveTopics(r kernel.Reader) (all []*conversation) {
-	if t, ok := r.(*txn); ok { // their heads may not be written yet
+	if t, ok := r.(*txn); ok { // their heads may have unwritten changes
 		return c.topics(t)
 	}
 	cache, caches := r.(*messageCache)

@@ -6,22 +6,22 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// BanUser keeps a user of the app from signing in, or lifts that ban. Only the
-// app may. Sessions that are open stay so: see [Kick].
+// BanUser bans a user from signing in to the app, or lifts that ban. Only the app may issue it. Open sessions stay
+// open: see [Kick].
 type BanUser struct {
 	User  wire.UserID
 	Unban bool
 
-	// These need format level 22. They replace those of an earlier ban.
+	// Terms and By need format level 22. They replace the details of an earlier ban.
 	Terms BanTerms `json:",omitzero"`
 	By    string   `json:",omitempty"` // the name of an operator's key
 }
 
-// UserBan has the details of a ban from the app. They are zero for one from below format level 22.
+// UserBan has the details of a ban from the app. They are zero for a ban made below format level 22.
 //
-// They are in the user's head, so a sign-in reads no other row, and an erasure neither lifts a ban nor
-// makes it permanent. A ban is over when the shard's time reaches Until. Its timer moves that time
-// in an idle shard, and removes the details.
+// They are stored in the user's head, so a sign-in reads no other row, and an erasure neither lifts a ban nor makes it
+// permanent. A ban ends when the shard's time reaches Until. The ban's timer advances that time in an idle shard, and
+// removes the details.
 type UserBan struct {
 	Since, Until int64 // milliseconds; Until 0: until it is lifted
 	By, Reason   string
@@ -72,7 +72,7 @@ func (c *BanUser) apply(t *txn, h *kernel.Header) kernel.Result {
 	return kernel.Result{Timestamp: t.Stamp}
 }
 
-// putUserBan writes a head with other details of its ban, and moves the timer.
+// putUserBan writes a user's head with new ban details, and reschedules the ban's timer.
 func putUserBan(t *txn, key []byte, h userHead, ban UserBan) {
 	if h.Ban.Until != 0 {
 		t.ClearTimer(h.Ban.Until, timerBanned, key)
@@ -83,7 +83,7 @@ func putUserBan(t *txn, key []byte, h userHead, ban UserBan) {
 	t.Put(key, h.encode(nil))
 }
 
-// sweepUserBan removes a ban that is over from the head that a timer has named.
+// sweepUserBan handles a ban's timer. It removes the ban from the user's head if it has expired.
 func sweepUserBan(t *txn, key []byte) {
 	value := t.Get(key)
 	if value == nil {
@@ -97,7 +97,7 @@ func sweepUserBan(t *txn, key []byte) {
 	}
 }
 
-// isErased reports whether all that is stored of a user is what their erasure has left.
+// isErased reports whether a user was erased, and has had no new head or profile since.
 func isErased(r kernel.Reader, s kernel.Scope) bool {
 	return r.Get(s.Key(nil, tableUser)) == nil && r.Get(erasedHeadKey(s)) != nil && r.Get(s.Key(nil, tableCard)) == nil
 }

@@ -6,8 +6,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// BlockConversation says that the user does not want to be added to the
-// conversation, or that he does again.
+// BlockConversation prevents a user from being added to a conversation, or lifts that block.
 type BlockConversation struct {
 	User         wire.UserID
 	Conversation wire.ConversationID
@@ -68,7 +67,8 @@ func (c *BlockConversation) apply(t *txn, _ *kernel.Header) kernel.Result {
 	return kernel.Result{Offset: offset, Timestamp: t.Stamp}
 }
 
-// blockRow reads a row of either side; there is none until the first block.
+// blockRow reads the user's or the conversation's copy of a block. It returns the zero value if there has never been a
+// block.
 func (t *txn) blockRow(key []byte) blockRow { return loadBlockRow(t, key) }
 
 func loadBlockRow(r kernel.Reader, key []byte) blockRow {
@@ -83,12 +83,11 @@ func loadBlockRow(r kernel.Reader, key []byte) blockRow {
 	return row
 }
 
-// takeBlock takes, for a conversation, that a user does not want to be added to
-// it, or does again. It tells whether that was news.
+// applyBlock records a user's block or unblock in the conversation's slot. It reports whether it stored the change.
 func takeBlock(t *txn, o *kernel.OutboxRow) bool {
 	s := conversationScope(o.App, o.Conversation)
 	if c := t.conversation(s); c != nil && c.head.flags&headGone != 0 && !c.isRetracted(t) {
-		return false // nobody is added to it any more
+		return false // nobody can be added to it any more
 	}
 	key := s.Name(nil, tableBlocked, string(o.User))
 	if o.Version <= t.blockRow(key).Version {
@@ -98,8 +97,7 @@ func takeBlock(t *txn, o *kernel.OutboxRow) bool {
 	return true
 }
 
-// blockedBy tells whether the user does not want to be added to the
-// conversation.
+// blockedBy reports whether the user blocks the conversation.
 func blockedBy(t *txn, conversation kernel.Scope, user wire.UserID) bool {
 	return t.blockRow(conversation.Name(nil, tableBlocked, string(user))).Blocked
 }
@@ -107,8 +105,8 @@ func blockedBy(t *txn, conversation kernel.Scope, user wire.UserID) bool {
 // maxBlocks is how many conversations one user may block.
 const maxBlocks = 10_000
 
-// A blockRow says whether a user blocks a conversation. The user's shard and the
-// conversation's each have one; the conversation's is derived.
+// A blockRow records whether a user blocks a conversation. The row in the user's slot is authoritative, and the
+// conversation's slot has a copy.
 //
 //	| version 1 | block version | blocked |
 type blockRow struct {

@@ -7,18 +7,18 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ChangeFeed names a log of a user that stores no entries, and only notifies nodes of changes.
-// Its offsets grow, so a subscriber knows when it has missed one.
+// ChangeFeed identifies a per-user log that stores no entries, and only notifies nodes of changes. Its offsets
+// increase, so a subscriber can detect a missed change.
 type ChangeFeed uint8
 
 // The change feeds.
 const (
 	FeedProfile ChangeFeed = 1 // profile, presence or contacts
-	FeedChats   ChangeFeed = 2 // the entry's Conversation in the chat list; none: all of them
+	FeedChats   ChangeFeed = 2 // the chat named by the entry's Conversation; if that is empty, all chats
 	FeedEnd     ChangeFeed = 3
 )
 
-// feedData is what an entry of a change feed carries between nodes.
+// feedData encodes the fields of a change feed's entry that are sent between nodes.
 type feedData struct{ *Entry }
 
 func (d feedData) fields(f *form) {
@@ -34,11 +34,12 @@ func (d feedData) fields(f *form) {
 	}
 }
 
-// nextChange returns the number of a feed's next change. Numbers begin at the time, so they do not
-// go back when rows are erased.
+// nextChange returns the number of a feed's next change. Numbering starts at the current time, so it does not go back
+// when rows are erased.
 func nextChange(t *txn, last uint64) uint64 { return cmp.Or(last, t.Monotonic()) + 1 }
 
-// notifyFeed counts a change, and reports its entry. The offset includes what the slot has skipped after a loss.
+// notifyFeed increments a feed's counter and publishes the entry. The entry's offset includes the offsets that the slot
+// has skipped after an accepted loss.
 func notifyFeed(t *txn, s kernel.Scope, feed ChangeFeed, count *uint64, e *Entry) {
 	if *count = nextChange(t, *count); t.told != nil {
 		e.Kind, e.Offset, e.Stamp = EntryPulse, beginOf(t, s.Slot)+wire.Offset(*count), t.Stamp
@@ -81,14 +82,14 @@ func (s People) ProfileFeeds(logs []LogKey) ([]ProfileFeed, error) {
 	return all, v.Close()
 }
 
-// notifyProfileErased tells the watchers of a user's card that it is about to be deleted. It writes nothing.
+// notifyProfileErased notifies the subscribers of a user's profile that it is about to be deleted. It writes nothing.
 func notifyProfileErased(t *txn, s kernel.Scope) {
 	if card := loadCard(t, s); card.Pulse != 0 {
 		notifyFeed(t, s, FeedProfile, &card.Pulse, &Entry{})
 	}
 }
 
-// tellContactErased tells a user, and those who watch them, that one of their contacts was erased.
+// notifyContactErased notifies a user, and the subscribers of their profile, that one of their contacts was erased.
 func tellContactErased(t *txn, app wire.AppID, id wire.UserID) {
 	if t.AtLevel(11) {
 		u := t.user(app, id)

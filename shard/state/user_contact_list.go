@@ -6,11 +6,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Bond is what a user knows of how they stand with another: not whether they are blocked.
+// Bond is a user's view of their relationship with another user. It does not reveal whether the other user blocks them.
 type Bond struct {
 	Tie
-	Reverse bool           `json:",omitempty"` // they are in the other's list
-	Asked   *FriendRequest `json:",omitempty"` // by the other
+	Reverse bool           `json:",omitempty"` // the user is in the other's friend list
+	Asked   *FriendRequest `json:",omitempty"` // the other's pending request
 }
 
 func (b *Bond) fields(f *form) {
@@ -18,7 +18,7 @@ func (b *Bond) fields(f *form) {
 	maybe(f, &b.Asked)
 }
 
-// Contact is what a user's slot was told of a bond, and what they keep about the other.
+// Contact is the copy of a relationship in the user's slot, with the user's private notes about the other user.
 type Contact struct {
 	User    wire.UserID // the other; in the key
 	Version uint64
@@ -40,10 +40,10 @@ func loadContact(r kernel.Reader, s kernel.Scope, other wire.UserID) Contact {
 	return c
 }
 
-// wanted tells whether the other is a friend, or was asked to be one.
+// isFriendOrRequested reports whether the other user is a friend, or has a pending request from this user.
 func (c *Contact) wanted() bool { return c.Friend || c.Asks != nil }
 
-// Relation is a set of what a user is told of a contact. Its bits are durable.
+// Relation is a bit set that describes a contact to the user. Its bits are stored, and must not change.
 type Relation uint64
 
 // The relations.
@@ -54,7 +54,7 @@ const (
 	RelationReceived
 )
 
-// Relation returns what the contact is to the user.
+// Relation returns the relationship as a bit set.
 func (b *Bond) Relation() (r Relation) {
 	for i, is := range [...]bool{b.Friend, b.Blocks, b.Asks != nil, b.Asked != nil} {
 		if is {
@@ -64,7 +64,8 @@ func (b *Bond) Relation() (r Relation) {
 	return r
 }
 
-// takeBond takes, for a user, how they stand with another.
+// applyRelationship stores a changed relationship in the user's slot. It reports false for an outdated or malformed
+// outbox row.
 func takeBond(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	c := loadContact(t, u.scope, o.By)
@@ -95,7 +96,7 @@ func remarkChanged(t *txn, s kernel.Scope, other wire.UserID) {
 
 func writeContact(t *txn, u *user, c *Contact, tell bool) (offset wire.Offset) {
 	t.Put(listKey(u.scope, listContact, c.User), encodeRow(c))
-	changeCard(t, u.scope, func(*Card) {}) // who sees the user's presence may be another now
+	changeCard(t, u.scope, func(*Card) {}) // the change may affect who can see the user's presence
 	if !tell {
 		return 0
 	}
@@ -106,7 +107,8 @@ func writeContact(t *txn, u *user, c *Contact, tell bool) (offset wire.Offset) {
 	return u.tell(t, e)
 }
 
-// SetFriend changes what a user keeps about a friend, or about whom they have asked to be one.
+// SetFriend changes a user's remark and properties for a friend, or for someone to whom they have sent a friend
+// request.
 type SetFriend struct {
 	User, Other wire.UserID
 	Remark      *string

@@ -7,13 +7,13 @@ import (
 	"github.com/quorate/quorate/wire"
 )
 
-// ActiveDays is for how many UTC days active users are counted, the present one included.
+// ActiveDays is the number of UTC days for which active users are counted, including today.
 const ActiveDays = 31
 
 // activeUsers counts the users of one app and slot who signed in on each of the last days. It
 // names nobody: [Devices.ActiveAt] keeps a user from being counted twice.
 type activeUsers struct {
-	Day    int64    // of the first count, since 1970
+	Day    int64    // the day of Counts[0], in days since 1970
 	Counts []uint32 // newest day first; at most ActiveDays
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Label is a folder of chats, or a list of friends. What is in it has its number, which is
-// never given again: so renaming and removing touch nothing else.
+// Label is a chat folder or a friend list. Chats and contacts refer to it by its number, which is never reused. So
+// renaming or deleting a label changes no other row.
 type Label struct {
 	Number  uint32
 	Friends bool
@@ -21,9 +21,9 @@ func (l *Label) fields(f *form) {
 	short(f, &l.Name)
 }
 
-// Labels are a user's.
+// Labels holds all of a user's labels.
 type Labels struct {
-	Last uint32  // the last number that was given
+	Last uint32  // the last number assigned
 	All  []Label // the oldest first
 }
 
@@ -37,12 +37,12 @@ func loadLabels(r kernel.Reader, s kernel.Scope) (l Labels) {
 	return l
 }
 
-// find returns where a label is; -1: there is none.
+// find returns the index of a label, or -1.
 func (l *Labels) find(friends bool, name string) int {
 	return slices.IndexFunc(l.All, func(one Label) bool { return one.Friends == friends && one.Name == name })
 }
 
-// Names returns the names of those of the numbers that are still labels.
+// Names returns the names of the labels with the given numbers, skipping deleted labels.
 func (l *Labels) Names(numbers []uint32) (names []string) {
 	for _, one := range l.All {
 		if slices.Contains(numbers, one.Number) {
@@ -52,7 +52,7 @@ func (l *Labels) Names(numbers []uint32) (names []string) {
 	return names
 }
 
-// with returns the numbers with or without one, and without those of labels that are gone.
+// with returns numbers with one number added or removed. It also drops the numbers of deleted labels.
 func (l *Labels) with(numbers []uint32, number uint32, in bool) (kept []uint32) {
 	for _, one := range l.All {
 		if one.Number == number && in || one.Number != number && slices.Contains(numbers, one.Number) {
@@ -62,16 +62,17 @@ func (l *Labels) with(numbers []uint32, number uint32, in bool) (kept []uint32) 
 	return kept
 }
 
-// maxLabels is how many folders a user has, and how many lists of friends.
+// maxLabels is the most folders that a user can have, and also the most friend lists.
 const maxLabels = 100
 
-// ChangeLabel makes, renames, fills or removes a label. What cannot be added is in Result.Users.
+// ChangeLabel creates, renames or deletes a label, or changes its contents. Result.Users lists the items that were
+// refused.
 type ChangeLabel struct {
 	User            wire.UserID
 	Friends         bool
 	Name, Rename    string
 	Create, Destroy bool
-	Add, Remove     []wire.UserID // or conversations
+	Add, Remove     []wire.UserID // user ids for a friend list, conversation ids for a folder
 }
 
 func (*ChangeLabel) Kind() kernel.Kind         { return kindChangeLabel }
@@ -111,7 +112,7 @@ func (c *ChangeLabel) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// name changes the labels themselves, and returns the number of the one that is meant.
+// updateLabels creates, renames or deletes the command's label in l, and returns its number.
 func (c *ChangeLabel) name(l *Labels) (uint32, kernel.Result) {
 	i := l.find(c.Friends, c.Name)
 	others := len(slices.DeleteFunc(slices.Clone(l.All), func(one Label) bool { return one.Friends != c.Friends }))
@@ -137,7 +138,7 @@ func (c *ChangeLabel) name(l *Labels) (uint32, kernel.Result) {
 	return number, kernel.Result{}
 }
 
-// file changes the labels of one chat or friend, or says why not.
+// relabel changes the labels of one chat or friend. It returns the refusal, if any.
 func (c *ChangeLabel) file(t *txn, subject wire.UserID, change func([]uint32) []uint32) []kernel.UserResult {
 	if !c.Friends {
 		return changeChats(t, []wire.ConversationID{wire.ConversationID(subject)}, func(row *ChatRow) { row.Labels = change(row.Labels) }).Users
@@ -151,7 +152,7 @@ func (c *ChangeLabel) file(t *txn, subject wire.UserID, change func([]uint32) []
 	return nil
 }
 
-// What an entry of the kind [EntrySettingsChanged] has as its Tag.
+// The values of Tag in an [EntrySettingsChanged].
 const (
 	OwnFolders      = "folders"
 	OwnFriendLists  = "lists"

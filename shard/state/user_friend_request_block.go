@@ -8,27 +8,27 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// bond is what two users have to do with each other. It lies under the slot of their pair,
-// whether that is there or not: so one command decides for both, and a block holds from the next
-// message on. Their own slots are told.
+// relationship holds the friendship, friend requests and blocks between two users. It is stored in the slot of their
+// direct chat, even if that chat does not exist. So one command updates both sides, and a block applies from the next
+// message on. Each user's own slot gets a copy through the outbox.
 type bond struct{ Sides [2]side }
 
-// side is what one of the two has done.
+// relationshipSide is one user's half of a relationship.
 type side struct {
 	User wire.UserID
 	Tie
 }
 
-// Tie is how a user stands to another.
+// Tie is one direction of a relationship: a user's friendship, block and pending request toward the other user.
 type Tie struct {
-	Friend bool           `json:",omitempty"` // the other is in their list
+	Friend bool           `json:",omitempty"` // the other is in the user's friend list
 	Since  int64          `json:",omitempty"` // milliseconds since 1970
 	Source string         `json:",omitempty"`
 	Blocks bool           `json:",omitempty"`
 	Asks   *FriendRequest `json:",omitempty"`
 }
 
-// FriendRequest waits for a decision.
+// FriendRequest is a pending friend request.
 type FriendRequest struct {
 	Text, Source string
 	Asked        int64 // milliseconds since 1970
@@ -69,28 +69,29 @@ func (t *Tie) befriend(stamp int64, source string) {
 	}
 }
 
-// Deed is what a user does about another. Its numbers are durable.
+// Deed is an action on a relationship. Its values are stored, and must not change.
 type Deed uint8
 
-// The deeds.
+// The actions: send, accept or decline a friend request, unfriend, block and unblock.
 const (
 	DeedAsk Deed = iota
 	DeedAccept
 	DeedRefuse
-	DeedPart // also takes a request back
+	DeedPart // also withdraws a pending request
 	DeedBlock
 	DeedUnblock
 	deedEnd
 )
 
-// Relate changes what a user has to do with another. Result.More says that the other has to
-// decide, Existed that nothing has changed, and RelationVersion which version their slots are told.
+// Relate changes the relationship between two users. Result.More is set if a friend request awaits the other user's
+// decision. Result.Existed is set if nothing has changed. Result.RelationVersion is the version that is sent to both
+// users' slots.
 type Relate struct {
 	User, Other  wire.UserID
 	Deed         Deed
 	OneWay       bool
 	Text, Source string
-	Befriend     Befriend // of DeedAsk: the other's setting, as the node has read it
+	Befriend     Befriend // for DeedAsk: the other user's setting, which the node has read beforehand
 }
 
 func (*Relate) Kind() kernel.Kind         { return kindRelate }
@@ -133,7 +134,7 @@ func (c *Relate) apply(t *txn, h *kernel.Header) kernel.Result {
 	return result
 }
 
-// recordEvents records how each of the two has changed, beginning with the one who has acted.
+// recordEvents records people events for the changes on both sides, starting with the acting user.
 func (c *Relate) recordEvents(t *txn, before, after *bond) {
 	for _, user := range [...]wire.UserID{c.User, c.Other} {
 		was, _ := before.sides(user)
@@ -146,7 +147,7 @@ func (c *Relate) recordEvents(t *txn, before, after *bond) {
 		record(was.Blocks, now.Blocks, peopleevent.UserBlocked, "")
 		record(now.Blocks, was.Blocks, peopleevent.UserUnblocked, "")
 		switch {
-		case c.Deed == DeedAsk || c.Deed == DeedAccept: // a request that ends here is granted
+		case c.Deed == DeedAsk || c.Deed == DeedAccept: // a request that ends here was accepted, not withdrawn or declined
 			record(was.Asks != nil, now.Asks != nil, peopleevent.FriendRequested, c.Text)
 		case user == c.User:
 			record(now.Asks != nil, was.Asks != nil, peopleevent.FriendWithdrawn, "")
@@ -193,7 +194,7 @@ func (c *Relate) ask(own, other *Tie, stamp int64) kernel.Result {
 		other.befriend(stamp, other.Asks.Source)
 		own.befriend(stamp, c.Source)
 	case own.Friend && (c.OneWay || other.Friend):
-	case other.Blocks, c.Befriend == BefriendNobody: // in the same words, so that a block does not show
+	case other.Blocks, c.Befriend == BefriendNobody: // the same refusal for both, so that a block is not revealed
 		return kernel.Refuse(kernel.Forbidden, "the user takes no requests")
 	case c.Befriend == BefriendAnyone:
 		if own.befriend(stamp, c.Source); !c.OneWay {
@@ -215,7 +216,7 @@ func (c *Relate) part(own, other *Tie) kernel.Result {
 	return kernel.Result{}
 }
 
-// tellBond tells one of the two what they may know.
+// sendRelationship sends one user's view of the relationship to their slot, through the outbox.
 func tellBond(t *txn, version uint64, to, about *side) {
 	n := Bond{Tie: to.Tie, Reverse: about.Friend, Asked: about.Asks}
 	t.Note(&kernel.OutboxRow{

@@ -43,7 +43,8 @@ func (d *chatList) appendToInbox(t *txn, r LogRange) bool {
 	return true
 }
 
-// advanceInbox is appendToInbox for a chat whose log may have grown. The caller writes the row.
+// advanceInbox appends a chat's new range of offsets to the inbox, if its log has grown. The caller writes the chat's
+// row.
 func (d *chatList) advanceInbox(t *txn, c *ChatRow, upto wire.Offset) (added bool) {
 	if upto <= c.Offset {
 		return false
@@ -57,7 +58,7 @@ func (d *chatList) advanceInbox(t *txn, c *ChatRow, upto wire.Offset) (added boo
 type InboxPage struct {
 	Entries []LogRange `json:",omitempty"`
 	First   uint64     `json:",omitempty"` // the number of the oldest entry that is kept
-	End     uint64     `json:",omitempty"` // that of the inbox's next entry; 0: there is no inbox
+	End     uint64     `json:",omitempty"` // the number of the inbox's next entry; 0: there is no inbox
 }
 
 func (d *chatList) readInbox(r kernel.Reader, from uint64) InboxPage {
@@ -71,8 +72,8 @@ func (d *chatList) readInbox(r kernel.Reader, from uint64) InboxPage {
 	return page
 }
 
-// AdvanceInbox gives a user an inbox, and records that some of their chats have grown up to an offset.
-// Large groups never write that themselves, so a stream does when its cursor gets long.
+// AdvanceInbox creates a user's inbox if needed, and records that some of their chats have grown up to an offset. Large
+// groups never write to their members' inboxes, so a message stream issues this command when its cursor gets long.
 type AdvanceInbox struct {
 	User  wire.UserID
 	Chats []LogRange // without After

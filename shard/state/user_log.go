@@ -8,25 +8,24 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// maxUserEntries is how many entries a user log keeps. A device that was away
-// for more begins anew from the user's present rows.
+// maxUserEntries is how many entries a user log keeps. A device that has missed more must resync from the user's
+// current state.
 const maxUserEntries = 10_000
 
-// user is a user's head during one command. What changes it calls write at the
-// end.
+// user is a user's head row, loaded for one command. Code that changes the head must call write afterwards.
 type user struct {
 	scope kernel.Scope
 	id    wire.UserID
 	head  userHead
 }
 
-// user reads the head of a user, known or not.
+// user loads a user's head. It also works for an unknown user.
 func (t *txn) user(app wire.AppID, id wire.UserID) *user {
 	s := userScope(app, id)
 	return &user{scope: s, id: id, head: loadUserHead(t, s)}
 }
 
-// loadUserHead reads a user's head; that of an unknown user is as his log begins.
+// loadUserHead reads a user's head. An unknown user gets the head of an empty log.
 func loadUserHead(r kernel.Reader, s kernel.Scope) userHead {
 	b := r.Get(s.Key(nil, tableUser))
 	if b == nil {
@@ -50,14 +49,14 @@ func (u *user) write(t *txn) {
 	t.Put(t.KeyBuf, t.ValBuf)
 }
 
-// tell is append for a command that changes nothing else of the head.
+// appendAndWrite appends an entry to the user log, and writes the head.
 func (u *user) tell(t *txn, e *Entry) wire.Offset {
 	defer u.write(t)
 	return u.append(t, e)
 }
 
-// append adds an entry to the user log with the next offset and the time, and
-// lets go of the oldest one when the log is full.
+// append adds an entry to the user log, with the next offset and the current time. It deletes the oldest entry if the
+// log is full.
 func (u *user) append(t *txn, e *Entry) wire.Offset {
 	u.head.Last++
 	e.Offset, e.Stamp = u.head.Last, t.Stamp
@@ -73,23 +72,23 @@ func (u *user) append(t *txn, e *Entry) wire.Offset {
 // userVersion is the first byte of every value of the user's tables.
 const userVersion = 1
 
-// userHeadVersion is the newest one of a user's head.
+// userHeadVersion is the newest encoding version of a user's head.
 const userHeadVersion = 4
 
-// A userHead is what is kept once for a user.
+// A userHead is a user's main row.
 //
 //	| version 1 | last | floor | valid after | logins | wills | blocks |
 //
-// of one who is banned, with version 2, also
+// Version 2, which is used for a banned user, appends
 //
 //	| banned, 1 |
 //
-// and, where the user log has some, with version 3, its gaps. Version 4 adds the details of a ban.
+// Version 3 also appends the gaps of the user log, and version 4 the details of a ban.
 type userHead struct {
 	Last       wire.Offset // of the user log
-	Floor      wire.Offset // entries up to here are not kept any more
-	ValidAfter int64       // milliseconds: session tokens issued before it open nothing
-	Logins     uint64      // login numbers given out
+	Floor      wire.Offset // entries up to here were trimmed
+	ValidAfter int64       // milliseconds: session tokens issued before this time are invalid
+	Logins     uint64      // the last login number assigned
 	Wills      uint64      // wills fired; the version of the last one's outbox row
 	Blocks     uint64      // conversations blocked now
 	Banned     bool        // see [userHead.bannedAt]
@@ -97,8 +96,8 @@ type userHead struct {
 	Ban        UserBan
 }
 
-// skip makes the user log go on behind the next offsets, and with them the numbers by
-// which others tell what is newer.
+// skip makes the user log skip some offsets. It advances the login and will counters by the same amount, because other
+// nodes and slots compare them to find the newer one.
 func (h *userHead) skip(by wire.Offset) {
 	h.Gaps.skip(&h.Last, by)
 	h.Logins += uint64(by)
@@ -160,16 +159,16 @@ func decodeUserHead(b []byte) (userHead, error) {
 	return h, kernel.CloseRow(r, "user head")
 }
 
-// UserInfo is what is kept once for a user.
+// UserInfo is a user's head and blocked conversations.
 type UserInfo struct {
 	Last       wire.Offset // of the user log
-	Floor      wire.Offset // entries up to here are not kept any more
-	ValidAfter int64       // milliseconds: session tokens issued before it open nothing
+	Floor      wire.Offset // entries up to here were trimmed
+	ValidAfter int64       // milliseconds: session tokens issued before this time are invalid
 	Blocked    []wire.ConversationID
-	Banned     bool // the app does not let him sign in
+	Banned     bool // the app has banned the user from signing in
 }
 
-// User returns what is kept of a user. One that nobody has heard of is empty.
+// User returns a user's [UserInfo]. It is empty for an unknown user.
 func (s *Queries) User(app wire.AppID, id wire.UserID) (UserInfo, error) {
 	v, err := s.View()
 	if err != nil {

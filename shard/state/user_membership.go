@@ -9,8 +9,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// takeMembership takes what a conversation says of one of its members. It tells
-// whether that was news.
+// applyMembership records a join or a leave in the user's slot. It reports false for a duplicate or outdated outbox
+// row.
 func takeMembership(t *txn, o *kernel.OutboxRow) bool {
 	u := t.user(o.App, o.User)
 	key := u.scope.Name(nil, tableMembership, string(o.Conversation))
@@ -51,19 +51,18 @@ func (u *user) membershipOrderKey(entry wire.Offset, id wire.ConversationID) []b
 	return append(u.scope.Number(nil, tableMembershipOrder, uint64(entry)), id...)
 }
 
-// Membership is a conversation that a user is in, as his own slot knows it. It
-// may be behind the conversation, which alone decides who may see.
+// Membership is a user's membership as stored in their own slot. It may lag behind the conversation, which alone
+// decides access.
 type Membership struct {
 	Conversation wire.ConversationID
 	JoinedOffset wire.Offset // of the conversation's log
 	Joined       int64       // milliseconds since 1970
 	By           wire.UserID // who added the user; empty: the app
-	Entry        wire.Offset // of the user log's entry that told it: the place in the list
+	Entry        wire.Offset // the user log offset that recorded the join; it orders the list
 }
 
-// UserConversations returns a page of the conversations that a user is in, the
-// newest membership first: those told before the entry "before", or all when
-// that is 0. More says that there are others.
+// UserConversations returns a page of a user's conversations, newest membership first. Unless before is 0, it returns
+// only memberships whose Entry is less than before. more reports whether another page follows.
 func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, before wire.Offset, limit int) (page []Membership, more bool, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -100,18 +99,17 @@ func (s *Queries) UserConversations(app wire.AppID, id wire.UserID, before wire.
 	return page, more, v.Close()
 }
 
-// A membershipRow is what a user's shard knows of one of his conversations. It
-// is derived: the conversation's own member row decides who may see. A row
-// with Present unset is a tombstone, kept for its version.
+// A membershipRow is the copy of a membership in the user's slot. It never decides access: the conversation's own
+// member row does. A row with Present unset is a tombstone, kept for its version.
 //
 //	| version 1 | membership version | present | joined offset | joined at | by | entry |
 type membershipRow struct {
-	Version  uint64      // the conversation offset of the change it tells
+	Version  uint64      // the conversation offset of the last change
 	Present  bool        // a member now
 	Joined   wire.Offset // conversation offset of the join
 	JoinedAt int64       // milliseconds
-	By       wire.UserID // who added him; empty: the app
-	Entry    wire.Offset // user log offset that told the join; the row's place in the list of memberships
+	By       wire.UserID // who added the user; empty: the app
+	Entry    wire.Offset // the user log offset that recorded the join; it orders the list of memberships
 }
 
 func (m membershipRow) encode(dst []byte) []byte {

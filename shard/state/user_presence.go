@@ -7,17 +7,17 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// The leader of a user's shard knows whether they have a session, and writes down when that
-// changes: so others can watch it, and it outlives the leader. Who is online has a row.
+// The leader of a user's shard tracks whether they have a session, and stores each change. So other users can watch
+// their presence, and it survives a leader change. Each online user has a row in tableOnline.
 
-// Move is what a user has done. Its numbers are durable.
+// Move is a change of a user's presence. Its values are stored, and must not change.
 type Move uint8
 
-// The moves.
+// The presence changes.
 const (
 	MoveCame    Move = iota
-	MoveWent         // no session is left
-	MoveGoodbye      // they have signed out of one
+	MoveWent         // the user's last session has ended
+	MoveGoodbye      // the user has signed out of a session
 	moveEnd
 )
 
@@ -32,10 +32,11 @@ func (m *PresenceMove) fields(f *form) {
 	below(f, &m.Move, moveEnd)
 }
 
-// goodbyeMillis is how close to each other a user signs out and is gone, if one is the reason of the other.
+// signOutWindowMillis is the longest time between a sign-out and going offline for which the sign-out counts as the
+// cause.
 const goodbyeMillis = 15_000
 
-// MovePresence notes who of an app's users in one shard has come or gone.
+// MovePresence records presence changes of an app's users in one shard.
 type MovePresence struct{ Moves []PresenceMove }
 
 func (*MovePresence) Kind() kernel.Kind        { return kindMovePresence }
@@ -87,7 +88,7 @@ func (m Move) apply(t *txn, s kernel.Scope) {
 	}
 }
 
-// AllOnline returns the logs of the shard's users who are written down as online.
+// AllOnline returns the log keys of the shard's users who are stored as online.
 func (s People) AllOnline() (users []LogKey, err error) {
 	v, err := s.View()
 	if err != nil {
@@ -105,7 +106,7 @@ func (s People) AllOnline() (users []LogKey, err error) {
 	return users, v.Close()
 }
 
-// AreOnline tells of users, by their logs, whether they are written down as online.
+// AreOnline reports for each user, given by their log key, whether they are stored as online.
 func (s People) AreOnline(users []LogKey) ([]bool, error) {
 	v, err := s.View()
 	if err != nil {

@@ -6,15 +6,15 @@ import "github.com/quorate/quorate/wire"
 type Person struct {
 	User wire.UserID
 	Card
-	Private bool `json:",omitempty"` // their presence is not for the reader
+	Private bool `json:",omitempty"` // the reader may not see their presence
 	Online  bool `json:",omitempty"`
-	Erased  bool `json:",omitempty"` // and nobody uses the id again
+	Erased  bool `json:",omitempty"` // the user was erased, and the id has not been reused
 	// NextPulse is one more than the last offset of their [FeedProfile]. An older node leaves it 0.
 	NextPulse wire.Offset `json:",omitempty"`
 }
 
-// Persons returns users of the shard as a reader may see them; the empty one is the app. The widest
-// audience of their presence is the app's choice.
+// Persons returns users of the shard as a reader may see them. The empty reader is the app. widest is the app's setting
+// for the widest audience that may see presence.
 func (s People) Persons(app wire.AppID, reader wire.UserID, users []wire.UserID, widest Audience) ([]Person, error) {
 	v, err := s.View()
 	if err != nil {

@@ -7,11 +7,11 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// Befriend says what becomes of requests to be a user's friend. Its numbers are durable, and one
-// less than those of the protocol.
+// Befriend is a user's setting for incoming friend requests. Its values are stored, and are one less than those of the
+// protocol.
 type Befriend uint8
 
-// What may become of them.
+// The settings: ask the user for approval, accept all requests, or refuse all requests.
 const (
 	BefriendApproval Befriend = iota
 	BefriendAnyone
@@ -19,11 +19,11 @@ const (
 	befriendEnd
 )
 
-// Audience says who sees a user's presence. Its numbers are durable, and one less than those of
-// the protocol.
+// Audience is the set of users who can see a user's presence. Its values are stored, and are one less than those of the
+// protocol.
 type Audience uint8
 
-// The audiences, from the widest on.
+// The audiences, widest first.
 const (
 	AudienceEverybody Audience = iota
 	AudienceFriends
@@ -31,19 +31,19 @@ const (
 	audienceEnd
 )
 
-// Card is what others can know of a user.
+// Card is a user's profile, last-seen time and status.
 type Card struct {
 	Pulse uint64 // counts the changes in [FeedProfile]
 	Face
 	Properties []Property `json:",omitempty"`
 	Befriend   Befriend   `json:",omitempty"`
 	Audience   Audience   `json:",omitempty"`
-	Barred     bool       `json:",omitempty"` // may not ask anybody to be friends
-	Updated    int64      `json:",omitempty"` // milliseconds since 1970, of the profile; 0: there is none
+	Barred     bool       `json:",omitempty"` // the user may not send friend requests
+	Updated    int64      `json:",omitempty"` // when the profile last changed, in milliseconds since 1970; 0: there is none
 
-	Seen    int64  `json:",omitempty"` // when they came, or went
-	Away    bool   `json:",omitempty"` // they went without signing out
-	Goodbye int64  `json:"-"`          // when they signed out of a session last
+	Seen    int64  `json:",omitempty"` // when they last went online or offline
+	Away    bool   `json:",omitempty"` // they went offline without signing out
+	Goodbye int64  `json:"-"`          // when they last signed out of a session
 	Status  string `json:",omitempty"`
 
 	StatusLasts bool `json:",omitempty"` // see [SetStatus.Lasting]
@@ -66,7 +66,7 @@ func loadCard(r kernel.Reader, s kernel.Scope) (c Card) {
 	return c
 }
 
-// changeCard changes a user's card, and tells those who watch it.
+// changeProfile changes a user's profile, and notifies its subscribers.
 func changeCard(t *txn, s kernel.Scope, how func(*Card)) {
 	c := loadCard(t, s)
 	how(&c)
@@ -85,9 +85,9 @@ type SetProfile struct {
 	User         wire.UserID
 	Name, Avatar *string
 	Properties   PropertyChange
-	Befriend     Befriend // one more than it is to be; 0: as it is
-	Audience     Audience // the same
-	Barred       Switch   // only the app may
+	Befriend     Befriend // the new value plus one; 0: unchanged
+	Audience     Audience // the new value plus one; 0: unchanged
+	Barred       Switch   // only the app may change it
 }
 
 func (*SetProfile) Kind() kernel.Kind         { return kindSetProfile }

@@ -6,7 +6,8 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// requestsRead is until when a user has seen requests, in milliseconds since 1970.
+// requestsRead holds the times up to which a user has seen join requests and friend requests, in milliseconds since
+// 1970.
 type requestsRead struct{ Join, Friend int64 }
 
 func loadRequestsRead(r kernel.Reader, s kernel.Scope) (read requestsRead) {
@@ -14,7 +15,7 @@ func loadRequestsRead(r kernel.Reader, s kernel.Scope) (read requestsRead) {
 	return read
 }
 
-// ReadRequests says that a user has seen the requests so far.
+// ReadRequests marks a user's current join requests, friend requests or both as seen.
 type ReadRequests struct {
 	User         wire.UserID
 	Join, Friend bool

@@ -7,7 +7,7 @@ import (
 	"github.com/quorate/quorate/wire/bin"
 )
 
-// SetStatus says what a user is doing, until they are gone.
+// SetStatus sets a user's status text. By default the status is cleared when they go offline.
 type SetStatus struct {
 	User   wire.UserID
 	Status string
@@ -35,8 +35,8 @@ func (c *SetStatus) apply(t *txn, h *kernel.Header) kernel.Result {
 	case len(c.Status) > MaxPersonName:
 		return kernel.Refuse(kernel.Limit, "the status is too long")
 	case !c.Lasting:
-		MoveCame.apply(t, t.Scope) // the leader may not have said it yet, and takes it back if it is wrong
-	case isErased(t, t.Scope): // a card would bring the id back into use
+		MoveCame.apply(t, t.Scope) // the leader may not have marked the user online yet; it reverts this if they are offline
+	case isErased(t, t.Scope): // writing a profile would bring the id back into use
 		return kernel.Refuse(kernel.NotFound, "the user was erased")
 	}
 	changeCard(t, t.Scope, func(card *Card) { card.Status, card.StatusLasts = c.Status, c.Lasting && c.Status != "" })
